@@ -29,7 +29,7 @@ const extendedFiles = [
   'test/sim/**/planted*.test.ts',
   'test/sim/{recipes,week,undo}.test.ts',
   'test/sim/quorum/{ensemble,first-start}.test.ts',
-  'test/unit/transfer/engine-weather.test.ts',
+  'test/unit/core/transfer/engine-faults.test.ts',
   'test/tooling/check-*.test.ts',
 ];
 
@@ -41,12 +41,12 @@ const electronRuntimeFiles = [
   'test/interop/server-tls.test.ts',
   'test/interop/server-sasl.test.ts',
   'test/interop/quorum-tls.test.ts',
-  'test/unit/client/sasl.test.ts',
-  'test/unit/ensemble/peer/sasl-peers.test.ts',
-  'test/unit/ensemble/processors/access.test.ts',
-  'test/unit/ensemble/processors/sasl.test.ts',
-  'test/unit/monitoring/webhooks.test.ts',
-  'test/unit/platform/{secrets,way}/**/*.test.ts',
+  'test/unit/core/client/sasl.test.ts',
+  'test/unit/server/peer/quorum-sasl-auth.test.ts',
+  'test/unit/server/processors/access.test.ts',
+  'test/unit/server/processors/sasl.test.ts',
+  'test/unit/features/health/core/webhooks.test.ts',
+  'test/unit/platform/{secrets,routes}/**/*.test.ts',
 ];
 const electron = findElectron();
 

@@ -8,7 +8,13 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
-import { getZooKeeperClasspath, cleanUpProcessesAndFiles, LOOPBACK_HOST, startApacheServer, tempWorkDirectory } from '../scripts/golden/launch.mjs';
+import {
+  getZooKeeperClasspath,
+  cleanUpProcessesAndFiles,
+  LOOPBACK_HOST,
+  startApacheServer,
+  tempWorkDirectory,
+} from '../scripts/golden/launch.mjs';
 import { median, printTable, formatRatio } from './lib/table.mjs';
 
 const ROUNDS = 15;

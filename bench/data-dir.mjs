@@ -47,7 +47,15 @@ try {
   measure('`md5sum` of all files, for comparison', 'md5sum', ...filesIn(folder));
   measure('the first tree, with no index', ...cli, 'find', folder, getBenchNodePath(7));
   measure('the same, and a search of all its values', ...cli, 'find', folder, '/', '--value', `:${zxid}}`);
-  measure('the first search of all logs, which indexes them', ...cli, 'log', folder, '--node', getBenchNodePath(7), '--json');
+  measure(
+    'the first search of all logs, which indexes them',
+    ...cli,
+    'log',
+    folder,
+    '--node',
+    getBenchNodePath(7),
+    '--json',
+  );
   measure('a later one, for another node', ...cli, 'log', folder, '--node', getBenchNodePath(8), '--json');
   measure('the tree of an early moment', ...cli, 'find', folder, getBenchNodePath(7), '--at', '0x15000');
   console.log(`index: ${megabytesIn(join(home, 'indexes'))} MB`);

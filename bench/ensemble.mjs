@@ -110,7 +110,11 @@ async function measureLoads() {
         }
       }
       const at = `${kind}, ${connections} connection${connections === 1 ? '' : 's'}`;
-      rows.push(formatRow(`${at}, /s`, rate, '2'), formatRow('  p99, ms', p99, '0.5', 2), formatRow('  CPU of the three, µs', cpu, ''));
+      rows.push(
+        formatRow(`${at}, /s`, rate, '2'),
+        formatRow('  p99, ms', p99, '0.5', 2),
+        formatRow('  CPU of the three, µs', cpu, ''),
+      );
     }
   }
   const memory = createEmptySamples();

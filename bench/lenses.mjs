@@ -5,7 +5,12 @@
  * node bench/lenses.mjs
  */
 import { join } from 'node:path';
-import { cleanUpProcessesAndFiles, LOOPBACK_HOST, startApacheServer, tempWorkDirectory } from '../scripts/golden/launch.mjs';
+import {
+  cleanUpProcessesAndFiles,
+  LOOPBACK_HOST,
+  startApacheServer,
+  tempWorkDirectory,
+} from '../scripts/golden/launch.mjs';
 import { encodeCreateRequest, OpCode } from '../scripts/golden/raw.mjs';
 import { PipelinedSession } from '../scripts/lib/pipelined-session.mjs';
 import { runAndMeasure } from './lib/measured-run.mjs';
@@ -22,7 +27,8 @@ process.env['ZOOSCOPE_HOME'] = join(tempWorkDirectory, 'home');
  */
 async function createKafkaTree(port, root, partitions) {
   const session = await PipelinedSession.open(LOOPBACK_HOST, port);
-  const create = (/** @type {string} */ path, value = '') => session.send(OpCode.create, encodeCreateRequest(root + path, value));
+  const create = (/** @type {string} */ path, value = '') =>
+    session.send(OpCode.create, encodeCreateRequest(root + path, value));
   for (const path of ['', '/admin', '/brokers', '/brokers/ids', '/brokers/topics']) await create(path);
   await create('/controller_epoch', '1');
   for (let n = 0; n < partitions; n += REPLICAS_BY_PARTITION.length) {
@@ -38,7 +44,11 @@ async function createKafkaTree(port, root, partitions) {
 }
 
 try {
-  const server = await startApacheServer({ name: 'bench-lenses', options: ['-Xmx1g'], config: { snapCount: '10000000' } });
+  const server = await startApacheServer({
+    name: 'bench-lenses',
+    options: ['-Xmx1g'],
+    config: { snapCount: '10000000' },
+  });
   const rows = [['partitions', 'lens s', 'peak MB', 'export s']];
   for (const partitions of [10_000, 100_000]) {
     const connect = `${LOOPBACK_HOST}:${server.port}`;

@@ -63,7 +63,10 @@ async function measureLive() {
     ['', 'requests', 'its processor ms', "servers' processor ms", 'its MB', 'client median ms', 'client p99 ms'],
   ];
   for (let turn = 0; turn < 2 * TURNS; turn++)
-    rows.push([turn % 2 ? 'with' : 'without', ...(await measureMinute(turn % 2 === 1)).map((value) => value.toFixed(1))]);
+    rows.push([
+      turn % 2 ? 'with' : 'without',
+      ...(await measureMinute(turn % 2 === 1)).map((value) => value.toFixed(1)),
+    ]);
   printTable(rows);
   await ensemble.stop();
 }
@@ -89,7 +92,7 @@ async function measureMonth() {
     ssr: { noExternal: true },
     resolve: { alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' } },
     build: {
-      ssr: 'test/support/monitoring/month.ts',
+      ssr: 'test/support/health/month.ts',
       outDir: tempWorkDirectory,
       emptyOutDir: false,
       target: 'node20',
@@ -117,7 +120,8 @@ async function measureMonth() {
     '6 h': /** @type {number[]} */ ([]),
   };
   for (let turn = 0; turn < 9; turn++)
-    for (const [label, samples] of Object.entries(times)) samples.push(Number(await page.evaluate(buildRedrawScript(label))));
+    for (const [label, samples] of Object.entries(times))
+      samples.push(Number(await page.evaluate(buildRedrawScript(label))));
   printTable([
     ['span', 'click to frame, median ms'],
     ...Object.entries(times).map(([label, samples]) => [label, median(samples).toFixed(0)]),

@@ -10,7 +10,13 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { findFreePort, LOOPBACK_HOST, sleep, spawnTrackedProcess, tempWorkDirectory } from '../scripts/golden/launch.mjs';
+import {
+  findFreePort,
+  LOOPBACK_HOST,
+  sleep,
+  spawnTrackedProcess,
+  tempWorkDirectory,
+} from '../scripts/golden/launch.mjs';
 import { startBenchEnsemble } from './lib/bench-ensemble.mjs';
 import { CLI_PATH, toConnectString, openSession, startHealthMonitor } from './lib/watching.mjs';
 
@@ -162,7 +168,9 @@ await runScenario('a node grows from 700 kB by 5 kB a second', async () => {
     await Promise.all([zk.setData('/grows', Buffer.alloc(bytes), -1), sleepSeconds(5)]);
 });
 await runScenario('two servers are killed', async () => {
-  await Promise.all([await findServerByMode('leader'), await findServerByMode('follower')].map((index) => memberAt(index).stop()));
+  await Promise.all(
+    [await findServerByMode('leader'), await findServerByMode('follower')].map((index) => memberAt(index).stop()),
+  );
 });
 await watch.stop();
 await ensemble.stop();

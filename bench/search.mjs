@@ -10,7 +10,12 @@
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { cleanUpProcessesAndFiles, LOOPBACK_HOST, startApacheServer, tempWorkDirectory } from '../scripts/golden/launch.mjs';
+import {
+  cleanUpProcessesAndFiles,
+  LOOPBACK_HOST,
+  startApacheServer,
+  tempWorkDirectory,
+} from '../scripts/golden/launch.mjs';
 import { encodeCreateRequest, OpCode } from '../scripts/golden/raw.mjs';
 import { PipelinedSession } from '../scripts/lib/pipelined-session.mjs';
 import { launchBrowser, startWebHost } from './lib/app.mjs';

@@ -79,7 +79,12 @@ async function measureStarts() {
   const [apacheMemory, oursMemory] = SERVER_KINDS.map((kind) => median(memory[kind] ?? []));
   return [
     ['start to first answer, ms', apache?.toFixed(0) ?? '', ours?.toFixed(0) ?? '', formatRatio(ours, apache)],
-    ['resident memory after it, MiB', formatMib(apacheMemory ?? 0), formatMib(oursMemory ?? 0), formatRatio(oursMemory, apacheMemory)],
+    [
+      'resident memory after it, MiB',
+      formatMib(apacheMemory ?? 0),
+      formatMib(oursMemory ?? 0),
+      formatRatio(oursMemory, apacheMemory),
+    ],
   ];
 }
 

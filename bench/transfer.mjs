@@ -12,7 +12,12 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { cleanUpProcessesAndFiles, LOOPBACK_HOST, startApacheServer, tempWorkDirectory } from '../scripts/golden/launch.mjs';
+import {
+  cleanUpProcessesAndFiles,
+  LOOPBACK_HOST,
+  startApacheServer,
+  tempWorkDirectory,
+} from '../scripts/golden/launch.mjs';
 import { encodeCreateRequest, OpCode } from '../scripts/golden/raw.mjs';
 import { PipelinedSession } from '../scripts/lib/pipelined-session.mjs';
 import { readCpuMicros, runAndMeasure } from './lib/measured-run.mjs';
@@ -47,7 +52,10 @@ async function createTestTree(port, root, nodes, bytes) {
   for (let n = 1, parent = ''; n < nodes; n++) {
     const group = Math.floor(n / CHILDREN);
     if (n % CHILDREN === 0 || parent === '') parent = `${root}/group-${group}`;
-    await session.send(OpCode.create, encodeCreateRequest(n % CHILDREN === 0 || n === 1 ? parent : `${parent}/node-${n}`, data));
+    await session.send(
+      OpCode.create,
+      encodeCreateRequest(n % CHILDREN === 0 || n === 1 ? parent : `${parent}/node-${n}`, data),
+    );
   }
   await session.close();
 }

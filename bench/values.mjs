@@ -36,7 +36,7 @@ function measure(work) {
   return `${median(runs.map(({ wall }) => wall)).toFixed(0)} (${median(runs.map(({ processor }) => processor)).toFixed(0)})`;
 }
 
-const { openValue, closeValue } = await importBundled('src/core/values/open-value.ts');
+const { openValue, closeValue } = await importBundled('src/core/values/decode-value.ts');
 const { stateJson } = await importBundled('test/support/sample-values.ts');
 const rows = [['', 'JSON, MB', 'open, ms (processor)', 'save, ms (processor)', 'size to the command’s']];
 for (const command of ['gzip', 'zstd', 'lz4']) {

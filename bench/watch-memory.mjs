@@ -27,9 +27,21 @@ const nodePath = (/** @type {number} */ n) => `/watched/n${n}`;
 /** @type {readonly { name: string, sessions: number, request: Request }[]} */
 const cases = [
   { name: 'data, one session', sessions: 1, request: (n) => [OpCode.getData, encodePathAndWatch(nodePath(n), true)] },
-  { name: 'children, one session', sessions: 1, request: (n) => [OpCode.getChildren, encodePathAndWatch(nodePath(n), true)] },
-  { name: 'persistent, one session', sessions: 1, request: (n) => [OpCode.addWatch, encodePathAndInt(nodePath(n), PERSISTENT)] },
-  { name: 'recursive, one session', sessions: 1, request: (n) => [OpCode.addWatch, encodePathAndInt(nodePath(n), RECURSIVE)] },
+  {
+    name: 'children, one session',
+    sessions: 1,
+    request: (n) => [OpCode.getChildren, encodePathAndWatch(nodePath(n), true)],
+  },
+  {
+    name: 'persistent, one session',
+    sessions: 1,
+    request: (n) => [OpCode.addWatch, encodePathAndInt(nodePath(n), PERSISTENT)],
+  },
+  {
+    name: 'recursive, one session',
+    sessions: 1,
+    request: (n) => [OpCode.addWatch, encodePathAndInt(nodePath(n), RECURSIVE)],
+  },
   {
     name: `data, ${sessionCount} sessions on the same nodes`,
     sessions: sessionCount,
@@ -41,7 +53,8 @@ const cases = [
 async function measureBytesPerWatch(kind, { sessions, request }) {
   const inspector = await findFreePort();
   const server = await startBenchServer(kind, `watch-${kind}`, [`--inspect=${LOOPBACK_HOST}:${inspector}`]);
-  const measureLiveBytes = () => (kind === 'apache' ? measureJavaLiveBytes(server.pid) : measureNodeLiveBytes(inspector));
+  const measureLiveBytes = () =>
+    kind === 'apache' ? measureJavaLiveBytes(server.pid) : measureNodeLiveBytes(inspector);
   const openSessions = [];
   for (let i = 0; i < sessions; i++) openSessions.push(await PipelinedSession.open(LOOPBACK_HOST, server.port));
   const [first] = openSessions;

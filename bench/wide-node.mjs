@@ -124,7 +124,10 @@ async function measureFilterAndTable(page, path) {
     text: '00009999',
     until: `[data-key="${path}/child-00009999"]`,
   });
-  await page.evaluate(measureLongestFrame, { selector: `[data-key="${path}"]`, until: '.children .list, .children button' });
+  await page.evaluate(measureLongestFrame, {
+    selector: `[data-key="${path}"]`,
+    until: '.children .list, .children button',
+  });
   await delay(SETTLE_MS / 4);
   const asks = await page.evaluate(() => document.querySelector('.children .list') === null, null);
   const listing = asks
@@ -149,9 +152,17 @@ async function measure(port, path) {
     await delay(SETTLE_MS);
     const bare = await measureRawListingMs(port, path);
     const before = await queryReceivedCount(port);
-    let seen = await page.evaluate(measureClickToRows, { path, selector: `[data-key="${path}"] .twisty`, mayAsk: true });
+    let seen = await page.evaluate(measureClickToRows, {
+      path,
+      selector: `[data-key="${path}"] .twisty`,
+      mayAsk: true,
+    });
     if (seen.asks)
-      seen = await page.evaluate(measureClickToRows, { path, selector: `[data-key="${path}//note"] .action`, mayAsk: false });
+      seen = await page.evaluate(measureClickToRows, {
+        path,
+        selector: `[data-key="${path}//note"] .action`,
+        mayAsk: false,
+      });
     const requests = (await queryReceivedCount(port)) - before - 1;
     const opened = readLargestRendererBytes();
     const scrolling = Math.max(...(await page.evaluate(scrollThrough, 120)));

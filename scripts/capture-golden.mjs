@@ -15,7 +15,12 @@ import { runRawRequestScenario } from './golden/handmade.mjs';
 import { cleanUpProcessesAndFiles, sendFourLetterCommand, startApacheServer } from './golden/launch.mjs';
 import { OpCode } from './golden/raw.mjs';
 import { startRecordingProxy } from './golden/recorder.mjs';
-import { captureForbiddenRequests, captureReadOnlyTraffic, captureReconfigTraffic, captureSaslTraffic } from './golden/special.mjs';
+import {
+  captureForbiddenRequests,
+  captureReadOnlyTraffic,
+  captureReconfigTraffic,
+  captureSaslTraffic,
+} from './golden/special.mjs';
 
 /** @typedef {import('./golden/recorder.mjs').Entry} Entry */
 
@@ -102,7 +107,9 @@ function checkCoverage() {
     const requiredDirections = /** @type {const} */ (['request', 'response']).filter(
       (direction) => direction === 'request' || !opcodesWithoutReply.has(code),
     );
-    return requiredDirections.filter((direction) => !directions.has(direction)).map((direction) => `${name} ${direction}`);
+    return requiredDirections
+      .filter((direction) => !directions.has(direction))
+      .map((direction) => `${name} ${direction}`);
   });
   if (missing.length > 0) throw new Error(`not captured: ${missing.join(', ')}`);
 }

@@ -106,7 +106,11 @@ async function runClients() {
   const ports = [];
   for (const id of ids) if (await sendFourLetterCommand(serverOf(id).port, 'ruok')) ports.push(serverOf(id).port);
   const script = fileURLToPath(new URL('golden/quorum_clients.py', import.meta.url));
-  const client = spawnTrackedProcess('/usr/bin/python3', [script, ...ports.map(String)], ['ignore', 'inherit', 'inherit']);
+  const client = spawnTrackedProcess(
+    '/usr/bin/python3',
+    [script, ...ports.map(String)],
+    ['ignore', 'inherit', 'inherit'],
+  );
   const [code] = /** @type {[number | null]} */ (await once(client, 'exit'));
   if (code !== 0) throw new Error(`the clients ended with ${code}`);
 }

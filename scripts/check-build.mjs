@@ -54,7 +54,9 @@ reportCheckResult(
   'build',
   [
     ...missing.map((file) => `${file}: missing`),
-    ...Object.entries(ALLOWED_PACKAGES_BY_ENTRY).flatMap(([entry, packages]) => checkEntryImports(root, entry, packages)),
+    ...Object.entries(ALLOWED_PACKAGES_BY_ENTRY).flatMap(([entry, packages]) =>
+      checkEntryImports(root, entry, packages),
+    ),
   ],
   `${Object.keys(ALLOWED_PACKAGES_BY_ENTRY).length} entries load nothing from node_modules`,
 );

@@ -32,7 +32,8 @@ export function checkLayers(root) {
   const files = listFilesRecursively(root, 'src').filter(isSourceFile);
   if (files.length === 0) problems.push(`src/: no source file below ${root}`);
   for (const file of files) {
-    if (!findLayer(file) || getFolderRank(file) === -1) problems.push(`${file}: scripts/layers.mjs has no layer for it`);
+    if (!findLayer(file) || getFolderRank(file) === -1)
+      problems.push(`${file}: scripts/layers.mjs has no layer for it`);
     if (!/\.(ts|vue)$/.test(file)) problems.push(`${file}: sources must be .ts or .vue files`);
     graph.set(file, checkFile(root, file, problems));
   }

@@ -5,7 +5,14 @@
  */
 import ts from 'typescript';
 import { reportCheckResult, getRepositoryRootFromArgs } from './lib/check-command.mjs';
-import { listFilesRecursively, isSourceFile, getLineNumber, parseScriptBlocks, readRepositoryFile, walkAst } from './lib/sources.mjs';
+import {
+  listFilesRecursively,
+  isSourceFile,
+  getLineNumber,
+  parseScriptBlocks,
+  readRepositoryFile,
+  walkAst,
+} from './lib/sources.mjs';
 import { findLayer } from './layers.mjs';
 
 const MAX_FILE_LINES = 400;

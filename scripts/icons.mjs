@@ -124,7 +124,9 @@ function encodeIco(entries) {
   return Buffer.concat([header, ...images]);
 }
 
-const iconsBySize = await renderIcon([...new Set([...THEME_SIZES, ...WINDOWS_SIZES, ...MAC_TYPES.map(([, size]) => size)])]);
+const iconsBySize = await renderIcon([
+  ...new Set([...THEME_SIZES, ...WINDOWS_SIZES, ...MAC_TYPES.map(([, size]) => size)]),
+]);
 /** @param {number} size */
 const iconOf = (size) => /** @type {IconImage} */ (iconsBySize.get(size));
 /** @param {string} file @param {Buffer} bytes */

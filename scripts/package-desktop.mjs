@@ -99,7 +99,8 @@ function useSystemTools() {
  */
 function selectElectron(args) {
   if (args.some((arg) => arg.includes('.electronDist'))) return [];
-  const isNative = args.includes('--linux') && ARCHITECTURES.every((one) => args.includes(`--${one}`) === (one === arch));
+  const isNative =
+    args.includes('--linux') && ARCHITECTURES.every((one) => args.includes(`--${one}`) === (one === arch));
   const electron = isNative ? findElectron() : undefined;
   if (electron === undefined) {
     log('Electron is downloaded unless it is cached. To use a mirror, set ELECTRON_MIRROR (docs/install.md).');
@@ -130,9 +131,14 @@ function listPackedFiles() {
 /** Assembles the app and its dependencies in the staging directory. @param {string} system */
 function stageApp(system) {
   for (const file of listPackedFiles()) cpSync(join(root, file), join(app, file));
-  const { name, version, description, license, type, main, optionalDependencies } = readJson(join(root, 'package.json'));
+  const { name, version, description, license, type, main, optionalDependencies } = readJson(
+    join(root, 'package.json'),
+  );
   const keychain = '@napi-rs/keyring';
-  const keychains = [keychain, ...ARCHITECTURES.map((architecture) => `${keychain}-${NATIVE_PACKAGE_SUFFIXES[system]?.(architecture)}`)];
+  const keychains = [
+    keychain,
+    ...ARCHITECTURES.map((architecture) => `${keychain}-${NATIVE_PACKAGE_SUFFIXES[system]?.(architecture)}`),
+  ];
   const manifest = {
     name,
     version,

@@ -81,7 +81,8 @@ function handleResultLine(line) {
   totals.answers += run.answers ?? 0;
   totals.readOnlyAnswers += run.readOnlyAnswers ?? 0;
   totals.reconfigurations += run.reconfigurations ?? 0;
-  for (const syncMode of /** @type {const} */ (['diff', 'trunc', 'snap'])) totals[syncMode] += run.syncs?.[syncMode] ?? 0;
+  for (const syncMode of /** @type {const} */ (['diff', 'trunc', 'snap']))
+    totals[syncMode] += run.syncs?.[syncMode] ?? 0;
   const trace = (run.trace ?? []).join('\n');
   if (singleSeed !== undefined) console.log(trace);
   if (run.violations.length === 0) return;

@@ -79,7 +79,9 @@ function findSoakFiles() {
   return readdirSync(join(repositoryRoot, 'test'), { recursive: true, encoding: 'utf8' })
     .map((file) => `test/${file.replaceAll(sep, '/')}`)
     .filter((file) => file.endsWith('.test.ts'))
-    .filter((file) => file.endsWith('.soak.test.ts') || /\/soak\.ts';/.test(readFileSync(join(repositoryRoot, file), 'utf8')));
+    .filter(
+      (file) => file.endsWith('.soak.test.ts') || /\/soak\.ts';/.test(readFileSync(join(repositoryRoot, file), 'utf8')),
+    );
 }
 
 /** @param {string[]} filters Substrings of file paths. If the list is empty, every soak test runs. */

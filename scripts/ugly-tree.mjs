@@ -168,7 +168,8 @@ export function* generateEdgeCaseTree({ nodes, seed, depth, big, schemes, ttl })
 }
 
 /** The names are short because a getChildren reply that lists all of them must stay below 1 MB. @param {number} i */
-const getWideChildName = (i) => (i % 10 === 0 ? `é ${i}` : i % 10 === 1 ? `%${i}` : `c${i.toString().padStart(7, '0')}`);
+const getWideChildName = (i) =>
+  i % 10 === 0 ? `é ${i}` : i % 10 === 1 ? `%${i}` : `c${i.toString().padStart(7, '0')}`;
 
 /** @param {ReturnType<typeof createRandom>} random @param {number} count */
 function generateUnusualName(random, count) {
@@ -203,7 +204,8 @@ function generateData(random, count) {
 function toCreateRequest(root, { path, data, acl, kind }) {
   const full = path === '' ? root : root === '/' ? `/${path}` : `${root}/${path}`;
   if (kind === 'container') return [OpCode.createContainer, encodeCreateRequest(full, data, 4, acl)];
-  if (kind === 'ttl') return [OpCode.createTTL, Buffer.concat([encodeCreateRequest(full, data, 5, acl), encodeLong(TTL_MS)])];
+  if (kind === 'ttl')
+    return [OpCode.createTTL, Buffer.concat([encodeCreateRequest(full, data, 5, acl), encodeLong(TTL_MS)])];
   return [OpCode.create, encodeCreateRequest(full, data, 0, acl)];
 }
 

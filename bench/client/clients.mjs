@@ -23,9 +23,14 @@ const benchDirectory = import.meta.dirname;
 
 /** @param {string} name @returns {[string, string[]]} */
 function buildCommandLine(name) {
-  if (name === 'kazoo') return [process.env['KAZOO_PYTHON'] ?? '/usr/bin/python3', [join(benchDirectory, 'kazoo_load.py')]];
+  if (name === 'kazoo')
+    return [process.env['KAZOO_PYTHON'] ?? '/usr/bin/python3', [join(benchDirectory, 'kazoo_load.py')]];
   // By default, Apache's client rejects a reply larger than 1 MB.
-  if (name === 'java') return ['java', ['-Djute.maxbuffer=268435456', '-cp', getZooKeeperClasspath(), join(benchDirectory, 'JavaLoad.java')]];
+  if (name === 'java')
+    return [
+      'java',
+      ['-Djute.maxbuffer=268435456', '-cp', getZooKeeperClasspath(), join(benchDirectory, 'JavaLoad.java')],
+    ];
   return [process.execPath, [join(benchDirectory, 'node-load.mjs'), name]];
 }
 
@@ -70,7 +75,10 @@ async function startClient(name, clientArgs) {
  */
 export async function startBenchClients(names, server, valueBytes) {
   if (names.some((name) => NPM_CLIENTS.includes(name) && !existsSync(join(benchDirectory, 'node_modules', name)))) {
-    spawnSync('npm', ['install', '--no-package-lock', '--no-audit', '--no-fund'], { cwd: benchDirectory, stdio: 'inherit' });
+    spawnSync('npm', ['install', '--no-package-lock', '--no-audit', '--no-fund'], {
+      cwd: benchDirectory,
+      stdio: 'inherit',
+    });
   }
   const started = await Promise.allSettled(names.map((name) => startClient(name, [server, String(valueBytes)])));
   for (const each of started) if (each.status === 'rejected') console.log(`missing: ${each.reason.message}`);

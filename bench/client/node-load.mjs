@@ -8,7 +8,14 @@ import { once } from 'node:events';
 import { createRequire } from 'node:module';
 import { connect } from 'node:net';
 import { createInterface } from 'node:readline';
-import { encodeConnectRequest, encodeCreateRequest, encodeInt, OpCode, encodePathAndWatch, encodeSetDataRequest } from '../../scripts/golden/raw.mjs';
+import {
+  encodeConnectRequest,
+  encodeCreateRequest,
+  encodeInt,
+  OpCode,
+  encodePathAndWatch,
+  encodeSetDataRequest,
+} from '../../scripts/golden/raw.mjs';
 
 /** @typedef {(failure?: unknown) => void} Done */
 /**

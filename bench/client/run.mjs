@@ -47,7 +47,12 @@ const loads = [
       path: operation === 'create' ? '/made/node-' : '/value',
     })),
   ),
-  ...childCounts.map((names) => ({ label: `list of ${names}`, operation: 'list', inFlight: 1, path: `/wide-${names}` })),
+  ...childCounts.map((names) => ({
+    label: `list of ${names}`,
+    operation: 'list',
+    inFlight: 1,
+    path: `/wide-${names}`,
+  })),
 ];
 
 /** @param {number} port */
@@ -63,7 +68,11 @@ async function createTestNodes(port) {
 async function measureInTurns(clients, load) {
   const ms = Number(values.ms);
   for (const client of clients) {
-    for (let turns = load.inFlight === 1 ? 2 : MAX_WARM_UP_TURNS, done = 0; turns > 0 && done < WARM_UP_OPERATIONS; turns--)
+    for (
+      let turns = load.inFlight === 1 ? 2 : MAX_WARM_UP_TURNS, done = 0;
+      turns > 0 && done < WARM_UP_OPERATIONS;
+      turns--
+    )
       done += (await client.run(load, ms)).operations;
   }
   const each = clients.map((client) => ({ client, runs: /** @type {import('./clients.mjs').Figures[]} */ ([]) }));
@@ -82,7 +91,10 @@ try {
   const names = clients.map(({ name }) => name);
   const formatCells = (/** @type {number[]} */ measurements) => [
     ...measurements.map((measurement) => measurement.toFixed(measurement < 100 ? 1 : 0)),
-    formatRatio(measurements[names.indexOf('zooscope')], measurements[names.indexOf('node-zookeeper-client')]).replace('NaN', '–'),
+    formatRatio(measurements[names.indexOf('zooscope')], measurements[names.indexOf('node-zookeeper-client')]).replace(
+      'NaN',
+      '–',
+    ),
   ];
   const headers = [...names, 'ours to node-zookeeper-client'];
   const rateRows = [['operations a second', ...headers]];

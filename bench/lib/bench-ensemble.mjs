@@ -22,7 +22,8 @@ const POLL_MS = 5;
  */
 async function writeConfigFiles(directory, ports, settings) {
   const lines = [];
-  for (const id of SERVER_IDS) lines.push(`server.${id}=${LOOPBACK_HOST}:${await findFreePort()}:${await findFreePort()}`);
+  for (const id of SERVER_IDS)
+    lines.push(`server.${id}=${LOOPBACK_HOST}:${await findFreePort()}:${await findFreePort()}`);
   for (const [index, id] of SERVER_IDS.entries()) {
     const home = join(directory, `server-${id}`);
     const dataDir = join(home, 'data');
@@ -75,7 +76,8 @@ export async function startBenchEnsemble(kind, name, nodeOptions = [], settings 
     for (;;) {
       const found = await poll();
       if (found !== null) return found;
-      if (performance.now() > deadline) throw new Error(homes.map((home) => readServerLog(home).slice(-1500)).join('\n---\n'));
+      if (performance.now() > deadline)
+        throw new Error(homes.map((home) => readServerLog(home).slice(-1500)).join('\n---\n'));
       await sleep(POLL_MS);
     }
   };

@@ -7,11 +7,19 @@ import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, write
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { getZooKeeperClasspath, findFreePort, LOOPBACK_HOST, sleep, spawnTrackedProcess, tempWorkDirectory } from '../../scripts/golden/launch.mjs';
+import {
+  getZooKeeperClasspath,
+  findFreePort,
+  LOOPBACK_HOST,
+  sleep,
+  spawnTrackedProcess,
+  tempWorkDirectory,
+} from '../../scripts/golden/launch.mjs';
 import { readCpuMicros } from './measured-run.mjs';
 
 /** The entry point of the built server. The environment variable ZOOSCOPE_SERVER overrides it. */
-const SERVER_ENTRY = process.env['ZOOSCOPE_SERVER'] ?? fileURLToPath(new URL('../../out/main/server.js', import.meta.url));
+const SERVER_ENTRY =
+  process.env['ZOOSCOPE_SERVER'] ?? fileURLToPath(new URL('../../out/main/server.js', import.meta.url));
 /** The default heap size of zkServer.sh. */
 const APACHE_OPTIONS = ['-Xmx1000m'];
 const REPLY_TIMEOUT_MS = 250;
@@ -23,7 +31,13 @@ function buildCommandLine(kind, configFile, nodeOptions) {
   if (kind === 'apache') {
     return [
       'java',
-      [...APACHE_OPTIONS, '-cp', getZooKeeperClasspath(), 'org.apache.zookeeper.server.quorum.QuorumPeerMain', configFile],
+      [
+        ...APACHE_OPTIONS,
+        '-cp',
+        getZooKeeperClasspath(),
+        'org.apache.zookeeper.server.quorum.QuorumPeerMain',
+        configFile,
+      ],
     ];
   }
   if (!existsSync(SERVER_ENTRY)) throw new Error(`${SERVER_ENTRY} is not there: npm run build first`);

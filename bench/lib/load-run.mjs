@@ -39,7 +39,11 @@ export async function runLoad(target, overrides) {
     prefix: `r${++runs}-`,
     ...overrides,
   };
-  const child = spawnTrackedProcess(process.execPath, [LOAD_CLIENT_PATH, JSON.stringify(load)], ['pipe', 'pipe', 'inherit']);
+  const child = spawnTrackedProcess(
+    process.execPath,
+    [LOAD_CLIENT_PATH, JSON.stringify(load)],
+    ['pipe', 'pipe', 'inherit'],
+  );
   let out = '';
   const cpuBefore = target.cpuMicros();
   child.stdout?.setEncoding('utf8').on('data', (text) => (out += text));
@@ -69,7 +73,12 @@ export async function createLoadNodes({ ports: [port = 0] }, dataBytes = DATA_BY
   const session = await PipelinedSession.open(LOOPBACK_HOST, port);
   const names = (/** @type {string} */ start, /** @type {number} */ length) =>
     Array.from({ length }, (_, n) => `${start}${n}`);
-  const paths = [LOAD_PARENT_PATH, WIDE_NODE_PATH, ...names(`${LOAD_PARENT_PATH}/`, NODE_COUNT), ...names(`${WIDE_NODE_PATH}/member-00000000`, WIDE_NODE_CHILD_COUNT)];
+  const paths = [
+    LOAD_PARENT_PATH,
+    WIDE_NODE_PATH,
+    ...names(`${LOAD_PARENT_PATH}/`, NODE_COUNT),
+    ...names(`${WIDE_NODE_PATH}/member-00000000`, WIDE_NODE_CHILD_COUNT),
+  ];
   for (const path of paths) await session.send(OpCode.create, encodeCreateRequest(path, 'd'.repeat(dataBytes)));
   await session.close();
 }

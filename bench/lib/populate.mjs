@@ -34,7 +34,9 @@ export async function createWideNode(port, parent, children) {
   for (let at = 0; at < children; at += BATCH_SIZE) {
     const operations = [];
     for (let n = at; n < Math.min(at + BATCH_SIZE, children); n++) {
-      operations.push(/** @type {const} */ ([CREATE, encodeCreateRequest(`${parent}/child-${String(n).padStart(8, '0')}`)]));
+      operations.push(
+        /** @type {const} */ ([CREATE, encodeCreateRequest(`${parent}/child-${String(n).padStart(8, '0')}`)]),
+      );
     }
     await request(MULTI, encodeMultiRequest(operations));
   }
@@ -65,7 +67,9 @@ export async function measureRawListingMs(port, path) {
     });
   await exchange(encodeConnectRequest());
   const beganMs = performance.now();
-  await exchange(Buffer.concat([encodeInt(1), encodeInt(GET_CHILDREN2), encodeInt(path.length), Buffer.from(path), Buffer.of(0)]));
+  await exchange(
+    Buffer.concat([encodeInt(1), encodeInt(GET_CHILDREN2), encodeInt(path.length), Buffer.from(path), Buffer.of(0)]),
+  );
   const ms = performance.now() - beganMs;
   await exchange(Buffer.concat([encodeInt(2), encodeInt(CLOSE_SESSION)]));
   socket.destroy();

@@ -18,7 +18,11 @@ export async function startLatencyProbe(host, port) {
   /** @type {{ read: number[], write: number[] }} */
   let times = { read: [], write: [] };
   let ended = false;
-  const timeRequest = async (/** @type {number[]} */ into, /** @type {number} */ type, /** @type {Uint8Array} */ body) => {
+  const timeRequest = async (
+    /** @type {number[]} */ into,
+    /** @type {number} */ type,
+    /** @type {Uint8Array} */ body,
+  ) => {
     const beganMs = performance.now();
     await session.send(type, body);
     await session.waitForReplies();

@@ -87,7 +87,11 @@ export class ContinuousWriter {
       socket.setTimeout(timeoutMs, () => socket.destroy());
       return Promise.race([answer, closed]);
     };
-    const connectRequest = encodeConnectRequest({ timeoutMs: 30_000, sessionId: this.#sessionId, password: this.#password });
+    const connectRequest = encodeConnectRequest({
+      timeoutMs: 30_000,
+      sessionId: this.#sessionId,
+      password: this.#password,
+    });
     const connectResponse = await sendAndWait(connectRequest, HANDSHAKE_TIMEOUT_MS);
     if (connectResponse !== null) {
       this.#sessionId = connectResponse.readBigInt64BE(8);

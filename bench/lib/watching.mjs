@@ -22,7 +22,11 @@ export const openSession = async (hosts) =>
 
 /** @param {readonly string[]} args @param {(line: Record<string, unknown>) => void} onLine */
 export function startHealthMonitor(args, onLine) {
-  const child = spawnTrackedProcess(process.execPath, [CLI_PATH, 'watch', ...args, '--json'], ['ignore', 'pipe', 'inherit']);
+  const child = spawnTrackedProcess(
+    process.execPath,
+    [CLI_PATH, 'watch', ...args, '--json'],
+    ['ignore', 'pipe', 'inherit'],
+  );
   createInterface({ input: /** @type {import('node:stream').Readable} */ (child.stdout) }).on('line', (line) =>
     onLine(JSON.parse(line)),
   );

@@ -180,7 +180,11 @@ export async function runKazooScenario(recorder) {
  */
 export async function startKazooDriver(target, auth) {
   const file = fileURLToPath(new URL('../../test/support/kazoo_driver.py', import.meta.url));
-  const child = spawnTrackedProcess(process.env['KAZOO_PYTHON'] ?? '/usr/bin/python3', ['-u', file], ['pipe', 'pipe', 'inherit']);
+  const child = spawnTrackedProcess(
+    process.env['KAZOO_PYTHON'] ?? '/usr/bin/python3',
+    ['-u', file],
+    ['pipe', 'pipe', 'inherit'],
+  );
   if (child.stdout === null) throw new Error('no pipe from kazoo');
   const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
   /** @param {string} name @param {object} args */
@@ -191,7 +195,11 @@ export async function startKazooDriver(target, auth) {
     return JSON.parse(value);
   };
   target.label?.('kazoo: connect');
-  const connectReply = await call('connect', { hosts: `${LOOPBACK_HOST}:${target.port}`, timeout: 30, auth: auth ?? null });
+  const connectReply = await call('connect', {
+    hosts: `${LOOPBACK_HOST}:${target.port}`,
+    timeout: 30,
+    auth: auth ?? null,
+  });
   if (connectReply.error) throw new Error(`kazoo cannot connect: ${connectReply.error.message}`);
   return {
     call,

@@ -86,17 +86,30 @@ async function recordCreates(a) {
   await a.request('create ephemeral sequential', OpCode.create, encodeCreateRequest('/raw/both-', 'b', 3));
   await a.request('create with null data', OpCode.create, encodeCreateRequest('/raw/null', null));
   await a.request('create with empty data', OpCode.create, encodeCreateRequest('/raw/empty', ''));
-  await a.request('create with binary data', OpCode.create, encodeCreateRequest('/raw/binary', Buffer.from([0, 1, 127, 128, 255])));
-  await a.request('create with a name outside ASCII', OpCode.create, encodeCreateRequest('/raw/grüße-データ', 'ÄÖÜ 😀'));
+  await a.request(
+    'create with binary data',
+    OpCode.create,
+    encodeCreateRequest('/raw/binary', Buffer.from([0, 1, 127, 128, 255])),
+  );
+  await a.request(
+    'create with a name outside ASCII',
+    OpCode.create,
+    encodeCreateRequest('/raw/grüße-データ', 'ÄÖÜ 😀'),
+  );
   await a.request('create2 persistent', OpCode.create2, encodeCreateRequest('/raw/create2', 'two'));
   await a.request('create2 ephemeral', OpCode.create2, encodeCreateRequest('/raw/create2-ephemeral', 'two', 1));
   await a.request('create2 sequential', OpCode.create2, encodeCreateRequest('/raw/create2-', 'two', 2));
   await a.request('createContainer', OpCode.createContainer, encodeCreateRequest('/raw/container', 'c', 4));
   await a.request('create a child of the container', OpCode.create, encodeCreateRequest('/raw/container/child', ''));
   await a.request('createTTL', OpCode.createTTL, encodeCreateTtlRequest('/raw/ttl', 't', 5, 86_400_000n));
-  await a.request('createTTL sequential', OpCode.createTTL, encodeCreateTtlRequest('/raw/ttl-', 't', 6, 0xffffffffffn), {
-    note: 'the longest ttl there is, 2^40 - 1 ms',
-  });
+  await a.request(
+    'createTTL sequential',
+    OpCode.createTTL,
+    encodeCreateTtlRequest('/raw/ttl-', 't', 6, 0xffffffffffn),
+    {
+      note: 'the longest ttl there is, 2^40 - 1 ms',
+    },
+  );
   await a.request(
     'create with several ACL entries',
     OpCode.create,
@@ -118,17 +131,25 @@ async function recordCreateErrors(a) {
   await a.request('create: BadArguments for the flags', OpCode.create, encodeCreateRequest('/raw/flags', '', 9));
   await a.request('create: InvalidACL, empty', OpCode.create, encodeCreateRequest('/raw/bad', '', 0, []));
   await a.request('create: InvalidACL, null', OpCode.create, encodeCreateRequest('/raw/bad', '', 0, null));
-  await a.request('create: InvalidACL, unknown scheme', OpCode.create, encodeCreateRequest('/raw/bad', '', 0, [[31, 'nothing', 'x']]));
+  await a.request(
+    'create: InvalidACL, unknown scheme',
+    OpCode.create,
+    encodeCreateRequest('/raw/bad', '', 0, [[31, 'nothing', 'x']]),
+  );
   await a.request('create: BadArguments for TTL flags', OpCode.create, encodeCreateRequest('/raw/bad', '', 5));
   await a.request('createTTL: BadArguments for ttl 0', OpCode.createTTL, encodeCreateTtlRequest('/raw/bad', '', 5, 0n));
-  await a.request('create: MarshallingError', OpCode.create, encodeInt(1000), { note: 'the body ends before the record does' });
+  await a.request('create: MarshallingError', OpCode.create, encodeInt(1000), {
+    note: 'the body ends before the record does',
+  });
 }
 
 /** @param {RawClient} a */
 async function recordReads(a) {
   await a.request('exists', OpCode.exists, encodePathAndWatch('/raw'));
   await a.request('exists: ephemeral', OpCode.exists, encodePathAndWatch('/raw/ephemeral'));
-  await a.request('exists: container', OpCode.exists, encodePathAndWatch('/raw/container'), { note: 'ephemeralOwner is 0' });
+  await a.request('exists: container', OpCode.exists, encodePathAndWatch('/raw/container'), {
+    note: 'ephemeralOwner is 0',
+  });
   await a.request('exists: NoNode', OpCode.exists, encodePathAndWatch('/missing'));
   await a.request('getData', OpCode.getData, encodePathAndWatch('/raw'));
   await a.request('getData: null', OpCode.getData, encodePathAndWatch('/raw/null'));
@@ -167,9 +188,17 @@ async function recordWrites(a) {
   await a.request('quota: limits', OpCode.create, encodeCreateRequest('/zookeeper/quota/raw', ''));
   await a.request('quota: node', OpCode.create, encodeCreateRequest('/raw/limited', 'x'));
   await a.request('quota: limits parent', OpCode.create, encodeCreateRequest('/zookeeper/quota/raw/limited', ''));
-  await a.request('quota: stats', OpCode.create, encodeCreateRequest('/zookeeper/quota/raw/limited/zookeeper_stats', 'count=1,bytes=1'));
+  await a.request(
+    'quota: stats',
+    OpCode.create,
+    encodeCreateRequest('/zookeeper/quota/raw/limited/zookeeper_stats', 'count=1,bytes=1'),
+  );
   const limits = 'count=-1,bytes=-1=;byteHardLimit=5;countHardLimit=3';
-  await a.request('quota: hard limits', OpCode.create, encodeCreateRequest('/zookeeper/quota/raw/limited/zookeeper_limits', limits));
+  await a.request(
+    'quota: hard limits',
+    OpCode.create,
+    encodeCreateRequest('/zookeeper/quota/raw/limited/zookeeper_limits', limits),
+  );
   await a.request('setData: QuotaExceeded', OpCode.setData, encodeSetDataRequest('/raw/limited', 'longer than five'));
 }
 
@@ -195,7 +224,9 @@ async function recordAcls(a, b) {
       [1, 'world', 'anyone'],
     ]),
   );
-  await b.request('getACL masked', OpCode.getACL, encodeString('/raw/readable'), { note: 'without ADMIN the digest shows as x' });
+  await b.request('getACL masked', OpCode.getACL, encodeString('/raw/readable'), {
+    note: 'without ADMIN the digest shows as x',
+  });
   await b.request('getData: NoAuth', OpCode.getData, encodePathAndWatch('/raw/acl'));
   await b.request('getChildren: NoAuth', OpCode.getChildren, encodePathAndWatch('/raw/acl'));
   await b.request('setData: NoAuth', OpCode.setData, encodeSetDataRequest('/raw/acl', ''));
@@ -299,7 +330,9 @@ async function recordWatches(a, b) {
 
   await a.request('addWatch persistent', OpCode.addWatch, encodePathAndInt('/raw/w', 0));
   await a.request('addWatch persistent recursive', OpCode.addWatch, encodePathAndInt('/raw/r', 1));
-  await a.request('addWatch: MarshallingError', OpCode.addWatch, encodePathAndInt('/raw/w', 7), { note: 'there is no mode 7' });
+  await a.request('addWatch: MarshallingError', OpCode.addWatch, encodePathAndInt('/raw/w', 7), {
+    note: 'there is no mode 7',
+  });
   await b.request('persistent: child created', OpCode.create, encodeCreateRequest('/raw/w/p', ''));
   await a.waitForNotifications(1);
   await b.request('persistent: data changed', OpCode.setData, encodeSetDataRequest('/raw/w', '2'));
@@ -405,10 +438,19 @@ export async function runForbiddenRequestScenario(recorder) {
     note: 'answered with a second ConnectResponse, without a reply header',
   });
   await a.request('deleteContainer sent by a client', OpCode.deleteContainer, encodeString('/nothing'));
-  await a.request('create through op 1 with container flags', OpCode.create, encodeCreateRequest('/as-container', '', 4));
-  await a.request('create through op 1 with TTL flags: Unimplemented', OpCode.create, encodeCreateRequest('/as-ttl', '', 5), {
-    note: 'extendedTypesEnabled is off here',
-  });
+  await a.request(
+    'create through op 1 with container flags',
+    OpCode.create,
+    encodeCreateRequest('/as-container', '', 4),
+  );
+  await a.request(
+    'create through op 1 with TTL flags: Unimplemented',
+    OpCode.create,
+    encodeCreateRequest('/as-ttl', '', 5),
+    {
+      note: 'extendedTypesEnabled is off here',
+    },
+  );
   await a.request('createTTL: Unimplemented', OpCode.createTTL, encodeCreateTtlRequest('/ttl', '', 5, 1000n), {
     note: 'extendedTypesEnabled is off here',
   });
@@ -421,8 +463,13 @@ export async function runForbiddenRequestScenario(recorder) {
   const negative = new RawClient(recorder);
   await negative.connect('session for a body that is not jute');
   await negative.request('multiRead: MarshallingError', OpCode.multiRead, EMPTY_BODY, { note: 'no body at all' });
-  await negative.request('getData: MarshallingError', OpCode.getData, Buffer.concat([encodeInt(-2), encodeBool(false)]), {
-    note: 'string length -2',
-  });
+  await negative.request(
+    'getData: MarshallingError',
+    OpCode.getData,
+    Buffer.concat([encodeInt(-2), encodeBool(false)]),
+    {
+      note: 'string length -2',
+    },
+  );
   await negative.disconnect();
 }

@@ -58,17 +58,21 @@ export const encodeLong = (value) => {
 /** @param {boolean} value */
 export const encodeBool = (value) => Buffer.of(value ? 1 : 0);
 /** @param {Uint8Array | null} value */
-export const encodeBuffer = (value) => (value === null ? encodeInt(-1) : Buffer.concat([encodeInt(value.length), value]));
+export const encodeBuffer = (value) =>
+  value === null ? encodeInt(-1) : Buffer.concat([encodeInt(value.length), value]);
 /** @param {string | null} value */
 export const encodeString = (value) => encodeBuffer(value === null ? null : Buffer.from(value, 'utf8'));
 /** @param {readonly Uint8Array[] | null} items */
-export const encodeVector = (items) => (items === null ? encodeInt(-1) : Buffer.concat([encodeInt(items.length), ...items]));
+export const encodeVector = (items) =>
+  items === null ? encodeInt(-1) : Buffer.concat([encodeInt(items.length), ...items]);
 /** @param {readonly string[]} items */
 export const encodeStringVector = (items) => encodeVector(items.map(encodeString));
 /** @param {readonly Acl[] | null} acls */
 export const encodeAclVector = (acls) =>
   encodeVector(
-    acls === null ? null : acls.map(([perms, scheme, id]) => Buffer.concat([encodeInt(perms), encodeString(scheme), encodeString(id)])),
+    acls === null
+      ? null
+      : acls.map(([perms, scheme, id]) => Buffer.concat([encodeInt(perms), encodeString(scheme), encodeString(id)])),
   );
 
 /** @param {string | Uint8Array | null} data */
@@ -84,15 +88,18 @@ const encodeData = (data) => encodeBuffer(typeof data === 'string' ? Buffer.from
 export const encodeCreateRequest = (path, data = '', flags = 0, acls = OPEN_ACL) =>
   Buffer.concat([encodeString(path), encodeData(data), encodeAclVector(acls), encodeInt(flags)]);
 /** @param {string} path @param {string} data @param {number} flags @param {bigint} ttl */
-export const encodeCreateTtlRequest = (path, data, flags, ttl) => Buffer.concat([encodeCreateRequest(path, data, flags), encodeLong(ttl)]);
+export const encodeCreateTtlRequest = (path, data, flags, ttl) =>
+  Buffer.concat([encodeCreateRequest(path, data, flags), encodeLong(ttl)]);
 /** @param {string} path @param {boolean} [watch] */
 export const encodePathAndWatch = (path, watch = false) => Buffer.concat([encodeString(path), encodeBool(watch)]);
 /** @param {string} path @param {number} number */
 export const encodePathAndInt = (path, number) => Buffer.concat([encodeString(path), encodeInt(number)]);
 /** @param {string} path @param {string | Uint8Array | null} data @param {number} [version] */
-export const encodeSetDataRequest = (path, data, version = -1) => Buffer.concat([encodeString(path), encodeData(data), encodeInt(version)]);
+export const encodeSetDataRequest = (path, data, version = -1) =>
+  Buffer.concat([encodeString(path), encodeData(data), encodeInt(version)]);
 /** @param {string} path @param {readonly Acl[] | null} acls @param {number} [version] */
-export const encodeSetAclRequest = (path, acls, version = -1) => Buffer.concat([encodeString(path), encodeAclVector(acls), encodeInt(version)]);
+export const encodeSetAclRequest = (path, acls, version = -1) =>
+  Buffer.concat([encodeString(path), encodeAclVector(acls), encodeInt(version)]);
 /** @param {string} scheme @param {string} credential */
 export const encodeAuthPacket = (scheme, credential) =>
   Buffer.concat([encodeInt(0), encodeString(scheme), encodeBuffer(Buffer.from(credential, 'utf8'))]);
@@ -115,7 +122,14 @@ export const encodeReconfigRequest = (joining, leaving, members, from) =>
 export function encodeConnectRequest(options = {}) {
   const { timeoutMs = 30_000, sessionId = 0n, password = Buffer.alloc(16), lastZxid = 0n, readOnly = false } = options;
   const tail = readOnly === 'omit' ? [] : [encodeBool(readOnly)];
-  return Buffer.concat([encodeInt(0), encodeLong(lastZxid), encodeInt(timeoutMs), encodeLong(sessionId), encodeBuffer(password), ...tail]);
+  return Buffer.concat([
+    encodeInt(0),
+    encodeLong(lastZxid),
+    encodeInt(timeoutMs),
+    encodeLong(sessionId),
+    encodeBuffer(password),
+    ...tail,
+  ]);
 }
 
 /** A client connection that sends manually encoded frames through a recording proxy. */

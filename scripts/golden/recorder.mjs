@@ -122,8 +122,12 @@ export class RecordingProxy {
     const server = connect({ host: LOOPBACK_HOST, port: this.#upstreamPort, noDelay: true });
     /** @type {Map<number, PendingRequest[]>} */
     const pendingByXid = new Map();
-    const fromClient = createFrameSplitter((payload, index) => this.#onClientFrame(connection, index, payload, pendingByXid));
-    const fromServer = createFrameSplitter((payload, index) => this.#onServerFrame(connection, index, payload, pendingByXid));
+    const fromClient = createFrameSplitter((payload, index) =>
+      this.#onClientFrame(connection, index, payload, pendingByXid),
+    );
+    const fromServer = createFrameSplitter((payload, index) =>
+      this.#onServerFrame(connection, index, payload, pendingByXid),
+    );
     for (const [from, to, parse] of /** @type {const} */ ([
       [client, server, fromClient],
       [server, client, fromServer],

@@ -4,7 +4,15 @@ import { join } from 'node:path';
 import { sendFourLetterCommand, findFreePort, LOOPBACK_HOST, startApacheServer, tempWorkDirectory } from './launch.mjs';
 import { runJavaClientScenario } from './genuine.mjs';
 import { runForbiddenRequestScenario } from './handmade.mjs';
-import { RawClient, encodeCreateRequest, OpCode, encodePathAndWatch, encodeReconfigRequest, encodeSetDataRequest, encodeString } from './raw.mjs';
+import {
+  RawClient,
+  encodeCreateRequest,
+  OpCode,
+  encodePathAndWatch,
+  encodeReconfigRequest,
+  encodeSetDataRequest,
+  encodeString,
+} from './raw.mjs';
 import { startRecordingProxy } from './recorder.mjs';
 
 /** Records requests that a client must never send, on a server that is discarded afterwards. */
@@ -33,7 +41,9 @@ export async function captureSaslTraffic() {
   await runJavaClientScenario(recorder, [login], ['sasl']);
   const raw = new RawClient(recorder);
   await raw.connect('session without SASL');
-  await raw.request('SessionClosedRequireSaslAuth', OpCode.getData, encodePathAndWatch('/'), { note: 'the server then closes' });
+  await raw.request('SessionClosedRequireSaslAuth', OpCode.getData, encodePathAndWatch('/'), {
+    note: 'the server then closes',
+  });
   await raw.waitForClose();
   await recorder.close();
   await server.kill();
@@ -98,7 +108,9 @@ export async function captureReconfigTraffic() {
   for (const id of ids) {
     const port = await findFreePort();
     ports.push(port);
-    lines.push(`server.${id}=${LOOPBACK_HOST}:${await findFreePort()}:${await findFreePort()}:participant;${LOOPBACK_HOST}:${port}`);
+    lines.push(
+      `server.${id}=${LOOPBACK_HOST}:${await findFreePort()}:${await findFreePort()}:participant;${LOOPBACK_HOST}:${port}`,
+    );
   }
   const options = ['-Dzookeeper.skipACL=yes', '-Dzookeeper.extendedTypesEnabled=true'];
   const servers = await Promise.all(
@@ -142,12 +154,21 @@ async function runReconfigScenario(recorder, leaving, line, unusedPorts) {
   await a.request('ensemble: create EphemeralOnLocalSession', OpCode.create, encodeCreateRequest('/e', '', 1));
   await a.request('ensemble: sync', OpCode.sync, encodeString('/'));
   await a.request('ensemble: getConfig with watch', OpCode.getData, encodePathAndWatch('/zookeeper/config', true));
-  await a.request('reconfig: BadArguments', OpCode.reconfig, encodeReconfigRequest('server.9=nonsense', null, null, -1n));
+  await a.request(
+    'reconfig: BadArguments',
+    OpCode.reconfig,
+    encodeReconfigRequest('server.9=nonsense', null, null, -1n),
+  );
   await a.request('reconfig: BadVersion', OpCode.reconfig, encodeReconfigRequest(null, leaving, null, 77n));
   const newMembers = unusedPorts.map(
-    (port, index) => `server.${index + 8}=${LOOPBACK_HOST}:${port}:${port + 1}:participant;${LOOPBACK_HOST}:${port + 2}`,
+    (port, index) =>
+      `server.${index + 8}=${LOOPBACK_HOST}:${port}:${port + 1}:participant;${LOOPBACK_HOST}:${port + 2}`,
   );
-  await a.request('reconfig: NewConfigNoQuorum', OpCode.reconfig, encodeReconfigRequest(null, null, newMembers.join(','), -1n));
+  await a.request(
+    'reconfig: NewConfigNoQuorum',
+    OpCode.reconfig,
+    encodeReconfigRequest(null, null, newMembers.join(','), -1n),
+  );
   await a.request('reconfig: a server leaves', OpCode.reconfig, encodeReconfigRequest(null, leaving, null, -1n));
   await a.waitForNotifications(1);
   await a.request('ensemble: getConfig after the change', OpCode.getData, encodePathAndWatch('/zookeeper/config'));

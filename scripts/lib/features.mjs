@@ -37,7 +37,8 @@ export function checkFeatureBoundaries(root, graph) {
   }
   for (const [file, targets] of graph) {
     problems.push(...targets.flatMap((target) => checkImport(manifests, file, target) ?? []));
-    if (/^src\/(app|features)\//.test(file)) problems.push(...checkNamespaces(manifests, file, readRepositoryFile(root, file)));
+    if (/^src\/(app|features)\//.test(file))
+      problems.push(...checkNamespaces(manifests, file, readRepositoryFile(root, file)));
   }
   const imported = new Set(
     [...graph].flatMap(([file, targets]) => targets.filter((target) => featureOf(target) !== featureOf(file))),

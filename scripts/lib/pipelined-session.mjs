@@ -35,7 +35,10 @@ export class PipelinedSession {
     socket.on('data', (chunk) => this.#onData(chunk));
     socket.on('error', (error) => this.#fail(error));
     socket.on('close', () => this.#fail(new Error('the server closed the connection')));
-    this.#ping = setInterval(() => this.#write(Buffer.concat([encodeInt(-2), encodeInt(OpCode.ping)])), PING_INTERVAL_MS);
+    this.#ping = setInterval(
+      () => this.#write(Buffer.concat([encodeInt(-2), encodeInt(OpCode.ping)])),
+      PING_INTERVAL_MS,
+    );
     this.#ping.unref();
   }
 
@@ -49,7 +52,9 @@ export class PipelinedSession {
     const session = new PipelinedSession(socket);
     session.#write(encodeConnectRequest({ timeoutMs: SESSION_TIMEOUT_MS }));
     for (const [scheme, credentials] of auth)
-      session.#write(Buffer.concat([encodeInt(AUTH_XID), encodeInt(OpCode.auth), encodeAuthPacket(scheme, credentials)]));
+      session.#write(
+        Buffer.concat([encodeInt(AUTH_XID), encodeInt(OpCode.auth), encodeAuthPacket(scheme, credentials)]),
+      );
     return session;
   }
 

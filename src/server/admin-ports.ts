@@ -1,8 +1,8 @@
 /** Opens the HTTP ports of the AdminServer and of the Prometheus metrics. */
 
-import { errorMessage } from '../core/base/thrown.ts';
-import { createAdminServerHandler, createMetricsHandler } from './admin/http/answer.ts';
-import type { HttpHandler, HttpListener } from './admin/http/http-exchange.ts';
+import { errorMessage } from '../core/base/error-info.ts';
+import { createAdminServerHandler, createMetricsHandler } from './admin/http/http-handlers.ts';
+import type { HttpHandler, HttpListener } from './admin/http/http-types.ts';
 import type { AdminControl } from './admin/admin-control.ts';
 import type { AdminSettings, HttpListenSettings } from './config/admin-settings.ts';
 import type { ServerEnvironment } from './environment.ts';
@@ -32,7 +32,9 @@ export async function openAdminPorts(
       logger.log('error', `${name} could not be opened; the server serves without it`, { reason: errorMessage(error) });
     }
   };
-  await add('the AdminServer', settings.adminServer, (portSettings) => createAdminServerHandler(server, portSettings.commandUrl, portSettings.stateCommands));
+  await add('the AdminServer', settings.adminServer, (portSettings) =>
+    createAdminServerHandler(server, portSettings.commandUrl, portSettings.stateCommands),
+  );
   await add('the port of the metrics', settings.prometheus, () => createMetricsHandler(server));
   return listeners;
 }

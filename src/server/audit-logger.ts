@@ -16,9 +16,9 @@ import { SetAclRequest } from '../core/wire/operations/set-acl.ts';
 import { SetDataRequest } from '../core/wire/operations/set-data.ts';
 import type { AccessControl } from './processors/auth/access-control.ts';
 import { decodeRequestBody } from './processors/prepare/prepare-context.ts';
-import { OpCode, type ServerRequest } from './processors/request.ts';
+import { OpCode, type ServerRequest } from './processors/server-request.ts';
 import type { TxnApplyResult } from './tree/tree-reader.ts';
-import type { TreeChange } from './tree/changes.ts';
+import type { TreeChange } from './tree/tree-change.ts';
 import type { Transaction, TxnBody } from './txn/transaction.ts';
 
 /** The destination of audit log lines. */
@@ -104,9 +104,11 @@ export class AuditLogger {
     const deletedPaths = changes.filter(({ kind }) => kind === 'deleted').map(({ path }) => path);
     const deleted = new Set(deletedPaths);
     const event = { session, user: this.#deps.serverUser, operation: 'ephemeralZNodeDeletionOnSessionCloseOrExpire' };
-    for (const znode of listedPaths ?? deletedPaths) this.#write({ ...event, znode }, deleted.has(znode) ? 'success' : 'failure');
+    for (const znode of listedPaths ?? deletedPaths)
+      this.#write({ ...event, znode }, deleted.has(znode) ? 'success' : 'failure');
     if (listedPaths !== null)
-      for (const znode of deletedPaths.filter((path) => !listedPaths.includes(path))) this.#write({ ...event, znode }, 'success');
+      for (const znode of deletedPaths.filter((path) => !listedPaths.includes(path)))
+        this.#write({ ...event, znode }, 'success');
   }
 
   #logSingle(request: ServerRequest, body: TxnBody, result: TxnApplyResult): void {
@@ -163,7 +165,9 @@ export class AuditLogger {
       ['acl', acl],
       ['result', outcome],
     ];
-    const line = fields.flatMap(([name, value]) => (value == null ? [] : [`${name}=${escapeControlCharacters(value)}`])).join('\t');
+    const line = fields
+      .flatMap(([name, value]) => (value == null ? [] : [`${name}=${escapeControlCharacters(value)}`]))
+      .join('\t');
     this.#deps.sink.write(line, outcome === 'failure');
   }
 }
@@ -210,7 +214,9 @@ function decodeAction(request: ServerRequest): AuditedAction | null {
     case OpCode.createContainer:
     case OpCode.createTtl: {
       const { path, flags } =
-        request.type === OpCode.createTtl ? decodeRequestBody(CreateTtlRequest, request) : decodeRequestBody(CreateRequest, request);
+        request.type === OpCode.createTtl
+          ? decodeRequestBody(CreateTtlRequest, request)
+          : decodeRequestBody(CreateRequest, request);
       return isCreateMode(flags) ? { operation: 'create', path, mode: CREATE_MODE_NAMES[flags] } : null;
     }
     case OpCode.delete:

@@ -4,16 +4,16 @@ import type { EnsembleAdminView } from './admin/ensemble-view.ts';
 import type { AdminView, ConnectionExpiryBucket, AdminConnectionView, DirectorySizes } from './admin/admin-view.ts';
 import type { ClientConnection } from './clients/client-connection.ts';
 import type { ZooCfg } from './config/zoo-cfg.ts';
-import type { ClientConnectionRegistry } from './clients/client-connections.ts';
-import type { ServerRole } from './roles/role.ts';
+import type { ClientConnectionRegistry } from './clients/connection-registry.ts';
+import type { ServerRole } from './roles/server-role.ts';
 import type { ServerEnvironment } from './environment.ts';
 import type { AccessControl } from './processors/auth/access-control.ts';
 import type { ServerSessionStore } from './processors/sessions.ts';
-import type { ServerStats } from './processors/stats.ts';
+import type { ServerStats } from './processors/server-stats.ts';
 import { filterSnapshotFiles } from './log/file-names.ts';
 import type { DataDirStorage } from './log/storage.ts';
 import type { ZkDatabase } from './tree/zk-database.ts';
-import type { ServerWatchRegistry } from './watches/watch-managers.ts';
+import type { ServerWatchRegistry } from './watches/server-watches.ts';
 
 export interface AdminViewDeps {
   readonly environment: ServerEnvironment;
@@ -98,7 +98,8 @@ function connectionBuckets(all: readonly ClientConnection[], sessionlessTimeoutM
   for (const connection of all) {
     const limitMs = connection.sessionId === 0n ? sessionlessTimeoutMs : connection.timeoutMs;
     const deadlineMs =
-      (Math.floor((connection.lastActivityMs + limitMs) / CONNECTION_EXPIRY_INTERVAL_MS) + 1) * CONNECTION_EXPIRY_INTERVAL_MS;
+      (Math.floor((connection.lastActivityMs + limitMs) / CONNECTION_EXPIRY_INTERVAL_MS) + 1) *
+      CONNECTION_EXPIRY_INTERVAL_MS;
     const bucket = buckets.get(deadlineMs);
     if (bucket === undefined) buckets.set(deadlineMs, [connection]);
     else bucket.push(connection);

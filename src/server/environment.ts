@@ -3,8 +3,8 @@
 import type { Clock } from '../core/base/clock.ts';
 import type { Logger } from '../core/base/logger.ts';
 import type { Random } from '../core/base/random.ts';
-import type { AuditSink } from './audit-trail.ts';
-import type { ListenHttp } from './admin/http/http-exchange.ts';
+import type { AuditSink } from './audit-logger.ts';
+import type { ListenHttp } from './admin/http/http-types.ts';
 import type { ListenOnPort } from './clients/listener.ts';
 import type { MessageDigests } from '../core/base/message-digests.ts';
 import type { CompressionCodec } from './log/stream-codec.ts';

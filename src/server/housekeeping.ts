@@ -5,12 +5,12 @@
 
 import type { CancelTimer, Clock } from '../core/base/clock.ts';
 import type { Logger } from '../core/base/logger.ts';
-import type { ClientConnectionRegistry } from './clients/client-connections.ts';
-import type { ClientRequestHandler } from './clients/client-requests.ts';
+import type { ClientConnectionRegistry } from './clients/connection-registry.ts';
+import type { ClientRequestHandler } from './clients/client-request-handler.ts';
 import { purgeOldDataFiles } from './log/purge.ts';
 import { findExpiredContainersAndTtlNodes, type ContainerExpiryRules } from './processors/containers.ts';
 import type { SessionExpiryQueue } from './processors/sessions.ts';
-import type { ServerStats } from './processors/stats.ts';
+import type { ServerStats } from './processors/server-stats.ts';
 import type { DataDirStorage } from './log/storage.ts';
 import type { TreeReader } from './tree/tree-reader.ts';
 
@@ -121,7 +121,8 @@ export class ServerHousekeeping {
     const { clock, tree, requests } = this.#deps;
     const { containerCheckMs, containerDeletesPerMinute, containers } = this.#options;
     const maxDeletes = Math.max(1, Math.floor((containerDeletesPerMinute * containerCheckMs) / MINUTE_MS));
-    for (const path of findExpiredContainersAndTtlNodes(tree, clock.wallMs(), containers).slice(0, maxDeletes)) requests.deleteContainer(path);
+    for (const path of findExpiredContainersAndTtlNodes(tree, clock.wallMs(), containers).slice(0, maxDeletes))
+      requests.deleteContainer(path);
   }
 
   async #purge(): Promise<void> {

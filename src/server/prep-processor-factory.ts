@@ -4,7 +4,7 @@ import type { AccessControl } from './processors/auth/access-control.ts';
 import { OutstandingChanges } from './processors/prepare/outstanding-changes.ts';
 import { PrepRequestProcessor } from './processors/prepare/prep-request-processor.ts';
 import type { ReconfigHandler } from './processors/prepare/prepare-context.ts';
-import { createQuotaLogger } from './processors/prepare/quota-notes.ts';
+import { createQuotaLogger } from './processors/prepare/quota-logger.ts';
 import type { SessionValidator } from './processors/sessions.ts';
 import type { ZooKeeperServerDeps } from './zookeeper-server.ts';
 

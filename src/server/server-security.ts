@@ -1,13 +1,13 @@
 /** Builds a server's access control, SASL authentication and audit logger from its settings. */
 
 import { EMPTY_BYTES } from '../core/base/bytes.ts';
-import { AuditLogger, type AuditSink } from './audit-trail.ts';
-import type { ClientConnectionRegistry } from './clients/client-connections.ts';
+import { AuditLogger, type AuditSink } from './audit-logger.ts';
+import type { ClientConnectionRegistry } from './clients/connection-registry.ts';
 import { ConfigError } from './config/config-error.ts';
 import { readJaasUsers } from './config/jaas-file.ts';
 import { checkEnforcedSchemes } from './config/security-settings.ts';
 import type { ServerConfig } from './config/server-config.ts';
-import type { ServerSettings } from './config/settings.ts';
+import type { ServerSettings } from './config/server-settings.ts';
 import type { ServerEnvironment } from './environment.ts';
 import { AccessControl } from './processors/auth/access-control.ts';
 import { createSaslAuthProvider } from './processors/auth/sasl/sasl-provider.ts';

@@ -2,22 +2,22 @@
 
 import type { AdminControl } from './admin/admin-control.ts';
 import type { AdminView } from './admin/admin-view.ts';
-import type { HttpListener } from './admin/http/http-exchange.ts';
+import type { HttpListener } from './admin/http/http-types.ts';
 import { UsageError } from '../core/model/errors.ts';
 import { formatHexId } from '../core/model/zxid.ts';
 import { openAdminPorts } from './admin-ports.ts';
 import { ClientPorts } from './clients/client-ports.ts';
 import { readServerConfig, type ServerConfig } from './config/server-config.ts';
-import type { ServerSettings } from './config/settings.ts';
+import type { ServerSettings } from './config/server-settings.ts';
 import type { ZooCfg } from './config/zoo-cfg.ts';
-import { ClientConnectionRegistry } from './clients/client-connections.ts';
+import { ClientConnectionRegistry } from './clients/connection-registry.ts';
 import type { ServerEnvironment } from './environment.ts';
 import { openSyncProcessor, type SyncRequestProcessor } from './sync-request-processor.ts';
 import { SnapshotCodecs } from './log/compression.ts';
 import { recoverFromDataDir, type RecoveryResult } from './log/recovery.ts';
 import { readUploadedSnapshot } from './log/snapshot-reader.ts';
 import { SessionTracker, computeFirstSessionId } from './processors/session-tracker.ts';
-import { ServerStats } from './processors/stats.ts';
+import { ServerStats } from './processors/server-stats.ts';
 import { createPrepRequestProcessor } from './prep-processor-factory.ts';
 import { ZooKeeperServer, type ZooKeeperServerDeps } from './zookeeper-server.ts';
 import { StandaloneRole } from './roles/standalone-role.ts';
@@ -109,7 +109,8 @@ export class StandaloneServer {
       expires: sessions,
       revalidate: null,
       upgradesSessions: false,
-      createRole: (access) => new StandaloneRole(createPrepRequestProcessor(deps, access, sessions, database.tree.lastZxid)),
+      createRole: (access) =>
+        new StandaloneRole(createPrepRequestProcessor(deps, access, sessions, database.tree.lastZxid)),
     });
     return { database, serving, syncProcessor };
   }
@@ -216,9 +217,11 @@ export class StandaloneServer {
       restore: async (snapshot) => {
         if (this.#restoring !== null || this.#stopping)
           throw new UsageError('Busy', 'a snapshot is being restored, or the server stops');
-        this.#restoring = this.#restore(snapshot, createDatabaseFactory(this.#config.settings, random)()).finally(() => {
-          this.#restoring = null;
-        });
+        this.#restoring = this.#restore(snapshot, createDatabaseFactory(this.#config.settings, random)()).finally(
+          () => {
+            this.#restoring = null;
+          },
+        );
         return this.#restoring;
       },
     };
@@ -257,7 +260,10 @@ export class StandaloneServer {
       if (!this.#stopping) this.#instance.serving.start();
     }
     this.#stats.restores.add(clock.monotonicMs() - startedMs);
-    logger.log('info', 'snapshot restored', { zxid: formatHexId(database.tree.lastZxid), nodes: database.tree.nodeCount });
+    logger.log('info', 'snapshot restored', {
+      zxid: formatHexId(database.tree.lastZxid),
+      nodes: database.tree.nodeCount,
+    });
     return database.tree.lastZxid;
   }
 }

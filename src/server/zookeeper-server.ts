@@ -5,37 +5,37 @@
  */
 
 import type { ErrorCode } from '../core/model/error-code.ts';
-import { executeFourLetterCommand } from './admin/four-letter-words.ts';
+import { executeFourLetterCommand } from './admin/four-letter-commands.ts';
 import type { AdminView } from './admin/admin-view.ts';
 import type { EnsembleAdminView } from './admin/ensemble-view.ts';
-import type { AuditLogger } from './audit-trail.ts';
+import type { AuditLogger } from './audit-logger.ts';
 import { ClientConnection, type ClientConnectionOwner } from './clients/client-connection.ts';
-import type { ServerSettings } from './config/settings.ts';
+import type { ServerSettings } from './config/server-settings.ts';
 import type { ServerConfig } from './config/server-config.ts';
-import type { ClientConnectionRegistry } from './clients/client-connections.ts';
-import type { RoleEffects, ServerRole, RoleOutboundMessage } from './roles/role.ts';
+import type { ClientConnectionRegistry } from './clients/connection-registry.ts';
+import type { RoleEffects, ServerRole, RoleOutboundMessage } from './roles/server-role.ts';
 import type { ServerEnvironment } from './environment.ts';
-import { ClientRequestHandler, type RevalidateSession } from './clients/client-requests.ts';
-import { ClientEventTap } from './clients/client-tap.ts';
-import { AdmissionGuards } from './clients/guards.ts';
+import { ClientRequestHandler, type RevalidateSession } from './clients/client-request-handler.ts';
+import { ClientEventTap } from './clients/client-event-tap.ts';
+import { AdmissionGuards } from './clients/admission-guards.ts';
 import { ServerHousekeeping } from './housekeeping.ts';
 import type { ClientSocket, SocketHandler } from './clients/listener.ts';
 import { mergeIdentities, type AccessControl } from './processors/auth/access-control.ts';
 import type { SaslServer } from './processors/auth/sasl/sasl-server.ts';
 import { getCertificateIdentities } from './processors/auth/x509/x509-provider.ts';
-import { checkAclEagerly } from './processors/eager-check.ts';
+import { checkAclEagerly } from './processors/eager-acl-check.ts';
 import { FinalRequestProcessor } from './processors/reply/final-request-processor.ts';
-import { isWriteOpcode, type ServerRequest } from './processors/request.ts';
-import { LocalSessionUpgrader } from './processors/session-upgrade.ts';
+import { isWriteOpcode, type ServerRequest } from './processors/server-request.ts';
+import { LocalSessionUpgrader } from './processors/session-upgrader.ts';
 import type { SessionExpiryQueue, ServerSessionStore } from './processors/sessions.ts';
 import { getPerServerOutstandingLimit } from './processors/throttle/outstanding-limit.ts';
 import { RequestThrottler } from './processors/throttle/request-throttler.ts';
-import type { ServerStats } from './processors/stats.ts';
+import type { ServerStats } from './processors/server-stats.ts';
 import { createAccessControl, createAuditLogger, createSaslServer } from './server-security.ts';
-import { createAdminView } from './server-view.ts';
+import { createAdminView } from './create-admin-view.ts';
 import type { ZkDatabase } from './tree/zk-database.ts';
 import type { Transaction } from './txn/transaction.ts';
-import { ServerWatchRegistry } from './watches/watch-managers.ts';
+import { ServerWatchRegistry } from './watches/server-watches.ts';
 
 export interface ZooKeeperServerDeps {
   readonly environment: ServerEnvironment;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { encodeUtf8 } from '../../src/core/base/text.ts';
+import { encodeUtf8 } from '../../src/core/base/utf8.ts';
 import type { CommandName, EventName } from '../../src/app/contract/contract.ts';
 import { PLAYGROUND_CLIENT_IDS } from '../../src/features/playground/contract.ts';
 import { createCallDispatcher } from '../../src/app/node/dispatcher.ts';
@@ -8,9 +8,9 @@ import { InvariantError } from '../../src/core/base/invariant.ts';
 import { silentLogger } from '../../src/core/base/logger.ts';
 import type { AppServices } from '../../src/app/service/services.ts';
 import * as v from 'valibot';
-import { createLocalEnsembleOptions } from '../support/lab-options.ts';
-import { flushAsyncWork } from '../unit/services/fake-clock.ts';
-import { createServiceHarness, createProfileDraft, toBytes } from '../unit/services/harness.ts';
+import { createLocalEnsembleOptions } from '../support/local-ensemble-options.ts';
+import { flushAsyncWork } from '../unit/app/service/fake-clock.ts';
+import { createServiceHarness, createProfileDraft, toBytes } from '../unit/app/service/service-harness.ts';
 
 const { commands: COMMANDS, eventSchemas: EVENTS } = createServiceHarness().services;
 
@@ -102,7 +102,7 @@ describe('access checks and validation', () => {
     expect(harness.client.counts.size).toBe(0);
   });
 
-  test('allows reads on a read-only connection, and applies changes to the profile\'s read-only flag', async () => {
+  test("allows reads on a read-only connection, and applies changes to the profile's read-only flag", async () => {
     const harness = createServiceHarness();
     const connectionId = await harness.open({ readOnly: true });
     harness.ensemble.put('/a', 'one');
@@ -115,10 +115,16 @@ describe('access checks and validation', () => {
     expect(await harness.fail('node.write', write)).toMatchObject({ code: 'ReadOnlyConnection', path: '/a' });
   });
 
-  test.each(['nothing.such', 'constructor', 'toString', '__proto__', ''])('rejects the unknown command %j', async (name) => {
-    const harness = createServiceHarness();
-    expect(failureOf(await harness.dispatcher.call('1', name, {}))).toMatchObject({ kind: 'usage', code: 'UnknownCommand' });
-  });
+  test.each(['nothing.such', 'constructor', 'toString', '__proto__', ''])(
+    'rejects the unknown command %j',
+    async (name) => {
+      const harness = createServiceHarness();
+      expect(failureOf(await harness.dispatcher.call('1', name, {}))).toMatchObject({
+        kind: 'usage',
+        code: 'UnknownCommand',
+      });
+    },
+  );
 
   test.each([
     ['node.read', { connectionId: 'c', path: 'a', watch: true }, 'path: not a valid path'],
@@ -137,12 +143,16 @@ describe('access checks and validation', () => {
 /** Creates services in which `node.stat` runs the given handler. */
 function createServicesWithStatHandler(handler: CommandHandlers['node.stat']): AppServices {
   const harness = createServiceHarness();
-  return { ...harness.services, logger: silentLogger, handlers: { ...harness.services.handlers, 'node.stat': handler } };
+  return {
+    ...harness.services,
+    logger: silentLogger,
+    handlers: { ...harness.services.handlers, 'node.stat': handler },
+  };
 }
 const statParams = { connectionId: 'c', path: '/a' };
 
 describe('calls', () => {
-  test('reports a handler\'s exception as a bug with its full message, and serves the next call', async () => {
+  test("reports a handler's exception as a bug with its full message, and serves the next call", async () => {
     const dispatcher = createCallDispatcher(
       createServicesWithStatHandler(() => {
         throw new InvariantError('3 is not 4');

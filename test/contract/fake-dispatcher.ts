@@ -2,7 +2,7 @@
 
 import type { Failure } from '../../src/app/contract/shapes.ts';
 import type { RpcCallOutcome } from '../../src/app/contract/wire-api.ts';
-import type { RendererDispatcher, DispatcherFactory } from '../../src/app/node/view-session.ts';
+import type { RendererDispatcher, DispatcherFactory } from '../../src/app/node/renderer-session.ts';
 
 export const SAMPLE_FAILURE: Failure = {
   kind: 'answer',
@@ -54,7 +54,10 @@ export function createFakeDispatchers(values: Readonly<Record<string, unknown>> 
       case 'wait':
         return new Promise((resolve) => {
           waiting.set(id, () => {
-            resolve({ ok: false, failure: { ...SAMPLE_FAILURE, kind: 'cancelled', code: 'Cancelled', message: 'cancelled' } });
+            resolve({
+              ok: false,
+              failure: { ...SAMPLE_FAILURE, kind: 'cancelled', code: 'Cancelled', message: 'cancelled' },
+            });
           });
         });
       case 'after':

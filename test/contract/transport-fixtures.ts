@@ -10,7 +10,7 @@ import type { WebSocket } from 'ws';
 import type { Logger } from '../../src/core/base/logger.ts';
 import { silentLogger } from '../../src/core/base/logger.ts';
 import { encodeMessagePackFrame } from '../../src/app/node/message-pack.ts';
-import { serveRenderer, type DispatcherFactory } from '../../src/app/node/view-session.ts';
+import { serveRenderer, type DispatcherFactory } from '../../src/app/node/renderer-session.ts';
 import { startWebHost } from '../../src/hosts/web/web-host.ts';
 import type { HostLink } from '../../src/app/view/api/link.ts';
 import { createMemoryLinkPair } from '../../src/app/view/api/memory-link.ts';

@@ -3,8 +3,8 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { LogLevel } from '../../src/core/base/logger.ts';
 import { ApiError, createApi, type Api } from '../../src/app/view/api/api-client.ts';
-import { TEST_TRANSPORTS, type TestTransport, type TestRendererConnection } from './carriers.ts';
-import { SAMPLE_FAILURE, createFakeDispatchers, type FakeDispatchers } from './fake-door.ts';
+import { TEST_TRANSPORTS, type TestTransport, type TestRendererConnection } from './transport-fixtures.ts';
+import { SAMPLE_FAILURE, createFakeDispatchers, type FakeDispatchers } from './fake-dispatcher.ts';
 
 /** The fake dispatcher's commands are not in the contract, so the calls are untyped. */
 type AnyCall = (name: string, params: unknown, options?: { signal?: AbortSignal }) => Promise<unknown>;
@@ -204,7 +204,7 @@ describe.each(TEST_TRANSPORTS)('$name', (kind) => {
     expect(dispatchers.cancelled).toHaveLength(2);
   });
 
-  test('does not let a renderer cancel another renderer\'s call with the same id', async () => {
+  test("does not let a renderer cancel another renderer's call with the same id", async () => {
     const one = await openApi();
     const other = await openApi();
     const abort = new AbortController();

@@ -12,7 +12,7 @@ import { createApi } from '../../src/app/view/api/api-client.ts';
 import type { HostLink, HostLinkState } from '../../src/app/view/api/link.ts';
 import { createWebSocketLink } from '../../src/app/view/api/websocket-link.ts';
 import { logInToWebHost, createWebSocketLinkOptions, type WebCredentials } from '../support/web-page.ts';
-import { createFakeDispatchers } from './fake-door.ts';
+import { createFakeDispatchers } from './fake-dispatcher.ts';
 
 type AnyCall = (name: string, params: unknown) => Promise<unknown>;
 
@@ -86,7 +86,7 @@ test('retries with one socket at a time while the host is down', async () => {
   await waitUntilOpen(2);
 });
 
-test('closes permanently when the host no longer accepts the page\'s login', async () => {
+test("closes permanently when the host no longer accepts the page's login", async () => {
   await waitUntilOpen(1);
   accepted = () => Promise.resolve(false);
   sockets[0]?.terminate();

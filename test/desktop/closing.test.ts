@@ -4,7 +4,15 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { getEditedBadge, getValueEditor, eventually, navigateToNode, readDisplayedSessionId, getToast, waitForEditorText } from '../e2e/support/workbench.ts';
+import {
+  getEditedBadge,
+  getValueEditor,
+  eventually,
+  navigateToNode,
+  readDisplayedSessionId,
+  getToast,
+  waitForEditorText,
+} from '../e2e/support/workbench.ts';
 import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { attachToWindow, createDataDirectory, launchApp, type DesktopApp } from './support/app.ts';

@@ -4,7 +4,15 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { getValueEditor, readEditorText, eventually, navigateToNode, waitUntilConnected, getNodeView, waitForEditorText } from '../e2e/support/workbench.ts';
+import {
+  getValueEditor,
+  readEditorText,
+  eventually,
+  navigateToNode,
+  waitUntilConnected,
+  getNodeView,
+  waitForEditorText,
+} from '../e2e/support/workbench.ts';
 import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { clickWithMouse, createDataDirectory, launchApp } from './support/app.ts';

@@ -9,7 +9,16 @@ import { copyFileSync, existsSync, lstatSync, readFileSync, symlinkSync, writeFi
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { createAndOpenConnection, getValueEditor, eventually, navigateToNode, getTreeRow, clickTreeRowMenuItem, saveNodeValue, waitForEditorText } from '../e2e/support/workbench.ts';
+import {
+  createAndOpenConnection,
+  getValueEditor,
+  eventually,
+  navigateToNode,
+  getTreeRow,
+  clickTreeRowMenuItem,
+  saveNodeValue,
+  waitForEditorText,
+} from '../e2e/support/workbench.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { freePort } from '../support/ports.ts';
 import { guardPid, guardProcess, createTemporaryDirectory } from '../support/process-guard.ts';
@@ -204,7 +213,11 @@ function testInstalledDeb(): void {
     rendererPid = processInfo.find(({ type }) => type === 'renderer')!.id;
     releasePid = guardPid(mainPid);
 
-    await createAndOpenConnection(page, { name: 'apache', connectString: apache.connectString, environment: 'Development' });
+    await createAndOpenConnection(page, {
+      name: 'apache',
+      connectString: apache.connectString,
+      environment: 'Development',
+    });
     await navigateToNode(page, '/config');
     await waitForEditorText(page, '/config', 'old');
     await getValueEditor(page, '/config').focus();

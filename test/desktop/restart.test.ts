@@ -3,7 +3,14 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { createAndOpenConnection, eventually, navigateToNode, waitUntilConnected, getTreeRow, waitForEditorText } from '../e2e/support/workbench.ts';
+import {
+  createAndOpenConnection,
+  eventually,
+  navigateToNode,
+  waitUntilConnected,
+  getTreeRow,
+  waitForEditorText,
+} from '../e2e/support/workbench.ts';
 import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { createDataDirectory, launchApp, type DesktopApp } from './support/app.ts';
@@ -36,7 +43,12 @@ describeWithPrerequisites(['electron', 'desktop'], 'a restart', () => {
   }
 
   async function saveConnectionWithPassword(): Promise<void> {
-    await createAndOpenConnection(app.page, { name: 'vault', connectString: servers.connectString, user: 'ann', password: PASSWORD });
+    await createAndOpenConnection(app.page, {
+      name: 'vault',
+      connectString: servers.connectString,
+      user: 'ann',
+      password: PASSWORD,
+    });
     await waitUntilConnected(app.page);
   }
 
@@ -49,7 +61,9 @@ describeWithPrerequisites(['electron', 'desktop'], 'a restart', () => {
   }
 
   const listServerPids = async (): Promise<(number | null)[]> =>
-    (await callBackend(app.page, 'localEnsemble.list', {})).flatMap((ensemble) => ensemble.servers.map(({ pid }) => pid));
+    (await callBackend(app.page, 'localEnsemble.list', {})).flatMap((ensemble) =>
+      ensemble.servers.map(({ pid }) => pid),
+    );
 
   describe('with a keychain', () => {
     let geometry: string | undefined;

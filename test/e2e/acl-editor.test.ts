@@ -4,10 +4,21 @@ import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import type { ProfileDraft } from '../../src/app/contract/connections.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { findAxeViolations } from './support/accessible.ts';
+import { findAxeViolations } from './support/accessibility.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { useBrowserSuite } from './support/suite.ts';
-import { selectDropdownOption, eventually, expandTreeRow, navigateToNode, waitUntilConnected, getNodeView, selectNodeTab, getTreeRow, clickTreeRowMenuItem, getToast } from './support/workbench.ts';
+import {
+  selectDropdownOption,
+  eventually,
+  expandTreeRow,
+  navigateToNode,
+  waitUntilConnected,
+  getNodeView,
+  selectNodeTab,
+  getTreeRow,
+  clickTreeRowMenuItem,
+  getToast,
+} from './support/workbench.ts';
 
 const CREATE_TREE_SCRIPT = `
 from kazoo.security import make_acl, make_digest_acl
@@ -225,7 +236,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
 
     await expandTreeRow(page, '/apps');
     await getTreeRow(page, '/apps/billing').click();
-    for (const name of ['masked', 'public']) await getTreeRow(page, `/apps/${name}`).click({ modifiers: ['ControlOrMeta'] });
+    for (const name of ['masked', 'public'])
+      await getTreeRow(page, `/apps/${name}`).click({ modifiers: ['ControlOrMeta'] });
     await clickTreeRowMenuItem(page, '/apps/public', 'Set ACL…');
     const dialog = page.getByRole('dialog');
     await dialog.getByText('The selected znodes have different ACLs.').waitFor();

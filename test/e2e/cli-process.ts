@@ -6,7 +6,8 @@ import { fileURLToPath } from 'node:url';
 import { guardProcess } from '../support/process-guard.ts';
 
 /** The path of the launcher. Set ZOOSCOPE_CLI to test another one. */
-export const CLI_LAUNCHER_PATH = process.env['ZOOSCOPE_CLI'] ?? fileURLToPath(new URL('../../bin/zooscope.js', import.meta.url));
+export const CLI_LAUNCHER_PATH =
+  process.env['ZOOSCOPE_CLI'] ?? fileURLToPath(new URL('../../bin/zooscope.js', import.meta.url));
 
 export interface CliProcess {
   readonly child: ChildProcess;

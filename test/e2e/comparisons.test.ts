@@ -4,7 +4,7 @@
 
 import { expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { findAxeViolations } from './support/accessible.ts';
+import { findAxeViolations } from './support/accessibility.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { useBrowserSuite } from './support/suite.ts';
 import { waitUntilConnected } from './support/workbench.ts';

@@ -8,8 +8,23 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
-import { closeAppPages, captureScreenshotVariants, openAppPage, captureScreenshot, captureScreenshotOnFailure, type AppPage } from './support/browser.ts';
-import { eventually, waitUntilConnected, waitForJobAndOpenDetail, getTreeRow, clickTreeRowMenuItem, getStatusLine, getToast } from './support/workbench.ts';
+import {
+  closeAppPages,
+  captureScreenshotVariants,
+  openAppPage,
+  captureScreenshot,
+  captureScreenshotOnFailure,
+  type AppPage,
+} from './support/browser.ts';
+import {
+  eventually,
+  waitUntilConnected,
+  waitForJobAndOpenDetail,
+  getTreeRow,
+  clickTreeRowMenuItem,
+  getStatusLine,
+  getToast,
+} from './support/workbench.ts';
 
 const VALUES = {
   'db/url': 'jdbc:mysql://db-1/shop',
@@ -43,7 +58,8 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'configuration on the embedded 
     await app?.stop();
   });
 
-  const readValue = async (name: string): Promise<string> => (await otherClient.get(`/shop/${name}`)).data.toString('utf8');
+  const readValue = async (name: string): Promise<string> =>
+    (await otherClient.get(`/shop/${name}`)).data.toString('utf8');
   const configurationView = (page: Page): Locator => page.getByRole('region', { name: 'Configuration', exact: true });
   async function typeValue(page: Page, name: string, value: string): Promise<void> {
     await configurationView(page).getByRole('button', { name, exact: true }).click();
@@ -84,7 +100,9 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'configuration on the embedded 
       .getByRole('dialog', { name: /^Undo: shop/ })
       .getByRole('button', { name: 'Undo', exact: true })
       .click();
-    await eventually(async () => expect([await readValue('db/pool'), await readValue('greeting')]).toEqual(['10', 'good day']));
+    await eventually(async () =>
+      expect([await readValue('db/pool'), await readValue('greeting')]).toEqual(['10', 'good day']),
+    );
     await configurationView(page)
       .getByRole('row', { name: /greeting good day/ })
       .waitFor();

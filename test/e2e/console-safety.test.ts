@@ -58,7 +58,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'safe writ
   });
 
   test('get -o /dev/stdout appends to a redirected file', async () => {
-    const { out } = await runBash('echo old > a; zk -c "set -p /small x" >&2; zk get -o /dev/stdout /small >> a; cat a');
+    const { out } = await runBash(
+      'echo old > a; zk -c "set -p /small x" >&2; zk get -o /dev/stdout /small >> a; cat a',
+    );
     expect(out).toBe('old\nx');
   });
 

@@ -9,10 +9,17 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { MAX_CONSOLE_LINES } from '../../src/features/console/contract.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { findAxeViolations } from './support/accessible.ts';
+import { findAxeViolations } from './support/accessibility.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { useBrowserSuite } from './support/suite.ts';
-import { eventually, waitUntilConnected, getNodeView, openBottomPanel, pasteIntoEditor, getSaveButton } from './support/workbench.ts';
+import {
+  eventually,
+  waitUntilConnected,
+  getNodeView,
+  openBottomPanel,
+  pasteIntoEditor,
+  getSaveButton,
+} from './support/workbench.ts';
 
 const PROGRAM = join(import.meta.dirname, '../../out/main/sh-start.cjs');
 const TERMINAL_DRIVER = join(import.meta.dirname, '../support/at_terminal.py');

@@ -7,7 +7,15 @@ import { startCreateFaultProxy } from '../support/create-fault-proxy.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { useBrowserSuite } from './support/suite.ts';
-import { selectDropdownOption, navigateToNode, getNodeView, getTreeRow, clickTreeRowMenuItem, getToast, waitForEditorText } from './support/workbench.ts';
+import {
+  selectDropdownOption,
+  navigateToNode,
+  getNodeView,
+  getTreeRow,
+  clickTreeRowMenuItem,
+  getToast,
+  waitForEditorText,
+} from './support/workbench.ts';
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating znodes in the window', () => {
   const suite = useBrowserSuite();

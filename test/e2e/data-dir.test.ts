@@ -8,13 +8,23 @@ import type { ZooKeeper } from '../../src/core/client/api.ts';
 import { CreateMode } from '../../src/core/model/create-mode.ts';
 import { buildCreateTxnBody, encodeTxnLog, toEpochOneZxid } from '../support/data-dir-files.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { findAxeViolations } from './support/accessible.ts';
+import { findAxeViolations } from './support/accessibility.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { useBrowserSuite } from './support/suite.ts';
-import { selectDropdownOption, eventually, navigateToNode, waitUntilConnected, selectNodeTab, getTreeRow, clickTreeRowMenuItem, waitForEditorText } from './support/workbench.ts';
+import {
+  selectDropdownOption,
+  eventually,
+  navigateToNode,
+  waitUntilConnected,
+  selectNodeTab,
+  getTreeRow,
+  clickTreeRowMenuItem,
+  waitForEditorText,
+} from './support/workbench.ts';
 import { toUtf8Bytes, connectTestClient, fromUtf8Bytes } from '../interop/client-support.ts';
 
-const clickButton = (page: Page, name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
+const clickButton = (page: Page, name: string): Promise<void> =>
+  page.getByRole('button', { name, exact: true }).click();
 
 async function openDataDirectory(page: Page, path: string): Promise<void> {
   await clickButton(page, 'Something deleted? Open a server’s files…');
@@ -132,7 +142,11 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data di
     await page.getByText(`Written to ${copy}-repaired`).waitFor();
     await page.getByRole('slider', { name: 'Line of time' }).press('Home');
     await getTreeRow(page, '/catalogue').waitFor({ state: 'detached' });
-    const timeline = (await page.getByRole('slider', { name: 'Line of time' }).boundingBox()) ?? { x: 0, y: 0, width: 0 };
+    const timeline = (await page.getByRole('slider', { name: 'Line of time' }).boundingBox()) ?? {
+      x: 0,
+      y: 0,
+      width: 0,
+    };
     await page.mouse.move(timeline.x + 2, timeline.y + 30);
     await page.mouse.down();
     await page.mouse.move(timeline.x + timeline.width + 5, timeline.y + 30);

@@ -11,7 +11,12 @@ import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { SESSION_CHECK_URL_PATH, WEBSOCKET_URL_PATH, formatBearerHeader, buildWebSocketProtocols } from '../../src/app/contract/wire-api.ts';
+import {
+  SESSION_CHECK_URL_PATH,
+  WEBSOCKET_URL_PATH,
+  formatBearerHeader,
+  buildWebSocketProtocols,
+} from '../../src/app/contract/wire-api.ts';
 import { guardProcess, createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { launchBrowser, captureScreenshot, captureScreenshotOnFailure } from './support/browser.ts';
@@ -124,7 +129,9 @@ describeWithPrerequisites(['chromium'], 'the dev server', () => {
     expect(await fetchStatus(SESSION_CHECK_URL_PATH, { cookie, authorization })).toBe(204);
     expect(await fetchStatus(SESSION_CHECK_URL_PATH, { cookie })).toBe(401);
     expect(await fetchStatus(SESSION_CHECK_URL_PATH, { authorization })).toBe(401);
-    expect(await fetchStatus(SESSION_CHECK_URL_PATH, { cookie, authorization, host: `other.localhost:${url.port}` })).toBe(403);
+    expect(
+      await fetchStatus(SESSION_CHECK_URL_PATH, { cookie, authorization, host: `other.localhost:${url.port}` }),
+    ).toBe(403);
 
     const upgrade = {
       cookie,

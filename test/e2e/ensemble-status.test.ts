@@ -10,10 +10,16 @@ import { startApacheEnsemble } from '../support/apache.ts';
 import { startEmbeddedStandalone } from '../support/embedded.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { spawnCli } from './hosts-support.ts';
+import { spawnCli } from './cli-process.ts';
 import { startWebApp } from './support/app.ts';
 import { closeAppPages, captureScreenshotVariants, openAppPage } from './support/browser.ts';
-import { eventually, waitUntilConnected, openBottomPanel, getClusterServerRow, getStatusLine } from './support/workbench.ts';
+import {
+  eventually,
+  waitUntilConnected,
+  openBottomPanel,
+  getClusterServerRow,
+  getStatusLine,
+} from './support/workbench.ts';
 
 /** Writes a data directory with two changes. The second one either creates a znode or only sets a value. */
 async function writeHistory(dataDir: string, createsSecond: boolean): Promise<void> {
@@ -63,7 +69,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the status of an e
     const watch = spawnCli(folder, ['watch', ensemble.connectString, '--count', '1']);
     const check = spawnCli(folder, ['check', ensemble.connectString]);
     const cluster = await openBottomPanel(page, 'Cluster');
-    await getClusterServerRow(page, paused.connectString).getByText('It accepts connections but does not reply.').waitFor();
+    await getClusterServerRow(page, paused.connectString)
+      .getByText('It accepts connections but does not reply.')
+      .waitFor();
     await page.locator('.card.gone').getByText('not responding').waitFor();
     await getStatusLine(page).getByText('2 of 3 up: one more failure stops it').waitFor();
     await cluster.getByText('2 of 3 up').waitFor();

@@ -7,7 +7,13 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
-import { closeAppPages, openAppPage, captureScreenshot, captureScreenshotOnFailure, type AppPage } from './support/browser.ts';
+import {
+  closeAppPages,
+  openAppPage,
+  captureScreenshot,
+  captureScreenshotOnFailure,
+  type AppPage,
+} from './support/browser.ts';
 import {
   selectDropdownOption,
   eventually,
@@ -43,7 +49,8 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
   test('opens the sample tree automatically', async () => {
     const { page } = opened;
     await waitUntilConnected(page);
-    for (const name of ['config', 'locks', 'queue', 'samples', 'services']) await getTreeRow(page, `/${name}`).waitFor();
+    for (const name of ['config', 'locks', 'queue', 'samples', 'services'])
+      await getTreeRow(page, `/${name}`).waitFor();
     otherClient = await startKazoo(
       (await getStatusLine(page)
         .getByText(/^127\.0\.0\.1:\d+$/)
@@ -106,7 +113,8 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
       'ttl',
       'ttl-seq-#',
     ]);
-    const owner = async (name: string): Promise<string> => (await otherClient.exists(`/made/${name}`))?.ephemeralOwner ?? '0';
+    const owner = async (name: string): Promise<string> =>
+      (await otherClient.exists(`/made/${name}`))?.ephemeralOwner ?? '0';
     expect(BigInt(await owner('passing'))).not.toBe(0n);
     expect(await owner('plain')).toBe('0');
     await getTreeRow(page, '/made/passing').waitFor();

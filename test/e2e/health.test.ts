@@ -7,7 +7,7 @@ import { HEALTH_METRIC_NAMES } from '../../src/features/health/core/metrics.ts';
 import { MS_PER_DAY, MS_PER_MINUTE } from '../../src/features/health/core/units.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { findAxeViolations } from './support/accessible.ts';
+import { findAxeViolations } from './support/accessibility.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
 import { closeAppPages, captureScreenshotVariants, openAppPage } from './support/browser.ts';
 import { eventually, waitUntilConnected } from './support/workbench.ts';
@@ -27,7 +27,10 @@ async function writeYesterdaysMetrics(app: WebAppProcess, server: string): Promi
   });
   await mkdir(join(app.home, 'health'), { recursive: true });
   await writeFile(
-    join(app.home, `health/c${profileId.replace(/[^a-z0-9]/gi, '-')}.thin.${Math.floor(yesterdayMs / MS_PER_DAY)}.v1.jsonl`),
+    join(
+      app.home,
+      `health/c${profileId.replace(/[^a-z0-9]/gi, '-')}.thin.${Math.floor(yesterdayMs / MS_PER_DAY)}.v1.jsonl`,
+    ),
     lines.join(''),
   );
 }
@@ -62,7 +65,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the view of health
     await click('Rules…');
     await page.getByLabel('Above: Latency').fill('2 s');
     await captureScreenshotVariants(app, page, 'health-rules');
-    expect(String(await downloadFromMenu('Import and export', 'Rules for Prometheus'))).toMatch(/readlatency_sum.* > 2000'/);
+    expect(String(await downloadFromMenu('Import and export', 'Rules for Prometheus'))).toMatch(
+      /readlatency_sum.* > 2000'/,
+    );
     await page.getByText('Paths and probe').click();
     await page.getByLabel('Path rules').fill('in /zookeeper at least three');
     await page.getByText('Line 1: expected a number').waitFor();

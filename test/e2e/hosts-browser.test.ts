@@ -9,7 +9,7 @@ import { WebSocket as NodeSocket } from 'ws';
 import { decodeMessagePackFrame, encodeMessagePackFrame } from '../../src/app/node/message-pack.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { parsePrintedUrl, spawnCli, type CliProcess } from './hosts-support.ts';
+import { parsePrintedUrl, spawnCli, type CliProcess } from './cli-process.ts';
 import { launchBrowser } from './support/browser.ts';
 
 describeWithPrerequisites(['chromium'], 'the web host in Chromium', () => {

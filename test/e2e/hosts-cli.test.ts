@@ -10,7 +10,7 @@ import { freePort } from '../support/ports.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { sendFourLetterCommand } from '../support/raw-client.ts';
 import { logInToWebHost, createWebSocketLinkOptions } from '../support/web-page.ts';
-import { parsePrintedUrl, spawnCli, type CliProcess } from './hosts-support.ts';
+import { parsePrintedUrl, spawnCli, type CliProcess } from './cli-process.ts';
 
 let home: string;
 const runs: CliProcess[] = [];

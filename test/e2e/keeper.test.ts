@@ -5,7 +5,15 @@ import { startFakeKeeper } from '../support/keeper.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startWebApp } from './support/app.ts';
 import { captureScreenshotVariants, openAppPage } from './support/browser.ts';
-import { selectDropdownOption, navigateToNode, getNodeView, selectNodeTab, getTreeRow, clickTreeRowMenuItem, getToast } from './support/workbench.ts';
+import {
+  selectDropdownOption,
+  navigateToNode,
+  getNodeView,
+  selectNodeTab,
+  getTreeRow,
+  clickTreeRowMenuItem,
+  getToast,
+} from './support/workbench.ts';
 
 describeWithPrerequisites(['chromium'], 'the window on ClickHouse Keeper', () => {
   test('explains an unsupported feature, and shows no predicted sequence number or epoch', async () => {

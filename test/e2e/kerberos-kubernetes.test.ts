@@ -5,13 +5,24 @@ import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { startFakeKubeApi, type FakeKubeApi } from '../support/kube-api.ts';
-import { KERBEROS_REALM, createClockOffsetEnv, startKerberosServer, startKerberosRealm, type KerberosRealm } from '../support/realm.ts';
+import {
+  KERBEROS_REALM,
+  createClockOffsetEnv,
+  startKerberosServer,
+  startKerberosRealm,
+  type KerberosRealm,
+} from '../support/realm.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { spawnCli } from './hosts-support.ts';
-import { findAxeViolations } from './support/accessible.ts';
+import { spawnCli } from './cli-process.ts';
+import { findAxeViolations } from './support/accessibility.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
-import { closeAppPages, captureScreenshotVariants, openAppPage, captureScreenshotOnFailure } from './support/browser.ts';
+import {
+  closeAppPages,
+  captureScreenshotVariants,
+  openAppPage,
+  captureScreenshotOnFailure,
+} from './support/browser.ts';
 import { waitUntilConnected } from './support/workbench.ts';
 
 const SAMPLES = join(import.meta.dirname, '../vectors/connection-files');
@@ -180,7 +191,10 @@ describeWithPrerequisites(
         '/zookeeper/quota',
       );
       const concurrentImport = spawnCli(app.home, ['connections', 'import', file]);
-      expect([await concurrentImport.ended, concurrentImport.err()]).toEqual([1, expect.stringContaining('Zooscope is running')]);
+      expect([await concurrentImport.ended, concurrentImport.err()]).toEqual([
+        1,
+        expect.stringContaining('Zooscope is running'),
+      ]);
     });
   },
 );

@@ -4,9 +4,14 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { findAxeViolations } from './support/accessible.ts';
+import { findAxeViolations } from './support/accessibility.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
-import { closeAppPages, captureScreenshotVariants, openAppPage, captureScreenshotOnFailure } from './support/browser.ts';
+import {
+  closeAppPages,
+  captureScreenshotVariants,
+  openAppPage,
+  captureScreenshotOnFailure,
+} from './support/browser.ts';
 
 const TEST_MS = 180_000;
 const POLL = { timeout: 15_000 };
@@ -27,7 +32,8 @@ const uploadFile = async (button: string, name: string, buffer: Buffer): Promise
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), clickButton(button)]);
   await chooser.setFiles({ name, buffer, mimeType: 'text/plain' });
 };
-const listServers = async () => (await (await app.api()).call('localEnsemble.list', {})).flatMap((localEnsemble) => localEnsemble.servers);
+const listServers = async () =>
+  (await (await app.api()).call('localEnsemble.list', {})).flatMap((localEnsemble) => localEnsemble.servers);
 const waitForServing = (count: string) => page.getByRole('heading', { name: `${count} servers serve` }).waitFor();
 
 /** Runs the first step of the observer walkthrough, which adds an observer. */
@@ -112,7 +118,8 @@ describeWithPrerequisites(['chromium'], 'the lab', () => {
       const oldLeader = Number(/\d/.exec(await page.getByRole('heading', { name: 'servers serve' }).innerText())?.[0]);
       const others = [1, 2, 3].filter((id) => id !== oldLeader);
       const cardBox = await card(1).boundingBox();
-      for (const id of others) await clickButton(`Cut the line between ${Math.min(id, oldLeader)} and ${Math.max(id, oldLeader)}`);
+      for (const id of others)
+        await clickButton(`Cut the line between ${Math.min(id, oldLeader)} and ${Math.max(id, oldLeader)}`);
       await clickCardButton(oldLeader, 'Write');
       await clickCardButton(1, 'Write');
       await page.getByText(`No answer yet: writer${oldLeader}, writer1`).waitFor();
@@ -249,7 +256,9 @@ describeWithPrerequisites(['chromium'], 'the lab', () => {
       await waitForServing('4 of 4');
       await startObserverWalkthrough();
       const [localEnsemble] = await (await app.api()).call('localEnsemble.list', {});
-      const { configFile, config } = await (await app.api()).call('localEnsemble.files', { labId: localEnsemble!.labId, serverId: 2 });
+      const { configFile, config } = await (
+        await app.api()
+      ).call('localEnsemble.files', { labId: localEnsemble!.labId, serverId: 2 });
       expect(config).toContain('server.6');
       expect(await app.end(), app.getOutput()).toBe(0);
       for (const { pid } of localEnsemble!.servers) expect(() => process.kill(pid!, 0)).toThrow('ESRCH');

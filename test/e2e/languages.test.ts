@@ -5,10 +5,17 @@ import { expect, test } from 'vitest';
 import { en, zhCn } from '../support/messages.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { isSoak } from '../support/soak.ts';
-import { findLowContrastTexts, findAxeViolations, checkFocusVisibility } from './support/accessible.ts';
+import { findLowContrastTexts, findAxeViolations, checkFocusVisibility } from './support/accessibility.ts';
 import { captureScreenshot } from './support/browser.ts';
 import { useBrowserSuite } from './support/suite.ts';
-import { eventually, navigateToNode, waitUntilConnected, openBottomPanel, getTreeRow, waitForEditorText } from './support/workbench.ts';
+import {
+  eventually,
+  navigateToNode,
+  waitUntilConnected,
+  openBottomPanel,
+  getTreeRow,
+  waitForEditorText,
+} from './support/workbench.ts';
 
 /**
  * Returns the English messages without parameters whose Chinese text differs. Single lowercase words are excluded,
@@ -18,7 +25,9 @@ function listTranslatedEnglishMessages(english: object, chinese: object): string
   return Object.entries(english).flatMap(([key, text]: [string, unknown]) => {
     const translation: unknown = Reflect.get(chinese, key);
     if (typeof text === 'object' && text !== null) return listTranslatedEnglishMessages(text, translation as object);
-    return typeof text === 'string' && text !== translation && /^[A-Z]|\s/.test(text) && !/[{|]/.test(text) ? [text] : [];
+    return typeof text === 'string' && text !== translation && /^[A-Z]|\s/.test(text) && !/[{|]/.test(text)
+      ? [text]
+      : [];
   });
 }
 
@@ -100,48 +109,51 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages
     );
   });
 
-  test.each(['light', 'dark'] as const)('every control has an accessible name and every text has enough contrast in the %s theme', async (theme) => {
-    const path = `/named-${theme}`;
-    await suite.other.create(path, '{"limit": 10}');
-    const { page } = await suite.open(undefined, {}, { theme });
-    const checkAccessibility = async (screenName: string): Promise<void> => {
-      // Only contrast depends on the theme, and `findLowContrastTexts` checks it much faster than axe.
-      if (theme === 'light' || isSoak) expect(await findAxeViolations(page), screenName).toEqual([]);
-      expect(await findLowContrastTexts(page), screenName).toEqual([]);
-    };
-    await navigateToNode(page, path);
-    await waitForEditorText(page, path, 'limit');
-    for (const name of ['Stat', 'ACL', 'Watch', 'Data']) {
-      await page.getByRole('tab', { name, exact: true }).click();
-      await checkAccessibility(name);
-      await captureScreenshot(page, `${theme}-${name.toLowerCase()}`);
-    }
-    for (const name of ['Requests', 'Cluster', 'Feed'] as const) {
-      await openBottomPanel(page, name);
-      await checkAccessibility(name);
-      await captureScreenshot(page, `${theme}-${name.toLowerCase()}`);
-    }
-    await getTreeRow(page, path).click({ button: 'right' });
-    await captureScreenshot(page, `${theme}-row-menu`);
-    await checkAccessibility('the menu of a row');
-    await page.keyboard.press('Escape');
-    for (const [keys, dialogName] of [
-      ['F1', 'palette'],
-      ['Control+p', 'go-to-path'],
-      ['Control+Alt+n', 'connection'],
-    ] as const) {
-      await page.keyboard.press(keys);
-      await page.getByRole('dialog').waitFor();
-      await checkAccessibility(dialogName);
-      await captureScreenshot(page, `${theme}-${dialogName}`);
+  test.each(['light', 'dark'] as const)(
+    'every control has an accessible name and every text has enough contrast in the %s theme',
+    async (theme) => {
+      const path = `/named-${theme}`;
+      await suite.other.create(path, '{"limit": 10}');
+      const { page } = await suite.open(undefined, {}, { theme });
+      const checkAccessibility = async (screenName: string): Promise<void> => {
+        // Only contrast depends on the theme, and `findLowContrastTexts` checks it much faster than axe.
+        if (theme === 'light' || isSoak) expect(await findAxeViolations(page), screenName).toEqual([]);
+        expect(await findLowContrastTexts(page), screenName).toEqual([]);
+      };
+      await navigateToNode(page, path);
+      await waitForEditorText(page, path, 'limit');
+      for (const name of ['Stat', 'ACL', 'Watch', 'Data']) {
+        await page.getByRole('tab', { name, exact: true }).click();
+        await checkAccessibility(name);
+        await captureScreenshot(page, `${theme}-${name.toLowerCase()}`);
+      }
+      for (const name of ['Requests', 'Cluster', 'Feed'] as const) {
+        await openBottomPanel(page, name);
+        await checkAccessibility(name);
+        await captureScreenshot(page, `${theme}-${name.toLowerCase()}`);
+      }
+      await getTreeRow(page, path).click({ button: 'right' });
+      await captureScreenshot(page, `${theme}-row-menu`);
+      await checkAccessibility('the menu of a row');
       await page.keyboard.press('Escape');
-      await page.getByRole('dialog').waitFor({ state: 'detached' });
-    }
-    await page.getByRole('button', { name: 'Start page' }).click();
-    await page.getByRole('button', { name: 'Start a local server' }).first().waitFor();
-    await checkAccessibility('the start page');
-    await captureScreenshot(page, `${theme}-start`);
-  });
+      for (const [keys, dialogName] of [
+        ['F1', 'palette'],
+        ['Control+p', 'go-to-path'],
+        ['Control+Alt+n', 'connection'],
+      ] as const) {
+        await page.keyboard.press(keys);
+        await page.getByRole('dialog').waitFor();
+        await checkAccessibility(dialogName);
+        await captureScreenshot(page, `${theme}-${dialogName}`);
+        await page.keyboard.press('Escape');
+        await page.getByRole('dialog').waitFor({ state: 'detached' });
+      }
+      await page.getByRole('button', { name: 'Start page' }).click();
+      await page.getByRole('button', { name: 'Start a local server' }).first().waitFor();
+      await checkAccessibility('the start page');
+      await captureScreenshot(page, `${theme}-start`);
+    },
+  );
 
   test('the focus is visible at every tab stop', async () => {
     const { page } = await suite.open();

@@ -6,11 +6,26 @@ import type { Page } from 'playwright-core';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { startKazoo } from '../support/kazoo.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
-import { createSequentialZnodes, persistentZnode, createTreeOnServer, loadRecording, prefixPaths, omitSubtrees, type TreeFixture } from '../support/products/scene.ts';
-import { kafkaBrokerRegistration, BROKEN_TREES, CANAL_TREE, LOOKALIKE_TREE, createKafkaTopicTree, HEALTHY_TREES } from '../support/products/trees.ts';
+import {
+  createSequentialZnodes,
+  persistentZnode,
+  createTreeOnServer,
+  loadRecording,
+  prefixPaths,
+  omitSubtrees,
+  type TreeFixture,
+} from '../support/products/tree-fixture.ts';
+import {
+  kafkaBrokerRegistration,
+  BROKEN_TREES,
+  CANAL_TREE,
+  LOOKALIKE_TREE,
+  createKafkaTopicTree,
+  HEALTHY_TREES,
+} from '../support/products/trees.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { spawnCli } from './hosts-support.ts';
-import { findAxeViolations } from './support/accessible.ts';
+import { spawnCli } from './cli-process.ts';
+import { findAxeViolations } from './support/accessibility.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { useBrowserSuite } from './support/suite.ts';
 import { eventually, navigateToNode, waitUntilConnected, getTreeRow } from './support/workbench.ts';
@@ -59,7 +74,14 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     createTreeOnServer(
       suite.other,
       omitSubtrees(
-        Object.assign({}, PATRONI_STATUS_NODES, WIDE_NODES, ...Object.values(BROKEN_TREES), CANAL_TREE, prefixPaths('/fake', LOOKALIKE_TREE)) as TreeFixture,
+        Object.assign(
+          {},
+          PATRONI_STATUS_NODES,
+          WIDE_NODES,
+          ...Object.values(BROKEN_TREES),
+          CANAL_TREE,
+          prefixPaths('/fake', LOOKALIKE_TREE),
+        ) as TreeFixture,
         '/kafka/brokers/ids/3',
       ),
     ),
@@ -186,7 +208,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     });
     await cli('export', server(), '/kafka', '-o', join(home, 'kafka.jsonl'));
     const fileResult = await cli('lens', '--file', join(home, 'kafka.jsonl'));
-    expect(fileResult).toMatchObject({ code: 1, out: expect.stringMatching(/orders-1 is offline.*no ephemeral nodes/s) });
+    expect(fileResult).toMatchObject({
+      code: 1,
+      out: expect.stringMatching(/orders-1 is offline.*no ephemeral nodes/s),
+    });
     expect(fileResult.out).not.toContain('gone');
     expect(await cli('lens', suite.server.dataDir, '/kafka')).toMatchObject({
       code: 0,

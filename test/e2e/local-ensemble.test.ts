@@ -5,9 +5,16 @@ import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { findLowContrastTexts, findAxeViolations } from './support/accessible.ts';
+import { findLowContrastTexts, findAxeViolations } from './support/accessibility.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
-import { closeAppPages, captureScreenshotVariants, openAppPage, captureScreenshot, captureScreenshotOnFailure, type AppPage } from './support/browser.ts';
+import {
+  closeAppPages,
+  captureScreenshotVariants,
+  openAppPage,
+  captureScreenshot,
+  captureScreenshotOnFailure,
+  type AppPage,
+} from './support/browser.ts';
 import {
   eventually,
   navigateToNode,
@@ -140,7 +147,10 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await captureScreenshotVariants(app, page, 'lab-cluster-after');
     await waitUntilConnected(page);
     await writeReadme(page, 'written after the second election');
-    const [toastBox, panelBox] = await Promise.all([getToast(page, 'Saved /readme').last().boundingBox(), area.boundingBox()]);
+    const [toastBox, panelBox] = await Promise.all([
+      getToast(page, 'Saved /readme').last().boundingBox(),
+      area.boundingBox(),
+    ]);
     if (toastBox === null || panelBox === null) throw new TypeError('the message or the panel is gone');
     // The notification must not cover the panel.
     expect(toastBox.x + toastBox.width).toBeLessThan(panelBox.x);
@@ -394,7 +404,9 @@ const serverItem = (page: Page, id: number): Locator =>
     .filter({ hasText: `Server ${id}` });
 
 async function findServersWithRole(page: Page, role: string): Promise<number[]> {
-  const counts = await Promise.all([1, 2, 3].map((id) => serverItem(page, id).getByText(role, { exact: true }).count()));
+  const counts = await Promise.all(
+    [1, 2, 3].map((id) => serverItem(page, id).getByText(role, { exact: true }).count()),
+  );
   return [1, 2, 3].filter((id) => counts[id - 1] === 1);
 }
 

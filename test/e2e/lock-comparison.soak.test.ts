@@ -6,7 +6,7 @@ import { openExternalLockStore } from '../../src/features/comparisons/node/lock-
 import { nodeClock } from '../../src/platform/runtime/node-clock.ts';
 import { createInMemoryLockStore, type LockStore } from '../../src/features/comparisons/service/lock-store.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { findAxeViolations } from './support/accessible.ts';
+import { findAxeViolations } from './support/accessibility.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { useBrowserSuite } from './support/suite.ts';
 import { eventually, waitUntilConnected } from './support/workbench.ts';
@@ -36,7 +36,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium', 'sqlite', '
     expect(await runScenario('A works too long')).toEqual(
       matchingTexts(/A gave it back/, /Two holders, and nothing tells A/, /A gave it back/),
     );
-    expect(await runScenario('A is paused')).toEqual(matchingTexts(/A gave it back/, /nothing tells A/, /Two holders until A hears/));
+    expect(await runScenario('A is paused')).toEqual(
+      matchingTexts(/A gave it back/, /nothing tells A/, /Two holders until A hears/),
+    );
     await captureScreenshotVariants(app, page, 'comparisons-locks');
     expect(await findAxeViolations(page)).toEqual([]);
 
@@ -59,10 +61,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium', 'sqlite', '
         return [...acquired, await store.tryTake('A', 1).finally(() => store.close())];
       };
       const expected = [true, false, true, kind === 'redis'];
-      expect([await runLockSequence(createInMemoryLockStore(kind, nodeClock)), await runLockSequence((await openExternalLockStore(kind))!)]).toEqual([
-        expected,
-        expected,
-      ]);
+      expect([
+        await runLockSequence(createInMemoryLockStore(kind, nodeClock)),
+        await runLockSequence((await openExternalLockStore(kind))!),
+      ]).toEqual([expected, expected]);
       vi.stubEnv('PATH', import.meta.dirname);
       expect(await openExternalLockStore(kind).finally(() => vi.unstubAllEnvs())).toBeNull();
     },

@@ -7,9 +7,15 @@ import { startApacheStandalone } from '../support/apache.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { findAxeViolations, findLowContrastTexts } from './support/accessible.ts';
+import { findAxeViolations, findLowContrastTexts } from './support/accessibility.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
-import { closeAppPages, captureScreenshotVariants, openAppPage, captureScreenshotOnFailure, type AppPage } from './support/browser.ts';
+import {
+  closeAppPages,
+  captureScreenshotVariants,
+  openAppPage,
+  captureScreenshotOnFailure,
+  type AppPage,
+} from './support/browser.ts';
 import {
   createAndOpenConnection,
   eventually,
@@ -73,7 +79,12 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the view 
     ] as const;
     await kazoo.run(SETUP_SCRIPT, {
       hosts: server.connectString,
-      services: services.map(([name, id, port, ephemeral]) => ({ name, id, lives: ephemeral, value: createInstanceJson(name, id, port) })),
+      services: services.map(([name, id, port, ephemeral]) => ({
+        name,
+        id,
+        lives: ephemeral,
+        value: createInstanceJson(name, id, port),
+      })),
     });
     app = await startWebApp(server.connectString);
     opened = await openAppPage(app.url, { width: 1440, height: 900 });
@@ -167,7 +178,7 @@ zk.create('/dubbo/mapping/com.shop.Cart', b'catalogue', makepath=True)`);
     await kazoo.delete('/dubbo', { recursive: true });
   });
 
-  test('links an instance\'s znode to its client, and asks before saving invalid JSON to it', async () => {
+  test("links an instance's znode to its client, and asks before saving invalid JSON to it", async () => {
     const { page } = opened;
     const path = '/services/catalogue/b7710ae3';
     await kazoo.run(`zk.set('${path}', b'{"port":1}')`);

@@ -9,7 +9,13 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerHandle } from '../support/server-process.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
-import { closeAppPages, openAppPage, captureScreenshot, captureScreenshotOnFailure, type AppPage } from './support/browser.ts';
+import {
+  closeAppPages,
+  openAppPage,
+  captureScreenshot,
+  captureScreenshotOnFailure,
+  type AppPage,
+} from './support/browser.ts';
 import {
   getEditedBadge,
   getValueEditor,
@@ -110,7 +116,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'the main 
     expect(stat.version).toBe(1);
   });
 
-  test('shows another client\'s changes without a refresh', async () => {
+  test("shows another client's changes without a refresh", async () => {
     const { page } = opened;
     await otherClient.set('/a/b', '{"limit": 777}');
     await waitForEditorText(page, '/a/b', '777');

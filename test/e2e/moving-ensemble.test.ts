@@ -6,7 +6,11 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ConnectionProfile } from '../../src/app/contract/connections.ts';
-import { prepareReconfigurableEnsemble, reconfigureWithKazoo, type ReconfigurableEnsemble } from '../support/reconfigurable.ts';
+import {
+  prepareReconfigurableEnsemble,
+  reconfigureWithKazoo,
+  type ReconfigurableEnsemble,
+} from '../support/reconfigurable.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerHandle } from '../support/server-process.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
@@ -44,7 +48,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'an ensemb
 
   const server = (id: number): ServerHandle => ensemble.servers[id - 1] as ServerHandle;
   const connectString = (...ids: number[]): string => ids.map((id) => server(id).connectString).join();
-  const readSavedProfile = async (): Promise<ConnectionProfile> => (await (await app.api()).call('profiles.list', {}))[0] as ConnectionProfile;
+  const readSavedProfile = async (): Promise<ConnectionProfile> =>
+    (await (await app.api()).call('profiles.list', {}))[0] as ConnectionProfile;
   const panelNotice = (page: Page, text: string | RegExp) =>
     page.getByRole('region', { name: 'Panel' }).getByRole('status').filter({ hasText: text });
 
@@ -84,7 +89,10 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'an ensemb
     const currentId = ensemble.servers.find(({ connectString: address }) => address === state?.server)?.id as number;
     const others = ensemble.servers.filter(({ id }) => id !== currentId);
     const modes = await Promise.all(others.map((one) => one.mode()));
-    const [otherId, spareId] = (modes[1] === 'leader' ? others.reverse() : others).map(({ id }) => id) as [number, number];
+    const [otherId, spareId] = (modes[1] === 'leader' ? others.reverse() : others).map(({ id }) => id) as [
+      number,
+      number,
+    ];
     return [currentId, otherId, spareId];
   }
 

@@ -9,7 +9,7 @@ import { gzipSync } from 'node:zlib';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
-import { createTreeOnServer } from '../support/products/scene.ts';
+import { createTreeOnServer } from '../support/products/tree-fixture.ts';
 import { BROKEN_TREES } from '../support/products/trees.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
@@ -59,7 +59,8 @@ async function highlightAndClick(target: Locator): Promise<void> {
   await target.click();
 }
 
-const viewButton = (name: string): Locator => page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name });
+const viewButton = (name: string): Locator =>
+  page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name });
 const waitForServing = (count: string): Promise<void> =>
   page.getByRole('heading', { name: `leads, ${count} servers serve` }).waitFor();
 const waitForEvent = (text: RegExp): Promise<void> =>

@@ -3,9 +3,15 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { findAxeViolations, findLowContrastTexts } from './support/accessible.ts';
+import { findAxeViolations, findLowContrastTexts } from './support/accessibility.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
-import { closeAppPages, captureScreenshotVariants, openAppPage, captureScreenshotOnFailure, type AppPage } from './support/browser.ts';
+import {
+  closeAppPages,
+  captureScreenshotVariants,
+  openAppPage,
+  captureScreenshotOnFailure,
+  type AppPage,
+} from './support/browser.ts';
 import { waitUntilConnected } from './support/workbench.ts';
 
 describeWithPrerequisites(['chromium'], 'trying a lock', () => {
@@ -26,7 +32,7 @@ describeWithPrerequisites(['chromium'], 'trying a lock', () => {
     await servers?.stopAll();
   });
 
-  test('passes the lock to the waiting client when the crashed holder\'s session expires, as the Locks view shows', async () => {
+  test("passes the lock to the waiting client when the crashed holder's session expires, as the Locks view shows", async () => {
     const { page } = opened;
     await waitUntilConnected(page);
     await page.keyboard.press('Control+Shift+P');

@@ -7,10 +7,18 @@ import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
 import { beforeAll, expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { findAxeViolations } from './support/accessible.ts';
+import { findAxeViolations } from './support/accessibility.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { useBrowserSuite } from './support/suite.ts';
-import { eventually, expandTreeRow, waitUntilConnected, getNodeView, getTreeRow, clickTreeRowMenuItem, getToast } from './support/workbench.ts';
+import {
+  eventually,
+  expandTreeRow,
+  waitUntilConnected,
+  getNodeView,
+  getTreeRow,
+  clickTreeRowMenuItem,
+  getToast,
+} from './support/workbench.ts';
 
 const CREATE_TREE_SCRIPT = `
 from kazoo.security import make_digest_acl
@@ -34,13 +42,15 @@ const PATHS = Array.from({ length: 30 }, (_, app) => `/config/app-${String(app).
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search and space', () => {
   const suite = useBrowserSuite();
-  beforeAll(async () => void (await suite.other.run(CREATE_TREE_SCRIPT, Number(process.env['ZOOSCOPE_SEARCH_NODES'] ?? 1_500))));
+  beforeAll(
+    async () => void (await suite.other.run(CREATE_TREE_SCRIPT, Number(process.env['ZOOSCOPE_SEARCH_NODES'] ?? 1_500))),
+  );
 
   const view = (page: Page, name: string): Locator => page.getByRole('region', { name, exact: true });
   const readValues = (paths: readonly string[]): Promise<string[]> =>
     Promise.all(paths.map(async (path) => (await suite.other.get(path)).data.toString()));
 
-  test('a bulk edit of 30 znodes preserves another client\'s concurrent change, and is undone as one operation', async () => {
+  test("a bulk edit of 30 znodes preserves another client's concurrent change, and is undone as one operation", async () => {
     const { page, app } = await suite.open(undefined, { environment: 'production' });
     await waitUntilConnected(page);
     await page.keyboard.press('ControlOrMeta+Shift+F');

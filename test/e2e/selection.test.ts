@@ -6,7 +6,14 @@ import { expect, onTestFinished, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { useBrowserSuite } from './support/suite.ts';
-import { expandTreeRow, waitUntilConnected, waitForJobAndOpenDetail, getTreeRow, clickTreeRowMenuItem, getToast } from './support/workbench.ts';
+import {
+  expandTreeRow,
+  waitUntilConnected,
+  waitForJobAndOpenDetail,
+  getTreeRow,
+  clickTreeRowMenuItem,
+  getToast,
+} from './support/workbench.ts';
 
 /**
  * Starts a proxy that closes the connection instead of delivering the first reply after a request that contains
@@ -58,7 +65,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'actions o
   const suite = useBrowserSuite();
   const create = (nodes: Record<string, string>): Promise<unknown> =>
     suite.other.run('for path, value in args.items(): zk.create(path, value.encode(), makepath=True)', nodes);
-  const listChildren = (path: string): Promise<unknown> => suite.other.run('result = sorted(zk.get_children(args))', path);
+  const listChildren = (path: string): Promise<unknown> =>
+    suite.other.run('result = sorted(zk.get_children(args))', path);
   const readValue = async (path: string): Promise<string> => (await suite.other.get(path)).data.toString();
 
   test('copying and deleting search results leaves out descendants that did not match', async () => {

@@ -101,7 +101,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'what is t
     await getEditedBadge(page, '/limits').waitFor();
   });
 
-  test('the palette\'s first command is harmless, and closing a connection lists the ephemeral znodes that will be deleted', async () => {
+  test("the palette's first command is harmless, and closing a connection lists the ephemeral znodes that will be deleted", async () => {
     const { page, app } = await suite.open();
     await waitUntilConnected(page);
     const session = await readDisplayedSessionId(page);

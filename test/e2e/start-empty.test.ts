@@ -2,9 +2,15 @@
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { findLowContrastTexts, findAxeViolations } from './support/accessible.ts';
+import { findLowContrastTexts, findAxeViolations } from './support/accessibility.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
-import { closeAppPages, captureScreenshotVariants, openAppPage, captureScreenshotOnFailure, type AppPage } from './support/browser.ts';
+import {
+  closeAppPages,
+  captureScreenshotVariants,
+  openAppPage,
+  captureScreenshotOnFailure,
+  type AppPage,
+} from './support/browser.ts';
 import { waitUntilConnected } from './support/workbench.ts';
 
 describeWithPrerequisites(['chromium'], 'a first page with nothing on it', () => {

@@ -10,7 +10,14 @@ import { expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { captureScreenshot } from './support/browser.ts';
 import { useBrowserSuite } from './support/suite.ts';
-import { selectDropdownOption, eventually, waitForJobAndOpenDetail, getTreeRow, clickTreeRowMenuItem, getToast } from './support/workbench.ts';
+import {
+  selectDropdownOption,
+  eventually,
+  waitForJobAndOpenDetail,
+  getTreeRow,
+  clickTreeRowMenuItem,
+  getToast,
+} from './support/workbench.ts';
 
 const CHILD_COUNT = 700;
 const ANYONE = { perms: 31, scheme: 'world', id: 'anyone' };
@@ -35,7 +42,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a subtree
     await clickTreeRowMenuItem(page, path, 'Export…');
     const exportDialog = page.getByRole('dialog', { name: /^Export / });
     // Wait for the suggested file name first. Otherwise the typed name would be appended to it.
-    await eventually(async () => expect(await exportDialog.getByLabel('File on this machine').inputValue()).not.toBe(''));
+    await eventually(async () =>
+      expect(await exportDialog.getByLabel('File on this machine').inputValue()).not.toBe(''),
+    );
     await exportDialog.getByLabel('File on this machine').fill(file);
     await exportDialog.getByLabel('Nodes per second at most').fill(rate);
     await exportDialog.getByRole('button', { name: 'Export', exact: true }).click();
@@ -103,7 +112,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a subtree
     const job = detail(page, 'Export');
     await job.getByText('running', { exact: true }).waitFor();
     for (const name of ['database', 'limits']) {
-      await Promise.all(Array.from({ length: CHILD_COUNT }, (_, i) => suite.other.set(`/moving/${name}/n-${i}`, 'moved on')));
+      await Promise.all(
+        Array.from({ length: CHILD_COUNT }, (_, i) => suite.other.set(`/moving/${name}/n-${i}`, 'moved on')),
+      );
     }
     await job.getByLabel('Nodes/s at most').fill('');
     await job.getByLabel('Nodes/s at most').press('Enter');

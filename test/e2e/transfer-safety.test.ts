@@ -10,7 +10,14 @@ import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/p
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
 import { useBrowserSuite } from './support/suite.ts';
-import { selectDropdownOption, eventually, waitUntilConnected, getTreeRow, clickTreeRowMenuItem, getToast } from './support/workbench.ts';
+import {
+  selectDropdownOption,
+  eventually,
+  waitUntilConnected,
+  getTreeRow,
+  clickTreeRowMenuItem,
+  getToast,
+} from './support/workbench.ts';
 
 const OPEN = { perms: 31, scheme: 'world', id: 'anyone' };
 const READ_ONLY = { ...OPEN, perms: 1 };

@@ -7,7 +7,15 @@ import { expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { captureScreenshotVariants, captureScreenshot } from './support/browser.ts';
 import { useBrowserSuite } from './support/suite.ts';
-import { selectDropdownOption, eventually, navigateToNode, waitForJobAndOpenDetail, getTreeRow, clickTreeRowMenuItem, getTreeWidget } from './support/workbench.ts';
+import {
+  selectDropdownOption,
+  eventually,
+  navigateToNode,
+  waitForJobAndOpenDetail,
+  getTreeRow,
+  clickTreeRowMenuItem,
+  getTreeWidget,
+} from './support/workbench.ts';
 
 describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers', () => {
   const suite = useBrowserSuite();
@@ -95,7 +103,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     await captureScreenshot(page, 'transfer-report');
   });
 
-  test('a copy\'s preview shows the conflict that would stop it, and a stopped copy continues with another policy', async () => {
+  test("a copy's preview shows the conflict that would stop it, and a stopped copy continues with another policy", async () => {
     const { page, app } = await suite.open();
     await createTree('/plan');
     await suite.other.create('/onto', 'top');

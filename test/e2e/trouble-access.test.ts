@@ -86,7 +86,10 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'what may 
 
   test('the connection test shows the failing step for each unreachable server', async () => {
     const { page } = await suite.open();
-    const dialog = await fillConnectionDialog(page, { name: 'gone', connectString: 'no-such-host.invalid:2181,127.0.0.1:1' });
+    const dialog = await fillConnectionDialog(page, {
+      name: 'gone',
+      connectString: 'no-such-host.invalid:2181,127.0.0.1:1',
+    });
     await dialog.getByRole('button', { name: 'Test' }).click();
     await dialog.getByText(/^It fails here/).waitFor();
     const region = dialog.getByRole('region', { name: 'Test' });

@@ -39,7 +39,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'values in
     return page;
   }
 
-  test('a conflict shows both values, and the user can overwrite the server\'s value', async () => {
+  test("a conflict shows both values, and the user can overwrite the server's value", async () => {
     const page = await createEditConflict('/conflict-mine');
     await captureScreenshot(page, 'trouble-changed-while-editing');
     await getSaveButton(page, '/conflict-mine').click();
@@ -58,7 +58,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'values in
     await getEditedBadge(page, '/conflict-mine').waitFor({ state: 'detached' });
   });
 
-  test('a conflict lets the user continue editing or take the server\'s value', async () => {
+  test("a conflict lets the user continue editing or take the server's value", async () => {
     const path = '/conflict-theirs';
     const page = await createEditConflict(path);
     await getSaveButton(page, path).click();
@@ -104,7 +104,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'values in
     await waitForEditorText(page, path, 'small');
     const lines = `${'x'.repeat(79)}\n`.repeat(25_000);
     await pasteIntoEditor(page, path, lines);
-    const tooLargeAlert = getNodeView(page, path).getByRole('alert').filter({ hasText: 'Too large to save: 2,000,000 bytes' });
+    const tooLargeAlert = getNodeView(page, path)
+      .getByRole('alert')
+      .filter({ hasText: 'Too large to save: 2,000,000 bytes' });
     await tooLargeAlert.waitFor({ timeout: 30_000 });
     expect(await tooLargeAlert.textContent()).toContain('where it is 1048575');
     expect(await getSaveButton(page, path).isDisabled()).toBe(true);

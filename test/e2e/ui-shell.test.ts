@@ -3,7 +3,13 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
-import { closeAppPages, openAppPage, captureScreenshot, captureScreenshotOnFailure, type AppPage } from './support/browser.ts';
+import {
+  closeAppPages,
+  openAppPage,
+  captureScreenshot,
+  captureScreenshotOnFailure,
+  type AppPage,
+} from './support/browser.ts';
 import {
   selectDropdownOption,
   eventually,
@@ -148,7 +154,9 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
     await openBottomPanel(page, 'Requests');
     const readLocalStorage = (): Promise<string> => page.evaluate(() => Object.values(localStorage).join());
     await eventually(async () =>
-      expect(await readLocalStorage()).toMatch(/"tabs":\[[^\]]*"\/readme".*"panel":"requests".*"expanded":\[[^\]]*"\/queue"/),
+      expect(await readLocalStorage()).toMatch(
+        /"tabs":\[[^\]]*"\/readme".*"panel":"requests".*"expanded":\[[^\]]*"\/queue"/,
+      ),
     );
     await page.reload();
     await getNodeView(page, '/readme').waitFor();

@@ -6,8 +6,25 @@ import { connect, Op } from '../../src/hosts/library/client.ts';
 import type { Api } from '../../src/app/view/api/api-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
-import { closeAppPages, captureScreenshotVariants, openAppPage, captureScreenshot, captureScreenshotOnFailure, type AppPage } from './support/browser.ts';
-import { eventually, expandTreeRow, navigateToNode, waitUntilConnected, getNodeView, getChildrenPlaceholderRow, getTreeRow, clickTreeRowMenuItem, getTreeWidget } from './support/workbench.ts';
+import {
+  closeAppPages,
+  captureScreenshotVariants,
+  openAppPage,
+  captureScreenshot,
+  captureScreenshotOnFailure,
+  type AppPage,
+} from './support/browser.ts';
+import {
+  eventually,
+  expandTreeRow,
+  navigateToNode,
+  waitUntilConnected,
+  getNodeView,
+  getChildrenPlaceholderRow,
+  getTreeRow,
+  clickTreeRowMenuItem,
+  getTreeWidget,
+} from './support/workbench.ts';
 
 const WIDE_CHILD_COUNT = 3_000;
 const WIDE_NODE_THRESHOLD = 1_000;
@@ -81,7 +98,9 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     expect(await alpha.getAttribute('aria-setsize')).toBe('3');
     expect(await alpha.getAttribute('aria-posinset')).toBe('1');
     expect(await alpha.getAttribute('aria-expanded')).toBe('false');
-    await eventually(async () => expect(await getTreeRow(page, '/keys/bravo').getAttribute('aria-expanded')).toBeNull());
+    await eventually(async () =>
+      expect(await getTreeRow(page, '/keys/bravo').getAttribute('aria-expanded')).toBeNull(),
+    );
     await alpha.click();
     expect(await alpha.getAttribute('aria-selected')).toBe('true');
   });
@@ -339,7 +358,9 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     const { token } = await api.call('node.deletePreview', { ...target, limit: 9, jobId: 'preview' });
     await api.call('node.delete', { ...target, token, jobId: 'delete' });
     await create('/names/again');
-    await eventually(async () => expect(await getTreeRow(page, '/names/again').getAttribute('aria-label')).toBe('again'));
+    await eventually(async () =>
+      expect(await getTreeRow(page, '/names/again').getAttribute('aria-label')).toBe('again'),
+    );
   });
 
   test('restores the expanded rows after repeated reloads', async () => {

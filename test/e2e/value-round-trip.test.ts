@@ -4,7 +4,13 @@ import { expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { createRandomTextValue } from '../support/text-values.ts';
 import { useBrowserSuite } from './support/suite.ts';
-import { getValueEditor, navigateToNode, saveNodeValue, getSaveButton, waitForEditorText } from './support/workbench.ts';
+import {
+  getValueEditor,
+  navigateToNode,
+  saveNodeValue,
+  getSaveButton,
+  waitForEditorText,
+} from './support/workbench.ts';
 
 const SEEDS_PER_TEST = 8;
 /** The default covers each encoding once. Set ZOOSCOPE_SEEDS for a longer run. */
@@ -14,25 +20,28 @@ const FIRST_SEEDS = Array.from({ length: Math.ceil(SEEDS / SEEDS_PER_TEST) }, (_
 describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'editing text values in the window', () => {
   const suite = useBrowserSuite();
 
-  test.each(FIRST_SEEDS)('an edit preserves the encoding, byte order mark, line endings and layers (from seed %i)', async (first) => {
-    const { page } = await suite.open();
-    for (let seed = first; seed < first + SEEDS_PER_TEST; seed++) {
-      const value = createRandomTextValue(seed);
-      const path = `/value-${seed}`;
-      await suite.other.create(path, value.stored);
-      await navigateToNode(page, path);
-      await waitForEditorText(page, path, /port=2181/);
-      await getValueEditor(page, path).focus();
-      await page.keyboard.press('ControlOrMeta+End');
-      if (value.endsWithLineEnding) await page.keyboard.press('ArrowLeft');
-      await page.keyboard.press('Backspace');
-      await page.keyboard.press('2');
-      if (value.hasUniformLineEndings) {
-        await saveNodeValue(page, path);
-        expect(value.decompress((await suite.other.get(path)).data), value.title).toEqual(value.expected);
-      } else {
-        expect(await getSaveButton(page, path).isDisabled(), value.title).toBe(true);
+  test.each(FIRST_SEEDS)(
+    'an edit preserves the encoding, byte order mark, line endings and layers (from seed %i)',
+    async (first) => {
+      const { page } = await suite.open();
+      for (let seed = first; seed < first + SEEDS_PER_TEST; seed++) {
+        const value = createRandomTextValue(seed);
+        const path = `/value-${seed}`;
+        await suite.other.create(path, value.stored);
+        await navigateToNode(page, path);
+        await waitForEditorText(page, path, /port=2181/);
+        await getValueEditor(page, path).focus();
+        await page.keyboard.press('ControlOrMeta+End');
+        if (value.endsWithLineEnding) await page.keyboard.press('ArrowLeft');
+        await page.keyboard.press('Backspace');
+        await page.keyboard.press('2');
+        if (value.hasUniformLineEndings) {
+          await saveNodeValue(page, path);
+          expect(value.decompress((await suite.other.get(path)).data), value.title).toEqual(value.expected);
+        } else {
+          expect(await getSaveButton(page, path).isDisabled(), value.title).toBe(true);
+        }
       }
-    }
-  });
+    },
+  );
 });

@@ -6,7 +6,14 @@ import type { Api } from '../../src/app/view/api/api-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { captureScreenshot } from './support/browser.ts';
 import { useBrowserSuite } from './support/suite.ts';
-import { eventually, navigateToNode, getChildrenPlaceholderRow, getTreeRow, getTreeWidget, waitForEditorText } from './support/workbench.ts';
+import {
+  eventually,
+  navigateToNode,
+  getChildrenPlaceholderRow,
+  getTreeRow,
+  getTreeWidget,
+  waitForEditorText,
+} from './support/workbench.ts';
 
 const CHILD_COUNT = 100_000;
 /** This path sorts last among the root's children, so its last child is the last row of the tree. */
@@ -94,7 +101,11 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a node wi
     await page.keyboard.type('child-00050000');
     await getTreeRow(page, childPath(50_000)).waitFor();
     await eventually(async () =>
-      expect(await readActiveRow(page)).toEqual({ key: childPath(50_000), position: '50001', size: String(CHILD_COUNT) }),
+      expect(await readActiveRow(page)).toEqual({
+        key: childPath(50_000),
+        position: '50001',
+        size: String(CHILD_COUNT),
+      }),
     );
     await page.keyboard.press('PageDown');
     expect(Number((await readActiveRow(page)).position)).toBeGreaterThan(50_010);

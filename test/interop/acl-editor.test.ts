@@ -90,7 +90,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the ACL editor', () => {
     const job = await app.call('jobs.write', { connectionId, work, previewId: null, nodesPerSecondMax: null });
     expect((await waitForJob(job.jobId)).counts).toMatchObject({ change: changeCount, fail: 0 });
     for (const { paths, after } of included) {
-      for (const each of paths) expect(toCanonicalAclKey((await otherClient.getACL(each)).acl)).toBe(toCanonicalAclKey(after));
+      for (const each of paths)
+        expect(toCanonicalAclKey((await otherClient.getACL(each)).acl)).toBe(toCanonicalAclKey(after));
     }
     for (const name of ['excluded', 'masked', 'unreadable']) {
       expect(await readState(`${path}/${name}`)).toMatchObject({ aversion: 0 });
@@ -98,7 +99,9 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the ACL editor', () => {
   });
 
   test('a scan fails for a missing znode and for the system subtree', async () => {
-    expect(await app.callExpectingFailure('acl.scan', { connectionId, path: '/nowhere', jobId: '' })).toMatchObject({ code: 'NoNode' });
+    expect(await app.callExpectingFailure('acl.scan', { connectionId, path: '/nowhere', jobId: '' })).toMatchObject({
+      code: 'NoNode',
+    });
     const failure = await app.callExpectingFailure('acl.scan', { connectionId, path: '/zookeeper', jobId: '' });
     expect(failure).toMatchObject({ code: 'SystemPath' });
   });
@@ -115,7 +118,10 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the ACL editor', () => {
     proxy.failOnce({ lose });
     // If even `exists` is denied, the app cannot find out whether its write was applied.
     if (name === 'unreadable' && installedApacheHasChange('existsNeedsRead'))
-      expect(await app.callExpectingFailure('acl.write', params)).toMatchObject({ code: 'ConnectionLoss', retrySafe: false });
+      expect(await app.callExpectingFailure('acl.write', params)).toMatchObject({
+        code: 'ConnectionLoss',
+        retrySafe: false,
+      });
     else expect(await app.call('acl.write', params)).toMatchObject({ kind: 'written' });
     expect(await readState(path)).toMatchObject({ aversion: 1 });
     expect(await listHistory(path)).toHaveLength(1);
@@ -134,7 +140,10 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the ACL editor', () => {
     await create('/overwritten', OPEN);
     const params = await buildSaveParams('/overwritten', `${BOB}:cdrwa`);
     proxy.failOnce({ lose: 'reply', meanwhile: () => otherClient.setACL('/overwritten', acl(OPEN), 1) });
-    expect(await app.callExpectingFailure('acl.write', params)).toMatchObject({ code: 'ConnectionLoss', retrySafe: false });
+    expect(await app.callExpectingFailure('acl.write', params)).toMatchObject({
+      code: 'ConnectionLoss',
+      retrySafe: false,
+    });
     expect(await readState('/overwritten')).toEqual({ acl: OPEN, aversion: 2 });
   });
 
@@ -143,7 +152,11 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the ACL editor', () => {
     await create('/bulk', OPEN);
     const created = await Promise.all(paths.map((path) => create(path, OPEN)));
     const nodes = created.map(({ path, stat }) => ({ path, aversion: 0, czxid: stat.czxid }));
-    const masked = await app.callExpectingFailure('bulkEdit.writeAcl', { connectionId, acl: acl('digest:bob:x:cdrwa'), nodes });
+    const masked = await app.callExpectingFailure('bulkEdit.writeAcl', {
+      connectionId,
+      acl: acl('digest:bob:x:cdrwa'),
+      nodes,
+    });
     expect(masked).toMatchObject({ code: 'MaskedAcl' });
 
     proxy.failOnce({ lose: 'reply', after: 20 });

@@ -5,8 +5,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { encodeValueLayers } from '../../src/core/values/open-value.ts';
-import { CLI_LAUNCHER_PATH, spawnCli } from '../e2e/hosts-support.ts';
+import { encodeValueLayers } from '../../src/core/values/decode-value.ts';
+import { CLI_LAUNCHER_PATH, spawnCli } from '../e2e/cli-process.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
@@ -36,7 +36,16 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'editing values on the
   });
 
   function runAtTerminal(commands: string, editor: string): Promise<{ failed: boolean; shown: string }> {
-    const args = [TERMINAL_SCRIPT, '[]', process.execPath, CLI_LAUNCHER_PATH, 'sh', servers.connectString, '-c', commands];
+    const args = [
+      TERMINAL_SCRIPT,
+      '[]',
+      process.execPath,
+      CLI_LAUNCHER_PATH,
+      'sh',
+      servers.connectString,
+      '-c',
+      commands,
+    ];
     const env = { ...process.env, ZOOSCOPE_HOME: home, TMPDIR: home, VISUAL: editor };
     return new Promise((resolve) => {
       execFile(requirePrerequisites('kazoo').kazoo.python, args, { env }, (error, output) => {

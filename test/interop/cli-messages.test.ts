@@ -9,7 +9,7 @@ import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { PROFILE_DEFAULTS } from '../../src/app/contract/connections.ts';
-import { CLI_LAUNCHER_PATH } from '../e2e/hosts-support.ts';
+import { CLI_LAUNCHER_PATH } from '../e2e/cli-process.ts';
 import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 
@@ -21,7 +21,13 @@ let servers: ServerGroupHandle;
 
 /** Runs a shell line in which `zooscope` is the built command and `$ZK` is the server. */
 async function runShell(line: string): Promise<{ code: number; err: string }> {
-  const env = { ...process.env, ZOOSCOPE_HOME: home, ZK: servers.connectString, NODE: process.execPath, CLI: CLI_LAUNCHER_PATH };
+  const env = {
+    ...process.env,
+    ZOOSCOPE_HOME: home,
+    ZK: servers.connectString,
+    NODE: process.execPath,
+    CLI: CLI_LAUNCHER_PATH,
+  };
   const script = `set -o pipefail; zooscope() { "$NODE" "$CLI" "$@"; }; ${line}`;
   const child = spawn('bash', ['-c', script], { cwd: home, env, stdio: ['ignore', 'ignore', 'pipe'] });
   let err = '';

@@ -12,7 +12,16 @@ import { AddWatchMode } from '../../src/core/model/watch.ts';
 import { SERVER_TOPOLOGIES, type ServerGroupHandle } from '../support/embedded.ts';
 import { startApacheEnsemble } from '../support/apache.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { toUtf8Bytes, getErrorCode, describeTopology, openTestClient, connectTestClient, createWatchRecorder, fromUtf8Bytes, waitForCondition } from './client-support.ts';
+import {
+  toUtf8Bytes,
+  getErrorCode,
+  describeTopology,
+  openTestClient,
+  connectTestClient,
+  createWatchRecorder,
+  fromUtf8Bytes,
+  waitForCondition,
+} from './client-support.ts';
 
 for (const topology of SERVER_TOPOLOGIES) {
   describeTopology(topology, () => {
@@ -35,11 +44,16 @@ for (const topology of SERVER_TOPOLOGIES) {
       await second.sync('/');
       expect(await second.getEphemerals('/')).toEqual([path]);
 
-      const wrongPasswordClient = openTestClient(connectString, { session: { id: session.id, password: new Uint8Array(16) } });
+      const wrongPasswordClient = openTestClient(connectString, {
+        session: { id: session.id, password: new Uint8Array(16) },
+      });
       await expect(wrongPasswordClient.ready()).rejects.toBeInstanceOf(SessionExpiredError);
       expect(wrongPasswordClient.state).toBe('expired');
       // The rejected attempt must not affect the session.
-      await waitForCondition('the rightful handle is back', async () => (await getErrorCode(second.exists(path))) === 'fulfilled');
+      await waitForCondition(
+        'the rightful handle is back',
+        async () => (await getErrorCode(second.exists(path))) === 'fulfilled',
+      );
       expect(second.sessionId).toBe(session.id);
     });
 
@@ -83,7 +97,8 @@ for (const topology of SERVER_TOPOLOGIES) {
 
     test.each(Object.keys(victims) as (keyof typeof victims)[])('a session survives the loss of %s', async (victim) => {
       const zk = await connectTestClient(servers.connectString, { sessionTimeoutMs: 10_000 });
-      const base = (await zk.create('/killed-', toUtf8Bytes('before'), { mode: CreateMode.PERSISTENT_SEQUENTIAL })).path;
+      const base = (await zk.create('/killed-', toUtf8Bytes('before'), { mode: CreateMode.PERSISTENT_SEQUENTIAL }))
+        .path;
       await zk.create(`${base}/mine`, null, { mode: CreateMode.EPHEMERAL });
       const id = zk.sessionId;
       const data = createWatchRecorder();
@@ -124,7 +139,9 @@ for (const topology of SERVER_TOPOLOGIES) {
       expect((await zk.exists(`${base}/mine`)).stat?.ephemeralOwner).toBe(id);
       await writer.create(`${base}/new`, null);
       await writer.create(`${base}/wide/new`, null);
-      await waitForCondition('the recursive watch lives', () => recursive.lines.includes(`NodeCreated ${base}/wide/new`));
+      await waitForCondition('the recursive watch lives', () =>
+        recursive.lines.includes(`NodeCreated ${base}/wide/new`),
+      );
       await zk.sync(base);
       expect(data.lines).toEqual([`NodeDataChanged ${base}`]);
       expect(child.lines).toEqual([`NodeChildrenChanged ${base}`]);
@@ -142,35 +159,39 @@ for (const topology of SERVER_TOPOLOGIES) {
 }
 
 describeWithPrerequisites(['java', 'zookeeper'], 'two Apache servers, one of them killed', () => {
-  test('a client with canBeReadOnly uses the read-only server until the quorum returns', { timeout: 120_000 }, async () => {
-    const group = await startApacheEnsemble({
-      servers: 2,
-      jvm: ['-Dreadonlymode.enabled=true'],
-      // Without local sessions, a read-only server refuses every session.
-      config: { localSessionsEnabled: 'true', localSessionsUpgradingEnabled: 'true' },
-    });
-    try {
-      const plain = await connectTestClient(group.connectString, { sessionTimeoutMs: 10_000 });
-      await plain.create('/ro', toUtf8Bytes('kept'));
-      const events: WatchedEvent[] = [];
-      await plain.close();
-      await group.server(1).kill();
-      await waitForCondition('the last one is read-only', async () => (await group.server(2).mode()) === 'read-only');
+  test(
+    'a client with canBeReadOnly uses the read-only server until the quorum returns',
+    { timeout: 120_000 },
+    async () => {
+      const group = await startApacheEnsemble({
+        servers: 2,
+        jvm: ['-Dreadonlymode.enabled=true'],
+        // Without local sessions, a read-only server refuses every session.
+        config: { localSessionsEnabled: 'true', localSessionsUpgradingEnabled: 'true' },
+      });
+      try {
+        const plain = await connectTestClient(group.connectString, { sessionTimeoutMs: 10_000 });
+        await plain.create('/ro', toUtf8Bytes('kept'));
+        const events: WatchedEvent[] = [];
+        await plain.close();
+        await group.server(1).kill();
+        await waitForCondition('the last one is read-only', async () => (await group.server(2).mode()) === 'read-only');
 
-      const zk = openTestClient(group.connectString, { canBeReadOnly: true, sessionTimeoutMs: 10_000 });
-      await zk.ready();
-      expect(zk.state).toBe('connectedReadOnly');
-      expect(fromUtf8Bytes((await zk.getData('/ro', { watch: (event) => events.push(event) })).data)).toBe('kept');
-      expect(await getErrorCode(zk.setData('/ro', null, -1))).toBe('NotReadOnly');
-      const readOnlySessionId = zk.sessionId;
+        const zk = openTestClient(group.connectString, { canBeReadOnly: true, sessionTimeoutMs: 10_000 });
+        await zk.ready();
+        expect(zk.state).toBe('connectedReadOnly');
+        expect(fromUtf8Bytes((await zk.getData('/ro', { watch: (event) => events.push(event) })).data)).toBe('kept');
+        expect(await getErrorCode(zk.setData('/ro', null, -1))).toBe('NotReadOnly');
+        const readOnlySessionId = zk.sessionId;
 
-      await group.server(1).start({ waitServing: false });
-      await waitForCondition('a server that takes writes is found', () => zk.state === 'connected', 60_000);
-      expect(zk.sessionId).not.toBe(readOnlySessionId);
-      await zk.setData('/ro', toUtf8Bytes('new'), 0);
-      expect(fromUtf8Bytes((await zk.getData('/ro')).data)).toBe('new');
-    } finally {
-      await group.stopAll();
-    }
-  });
+        await group.server(1).start({ waitServing: false });
+        await waitForCondition('a server that takes writes is found', () => zk.state === 'connected', 60_000);
+        expect(zk.sessionId).not.toBe(readOnlySessionId);
+        await zk.setData('/ro', toUtf8Bytes('new'), 0);
+        expect(fromUtf8Bytes((await zk.getData('/ro')).data)).toBe('new');
+      } finally {
+        await group.stopAll();
+      }
+    },
+  );
 });

@@ -264,7 +264,9 @@ for (const topology of SERVER_TOPOLOGIES.filter((each) => each.serverCount === 1
     test('four-letter commands and probes succeed on a server, and fail on a dead or silent port', async () => {
       const { host, clientPort: port } = servers.server(1);
       const options = { timeoutMs: 3_000 };
-      expect(await sendFourLetterCommand(testTransport, nodeClock, { host, port }, 'srvr')).toMatch(/^Mode: standalone$/m);
+      expect(await sendFourLetterCommand(testTransport, nodeClock, { host, port }, 'srvr')).toMatch(
+        /^Mode: standalone$/m,
+      );
       expect(await sendFourLetterCommand(testTransport, nodeClock, { host, port }, 'isro')).toBe('rw');
       expect((await probeSocket(testTransport, nodeClock, { host, port }, options)).tookMs).toBeGreaterThan(0);
       const handshake = await probeHandshake(
@@ -277,7 +279,9 @@ for (const topology of SERVER_TOPOLOGIES.filter((each) => each.serverCount === 1
       expect(handshake.sessionId).not.toBe(0n);
 
       const dead = { host, port: 1 };
-      const refused = await sendFourLetterCommand(testTransport, nodeClock, dead, 'srvr').catch((caught: unknown) => caught);
+      const refused = await sendFourLetterCommand(testTransport, nodeClock, dead, 'srvr').catch(
+        (caught: unknown) => caught,
+      );
       expect(refused).toMatchObject({ code: 'ConnectionLoss', retrySafe: true });
       await using proxy = await startProxy();
       await proxy.halfOpen();
@@ -285,9 +289,9 @@ for (const topology of SERVER_TOPOLOGIES.filter((each) => each.serverCount === 1
         (caught: unknown) => caught,
       );
       expect(silent).toMatchObject({ code: 'ConnectionLoss', retrySafe: false });
-      expect(await getErrorCode(sendFourLetterCommand(testTransport, nodeClock, { host, port }, 'mntr', { bytesMax: 10 }))).toBe(
-        'Malformed',
-      );
+      expect(
+        await getErrorCode(sendFourLetterCommand(testTransport, nodeClock, { host, port }, 'mntr', { bytesMax: 10 })),
+      ).toBe('Malformed');
       const controller = new AbortController();
       const cancelled = sendFourLetterCommand(testTransport, nodeClock, proxy, 'srvr', { signal: controller.signal });
       controller.abort();

@@ -18,8 +18,15 @@ import { CreateMode } from '../../src/core/model/create-mode.ts';
 import { joinElection, acquireLock } from '../../src/core/recipes/client/lock.ts';
 import { openQueue } from '../../src/core/recipes/client/queue.ts';
 import { registerService, type ServiceRegistration } from '../../src/core/recipes/client/registration.ts';
-import { createRandomUuid, type RecipeDeps } from '../../src/core/recipes/client/steady.ts';
-import { toUtf8Bytes, getErrorCode, nodeRandom, connectTestClient, fromUtf8Bytes, waitForCondition } from './client-support.ts';
+import { createRandomUuid, type RecipeDeps } from '../../src/core/recipes/client/retry.ts';
+import {
+  toUtf8Bytes,
+  getErrorCode,
+  nodeRandom,
+  connectTestClient,
+  fromUtf8Bytes,
+  waitForCondition,
+} from './client-support.ts';
 
 const REPOSITORY = join(import.meta.dirname, '../..');
 const run = promisify(execFile);
@@ -75,8 +82,11 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the client as a module', () =>
     expect(stderr).toMatch(/ZooscopeWarning: a listener threw\nError: of the lock[^]*Error: of the watch/);
   });
 
-  test('passes a lock to the next waiter when the holder\'s znode is deleted, and notifies the holder', async () => {
-    const [one, two] = await Promise.all([connectTestClient(servers.connectString), connectTestClient(servers.connectString)]);
+  test("passes a lock to the next waiter when the holder's znode is deleted, and notifies the holder", async () => {
+    const [one, two] = await Promise.all([
+      connectTestClient(servers.connectString),
+      connectTestClient(servers.connectString),
+    ]);
     const first = await acquireLock({ client: one, random: nodeRandom }, '/locks/shared');
     const controller = new AbortController();
     const pending = acquireLock({ client: two, random: nodeRandom }, '/locks/shared', { signal: controller.signal });
@@ -117,7 +127,11 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the client as a module', () =>
         ]),
       ).toEqual(['Cancelled', 'Cancelled']);
     }
-    await waitForCondition('only the two folders and the holder are watched', () => two.client.load.watches <= 3, 5_000);
+    await waitForCondition(
+      'only the two folders and the holder are watched',
+      () => two.client.load.watches <= 3,
+      5_000,
+    );
     await heldLock.release();
     await Promise.all(
       [one, two].map(async (deps) => {
@@ -206,7 +220,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the client as a module', () =>
     expect((await newer.client.exists(taken.mark)).stat?.ephemeralOwner).toBe(newer.client.sessionId);
   });
 
-  test('reports a candidate\'s position, and registers a deleted service instance again', async () => {
+  test("reports a candidate's position, and registers a deleted service instance again", async () => {
     const zk = await connectTestClient(servers.connectString);
     const deps = { client: zk, random: nodeRandom };
     const leader = await joinElection(deps, '/election');

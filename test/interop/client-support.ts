@@ -43,14 +43,21 @@ export function openTestClient(connectString: string, options: Partial<ClientOpt
 }
 
 /** Creates a client and waits until it has a session. The client is closed after the test. */
-export async function connectTestClient(connectString: string, options: Partial<ClientOptions> = {}): Promise<ZooKeeper> {
+export async function connectTestClient(
+  connectString: string,
+  options: Partial<ClientOptions> = {},
+): Promise<ZooKeeper> {
   const client = openTestClient(connectString, options);
   await client.ready();
   return client;
 }
 
 /** Polls until the condition is truthy, and throws if it is not within the timeout. */
-export async function waitForCondition(description: string, condition: () => unknown, timeoutMs = 20_000): Promise<void> {
+export async function waitForCondition(
+  description: string,
+  condition: () => unknown,
+  timeoutMs = 20_000,
+): Promise<void> {
   const deadline = Date.now() + timeoutMs;
   for (;;) {
     if ((await condition()) as boolean) return;
@@ -89,7 +96,8 @@ export async function getErrorCode(promise: Promise<unknown>): Promise<string> {
 }
 
 export const toUtf8Bytes = (fromUtf8Bytes: string): Uint8Array => new TextEncoder().encode(fromUtf8Bytes);
-export const fromUtf8Bytes = (data: Uint8Array | null): string | null => (data === null ? null : new TextDecoder().decode(data));
+export const fromUtf8Bytes = (data: Uint8Array | null): string | null =>
+  data === null ? null : new TextDecoder().decode(data);
 
 /**
  * Declares a test suite for one server topology. The embedded server is skipped if it has not been built, unless
@@ -97,7 +105,9 @@ export const fromUtf8Bytes = (data: Uint8Array | null): string | null => (data =
  */
 export function describeTopology(topology: ServerTopology, body: () => void): void {
   if (topology.kind === 'embedded' && !existsSync(getEmbeddedServerEntry()) && !arePrerequisitesMandatory()) {
-    process.stderr.write(`skipped: client on the ${topology.name} server (no ${getEmbeddedServerEntry()}: npm run build)\n`);
+    process.stderr.write(
+      `skipped: client on the ${topology.name} server (no ${getEmbeddedServerEntry()}: npm run build)\n`,
+    );
     describe.skip(topology.name, body);
     return;
   }

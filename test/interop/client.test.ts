@@ -17,9 +17,19 @@ import type { MultiOp, RequestRecord, StateChange } from '../../src/core/client/
 import { SERVER_TOPOLOGIES, type ServerGroupHandle } from '../support/embedded.ts';
 import { installedApacheHasChange } from '../support/apache-releases.ts';
 import { pickForSuite } from '../support/soak.ts';
-import { toUtf8Bytes, getErrorCode, describeTopology, openTestClient, connectTestClient, createWatchRecorder, fromUtf8Bytes, waitForCondition } from './client-support.ts';
+import {
+  toUtf8Bytes,
+  getErrorCode,
+  describeTopology,
+  openTestClient,
+  connectTestClient,
+  createWatchRecorder,
+  fromUtf8Bytes,
+  waitForCondition,
+} from './client-support.ts';
 
-const toDigestId = (pair: string): string => `${pair.split(':')[0]}:${createHash('sha1').update(pair).digest('base64')}`;
+const toDigestId = (pair: string): string =>
+  `${pair.split(':')[0]}:${createHash('sha1').update(pair).digest('base64')}`;
 
 /** Both sizes make a reply of more than 2 MB, which is twice jute.maxbuffer. */
 const WIDE_NODE = pickForSuite({
@@ -203,10 +213,14 @@ for (const topology of SERVER_TOPOLOGIES) {
 
     describe('ACLs and authentication', () => {
       test('a digest ACL denies other clients until they authenticate', async () => {
-        const owner = await connectTestClient(connectString, { auth: [{ scheme: 'digest', auth: toUtf8Bytes('bob:bobsecret') }] });
+        const owner = await connectTestClient(connectString, {
+          auth: [{ scheme: 'digest', auth: toUtf8Bytes('bob:bobsecret') }],
+        });
         const path = nextPath();
         const id = { scheme: 'digest', id: toDigestId('bob:bobsecret') };
-        await owner.create(path, toUtf8Bytes('secret'), { acl: [{ perms: Perms.ALL, id: { scheme: 'auth', id: '' } }] });
+        await owner.create(path, toUtf8Bytes('secret'), {
+          acl: [{ perms: Perms.ALL, id: { scheme: 'auth', id: '' } }],
+        });
         expect((await owner.getACL(path)).acl).toEqual([{ perms: Perms.ALL, id }]);
 
         const other = await connectTestClient(connectString);
@@ -318,8 +332,12 @@ for (const topology of SERVER_TOPOLOGIES) {
         ]);
       });
 
-      test('two clients see one writer\'s changes in the same order', async () => {
-        const [one, two, writer] = await Promise.all([connectTestClient(connectString), connectTestClient(connectString), connectTestClient(connectString)]);
+      test("two clients see one writer's changes in the same order", async () => {
+        const [one, two, writer] = await Promise.all([
+          connectTestClient(connectString),
+          connectTestClient(connectString),
+          connectTestClient(connectString),
+        ]);
         const path = nextPath();
         await writer.create(path, null);
         const watched = [createWatchRecorder(), createWatchRecorder()];
@@ -622,9 +640,9 @@ for (const topology of SERVER_TOPOLOGIES) {
         expect(await getErrorCode(zk.delete('/t', 1.5))).toBe('BadArguments');
         expect(await getErrorCode(zk.setData('/t', null, 2 ** 31))).toBe('BadArguments');
         expect(await getErrorCode(zk.create('/t/x', null, { mode: CreateMode.PERSISTENT_WITH_TTL }))).toBe('BadTtl');
-        expect(await getErrorCode(zk.create('/t/x', null, { mode: CreateMode.PERSISTENT_WITH_TTL, ttlMs: 1n << 40n }))).toBe(
-          'BadTtl',
-        );
+        expect(
+          await getErrorCode(zk.create('/t/x', null, { mode: CreateMode.PERSISTENT_WITH_TTL, ttlMs: 1n << 40n })),
+        ).toBe('BadTtl');
         expect(await getErrorCode(zk.create('/t/x', null, { ttlMs: 5n }))).toBe('BadTtl');
       });
     });

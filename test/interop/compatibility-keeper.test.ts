@@ -61,12 +61,29 @@ describe('ClickHouse Keeper', () => {
       );
     };
     const options = { path: '/tree', ephemerals: false, acl: true, policy: 'stop' } as const;
-    await run({ kind: 'write', from: side(zookeeperId), connectionId: keeperId, ...options, removeExtra: false, only: null });
-    const compared = await run({ kind: 'compare', a: side(zookeeperId), b: side(keeperId), ephemerals: false, acl: true });
+    await run({
+      kind: 'write',
+      from: side(zookeeperId),
+      connectionId: keeperId,
+      ...options,
+      removeExtra: false,
+      only: null,
+    });
+    const compared = await run({
+      kind: 'compare',
+      a: side(zookeeperId),
+      b: side(keeperId),
+      ephemerals: false,
+      acl: true,
+    });
     expect(compared.counts).toMatchObject({ same: 2, change: 0 });
     const done = { state: 'done', failure: null, counts: { remove: 2, fail: 0 } };
-    expect(await run({ kind: 'move', from: side(zookeeperId), connectionId: keeperId, ...options })).toMatchObject(done);
-    expect(await run({ kind: 'move', from: side(keeperId), connectionId: zookeeperId, ...options })).toMatchObject(done);
+    expect(await run({ kind: 'move', from: side(zookeeperId), connectionId: keeperId, ...options })).toMatchObject(
+      done,
+    );
+    expect(await run({ kind: 'move', from: side(keeperId), connectionId: zookeeperId, ...options })).toMatchObject(
+      done,
+    );
     expect(keeper.unknownOperations).toEqual([]);
   });
 

@@ -6,8 +6,8 @@ import * as library from '../../src/hosts/library/client.ts';
 import { formatAcl, parseAcl } from '../../src/core/model/acl.ts';
 import { SERVER_FEATURES, type Feature } from '../../src/core/model/capabilities.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
-import { toBytes } from '../unit/services/harness.ts';
-import { createMemoryLogFolder } from '../unit/services/memory-logs.ts';
+import { toBytes } from '../unit/app/service/service-harness.ts';
+import { createMemoryLogFolder } from '../unit/app/service/memory-logs.ts';
 import { openTestConsole } from './console-support.ts';
 import { startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
 import { runCliExpectingSuccess } from './transfer-support.ts';
@@ -99,7 +99,10 @@ export function defineCompatibilityTests(target: CompatibilityTarget): void {
   beforeAll(async () => {
     context.server = await target.start();
     const messenger = { post: vi.fn(), hmacSha256: vi.fn(), run: vi.fn() };
-    const app = startInteropApp(undefined, undefined, undefined, undefined, { folder: createMemoryLogFolder(), messenger });
+    const app = startInteropApp(undefined, undefined, undefined, undefined, {
+      folder: createMemoryLogFolder(),
+      messenger,
+    });
     context.user = new AppUser(app, await app.open(context.server.connectString, { sessionTimeoutMs: 60_000 }));
   });
   afterAll(async () => {
@@ -127,7 +130,12 @@ function defineEditingTests(context: SuiteContext): void {
     const created = await user.create('/edit/a/b', 'one');
     expect(created.createdParents).toEqual(['/edit', '/edit/a']);
     expect(created.stat).toEqual((await user.app.call('node.stat', user.at('/edit/a/b')))?.stat);
-    await user.app.call('node.write', { ...user.at('/edit/a/b'), data: toBytes('two'), version: 0, shown: created.stat });
+    await user.app.call('node.write', {
+      ...user.at('/edit/a/b'),
+      data: toBytes('two'),
+      version: 0,
+      shown: created.stat,
+    });
     expect(await user.read('/edit/a/b')).toBe('two');
     await user.undoLast('/edit');
     expect(await user.read('/edit/a/b')).toBe('one');
@@ -251,7 +259,12 @@ function defineTransferTests(context: SuiteContext): void {
       only: null,
     });
     expect(imported.counts.create).toBe(16);
-    await user.runJob({ kind: 'move', from: { kind: 'live', ...user.at('/copy') }, ...user.at('/moved'), ...writeOptions });
+    await user.runJob({
+      kind: 'move',
+      from: { kind: 'live', ...user.at('/copy') },
+      ...user.at('/moved'),
+      ...writeOptions,
+    });
     const compared = await user.runJob({
       kind: 'compare',
       a: file,

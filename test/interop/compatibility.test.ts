@@ -55,7 +55,9 @@ for (const version of pickForSuite({ regular: ['3.4.14', '3.9.7'], soak: Object.
 describeWithPrerequisites(['java', 'maven'], 'the check of the compatibility suite', () => {
   test('notices that 3.4 received create2 and closed the connection', async () => {
     await using servers = await startApacheRelease('3.4.14');
-    const client = await connectTestClient(servers.connectString, { knownServer: { product: 'zookeeper', version: '3.9' } });
+    const client = await connectTestClient(servers.connectString, {
+      knownServer: { product: 'zookeeper', version: '3.9' },
+    });
     const states: string[] = [];
     client.stateChanges.on(({ state }) => states.push(state));
     await expect(client.create('/a', null)).rejects.toMatchObject({ code: 'Unimplemented' });

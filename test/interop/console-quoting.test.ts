@@ -2,7 +2,7 @@
 
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { randomIntBelow, createSeededRandom } from '../../src/core/base/random.ts';
-import { consoleCommandFormatters } from '../../src/core/model/as-command.ts';
+import { consoleCommandFormatters } from '../../src/core/model/console-equivalent.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
@@ -41,7 +41,10 @@ const EXAMPLES = [
 function generateLines(): string[] {
   const random = createSeededRandom(SEED);
   const noise = (maxLength: number): string =>
-    Array.from({ length: 1 + randomIntBelow(random, maxLength) }, () => PIECES[randomIntBelow(random, PIECES.length)]).join('');
+    Array.from(
+      { length: 1 + randomIntBelow(random, maxLength) },
+      () => PIECES[randomIntBelow(random, PIECES.length)],
+    ).join('');
   const tails = EXAMPLES.flatMap((value) => [`create ID/new ${value}`, `set ID/old ${value}`]);
   tails.push(String.raw`create ID/a\u0020b x`, 'create "ID/a b" x', 'create ID/new "-s"', 'delete ID/old extra');
   while (tails.length < EXAMPLES.length * 2 + RANDOM_LINES) {

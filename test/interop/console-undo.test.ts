@@ -53,7 +53,10 @@ describeWithPrerequisites(['java', 'zookeeper'], 'undo in the console', () => {
 
   test('after a lost reply, undo does not blame another client, and its advice works', async () => {
     await using proxy = await startFaultProxy({ port: Number(server.connectString.split(':').at(-1)) });
-    const lossy = openTestConsole(app, await app.open(proxy.connectString, { name: 'lossy', environment: 'production' }));
+    const lossy = openTestConsole(
+      app,
+      await app.open(proxy.connectString, { name: 'lossy', environment: 'production' }),
+    );
     const sending = lossy.type("txn 'create /lost 1' 'set /one lost'", () => {
       proxy.blackhole('toClient');
       return Promise.resolve('y');

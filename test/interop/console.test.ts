@@ -8,16 +8,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { encodeUtf8 } from '../../src/core/base/text.ts';
+import { encodeUtf8 } from '../../src/core/base/utf8.ts';
 import type { ProfileDraft } from '../../src/app/contract/connections.ts';
 import { WORLD_ANYONE_ID, OPEN_ACL } from '../../src/core/model/acl.ts';
 import { createNodeExportFiles } from '../../src/platform/transfer/export-files.ts';
-import { ALL_CONSOLE_COMMANDS } from '../../src/features/console/service/commands/table.ts';
+import { ALL_CONSOLE_COMMANDS } from '../../src/features/console/service/commands/registry.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { prepareReconfigurableEnsemble } from '../support/reconfigurable.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { createMemoryTransferPorts } from '../unit/services/memory-logs.ts';
+import { createMemoryTransferPorts } from '../unit/app/service/memory-logs.ts';
 import { openTestConsole, type TestConsole } from './console-support.ts';
 import { createProfileDraft, startInteropApp, waitForValue } from './services-app.ts';
 
@@ -112,7 +112,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
     expect((await type(`cp -r /line json://${folder}/line.jsonl`)).notes).toContain('secrets, in /line/n-0000000001.');
   });
 
-  test('supports zk_shell\'s navigation, search, count and scripting commands', async () => {
+  test("supports zk_shell's navigation, search, count and scripting commands", async () => {
     const { ok } = await open();
     await ok(
       'create /z/a/b Hello false false true; cd /z; create e "" ephemeral=true; create a/member_ x false true; cd a; cd -',
@@ -157,7 +157,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
     ]);
   });
 
-  test('changes only the given JSON field, and keeps the value\'s encoding layers', async () => {
+  test("changes only the given JSON field, and keeps the value's encoding layers", async () => {
     const { ok, type } = await open();
     await ok(
       `create -p -b /j/a ${gzipSync('{"id": 9007199254740993, "v": ["a", "b"]}\n').toString('base64')}; create /j/b {"db":{"port":5}}; create /j/c no`,
@@ -228,13 +228,16 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
     expect((await type('undo')).error).toContain('no write to take back');
   });
 
-  test('does not overwrite another client\'s change made after a read, a prompt, a preview or a write', async () => {
+  test("does not overwrite another client's change made after a read, a prompt, a preview or a write", async () => {
     const { ok, type, ids } = await open({ environment: 'production' });
     // While it is saved as production, every other connection to this server counts as production too.
     onTestFinished(async () => {
       const connections = await app.call('connections.list', {});
       const { profileId } = connections.find(({ connectionId }) => connectionId === ids.connectionId)!;
-      await app.call('profiles.save', createProfileDraft(group.connectString, { id: profileId, name: 'former production' }));
+      await app.call(
+        'profiles.save',
+        createProfileDraft(group.connectString, { id: profileId, name: 'former production' }),
+      );
     });
     await ok('create -p /v/a old; create /v/b; get /v/a');
     await other.ok('set /v/a theirs');
@@ -263,7 +266,10 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
     const { profileId } = (await app.call('connections.list', {})).find(
       ({ connectionId }) => connectionId === readOnly.ids.connectionId,
     )!;
-    await app.call('profiles.save', createProfileDraft(group.connectString, { id: profileId, name: 'looking', readOnly: true }));
+    await app.call(
+      'profiles.save',
+      createProfileDraft(group.connectString, { id: profileId, name: 'looking', readOnly: true }),
+    );
     const zxid = await other.ok('srvr --match Zxid');
     const writes = [
       'create /r/n',
@@ -375,7 +381,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
       expect(await ok(`get ${(await complete(`get ${prefix}`))[0]}`)).toEqual(['found']);
   });
 
-  test('uses the connection\'s credentials in a separate session, which ends with the connection', async () => {
+  test("uses the connection's credentials in a separate session, which ends with the connection", async () => {
     await other.ok('create /own; create /locked secret username_password:ann:pw:cdrwa');
     const {
       ok,

@@ -13,14 +13,14 @@ import { promisify } from 'node:util';
 import { expect, it } from 'vitest';
 import type { ZooKeeper } from '../../src/core/client/api.ts';
 import type { DataTree } from '../../src/server/tree/data-tree.ts';
-import { createAppDataDirFileSystem } from '../../src/features/data-dir/node/app-data-disk.ts';
+import { createAppDataDirFileSystem } from '../../src/features/data-dir/node/app-data-dir-file-system.ts';
 import { OPEN_ACL } from '../../src/core/model/acl.ts';
 import { CreateMode } from '../../src/core/model/create-mode.ts';
-import { joinPath } from '../../src/core/model/zpath.ts';
+import { joinPath } from '../../src/core/model/znode-path.ts';
 import { formatHexId } from '../../src/core/model/zxid.ts';
-import { searchTxnLogs } from '../../src/features/data-dir/core/changes.ts';
+import { searchTxnLogs } from '../../src/features/data-dir/core/log-search.ts';
 import { DataDir } from '../../src/features/data-dir/core/data-dir.ts';
-import { rebuildTreeAtZxid } from '../../src/features/data-dir/core/moments.ts';
+import { rebuildTreeAtZxid } from '../../src/features/data-dir/core/point-in-time.ts';
 import { getFastStartJvmOptions, startApacheEnsemble, startApacheStandalone } from '../support/apache.ts';
 import { startEmbeddedStandalone } from '../support/embedded.ts';
 import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
@@ -109,7 +109,7 @@ const WRITERS: readonly (readonly [string, () => Promise<ServerGroupHandle>])[] 
 
 describeWithPrerequisites(['java', 'zookeeper'], 'the tree of a moment', () => {
   it.each(IS_LONG ? WRITERS : WRITERS.slice(0, 2))(
-    'matches Apache\'s tree for files written by: %s',
+    "matches Apache's tree for files written by: %s",
     async (_name, startGroup) => {
       const group = await startGroup();
       const home = await mkdtemp(join(tmpdir(), 'zooscope-moments-'));
@@ -119,7 +119,10 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the tree of a moment', () => {
           await killUnderLoad(group);
         }
         const folder = join(group.servers.at(-1)?.dataDir ?? '', 'version-2');
-        const dir = await DataDir.open(await createAppDataDirFileSystem(home).open(folder, taskOptions.signal), taskOptions.signal);
+        const dir = await DataDir.open(
+          await createAppDataDirFileSystem(home).open(folder, taskOptions.signal),
+          taskOptions.signal,
+        );
         const logged: bigint[] = [];
         for await (const { header } of searchTxnLogs(dir, {}, taskOptions)) logged.push(header.zxid);
         // A snapshot is at its fuzziest right after the zxid in its file name.
@@ -131,7 +134,15 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the tree of a moment', () => {
         const program = fileURLToPath(new URL('../support/TreesAt.java', import.meta.url));
         const { stdout } = await promisify(execFile)(
           java.command,
-          [...getFastStartJvmOptions(), ...EXTENDED_TYPES_JVM_OPTIONS, '-cp', zookeeper.classpath, program, folder, ...[...zxids].map(String)],
+          [
+            ...getFastStartJvmOptions(),
+            ...EXTENDED_TYPES_JVM_OPTIONS,
+            '-cp',
+            zookeeper.classpath,
+            program,
+            folder,
+            ...[...zxids].map(String),
+          ],
           { maxBuffer: 1e8 },
         );
         const mismatches: string[] = [];

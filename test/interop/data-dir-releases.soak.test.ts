@@ -8,9 +8,9 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { CreateMode } from '../../src/core/model/create-mode.ts';
 import { inspectDataDir } from '../../src/features/data-dir/core/inspect.ts';
-import { rebuildLatestTree } from '../../src/features/data-dir/core/moments.ts';
+import { rebuildLatestTree } from '../../src/features/data-dir/core/point-in-time.ts';
 import { PastSessionResolver } from '../../src/features/data-dir/service/past-sessions.ts';
-import type { SessionHistory } from '../../src/features/sessions/service/remembered.ts';
+import type { SessionHistory } from '../../src/features/sessions/service/session-history.ts';
 import { startApacheRelease } from '../support/apache-maven.ts';
 import { apacheLauncher, startApacheStandalone } from '../support/apache.ts';
 import { openTestDataDir, summarizeVerdict, NEVER_CANCELLED } from '../support/inspect-data-dir.ts';
@@ -27,7 +27,8 @@ function createHome(): string {
   return home;
 }
 
-const inspect = async (home: string, path: string) => inspectDataDir(await openTestDataDir(home, path), NEVER_CANCELLED);
+const inspect = async (home: string, path: string) =>
+  inspectDataDir(await openTestDataDir(home, path), NEVER_CANCELLED);
 
 describeWithPrerequisites(['java', 'zookeeper'], 'a data directory of Apache', () => {
   test.each(['3.4.14', '3.9.7', '3.10.0'])('%s opens, and its ordinary server log names a client', async (release) => {

@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { ZooKeeper } from '../../src/core/client/api.ts';
-import { createAppDataDirFileSystem } from '../../src/features/data-dir/node/app-data-disk.ts';
+import { createAppDataDirFileSystem } from '../../src/features/data-dir/node/app-data-dir-file-system.ts';
 import { formatHexId } from '../../src/core/model/zxid.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
@@ -62,9 +62,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "a server's files", ()
   it('can replace a connect string in commands, also as an archive', async () => {
     execFileSync('tar', ['czf', 'a.tgz', 'data'], { cwd: home });
     execFileSync('python3', ['-m', 'zipfile', '-c', 'a.zip', 'data', 'logs'], { cwd: home });
-    expect((await run('find', join(home, 'a.tgz'), '/', '--value', 'late', '--at', formatHexId(lateNodeZxid))).out).toBe(
-      '/app/old/late\n',
-    );
+    expect(
+      (await run('find', join(home, 'a.tgz'), '/', '--value', 'late', '--at', formatHexId(lateNodeZxid))).out,
+    ).toBe('/app/old/late\n');
     expect((await run('log', join(home, 'a.zip'), '--deletions')).out).toMatch(
       /\/app\/old\/late .* marta, 10\.0\.0\.9/,
     );
@@ -79,8 +79,15 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "a server's files", ()
     expect((await readdir(join(home, 'indexes'))).filter((name) => name.startsWith('unpacked'))).toEqual([]);
   }, 120_000);
 
-  it('lets the app and the CLI undo one session\'s changes and keep all others', async () => {
-    await using app = startInteropApp(undefined, undefined, undefined, undefined, undefined, createAppDataDirFileSystem(home));
+  it("lets the app and the CLI undo one session's changes and keep all others", async () => {
+    await using app = startInteropApp(
+      undefined,
+      undefined,
+      undefined,
+      undefined,
+      undefined,
+      createAppDataDirFileSystem(home),
+    );
     owner = await connectTestClient(group.connectString);
     const targetId = await app.open(`${group.connectString}/app`);
     const { connectionId } = await app.call('connections.openFile', { file: dataCopy });
@@ -129,26 +136,27 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "a server's files", ()
     ]);
   });
 
-  const DAMAGE_CASES: readonly (readonly [string, boolean, string, (folder: string, log: Buffer) => Promise<void>])[] = [
+  const DAMAGE_CASES: readonly (readonly [string, boolean, string, (folder: string, log: Buffer) => Promise<void>])[] =
     [
-      'a wrong checksum',
-      false,
-      'first',
-      (folder, log) => writeFile(join(folder, 'log.1'), log.fill(1, log.indexOf('newer'), log.indexOf('newer') + 1)),
-    ],
-    [
-      'half a transaction',
-      true,
-      'first',
-      (folder, log) => writeFile(join(folder, 'log.1'), log.fill(0, log.indexOf('newer'))),
-    ],
-    ['no snapshot', false, 'newer', (folder) => rm(join(folder, 'snapshot.0'))],
-    ['an unfinished snapshot', true, 'newer', (folder) => writeFile(join(folder, 'snapshot.5'), 'ZKSN and no more')],
-    ['a log without a header', false, 'newer', (folder) => writeFile(join(folder, 'log.ff'), '')],
-  ];
+      [
+        'a wrong checksum',
+        false,
+        'first',
+        (folder, log) => writeFile(join(folder, 'log.1'), log.fill(1, log.indexOf('newer'), log.indexOf('newer') + 1)),
+      ],
+      [
+        'half a transaction',
+        true,
+        'first',
+        (folder, log) => writeFile(join(folder, 'log.1'), log.fill(0, log.indexOf('newer'))),
+      ],
+      ['no snapshot', false, 'newer', (folder) => rm(join(folder, 'snapshot.0'))],
+      ['an unfinished snapshot', true, 'newer', (folder) => writeFile(join(folder, 'snapshot.5'), 'ZKSN and no more')],
+      ['a log without a header', false, 'newer', (folder) => writeFile(join(folder, 'log.ff'), '')],
+    ];
 
   it.each(process.env['ZOOSCOPE_DAMAGES'] === 'all' ? DAMAGE_CASES : DAMAGE_CASES.slice(0, 1))(
-    'with %s gets the same verdict as from Apache\'s server, and can be repaired',
+    "with %s gets the same verdict as from Apache's server, and can be repaired",
     async (name, starts, value, damage) => {
       const dataDir = join(home, name);
       const repaired = join(home, `${name}, repaired`);
@@ -165,7 +173,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "a server's files", ()
       ).toBe(starts);
       const repairedServer = await startApacheStandalone({ dataDir: repaired, jvm });
       const client = await connectTestClient(repairedServer.connectString);
-      expect(await readValue('/app', client).finally(() => client.close().then(() => repairedServer.stopAll()))).toBe(value);
+      expect(await readValue('/app', client).finally(() => client.close().then(() => repairedServer.stopAll()))).toBe(
+        value,
+      );
     },
     180_000,
   );

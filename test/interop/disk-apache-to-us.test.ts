@@ -12,7 +12,13 @@ import { connectRaw } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import { pickForSuite } from '../support/soak.ts';
-import { EXTENDED_TYPES_JVM_OPTIONS, readMntrMetrics, recoverDataDir, readDatabaseTree, readTreeWithKazoo } from './disk-support.ts';
+import {
+  EXTENDED_TYPES_JVM_OPTIONS,
+  readMntrMetrics,
+  recoverDataDir,
+  readDatabaseTree,
+  readTreeWithKazoo,
+} from './disk-support.ts';
 
 const auth = [['digest', 'bob:bobsecret']] as const;
 
@@ -97,49 +103,52 @@ async function createAllNodeKinds(apache: ServerGroupHandle, kazoo: KazooClient)
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "Apache's data directory, recovered by our code", () => {
   // Apache's server writes nothing on SIGTERM, so a stop leaves the same files as a kill.
   const killCases = ['killed', 'killed, after a restart'];
-  test.each(pickForSuite({ regular: killCases, soak: ['stopped', ...killCases] }))('has the same tree when the server was %s', async (shutdown) => {
-    await using apache = await startApacheStandalone({ jvm: EXTENDED_TYPES_JVM_OPTIONS });
-    const server = apache.server(1);
-    // kazoo may wait for two thirds of its session timeout if it connects to a server that is not ready yet.
-    const kazoo = await startKazoo(apache.connectString, { auth, timeoutSeconds: 40 });
-    await createAllNodeKinds(apache, kazoo);
-    if (shutdown.endsWith('restart')) {
-      await server.kill();
-      await server.start();
-      await kazoo.run(
-        'from kazoo.retry import KazooRetry\nKazooRetry(max_tries=60, delay=0.1, backoff=1)(zk.create, "/after", b"1")',
-      );
-    }
-    const apacheTree = await readTreeWithKazoo(kazoo);
-    const session = kazoo.sessionId;
-    const lastZxid = parseHexId(/^Zxid: (\S+)/m.exec(await server.fourLetterWord('srvr'))?.[1] ?? '');
-    const history = (await server.fourLetterWord('hash'))
-      .trim()
-      .split('\n')
-      .filter((line) => line !== '');
-    const metrics = await readMntrMetrics(server);
-    await kazoo.kill();
-    if (shutdown === 'stopped') await server.stop();
-    else await server.kill();
+  test.each(pickForSuite({ regular: killCases, soak: ['stopped', ...killCases] }))(
+    'has the same tree when the server was %s',
+    async (shutdown) => {
+      await using apache = await startApacheStandalone({ jvm: EXTENDED_TYPES_JVM_OPTIONS });
+      const server = apache.server(1);
+      // kazoo may wait for two thirds of its session timeout if it connects to a server that is not ready yet.
+      const kazoo = await startKazoo(apache.connectString, { auth, timeoutSeconds: 40 });
+      await createAllNodeKinds(apache, kazoo);
+      if (shutdown.endsWith('restart')) {
+        await server.kill();
+        await server.start();
+        await kazoo.run(
+          'from kazoo.retry import KazooRetry\nKazooRetry(max_tries=60, delay=0.1, backoff=1)(zk.create, "/after", b"1")',
+        );
+      }
+      const apacheTree = await readTreeWithKazoo(kazoo);
+      const session = kazoo.sessionId;
+      const lastZxid = parseHexId(/^Zxid: (\S+)/m.exec(await server.fourLetterWord('srvr'))?.[1] ?? '');
+      const history = (await server.fourLetterWord('hash'))
+        .trim()
+        .split('\n')
+        .filter((line) => line !== '');
+      const metrics = await readMntrMetrics(server);
+      await kazoo.kill();
+      if (shutdown === 'stopped') await server.stop();
+      else await server.kill();
 
-    const { target, zxid, txnsReplayed } = await recoverDataDir(server.dataDir);
-    const ours = readDatabaseTree(target);
-    expect([...ours.keys()].sort()).toEqual([...apacheTree.keys()].sort());
-    for (const [path, node] of apacheTree) expect(ours.get(path), path).toEqual(node);
-    expect(zxid).toBe(lastZxid);
-    expect(target.digestMismatches, `first at ${target.firstMismatch ?? 'none'}`).toBe(0);
-    if (shutdown !== 'killed, after a restart') {
-      expect(txnsReplayed).toBe(Number(zxid));
-      expect(target.digestHistory.map((entry) => `${entry.zxid.toString(16)}: ${entry.digest}`)).toEqual(history);
-      expect(history.length).toBeGreaterThan(5);
-    }
-    expect(target.tree.nodeCount).toBe(Number(metrics.get('znode_count')));
-    expect(target.tree.ephemeralCount).toBe(Number(metrics.get('ephemerals_count')));
-    expect(target.tree.dataBytes).toBe(Number(metrics.get('approximate_data_size')));
-    expect(target.sessions.has(session), formatHexId(session)).toBe(true);
-    expect(target.sessions.size).toBe(1);
-    expect(target.tree.ephemeralsOf(session)).toContain('/eph');
-    expect([...target.tree.containers()]).toEqual(['/container']);
-    expect([...target.tree.ttlNodes()]).toEqual(['/ttl']);
-  });
+      const { target, zxid, txnsReplayed } = await recoverDataDir(server.dataDir);
+      const ours = readDatabaseTree(target);
+      expect([...ours.keys()].sort()).toEqual([...apacheTree.keys()].sort());
+      for (const [path, node] of apacheTree) expect(ours.get(path), path).toEqual(node);
+      expect(zxid).toBe(lastZxid);
+      expect(target.digestMismatches, `first at ${target.firstMismatch ?? 'none'}`).toBe(0);
+      if (shutdown !== 'killed, after a restart') {
+        expect(txnsReplayed).toBe(Number(zxid));
+        expect(target.digestHistory.map((entry) => `${entry.zxid.toString(16)}: ${entry.digest}`)).toEqual(history);
+        expect(history.length).toBeGreaterThan(5);
+      }
+      expect(target.tree.nodeCount).toBe(Number(metrics.get('znode_count')));
+      expect(target.tree.ephemeralCount).toBe(Number(metrics.get('ephemerals_count')));
+      expect(target.tree.dataBytes).toBe(Number(metrics.get('approximate_data_size')));
+      expect(target.sessions.has(session), formatHexId(session)).toBe(true);
+      expect(target.sessions.size).toBe(1);
+      expect(target.tree.ephemeralsOf(session)).toContain('/eph');
+      expect([...target.tree.containers()]).toEqual(['/container']);
+      expect([...target.tree.ttlNodes()]).toEqual(['/ttl']);
+    },
+  );
 });

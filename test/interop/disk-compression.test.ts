@@ -12,7 +12,7 @@ import { connectRaw } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerHandle } from '../support/server-process.ts';
 import { readMntrMetrics, recoverDataDir } from './disk-support.ts';
-import { requestBody } from './server-conversation.ts';
+import { requestBody } from './server-scenario.ts';
 
 const NODES = 300;
 /** The values add up to more than one 32 KiB snappy block. */

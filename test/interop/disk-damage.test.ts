@@ -15,7 +15,7 @@ import { createTemporaryDirectory } from '../support/process-guard.ts';
 import { connectRaw } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { recoverDataDir } from './disk-support.ts';
-import { requestBody } from './server-conversation.ts';
+import { requestBody } from './server-scenario.ts';
 
 /** The zxid at which a server starts on a directory, or `refused`. */
 type StartOutcome = string;
@@ -262,7 +262,11 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a damaged directory', () => {
     // Apache writes a snapshot and starts a new log at every start, so restarts give the same layout on every run.
     // With snapCount it picks the position at random, and the last log can be too short to have a middle.
     for (let log = 0; log < LOGS; log++) {
-      await using apache = await startApacheStandalone({ dataDir: baseDir, config, jvm: ['-Dzookeeper.preAllocSize=64'] });
+      await using apache = await startApacheStandalone({
+        dataDir: baseDir,
+        config,
+        jvm: ['-Dzookeeper.preAllocSize=64'],
+      });
       const server = apache.server(1);
       const client = await connectRaw(server.host, server.clientPort);
       await client.connectSession();
@@ -281,20 +285,23 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a damaged directory', () => {
     ]);
   });
 
-  test.each(cases)('with $name: our outcome is $ours, and Apache\'s is $apache', async ({ damage, ours, apache, says: expectedMessage }) => {
-    const forUs = new DataDirCopy();
-    damage(forUs);
-    const forApache = new DataDirCopy();
-    damage(forApache);
-    const { outcome, message } = await recoverWithOurs(forUs.dataDir);
-    const previousZxid = formatHexId(BigInt(lastZxid) - 1n);
-    expect(outcome).toBe(ours === 'all' ? lastZxid : ours === 'one less' ? previousZxid : REFUSED);
-    if (expectedMessage !== undefined) expect(message).toMatch(expectedMessage);
-    const theirs = await startApacheOn(forApache.dataDir);
-    if (apache === 'refused') expect(theirs).toBe(REFUSED);
-    else if (apache === 'all') expect(theirs).toBe(lastZxid);
-    else expect(BigInt(theirs)).toBeLessThan(BigInt(lastZxid));
-    // If our code accepts a directory, it must leave the directory in a state that Apache's server accepts too.
-    if (ours !== 'refused') expect(await startApacheOn(forUs.dataDir)).toBe(outcome);
-  });
+  test.each(cases)(
+    "with $name: our outcome is $ours, and Apache's is $apache",
+    async ({ damage, ours, apache, says: expectedMessage }) => {
+      const forUs = new DataDirCopy();
+      damage(forUs);
+      const forApache = new DataDirCopy();
+      damage(forApache);
+      const { outcome, message } = await recoverWithOurs(forUs.dataDir);
+      const previousZxid = formatHexId(BigInt(lastZxid) - 1n);
+      expect(outcome).toBe(ours === 'all' ? lastZxid : ours === 'one less' ? previousZxid : REFUSED);
+      if (expectedMessage !== undefined) expect(message).toMatch(expectedMessage);
+      const theirs = await startApacheOn(forApache.dataDir);
+      if (apache === 'refused') expect(theirs).toBe(REFUSED);
+      else if (apache === 'all') expect(theirs).toBe(lastZxid);
+      else expect(BigInt(theirs)).toBeLessThan(BigInt(lastZxid));
+      // If our code accepts a directory, it must leave the directory in a state that Apache's server accepts too.
+      if (ours !== 'refused') expect(await startApacheOn(forUs.dataDir)).toBe(outcome);
+    },
+  );
 });

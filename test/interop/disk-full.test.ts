@@ -12,7 +12,7 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startServers, type ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerLauncher, ServerHandle } from '../support/server-process.ts';
 import { recoverDataDir } from './disk-support.ts';
-import { requestBody } from './server-conversation.ts';
+import { requestBody } from './server-scenario.ts';
 
 const MAX_FILE_KB = 200;
 const VALUE = 'v'.repeat(1000);
@@ -63,7 +63,8 @@ async function waitForExit(server: ServerHandle): Promise<void> {
 async function expectNodesExist(server: ServerHandle, acknowledged: number): Promise<void> {
   const client = await connectRaw(server.host, server.clientPort);
   await client.connectSession({ timeoutMs: 30_000 });
-  for (let i = 0; i < acknowledged; i++) expect((await client.request(3, requestBody.read(`/n${i}`))).err, `/n${i}`).toBe(0);
+  for (let i = 0; i < acknowledged; i++)
+    expect((await client.request(3, requestBody.read(`/n${i}`))).err, `/n${i}`).toBe(0);
   expect((await client.request(1, requestBody.create(`/more-`, VALUE, 2))).err).toBe(0);
   client.destroy();
 }
@@ -91,7 +92,11 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a disk without room', () => {
   test('does not stop the server when only a snapshot cannot be written, because the log has all the data', async () => {
     const dataDir = createTemporaryDirectory();
     // Keep the logs short, so that only snapshots exceed the limit.
-    await using limitedServers = await startLimited(dataDir, { preAllocSize: '0', snapCount: '20', txnLogSizeLimitInKb: '50' });
+    await using limitedServers = await startLimited(dataDir, {
+      preAllocSize: '0',
+      snapCount: '20',
+      txnLogSizeLimitInKb: '50',
+    });
     const server = limitedServers.server(1);
     const client = await connectRaw(server.host, server.clientPort);
     await client.connectSession({ timeoutMs: 30_000 });

@@ -15,7 +15,7 @@ import { connectRaw, type RawClient } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerHandle } from '../support/server-process.ts';
 import { EXTENDED_TYPES_JVM_OPTIONS, recoverDataDir } from './disk-support.ts';
-import { requestBody } from './server-conversation.ts';
+import { requestBody } from './server-scenario.ts';
 
 const CREATE_TTL = 21;
 const PATHS = ['/plain', '/container', '/ttl'];

@@ -11,21 +11,24 @@ import { pickForSuite } from '../support/soak.ts';
 import { readMntrMetrics, recoverDataDir } from './disk-support.ts';
 
 describeWithPrerequisites(['java', 'zookeeper'], 'a directory that went through crashes', () => {
-  test.each(pickForSuite({ regular: [11, 22], soak: [11, 22, 33, 44, 55, 66] }))('is loaded completely by Apache\'s server (seed %i)', async (seed) => {
-    const { disk, transactions, crashes } = await runStandaloneSimulation({ seed, steps: 1500 });
-    expect(crashes).toBeGreaterThan(3);
-    const dataDir = createTemporaryDirectory();
-    mkdirSync(join(dataDir, 'version-2'));
-    for (const [name, { view }] of disk.files) writeFileSync(join(dataDir, 'version-2', name), view);
-    await using apache = await startApacheStandalone({ dataDir, config: { tickTime: '60000' } });
-    const server = apache.server(1);
-    expect(await server.fourLetterWord('srvr')).toContain(`Zxid: 0x${transactions.toString(16)}\n`);
-    const metrics = await readMntrMetrics(server);
-    expect(metrics.get('digest_mismatches_count')).toBe('0');
-    await server.kill();
-    const { target } = await recoverDataDir(dataDir);
-    expect(metrics.get('znode_count')).toBe(String(target.tree.nodeCount));
-    expect(metrics.get('ephemerals_count')).toBe(String(target.tree.ephemeralCount));
-    expect(metrics.get('global_sessions')).toBe(String(target.sessions.size));
-  });
+  test.each(pickForSuite({ regular: [11, 22], soak: [11, 22, 33, 44, 55, 66] }))(
+    "is loaded completely by Apache's server (seed %i)",
+    async (seed) => {
+      const { disk, transactions, crashes } = await runStandaloneSimulation({ seed, steps: 1500 });
+      expect(crashes).toBeGreaterThan(3);
+      const dataDir = createTemporaryDirectory();
+      mkdirSync(join(dataDir, 'version-2'));
+      for (const [name, { view }] of disk.files) writeFileSync(join(dataDir, 'version-2', name), view);
+      await using apache = await startApacheStandalone({ dataDir, config: { tickTime: '60000' } });
+      const server = apache.server(1);
+      expect(await server.fourLetterWord('srvr')).toContain(`Zxid: 0x${transactions.toString(16)}\n`);
+      const metrics = await readMntrMetrics(server);
+      expect(metrics.get('digest_mismatches_count')).toBe('0');
+      await server.kill();
+      const { target } = await recoverDataDir(dataDir);
+      expect(metrics.get('znode_count')).toBe(String(target.tree.nodeCount));
+      expect(metrics.get('ephemerals_count')).toBe(String(target.tree.ephemeralCount));
+      expect(metrics.get('global_sessions')).toBe(String(target.sessions.size));
+    },
+  );
 });

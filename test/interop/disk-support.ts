@@ -30,7 +30,10 @@ export function openDataDirStorage(dataDir: string): Promise<DataDirStorage> {
 }
 
 export async function recoverDataDir(dataDir: string): Promise<RecoveryResult<ZkDatabase>> {
-  return recoverFromDataDir(await openDataDirStorage(dataDir), { newTarget: createTestDatabase, codecs: snapshotCodecs });
+  return recoverFromDataDir(await openDataDirStorage(dataDir), {
+    newTarget: createTestDatabase,
+    codecs: snapshotCodecs,
+  });
 }
 
 const WALK_SCRIPT = `

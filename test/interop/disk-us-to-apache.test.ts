@@ -15,7 +15,7 @@ import { startKazoo } from '../support/kazoo.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { pickForSuite } from '../support/soak.ts';
-import { RandomTxnGenerator } from '../unit/ensemble/tree/txn-maker.ts';
+import { RandomTxnGenerator } from '../unit/server/tree/txn-generator.ts';
 import {
   EXTENDED_TYPES_JVM_OPTIONS,
   snapshotCodecs,

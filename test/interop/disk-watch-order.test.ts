@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { randomIntBelow, createSeededRandom, type Random } from '../../src/core/base/random.ts';
 import { filterLogFiles } from '../../src/server/log/file-names.ts';
 import { parseLogBytes } from '../../src/server/log/log-format.ts';
-import { ServerWatchRegistry, type ServerWatchKind } from '../../src/server/watches/watch-managers.ts';
+import { ServerWatchRegistry, type ServerWatchKind } from '../../src/server/watches/server-watches.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { connectRaw, jute, parseReply, type RawClient } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
@@ -78,7 +78,7 @@ function encodeMulti(path: string): Buffer {
 }
 
 describeWithPrerequisites(['java', 'zookeeper'], 'the order of notifications', () => {
-  test.each(pickForSuite({ regular: [1], soak: [1, 2, 3] }))('matches Apache\'s (seed %i)', async (seed) => {
+  test.each(pickForSuite({ regular: [1], soak: [1, 2, 3] }))("matches Apache's (seed %i)", async (seed) => {
     const random = createSeededRandom(seed);
     await using apache = await startApacheStandalone();
     const server = apache.server(1);
@@ -143,7 +143,8 @@ async function replayLog(dataDir: string, steps: readonly Step[], connections: n
     }
     for (let txn = txns[next]; txn !== undefined && txn.header.zxid <= step.zxid; txn = txns[++next]) {
       for (const change of database.apply(txn).changes) {
-        for (const { connection, type, path } of watchManagers.trigger(change)) replayedEvents[connection]?.push(`${type} ${path}`);
+        for (const { connection, type, path } of watchManagers.trigger(change))
+          replayedEvents[connection]?.push(`${type} ${path}`);
       }
     }
   }

@@ -4,8 +4,8 @@
 
 import { installedApacheHasChange } from '../support/apache-releases.ts';
 import { jute } from '../support/raw-client.ts';
-import type { EnsembleScenario } from './ensemble-talks.ts';
-import { requestBody } from './server-conversation.ts';
+import type { EnsembleScenario } from './ensemble-scenarios.ts';
+import { requestBody } from './server-scenario.ts';
 
 const CREATE = 1;
 const DELETE = 2;

@@ -15,7 +15,9 @@ import { startEnsembleLedByServer3, type ServerImplementation } from './quorum-s
 const getAcceptedEpochFile = ({ dataDir }: ServerHandle): string => join(dataDir, 'version-2', 'acceptedEpoch');
 const EPOCHS_AHEAD = 6;
 
-const ENSEMBLES: [ServerImplementation, ServerImplementation, ServerImplementation][] = [['apache', 'embedded', 'embedded']];
+const ENSEMBLES: [ServerImplementation, ServerImplementation, ServerImplementation][] = [
+  ['apache', 'embedded', 'embedded'],
+];
 if (isSoak) ENSEMBLES.push(['embedded', 'embedded', 'embedded'], ['apache', 'apache', 'embedded']);
 
 describeWithPrerequisites(['java', 'zookeeper'], 'a voter with a later promise', () => {

@@ -9,9 +9,9 @@ import { freePorts } from '../support/ports.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { EnsembleScenarioContext, type EnsembleScenarioRole } from './ensemble-places.ts';
+import { EnsembleScenarioContext, type EnsembleScenarioRole } from './ensemble-scenario-context.ts';
 import { startEnsembleLedByServer3 } from './quorum-support.ts';
-import { requestBody } from './server-conversation.ts';
+import { requestBody } from './server-scenario.ts';
 
 const ROLES: readonly EnsembleScenarioRole[] = ['leader', 'first', 'second', 'observer'];
 const SERVERS = 4;
@@ -41,7 +41,20 @@ const ADMIN_COMMANDS = [
   'watch_summary',
   'zabstate',
 ];
-const FOUR_LETTER_COMMANDS = ['conf', 'cons', 'dump', 'gtmk', 'hash', 'isro', 'ruok', 'srvr', 'stat', 'wchc', 'wchp', 'wchs'];
+const FOUR_LETTER_COMMANDS = [
+  'conf',
+  'cons',
+  'dump',
+  'gtmk',
+  'hash',
+  'isro',
+  'ruok',
+  'srvr',
+  'stat',
+  'wchc',
+  'wchp',
+  'wchs',
+];
 
 /** The metrics that 3.8.0 does not have yet, or reports only once there is something to count. */
 const NEWER_METRICS: ReadonlySet<string> = new Set([
@@ -120,7 +133,9 @@ class ComparedEnsemble {
   }
 
   async runAdminCommand(role: EnsembleScenarioRole, command: string): Promise<string> {
-    const response = await fetch(`http://127.0.0.1:${this.adminPorts[this.getServer(role).id - 1]}/commands/${command}`);
+    const response = await fetch(
+      `http://127.0.0.1:${this.adminPorts[this.getServer(role).id - 1]}/commands/${command}`,
+    );
     return this.#insertPlaceholders(await response.text());
   }
 
@@ -194,11 +209,15 @@ describeWithPrerequisites(['java', 'zookeeper'], 'what members tell of themselve
 
   for (const role of ROLES) {
     test.each(ADMIN_COMMANDS)(`${role}: the AdminServer command %s matches`, async (command) => {
-      expect(normalizeOutput(await ours.runAdminCommand(role, command))).toBe(normalizeOutput(await apache.runAdminCommand(role, command)));
+      expect(normalizeOutput(await ours.runAdminCommand(role, command))).toBe(
+        normalizeOutput(await apache.runAdminCommand(role, command)),
+      );
     });
 
     test.each(FOUR_LETTER_COMMANDS)(`${role}: the four-letter command %s matches`, async (word) => {
-      expect(normalizeOutput(await ours.runFourLetterCommand(role, word))).toBe(normalizeOutput(await apache.runFourLetterCommand(role, word)));
+      expect(normalizeOutput(await ours.runFourLetterCommand(role, word))).toBe(
+        normalizeOutput(await apache.runFourLetterCommand(role, word)),
+      );
     });
 
     test(`${role}: mntr reports the same metrics`, async () => {

@@ -150,7 +150,8 @@ describeWithPrerequisites(['kazoo'], 'a member of three', () => {
     return (await servers.followers())[0] as ServerHandle;
   }
 
-  const writeMore = async (): Promise<void> => createZnodesOnServer(await servers.leader(), `/meanwhile${++written}`, 20);
+  const writeMore = async (): Promise<void> =>
+    createZnodesOnServer(await servers.leader(), `/meanwhile${++written}`, 20);
 
   /** Starts the server, waits for it to exit, and returns what it logged in the meantime. */
   async function startExpectingFailure(server: ServerHandle): Promise<string> {
@@ -214,7 +215,9 @@ describeWithPrerequisites(['kazoo'], 'a member of three', () => {
     await victim.stop();
     const file = join(victim.dataDir, 'myid');
     writeFileSync(file, '9\n');
-    expect(await startExpectingFailure(victim)).toMatch(/myid says server 9, and there is no server\.9 in the configuration/);
+    expect(await startExpectingFailure(victim)).toMatch(
+      /myid says server 9, and there is no server\.9 in the configuration/,
+    );
     writeFileSync(file, 'two\n');
     expect(await startExpectingFailure(victim)).toMatch(/myid holds "two"; a number from 0 to 255 is needed/);
     writeFileSync(file, `${other}\n`);

@@ -4,11 +4,11 @@ import { expect, test } from 'vitest';
 import { jute, connectRaw } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { pickForSuite } from '../support/soak.ts';
-import { EAGER_ACL_SCENARIOS } from './eager-acl-talks.ts';
+import { EAGER_ACL_SCENARIOS } from './eager-acl-scenarios.ts';
 import { pollUntil, readLastZxid } from './ensemble-support.ts';
-import { ALL_MIXED_ENSEMBLES, defineEnsembleComparisonTests } from './ensemble-talks.ts';
+import { ALL_MIXED_ENSEMBLES, defineEnsembleComparisonTests } from './ensemble-scenarios.ts';
 import { startEnsembleLedByServer3, type ServerImplementation } from './quorum-support.ts';
-import { requestBody, ENCODED_OPEN_ACL } from './server-conversation.ts';
+import { requestBody, ENCODED_OPEN_ACL } from './server-scenario.ts';
 
 const READ_ONLY_ACL = jute.vector([jute.acl(1, 'world', 'anyone')]);
 const INVALID_ACL = jute.vector([jute.acl(31, 'nosuch', 'x')]);
@@ -24,36 +24,39 @@ describeWithPrerequisites(['java', 'zookeeper'], 'ACLs that are looked at early'
   test.each<[ServerImplementation, ServerImplementation, ServerImplementation]>([
     ['apache', 'embedded', 'embedded'],
     ['embedded', 'embedded', 'apache'],
-  ])('%s, %s, %s: a locally rejected write creates no transaction, but a write that only the leader can check does', async (...kinds) => {
-    await using servers = await startEnsembleLedByServer3(kinds, { config: { enableEagerACLCheck: 'true' } });
-    const errorCodes: number[][] = [];
-    for (const server of servers.servers) {
-      const client = await connectRaw(server.host, server.clientPort);
-      await client.connectSession();
-      const lockedPath = `/locked-${server.id}`;
-      const created = await client.request(1, requestBody.create(lockedPath, 'x', 0, READ_ONLY_ACL));
-      await pollUntil('it is here', async () => (await readLastZxid(server)) === created.zxid);
-      const rejected = [
-        await client.request(5, requestBody.setData(lockedPath, 'y')),
-        await client.request(1, requestBody.create(`${lockedPath}/c`, 'y')),
-        await client.request(15, requestBody.create(`${lockedPath}/c`, 'y')),
-        await client.request(2, requestBody.delete(`${lockedPath}/c`)),
-        await client.request(7, requestBody.setAcl(lockedPath, ENCODED_OPEN_ACL)),
-        await client.request(1, requestBody.create('/nonsense', 'y', 0, INVALID_ACL)),
-        await client.request(7, requestBody.setAcl('/', INVALID_ACL)),
-      ];
-      expect(await readLastZxid(server), `server ${server.id}`).toBe(created.zxid);
-      const forwarded = [
-        // The eager check cannot know the ACL of a missing znode, and it does not inspect the operations of a multi.
-        await client.request(5, requestBody.setData('/none', 'y')),
-        await client.request(14, requestBody.multi([5, requestBody.setData(lockedPath, 'y')])),
-        await client.request(5, requestBody.setData('/', 'y')),
-      ];
-      expect(forwarded.map(({ zxid }) => zxid - created.zxid)).toEqual([1n, 2n, 3n]);
-      errorCodes.push([...rejected, ...forwarded].map(({ err }) => err));
-      client.destroy();
-    }
-    expect(errorCodes[0]).toEqual([-102, -102, -102, -102, -102, -114, -114, -101, 0, 0]);
-    expect(errorCodes.slice(1)).toEqual([errorCodes[0], errorCodes[0]]);
-  });
+  ])(
+    '%s, %s, %s: a locally rejected write creates no transaction, but a write that only the leader can check does',
+    async (...kinds) => {
+      await using servers = await startEnsembleLedByServer3(kinds, { config: { enableEagerACLCheck: 'true' } });
+      const errorCodes: number[][] = [];
+      for (const server of servers.servers) {
+        const client = await connectRaw(server.host, server.clientPort);
+        await client.connectSession();
+        const lockedPath = `/locked-${server.id}`;
+        const created = await client.request(1, requestBody.create(lockedPath, 'x', 0, READ_ONLY_ACL));
+        await pollUntil('it is here', async () => (await readLastZxid(server)) === created.zxid);
+        const rejected = [
+          await client.request(5, requestBody.setData(lockedPath, 'y')),
+          await client.request(1, requestBody.create(`${lockedPath}/c`, 'y')),
+          await client.request(15, requestBody.create(`${lockedPath}/c`, 'y')),
+          await client.request(2, requestBody.delete(`${lockedPath}/c`)),
+          await client.request(7, requestBody.setAcl(lockedPath, ENCODED_OPEN_ACL)),
+          await client.request(1, requestBody.create('/nonsense', 'y', 0, INVALID_ACL)),
+          await client.request(7, requestBody.setAcl('/', INVALID_ACL)),
+        ];
+        expect(await readLastZxid(server), `server ${server.id}`).toBe(created.zxid);
+        const forwarded = [
+          // The eager check cannot know the ACL of a missing znode, and it does not inspect the operations of a multi.
+          await client.request(5, requestBody.setData('/none', 'y')),
+          await client.request(14, requestBody.multi([5, requestBody.setData(lockedPath, 'y')])),
+          await client.request(5, requestBody.setData('/', 'y')),
+        ];
+        expect(forwarded.map(({ zxid }) => zxid - created.zxid)).toEqual([1n, 2n, 3n]);
+        errorCodes.push([...rejected, ...forwarded].map(({ err }) => err));
+        client.destroy();
+      }
+      expect(errorCodes[0]).toEqual([-102, -102, -102, -102, -102, -114, -114, -101, 0, 0]);
+      expect(errorCodes.slice(1)).toEqual([errorCodes[0], errorCodes[0]]);
+    },
+  );
 });

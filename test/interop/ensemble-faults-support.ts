@@ -9,9 +9,17 @@ import { randomIntBelow, createSeededRandom, type Random } from '../../src/core/
 import { CreateMode } from '../../src/core/model/create-mode.ts';
 import { ZooError } from '../../src/core/model/errors.ts';
 import type { Stat } from '../../src/core/model/stat.ts';
-import { findLinearizabilityViolation, type RegisterAction, type RegisterOperation } from '../support/history/linearise.ts';
+import {
+  findLinearizabilityViolation,
+  type RegisterAction,
+  type RegisterOperation,
+} from '../support/history/linearise.ts';
 import { findOrderViolations, type CompletedRequest } from '../support/history/orders.ts';
-import { findEphemeralViolations, type EphemeralNodeRecord, type ChildListingRecord } from '../support/history/presence.ts';
+import {
+  findEphemeralViolations,
+  type EphemeralNodeRecord,
+  type ChildListingRecord,
+} from '../support/history/presence.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
 import { toUtf8Bytes, openTestClient, fromUtf8Bytes } from './client-support.ts';
@@ -199,7 +207,10 @@ class WorkloadClient {
 
   async #list(zk: ZooKeeper): Promise<boolean> {
     const calledMs = now();
-    const [synced, result] = await Promise.all([settleRequest(zk.sync(EPHEMERAL_PARENT)), settleRequest(zk.getChildren(EPHEMERAL_PARENT))]);
+    const [synced, result] = await Promise.all([
+      settleRequest(zk.sync(EPHEMERAL_PARENT)),
+      settleRequest(zk.getChildren(EPHEMERAL_PARENT)),
+    ]);
     if (synced === null || result === null || !('value' in synced) || !('value' in result)) return false;
     this.#history.listings.push({ calledMs, answeredMs: now(), names: new Set(result.value.children) });
     return true;
@@ -227,7 +238,12 @@ class WorkloadClient {
  * Sends a sync and a read together, so that both use the same connection. Returns null if either fails or the client
  * reconnects.
  */
-async function syncAndRead(zk: ZooKeeper, path: string, client: string, history: OperationHistory): Promise<Stat | null> {
+async function syncAndRead(
+  zk: ZooKeeper,
+  path: string,
+  client: string,
+  history: OperationHistory,
+): Promise<Stat | null> {
   const calledMs = now();
   const connection = zk.server;
   const [synced, result] = await Promise.all([settleRequest(zk.sync(path)), settleRequest(zk.getData(path))]);
@@ -272,7 +288,9 @@ export async function startContendedWorkload(servers: ServerGroupHandle): Promis
   await setup.close();
   const history = new OperationHistory();
   const workloadClients = [
-    ...servers.servers.map(({ id, connectString }) => createClient(`patient${id}`, connectString, PINNED_SESSION_TIMEOUT_MS, id)),
+    ...servers.servers.map(({ id, connectString }) =>
+      createClient(`patient${id}`, connectString, PINNED_SESSION_TIMEOUT_MS, id),
+    ),
     ...Array.from({ length: ROAMING_CLIENTS }, (_, index) =>
       createClient(`quick${index}`, servers.connectString, ROAMING_SESSION_TIMEOUT_MS, 100 + index),
     ),
@@ -295,7 +313,8 @@ export async function startContendedWorkload(servers: ServerGroupHandle): Promis
     },
     startSyncedReads(clients) {
       for (const [index, zk] of clients.entries()) {
-        for (const path of REGISTERS) pendingReads.push(syncAndRead(zk, path, `asked${pendingReads.length}.${index}`, history));
+        for (const path of REGISTERS)
+          pendingReads.push(syncAndRead(zk, path, `asked${pendingReads.length}.${index}`, history));
       }
     },
     async stopAndVerify() {
@@ -306,7 +325,11 @@ export async function startContendedWorkload(servers: ServerGroupHandle): Promis
   };
 }
 
-async function stopAndVerifyHistory(servers: ServerGroupHandle, workloadClients: readonly WorkloadClient[], history: OperationHistory): Promise<string> {
+async function stopAndVerifyHistory(
+  servers: ServerGroupHandle,
+  workloadClients: readonly WorkloadClient[],
+  history: OperationHistory,
+): Promise<string> {
   for (const createClient of workloadClients) createClient.stop();
   await Promise.all(workloadClients.map(({ done }) => done));
   for (const [index, { sessions }] of workloadClients.entries()) {
@@ -373,7 +396,8 @@ async function verifySequentialNodes(reader: ZooKeeper, { sequentialCreates }: O
     expect(created.get(id), `${id} was made twice`).toBeUndefined();
     created.set(id, path);
   }
-  for (const { id, path } of sequentialCreates) if (path !== null) expect(created.get(id), `${id} was acknowledged`).toBe(path);
+  for (const { id, path } of sequentialCreates)
+    if (path !== null) expect(created.get(id), `${id} was acknowledged`).toBe(path);
   const pendingReads = new Set(sequentialCreates.map(({ id }) => id));
   expect(
     [...created.keys()].filter((id) => !pendingReads.has(id)),
@@ -382,7 +406,10 @@ async function verifySequentialNodes(reader: ZooKeeper, { sequentialCreates }: O
 }
 
 /** Waits until a running server that is not one of the excluded servers is the leader, and returns it. */
-export async function waitForOtherLeader(servers: ServerGroupHandle, excluded: readonly ServerHandle[]): Promise<ServerHandle> {
+export async function waitForOtherLeader(
+  servers: ServerGroupHandle,
+  excluded: readonly ServerHandle[],
+): Promise<ServerHandle> {
   let found: ServerHandle | undefined;
   await pollUntil(
     'another server leads',

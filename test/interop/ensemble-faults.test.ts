@@ -12,12 +12,21 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startServers, type ServerGroupHandle } from '../support/server-group.ts';
 import { connectTestClient } from './client-support.ts';
 import { readMntrMetric, pollUntil } from './ensemble-support.ts';
-import { waitForSyncedFollowers, waitForOtherLeader, FAULT_TEST_CONFIG, getFaultRounds, FAULT_SEED, startContendedWorkload } from './ensemble-faults-support.ts';
+import {
+  waitForSyncedFollowers,
+  waitForOtherLeader,
+  FAULT_TEST_CONFIG,
+  getFaultRounds,
+  FAULT_SEED,
+  startContendedWorkload,
+} from './ensemble-faults-support.ts';
 
 const LONG_MS = 60_000;
 const ROUND_MS = 60_000;
 
-function startEnsemble(between?: (from: number, to: number, port: number) => Promise<number>): Promise<ServerGroupHandle> {
+function startEnsemble(
+  between?: (from: number, to: number, port: number) => Promise<number>,
+): Promise<ServerGroupHandle> {
   const member = { kind: 'embedded', launcher: embeddedLauncher } as const;
   return startServers({
     name: 'three of ours',
@@ -119,13 +128,18 @@ describeWithPrerequisites(['kazoo'], 'three servers under clients that fight ove
         await Promise.all(paused.map((server) => server.pause()));
         if (which === 'the leader') await waitForOtherLeader(servers, paused);
         else if (which === 'a follower')
-          await pollUntil('the leader has noticed', async () => (await readMntrMetric(leader, 'zk_synced_followers')) === 1);
+          await pollUntil(
+            'the leader has noticed',
+            async () => (await readMntrMetric(leader, 'zk_synced_followers')) === 1,
+          );
         else
           await pollUntil(
             'the third one has noticed',
             async () =>
               (
-                await Promise.all(servers.servers.filter((server) => !paused.includes(server)).map((server) => server.mode()))
+                await Promise.all(
+                  servers.servers.filter((server) => !paused.includes(server)).map((server) => server.mode()),
+                )
               ).every((mode) => mode === undefined),
             LONG_MS,
           );
@@ -167,7 +181,10 @@ describeWithPrerequisites(['kazoo'], 'three servers under clients that fight ove
             break;
           case 3:
             await peerProxies.isolate(follower.id);
-            await pollUntil('the leader has noticed', async () => (await readMntrMetric(leader, 'zk_synced_followers')) === 1);
+            await pollUntil(
+              'the leader has noticed',
+              async () => (await readMntrMetric(leader, 'zk_synced_followers')) === 1,
+            );
             break;
           default:
             peerProxies.cut(leader.id);

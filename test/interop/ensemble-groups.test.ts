@@ -36,7 +36,8 @@ const THREE_SERVER_CASES = pickForSuite<readonly ServerKinds[]>({
   ],
 });
 
-const withTitles = (all: readonly ServerKinds[]): [string, ServerKinds][] => all.map((kinds) => [kinds.join(', '), kinds]);
+const withTitles = (all: readonly ServerKinds[]): [string, ServerKinds][] =>
+  all.map((kinds) => [kinds.join(', '), kinds]);
 
 const readModes = (servers: ServerGroupHandle, ids: readonly number[]): Promise<(string | undefined)[]> =>
   Promise.all(ids.map((id) => servers.server(id).mode()));

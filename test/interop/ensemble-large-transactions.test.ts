@@ -29,33 +29,40 @@ for part in range(${SESSION_NODES / NODES_PER_MULTI}):
     t.commit()
 `);
   const leader = await servers.leader();
-  await pollUntil('they are there', async () => (await readMntrMetric(leader, 'zk_ephemerals_count')) === SESSION_NODES);
+  await pollUntil(
+    'they are there',
+    async () => (await readMntrMetric(leader, 'zk_ephemerals_count')) === SESSION_NODES,
+  );
   await kazoo.close();
 }
 
 const readEpoch = async (servers: ServerGroupHandle): Promise<string> =>
   /^Zxid: 0x(\w+)\w{8}$/m.exec(await (await servers.leader()).fourLetterWord('srvr'))?.[1] ?? '';
 
-describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a session with more ephemerals than a transaction can name', () => {
-  test.each([
-    ['ours', ['embedded', 'embedded', 'embedded']],
-    ['two of Apache’s that follow ours', ['apache', 'apache', 'embedded']],
-  ] as const)(
-    'is closed without a new election: %s',
-    async (_title, kinds: readonly ServerImplementation[]) => {
-      await using servers = await startEnsembleLedByServer3(kinds);
-      const leader = await servers.leader();
-      const epoch = await readEpoch(servers);
-      await createEphemeralsAndClose(servers, leader.id);
-      await pollUntil('they are gone everywhere', async () =>
-        (await Promise.all(servers.servers.map((server) => readMntrMetric(server, 'zk_ephemerals_count')))).every(
-          (count) => count === 0,
-        ),
-      );
-      expect(await readEpoch(servers)).toBe(epoch);
-      await expectEqualTrees(servers);
-      await expectNoDigestMismatch(servers);
-    },
-    180_000,
-  );
-});
+describeWithPrerequisites(
+  ['java', 'zookeeper', 'kazoo'],
+  'a session with more ephemerals than a transaction can name',
+  () => {
+    test.each([
+      ['ours', ['embedded', 'embedded', 'embedded']],
+      ['two of Apache’s that follow ours', ['apache', 'apache', 'embedded']],
+    ] as const)(
+      'is closed without a new election: %s',
+      async (_title, kinds: readonly ServerImplementation[]) => {
+        await using servers = await startEnsembleLedByServer3(kinds);
+        const leader = await servers.leader();
+        const epoch = await readEpoch(servers);
+        await createEphemeralsAndClose(servers, leader.id);
+        await pollUntil('they are gone everywhere', async () =>
+          (await Promise.all(servers.servers.map((server) => readMntrMetric(server, 'zk_ephemerals_count')))).every(
+            (count) => count === 0,
+          ),
+        );
+        expect(await readEpoch(servers)).toBe(epoch);
+        await expectEqualTrees(servers);
+        await expectNoDigestMismatch(servers);
+      },
+      180_000,
+    );
+  },
+);

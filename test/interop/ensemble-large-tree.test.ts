@@ -61,7 +61,8 @@ for i in range(args['nodes']):
       { nodes: NODES, bytes: NODE_BYTES },
     );
     rmSync(join(victim.dataDir, 'version-2'), { recursive: true });
-    for (const { from, to, proxy } of proxies) if (from === victim.id && to === leader.id) proxy.setChunking(SLOW_CHUNKING);
+    for (const { from, to, proxy } of proxies)
+      if (from === victim.id && to === leader.id) proxy.setChunking(SLOW_CHUNKING);
     const snapshotsBefore = await readMntrMetric(leader, 'zk_snap_count');
     const bytesSent = (): number =>
       proxies.reduce((sum, { from, proxy }) => sum + (from === victim.id ? proxy.counters().bytesToClient : 0), 0);

@@ -66,38 +66,35 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "zooscope ensemble wit
   test.each([
     ['embedded', 'apache', '3'],
     ['apache', 'embedded', '1'],
-  ] as const)(
-    'serves the sample tree created under %s unchanged under %s',
-    async (from, to, servers) => {
-      const dir = createTemporaryDirectory();
-      let tree: LaunchedEnsembleTree | null = null;
-      for (const engine of [from, to]) {
-        await using launcher = start(
-          dir,
-          engine,
-          ...(tree === null ? ['--servers', servers, '--client-port', '0', '--sample'] : []),
-        );
-        const ready = await launcher.ready();
-        const currentTree = await readIdenticalTree(ready);
-        if (tree !== null) expect(currentTree).toEqual(tree);
-        tree = currentTree;
-        expect(await launcher.stop()).toMatchObject({ code: 0, err: '' });
-      }
-      expect(Object.keys(tree ?? {})).toEqual(
-        expect.arrayContaining([
-          '/config/app/features.json',
-          '/services/catalogue/instance-1',
-          '/locks/nightly-report/lock-0000000000',
-          '/queue/job-0000000000',
-          '/samples/protected',
-          '/samples/binary',
-          '/samples/wide/item-200',
-          '/kinds/container',
-          '/kinds/ttl-one-day',
-        ]),
+  ] as const)('serves the sample tree created under %s unchanged under %s', async (from, to, servers) => {
+    const dir = createTemporaryDirectory();
+    let tree: LaunchedEnsembleTree | null = null;
+    for (const engine of [from, to]) {
+      await using launcher = start(
+        dir,
+        engine,
+        ...(tree === null ? ['--servers', servers, '--client-port', '0', '--sample'] : []),
       );
-    },
-  );
+      const ready = await launcher.ready();
+      const currentTree = await readIdenticalTree(ready);
+      if (tree !== null) expect(currentTree).toEqual(tree);
+      tree = currentTree;
+      expect(await launcher.stop()).toMatchObject({ code: 0, err: '' });
+    }
+    expect(Object.keys(tree ?? {})).toEqual(
+      expect.arrayContaining([
+        '/config/app/features.json',
+        '/services/catalogue/instance-1',
+        '/locks/nightly-report/lock-0000000000',
+        '/queue/job-0000000000',
+        '/samples/protected',
+        '/samples/binary',
+        '/samples/wide/item-200',
+        '/kinds/container',
+        '/kinds/ttl-one-day',
+      ]),
+    );
+  });
 
   test('leaves no Java process when the launcher is killed, whether running or starting', async () => {
     const dir = createTemporaryDirectory();

@@ -20,7 +20,9 @@ function makeDynamic(dir: string, ids: readonly number[]): void {
   for (const [index, id] of ids.entries()) {
     const file = join(dir, `server-${id}`, 'zoo.cfg');
     writeFileSync(`${file}.dynamic`, `${members.join('\n')}\n`);
-    const staticLines = (texts[index] ?? '').split('\n').filter((line) => line !== '' && !/^(server\.|clientPort)/.test(line));
+    const staticLines = (texts[index] ?? '')
+      .split('\n')
+      .filter((line) => line !== '' && !/^(server\.|clientPort)/.test(line));
     writeFileSync(file, [...staticLines, `dynamicConfigFile=${file}.dynamic`, ''].join('\n'));
   }
 }

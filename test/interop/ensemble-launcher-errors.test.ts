@@ -18,7 +18,7 @@ import { freePorts } from '../support/ports.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { connectRaw } from '../support/raw-client.ts';
-import { requestBody } from './server-conversation.ts';
+import { requestBody } from './server-scenario.ts';
 import { pollUntil } from './ensemble-support.ts';
 import {
   readIdenticalTree,
@@ -155,7 +155,7 @@ describeWithPrerequisites(['kazoo'], 'an ensemble that is there', () => {
     expect(readDirectoryContents(dir())).toEqual(before);
   });
 
-  test('does not start from a copy, which would write to the original\'s files', async () => {
+  test("does not start from a copy, which would write to the original's files", async () => {
     const copy = join(home, 'copy');
     cpSync(dir(), copy, { recursive: true, filter: (name) => !name.endsWith('.sock') });
     expectRefused(
@@ -193,7 +193,11 @@ describeWithPrerequisites(['kazoo'], 'an ensemble that is there', () => {
     renameSync(file, `${file}.away`);
     expectRefused(await runLauncherUntilExit(['--dir', dir()]), `${file}: `, dir());
     writeFileSync(file, 'dataDir=/x\nclientPort=many\n');
-    expectRefused(await runLauncherUntilExit(['--dir', dir()]), `${file}: clientPort=many: a whole number is needed`, dir());
+    expectRefused(
+      await runLauncherUntilExit(['--dir', dir()]),
+      `${file}: clientPort=many: a whole number is needed`,
+      dir(),
+    );
     renameSync(`${file}.away`, file);
     await expectIntactTree();
   });
@@ -234,7 +238,9 @@ describeWithPrerequisites(['kazoo'], 'a disk without room', () => {
     await client.connectSession({ timeoutMs: 30_000 });
     try {
       for (let acknowledged = 0; ; acknowledged++) {
-        const reply = await client.request(1, requestBody.create(`/n${acknowledged}`, 'v'.repeat(1000))).catch(() => null);
+        const reply = await client
+          .request(1, requestBody.create(`/n${acknowledged}`, 'v'.repeat(1000)))
+          .catch(() => null);
         if (reply === null) return acknowledged;
         expect(reply.err).toBe(0);
       }

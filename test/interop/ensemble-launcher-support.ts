@@ -54,7 +54,10 @@ export interface EnsembleLaunchOptions {
 }
 
 /** Starts `zooscope ensemble` with the given arguments. */
-export function launchEnsemble(args: readonly string[], { env = {}, before }: EnsembleLaunchOptions = {}): EnsembleLauncherProcess {
+export function launchEnsemble(
+  args: readonly string[],
+  { env = {}, before }: EnsembleLaunchOptions = {},
+): EnsembleLauncherProcess {
   const argv = [process.execPath, CLI_PATH, 'ensemble', ...args];
   const [command = '', ...rest] =
     before === undefined ? argv : ['/bin/bash', '-c', `${before}; exec "$0" "$@"`, ...argv];
@@ -94,8 +97,10 @@ export function launchEnsemble(args: readonly string[], { env = {}, before }: En
 }
 
 /** Starts the launcher and waits until it exits. */
-export const runLauncherUntilExit = (args: readonly string[], options?: EnsembleLaunchOptions): Promise<LauncherExitResult> =>
-  launchEnsemble(args, options).ended;
+export const runLauncherUntilExit = (
+  args: readonly string[],
+  options?: EnsembleLaunchOptions,
+): Promise<LauncherExitResult> => launchEnsemble(args, options).ended;
 
 /** Whether the process is running. A zombie does not count as running. */
 export function isProcessRunning(pid: number): boolean {
@@ -137,7 +142,11 @@ function listCommandLines(): [number, string][] {
 
 /** Waits until no process has the directory in its command line. */
 export function waitForProcessesToExit(directory: string): Promise<void> {
-  return pollUntil(`no process of ${directory} runs`, () => findProcessesUsingDirectory(directory).length === 0, 20_000);
+  return pollUntil(
+    `no process of ${directory} runs`,
+    () => findProcessesUsingDirectory(directory).length === 0,
+    20_000,
+  );
 }
 
 /** Waits until a server reports the mode leader or standalone, and returns that server. */

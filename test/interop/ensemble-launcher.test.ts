@@ -25,7 +25,8 @@ import {
 import { pollUntil } from './ensemble-support.ts';
 
 const ANY_PORT_ARGS = ['--client-port', '0', '--json'];
-const expectAllExited = ({ servers }: LauncherReadyInfo): void => expect(servers.filter(({ pid }) => isProcessRunning(pid))).toEqual([]);
+const expectAllExited = ({ servers }: LauncherReadyInfo): void =>
+  expect(servers.filter(({ pid }) => isProcessRunning(pid))).toEqual([]);
 
 describeWithPrerequisites(['kazoo'], 'zooscope ensemble', () => {
   test('runs three servers and two observers with standard files, stops on SIGTERM, and restarts with the same data', async () => {
@@ -114,9 +115,13 @@ describeWithPrerequisites(['kazoo'], 'zooscope ensemble', () => {
     });
     guardProcess(stubborn);
     await once(stubborn.stdout, 'data');
-    const guard = spawn(process.execPath, [CLI_PATH, 'ensemble-guard', createTemporaryDirectory(), String(stubborn.pid)], {
-      stdio: ['pipe', 'pipe', 'inherit'],
-    });
+    const guard = spawn(
+      process.execPath,
+      [CLI_PATH, 'ensemble-guard', createTemporaryDirectory(), String(stubborn.pid)],
+      {
+        stdio: ['pipe', 'pipe', 'inherit'],
+      },
+    );
     guardProcess(guard);
     const exited = once(stubborn, 'exit');
     expect(String(((await once(guard.stdout, 'data')) as unknown[])[0])).toBe('ready\n');

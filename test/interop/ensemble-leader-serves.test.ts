@@ -8,7 +8,7 @@ import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
 import { isSoak } from '../support/soak.ts';
 import { pollUntil } from './ensemble-support.ts';
-import { ScenarioRecorder } from './server-conversation.ts';
+import { ScenarioRecorder } from './server-scenario.ts';
 
 const KINDS: (readonly ('apache' | 'embedded')[])[] = [
   ['apache', 'embedded', 'embedded'],
@@ -35,7 +35,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'leaderServes=no', () 
       await using servers = await startMixedEnsemble(kinds, { config: { leaderServes: 'no' }, waitServing: false });
       const leader = await waitForNonServingLeader(servers);
       for (const command of ['srvr', 'mntr', 'stat']) {
-        expect(await leader.fourLetterWord(command)).toBe('This ZooKeeper instance is not currently serving requests\n');
+        expect(await leader.fourLetterWord(command)).toBe(
+          'This ZooKeeper instance is not currently serving requests\n',
+        );
       }
       expect([await leader.fourLetterWord('ruok'), await leader.fourLetterWord('isro')]).toEqual(['imok', 'null']);
       const recorder = new ScenarioRecorder(leader.host, leader.clientPort);

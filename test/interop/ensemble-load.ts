@@ -51,7 +51,8 @@ export async function startKazooWorkload(connectString: string, clients = 4): Pr
     return (await kazoo.run('result = load.answered()')) as number[];
   };
   const stop = async (): Promise<void> => void (await kazoo.run('load.stop()'));
-  const compare = async (): Promise<KazooWorkloadReport> => (await kazoo.run('result = load.compare()')) as KazooWorkloadReport;
+  const compare = async (): Promise<KazooWorkloadReport> =>
+    (await kazoo.run('result = load.compare()')) as KazooWorkloadReport;
   return {
     stop,
     compare,

@@ -4,8 +4,8 @@
  */
 
 import { pickForSuite } from '../support/soak.ts';
-import { ALL_MIXED_ENSEMBLES, defineEnsembleComparisonTests, SMALL_MIXED_ENSEMBLES } from './ensemble-talks.ts';
-import { LOCAL_SESSION_SCENARIOS, SESSION_UPGRADE_SCENARIOS } from './local-session-talks.ts';
+import { ALL_MIXED_ENSEMBLES, defineEnsembleComparisonTests, SMALL_MIXED_ENSEMBLES } from './ensemble-scenarios.ts';
+import { LOCAL_SESSION_SCENARIOS, SESSION_UPGRADE_SCENARIOS } from './local-session-scenarios.ts';
 
 defineEnsembleComparisonTests('local sessions', {
   name: 'with upgrades',

@@ -11,10 +11,10 @@ import { startEmbeddedStandalone } from '../support/embedded.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { EnsembleScenarioContext, type EnsembleScenarioRole } from './ensemble-places.ts';
+import { EnsembleScenarioContext, type EnsembleScenarioRole } from './ensemble-scenario-context.ts';
 import { readMntrMetric, pollUntil } from './ensemble-support.ts';
 import { startEnsembleLedByServer3, createThreeVotersAndObserver } from './quorum-support.ts';
-import { requestBody } from './server-conversation.ts';
+import { requestBody } from './server-scenario.ts';
 
 const ROLES: readonly EnsembleScenarioRole[] = ['leader', 'first', 'second', 'observer'];
 const SERVERS = 4;
@@ -73,7 +73,9 @@ function expectSameMetrics(ours: string, apache: string): void {
   const own = listMetricFamilies(ours);
   const theirs = listMetricFamilies(apache);
   expect([...own].filter((key) => !theirs.has(key) && !NEWER_METRICS.has(key))).toEqual([]);
-  expect([...theirs].filter((key) => !own.has(key) && !OMITTED_METRICS.some((pattern) => pattern.test(key)))).toEqual([]);
+  expect([...theirs].filter((key) => !own.has(key) && !OMITTED_METRICS.some((pattern) => pattern.test(key)))).toEqual(
+    [],
+  );
   expect([...own].filter((key) => OMITTED_METRICS.some((pattern) => pattern.test(key)))).toEqual([]);
 }
 
@@ -146,7 +148,9 @@ class ComparedEnsemble {
    * the log is worth sending.
    */
   static async start(kind: 'apache' | 'embedded'): Promise<ComparedEnsemble> {
-    const group = await startEnsembleLedByServer3(createThreeVotersAndObserver(kind), { jvm: ['-Dzookeeper.snapshotSizeFactor=-1'] });
+    const group = await startEnsembleLedByServer3(createThreeVotersAndObserver(kind), {
+      jvm: ['-Dzookeeper.snapshotSizeFactor=-1'],
+    });
     return new ComparedEnsemble(group, await EnsembleScenarioContext.discover(group));
   }
 
@@ -156,7 +160,10 @@ class ComparedEnsemble {
   }
 
   /** Stops a server, runs the callback on it, and starts it again. */
-  async restart(role: EnsembleScenarioRole, meanwhile: (server: ServerHandle) => void = () => undefined): Promise<void> {
+  async restart(
+    role: EnsembleScenarioRole,
+    meanwhile: (server: ServerHandle) => void = () => undefined,
+  ): Promise<void> {
     const server = this.context.getServer(role);
     await server.stop();
     meanwhile(server);
@@ -173,7 +180,9 @@ class ComparedEnsemble {
       const more = COMPARED_COUNTERS.map((name) => [name, (now[name] ?? NaN) - (before[name] ?? 0)] as const).filter(
         ([, increase]) => increase !== 0,
       );
-      out[role] = Object.fromEntries(more.map(([name, increase]) => [name, ELECTION_COUNTERS.has(name) ? Math.min(increase, 1) : increase]));
+      out[role] = Object.fromEntries(
+        more.map(([name, increase]) => [name, ELECTION_COUNTERS.has(name) ? Math.min(increase, 1) : increase]),
+      );
     }
     return out;
   }
@@ -290,7 +299,9 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the figures of members, beside
         await runScenario(ensemble);
         await ensemble.context.endScenario();
       }
-      await pollUntil('Apache’s have counted it', () => apache.readIncreases().then((increases) => hasAtLeast(increases, expected)));
+      await pollUntil('Apache’s have counted it', () =>
+        apache.readIncreases().then((increases) => hasAtLeast(increases, expected)),
+      );
       const theirs = await apache.readIncreases();
       expect(theirs).toMatchObject(expected);
       await expect.poll(() => ours.readIncreases(), { timeout: 10_000 }).toEqual(theirs);
@@ -356,7 +367,9 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the figures of a server alone,
       for (const servers of [await startApacheStandalone(), await startEmbeddedStandalone()]) {
         try {
           const server = servers.server(1);
-          const context = new EnsembleScenarioContext(new Map<EnsembleScenarioRole, ServerHandle>([['leader', server]]));
+          const context = new EnsembleScenarioContext(
+            new Map<EnsembleScenarioRole, ServerHandle>([['leader', server]]),
+          );
           const client = await context.openSession('a', 'leader');
           for (const name of ['a', 'b', 'c']) await client.request(CREATE, requestBody.create(`/${name}`, 'x'));
           await context.endScenario();

@@ -32,7 +32,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'an ensemble of three,
   test.each(ENSEMBLE_CASES.map((kinds) => [kinds.join(', '), kinds] as const))(
     '%s: keeps equal trees through writes and the loss and return of the leader and of a follower',
     async (_name, kinds) => {
-      await using servers = await (kinds.length === 3 ? startEnsembleLedByServer3 : startMixedEnsemble)(kinds, { config });
+      await using servers = await (kinds.length === 3 ? startEnsembleLedByServer3 : startMixedEnsemble)(kinds, {
+        config,
+      });
       const leader = await servers.leader();
       for (const server of servers.servers) await createZnodesOnServer(server, `/through/${server.id}`, 50);
       await expectEqualTrees(servers);

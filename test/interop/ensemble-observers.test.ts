@@ -51,7 +51,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'an observer', () => {
       await observer.start();
       expect(await observer.mode()).toBe('observer');
       await workload.waitForProgress();
-      await pollUntil('the session is back', async () => (await observerClient.exists('/mine').catch(() => null)) !== null);
+      await pollUntil(
+        'the session is back',
+        async () => (await observerClient.exists('/mine').catch(() => null)) !== null,
+      );
       expect((await observerClient.get('/mine')).stat.ephemeralOwner).toBe(String(observerClient.sessionId));
       await expectNoDigestMismatch(servers);
       expect((await workload.finish(servers)).lost).toBe(0);

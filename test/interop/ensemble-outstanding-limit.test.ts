@@ -6,10 +6,10 @@
 import { expect, test } from 'vitest';
 import { connectRaw, jute } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { EnsembleScenarioContext, type EnsembleScenarioRole } from './ensemble-places.ts';
+import { EnsembleScenarioContext, type EnsembleScenarioRole } from './ensemble-scenario-context.ts';
 import { readMntrMetric, pollUntil } from './ensemble-support.ts';
 import { startEnsembleLedByServer3, createThreeVotersAndObserver } from './quorum-support.ts';
-import { requestBody } from './server-conversation.ts';
+import { requestBody } from './server-scenario.ts';
 
 const LIMIT = 60;
 const REQUEST_COUNT = 150;
@@ -40,7 +40,9 @@ async function countAcceptedRequests(kind: 'apache' | 'embedded'): Promise<Reado
       await Promise.all(others.map((other) => other.pause()));
       try {
         for (let index = 0; index < REQUEST_COUNT; index++)
-          raw.sendFrame(Buffer.concat([jute.int(index + 1), jute.int(CREATE), requestBody.create(`/${role}-${index}`, 'x')]));
+          raw.sendFrame(
+            Buffer.concat([jute.int(index + 1), jute.int(CREATE), requestBody.create(`/${role}-${index}`, 'x')]),
+          );
         let before = -1;
         let now = 0;
         await pollUntil('no more are taken in', async () => {

@@ -13,14 +13,22 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startServers, type ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
 import { readMntrMetric, mergeExpiryBuckets, pollUntil } from './ensemble-support.ts';
-import { sendEveryOperation, resumeReadOnlySession, resumeAfterQuorumReturns, tryReadOnlyHandshakes } from './read-only-talk.ts';
-import { requestBody, ScenarioRecorder, type RecordingClient } from './server-conversation.ts';
+import {
+  sendEveryOperation,
+  resumeReadOnlySession,
+  resumeAfterQuorumReturns,
+  tryReadOnlyHandshakes,
+} from './read-only-scenarios.ts';
+import { requestBody, ScenarioRecorder, type RecordingClient } from './server-scenario.ts';
 import { runZkCliOnce } from './zkcli.ts';
 
 const READ_ONLY_JVM_OPTIONS = ['-Dreadonlymode.enabled=true'];
 
 /** Starts five servers: server 1 is Apache's, and the others are ours. The tests kill all but servers 1 and 2. */
-async function startFiveServers(localSessions: boolean, adminPorts: readonly number[] = []): Promise<ServerGroupHandle> {
+async function startFiveServers(
+  localSessions: boolean,
+  adminPorts: readonly number[] = [],
+): Promise<ServerGroupHandle> {
   const admin = (i: number): Record<string, string> =>
     adminPorts[i] === undefined ? {} : { 'admin.enableServer': 'true', 'admin.serverPort': String(adminPorts[i]) };
   const ours = { kind: 'embedded', launcher: embeddedLauncher } as const;
@@ -140,18 +148,21 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a minority in read-on
       await again.waitForClose();
     }));
 
-  test.each(['stat', 'srvr', 'conf', 'isro', 'ruok', 'wchs', 'dump'])('gives the same output for %s', async (command) => {
-    const outputs: string[][] = [];
-    for (const server of [apache, ours]) {
-      await waitUntilIdle(server);
-      const recorder = new ScenarioRecorder(server.host, server.clientPort);
-      await recorder.openSession('reader', { readOnly: true });
-      const lines = maskServerDetails(await server.fourLetterWord(command));
-      outputs.push(command === 'dump' ? lines.sort() : lines);
-      await recorder.closeAll();
-    }
-    expect(outputs[1]).toEqual(outputs[0]);
-  });
+  test.each(['stat', 'srvr', 'conf', 'isro', 'ruok', 'wchs', 'dump'])(
+    'gives the same output for %s',
+    async (command) => {
+      const outputs: string[][] = [];
+      for (const server of [apache, ours]) {
+        await waitUntilIdle(server);
+        const recorder = new ScenarioRecorder(server.host, server.clientPort);
+        await recorder.openSession('reader', { readOnly: true });
+        const lines = maskServerDetails(await server.fourLetterWord(command));
+        outputs.push(command === 'dump' ? lines.sort() : lines);
+        await recorder.closeAll();
+      }
+      expect(outputs[1]).toEqual(outputs[0]);
+    },
+  );
 
   test('reports the same metrics in mntr', async () => {
     const keys = [
@@ -203,10 +214,12 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a minority in read-on
     expect(JSON.stringify(reports[1])).toContain('/r/a');
   });
 
-  test('ends its read-only sessions when the quorum returns, and resumes the earlier writer\'s session', async () => {
+  test("ends its read-only sessions when the quorum returns, and resumes the earlier writer's session", async () => {
     const readers: RecordingClient[] = [];
     for (const { host, clientPort } of [apache, ours])
-      readers.push(await new ScenarioRecorder(host, clientPort).openSession('reader', { readOnly: true, timeoutMs: 10_000 }));
+      readers.push(
+        await new ScenarioRecorder(host, clientPort).openSession('reader', { readOnly: true, timeoutMs: 10_000 }),
+      );
     const pings = setInterval(() => readers.forEach((reader) => reader.send(11, Buffer.alloc(0), -2)), 500);
     await Promise.all([3, 4, 5].map((id) => servers.server(id).start()));
     await Promise.all(readers.map((reader) => reader.raw.closed));
@@ -230,7 +243,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a minority in read-on
 });
 
 describeWithPrerequisites(['java', 'zookeeper'], 'a minority in read-only mode without local sessions', () => {
-  test('Apache\'s server refuses sessions, and ours accepts them', async () => {
+  test("Apache's server refuses sessions, and ours accepts them", async () => {
     await using servers = await startFiveServers(false);
     const apache = servers.server(1);
     const ours = servers.server(2);

@@ -3,7 +3,11 @@
 import { expect, test } from 'vitest';
 import { KazooError, startKazoo } from '../support/kazoo.ts';
 import { PlainSession } from '../support/plain-session.ts';
-import { prepareReconfigurableEnsemble, reconfigureWithKazoo, type ServerEngineKind } from '../support/reconfigurable.ts';
+import {
+  prepareReconfigurableEnsemble,
+  reconfigureWithKazoo,
+  type ServerEngineKind,
+} from '../support/reconfigurable.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerHandle } from '../support/server-process.ts';
 import { isSoak } from '../support/soak.ts';
@@ -21,7 +25,11 @@ async function readConfig(server: ServerHandle): Promise<string> {
  * leader leaves, every client connection closes, and may do so just before or just after the reply. A session that is
  * opened before the handover is complete would lose its connection as well.
  */
-async function removeServer(leaving: ServerHandle, via: ServerHandle, remaining: readonly ServerHandle[]): Promise<void> {
+async function removeServer(
+  leaving: ServerHandle,
+  via: ServerHandle,
+  remaining: readonly ServerHandle[],
+): Promise<void> {
   await reconfigureWithKazoo(via, '', String(leaving.id)).catch((error: unknown) => {
     if (!(error instanceof KazooError && error.kazooType === 'ConnectionLoss')) throw error;
   });
@@ -35,7 +43,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the app on an ensembl
     await Promise.all(group.servers.map((server) => server.start()));
     const leader = await waitForLeader(group.servers);
     const [leaving, staying] = group.servers.filter((server) => server !== leader) as [ServerHandle, ServerHandle];
-    const toConnectStrings = (...servers: ServerHandle[]): string[] => servers.map(({ connectString }) => connectString);
+    const toConnectStrings = (...servers: ServerHandle[]): string[] =>
+      servers.map(({ connectString }) => connectString);
     await using app = startInteropApp();
     await app.open(toConnectStrings(leaving, leader).join());
     const readState = async () => (await app.call('connections.list', {}))[0];
@@ -103,46 +112,54 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a reconfiguration', (
     await createZnodesOnServer(successor, '/with-two', 20);
     for (const server of lastTwo) await server.restart({ waitServing: false });
     await pollUntil('both serve again', async () =>
-      (await Promise.all(lastTwo.map((server) => server.mode()))).every((mode) => mode === 'leader' || mode === 'follower'),
+      (await Promise.all(lastTwo.map((server) => server.mode()))).every(
+        (mode) => mode === 'leader' || mode === 'follower',
+      ),
     );
     for (const server of lastTwo) expect(await readConfig(server)).not.toContain(`server.${leader.id}=`);
     await createZnodesOnServer(successor, '/again', 5);
   });
 });
 
-describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a server that begins alone, as operators make ensembles', () => {
-  test.each([
-    ['ours', 'participant', ['embedded', 'apache', 'embedded']],
-    ['Apache’s', 'observer', ['apache', 'embedded', 'embedded']],
-  ] as const)(
-    '%s: accepts writes while two servers configured as %s join and all but the last leave',
-    async (_name, newcomer, kinds) => {
-      await using group = await prepareReconfigurableEnsemble({ kinds, members: 1, newcomer });
-      const { servers, formatServerLine } = group;
-      const [first, ...others] = servers as [ServerHandle, ...ServerHandle[]];
-      await first.start();
-      expect(await readConfig(first)).toBe(`${formatServerLine(1)}\nversion=100000000`);
-      for (const server of others) {
-        await server.start();
-        expect(await reconfigureWithKazoo(first, formatServerLine(server.id), '')).toContain(formatServerLine(server.id));
-        await pollUntil('it follows', async () => (await server.mode()) === 'follower');
-        await createZnodesOnServer(server, `/with-${server.id}`, 20);
-      }
-      await expectSameTree(servers);
-      const last = others[1] as ServerHandle;
-      for (const server of [first, others[0] as ServerHandle]) {
-        await removeServer(
-          server,
-          last,
-          servers.filter(({ id }) => id > server.id),
-        );
-        await server.kill();
-        await createZnodesOnServer(last, `/without-${server.id}`, 20);
-      }
-      expect([await last.mode(), (await readConfig(last)).split('\n')[0]]).toEqual(['leader', formatServerLine(3)]);
-    },
-  );
-});
+describeWithPrerequisites(
+  ['java', 'zookeeper', 'kazoo'],
+  'a server that begins alone, as operators make ensembles',
+  () => {
+    test.each([
+      ['ours', 'participant', ['embedded', 'apache', 'embedded']],
+      ['Apache’s', 'observer', ['apache', 'embedded', 'embedded']],
+    ] as const)(
+      '%s: accepts writes while two servers configured as %s join and all but the last leave',
+      async (_name, newcomer, kinds) => {
+        await using group = await prepareReconfigurableEnsemble({ kinds, members: 1, newcomer });
+        const { servers, formatServerLine } = group;
+        const [first, ...others] = servers as [ServerHandle, ...ServerHandle[]];
+        await first.start();
+        expect(await readConfig(first)).toBe(`${formatServerLine(1)}\nversion=100000000`);
+        for (const server of others) {
+          await server.start();
+          expect(await reconfigureWithKazoo(first, formatServerLine(server.id), '')).toContain(
+            formatServerLine(server.id),
+          );
+          await pollUntil('it follows', async () => (await server.mode()) === 'follower');
+          await createZnodesOnServer(server, `/with-${server.id}`, 20);
+        }
+        await expectSameTree(servers);
+        const last = others[1] as ServerHandle;
+        for (const server of [first, others[0] as ServerHandle]) {
+          await removeServer(
+            server,
+            last,
+            servers.filter(({ id }) => id > server.id),
+          );
+          await server.kill();
+          await createZnodesOnServer(last, `/without-${server.id}`, 20);
+        }
+        expect([await last.mode(), (await readConfig(last)).split('\n')[0]]).toEqual(['leader', formatServerLine(3)]);
+      },
+    );
+  },
+);
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a follower', () => {
   const cases: ReconfigCase[] = [
@@ -189,44 +206,43 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'an observer', () => {
     ['ours among both', ['embedded', 'apache', 'apache', 'embedded']],
   ];
   if (isSoak) cases.push(['ours among Apache’s', ['apache', 'apache', 'apache', 'embedded']]);
-  test.each(cases)(
-    '%s: joins, is promoted to voter and demoted again, and keeps its session',
-    async (_name, kinds) => {
-      await using group = await prepareReconfigurableEnsemble({
-        kinds,
-        members: 3,
-        newcomer: 'observer',
-        config: { maxSessionTimeout: '60000' },
-      });
-      const { servers, formatServerLine } = group;
-      const fourth = servers[3] as ServerHandle;
-      const voters = servers.slice(0, 3);
-      await Promise.all(voters.map((server) => server.start()));
-      const leader = await waitForLeader(voters);
-      await createZnodesOnServer(leader, '/before', 20);
-      await fourth.start();
-      expect(await reconfigureWithKazoo(leader, formatServerLine(4, 'observer'), '')).toContain(formatServerLine(4, 'observer'));
-      await pollUntil('it observes', async () => (await fourth.mode()) === 'observer');
-      await using session = await startKazoo(fourth.connectString, { timeoutSeconds: 60 });
-      await session.create('/mine', '', { ephemeral: true });
+  test.each(cases)('%s: joins, is promoted to voter and demoted again, and keeps its session', async (_name, kinds) => {
+    await using group = await prepareReconfigurableEnsemble({
+      kinds,
+      members: 3,
+      newcomer: 'observer',
+      config: { maxSessionTimeout: '60000' },
+    });
+    const { servers, formatServerLine } = group;
+    const fourth = servers[3] as ServerHandle;
+    const voters = servers.slice(0, 3);
+    await Promise.all(voters.map((server) => server.start()));
+    const leader = await waitForLeader(voters);
+    await createZnodesOnServer(leader, '/before', 20);
+    await fourth.start();
+    expect(await reconfigureWithKazoo(leader, formatServerLine(4, 'observer'), '')).toContain(
+      formatServerLine(4, 'observer'),
+    );
+    await pollUntil('it observes', async () => (await fourth.mode()) === 'observer');
+    await using session = await startKazoo(fourth.connectString, { timeoutSeconds: 60 });
+    await session.create('/mine', '', { ephemeral: true });
 
-      expect(await reconfigureWithKazoo(leader, formatServerLine(4), '')).toContain(formatServerLine(4));
-      await pollUntil('it follows', async () => (await fourth.mode()) === 'follower');
-      // Three of four voters must agree. With another voter down, a write commits only if the new voter's ack counts.
-      const other = voters.find((server) => server !== leader) as ServerHandle;
-      await other.kill();
-      await createZnodesOnServer(fourth, '/with-its-vote', 20);
-      await pollUntil('the session is back', async () => (await session.exists('/mine').catch(() => null)) !== null);
-      expect((await session.get('/mine')).stat.ephemeralOwner).toBe(String(session.sessionId));
-      await other.start();
+    expect(await reconfigureWithKazoo(leader, formatServerLine(4), '')).toContain(formatServerLine(4));
+    await pollUntil('it follows', async () => (await fourth.mode()) === 'follower');
+    // Three of four voters must agree. With another voter down, a write commits only if the new voter's ack counts.
+    const other = voters.find((server) => server !== leader) as ServerHandle;
+    await other.kill();
+    await createZnodesOnServer(fourth, '/with-its-vote', 20);
+    await pollUntil('the session is back', async () => (await session.exists('/mine').catch(() => null)) !== null);
+    expect((await session.get('/mine')).stat.ephemeralOwner).toBe(String(session.sessionId));
+    await other.start();
 
-      await reconfigureWithKazoo(leader, formatServerLine(4, 'observer'), '');
-      await pollUntil('it observes again', async () => (await fourth.mode()) === 'observer');
-      await createZnodesOnServer(fourth, '/observed', 20);
-      await pollUntil('the session is back', async () => (await session.exists('/mine').catch(() => null)) !== null);
-      await expectSameTree(servers);
-    },
-  );
+    await reconfigureWithKazoo(leader, formatServerLine(4, 'observer'), '');
+    await pollUntil('it observes again', async () => (await fourth.mode()) === 'observer');
+    await createZnodesOnServer(fourth, '/observed', 20);
+    await pollUntil('the session is back', async () => (await session.exists('/mine').catch(() => null)) !== null);
+    await expectSameTree(servers);
+  });
 });
 
 async function expectSameTree(servers: readonly ServerHandle[]): Promise<void> {

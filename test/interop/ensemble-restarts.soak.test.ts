@@ -46,7 +46,11 @@ async function pickVictims(servers: ServerGroupHandle, random: Random): Promise<
   }
 }
 
-async function runRound(servers: ServerGroupHandle, random: Random, waitForProgress: () => Promise<void>): Promise<void> {
+async function runRound(
+  servers: ServerGroupHandle,
+  random: Random,
+  waitForProgress: () => Promise<void>,
+): Promise<void> {
   const down = await pickVictims(servers, random);
   const clean = randomIntBelow(random, 2) === 0;
   await Promise.all(down.map((server) => (clean ? server.stop() : server.kill())));

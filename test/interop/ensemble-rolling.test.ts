@@ -16,7 +16,8 @@ type EngineKind = keyof typeof SERVER_ENGINES;
 type PickNextServer = (remaining: readonly ServerHandle[], leader: ServerHandle) => ServerHandle | undefined;
 
 const byId: PickNextServer = (remaining) => remaining[0];
-const leaderFirst: PickNextServer = (remaining, leader) => remaining.find(({ id }) => id === leader.id) ?? remaining.at(-1);
+const leaderFirst: PickNextServer = (remaining, leader) =>
+  remaining.find(({ id }) => id === leader.id) ?? remaining.at(-1);
 
 type RollingCase = readonly [string, PickNextServer, Readonly<Record<string, string>>];
 
@@ -27,7 +28,12 @@ const CASES = pickForSuite<readonly RollingCase[]>({
   soak: [['one after the other', byId, {}], LEADER_FIRST],
 });
 
-async function replaceAll(servers: ServerGroupHandle, kind: EngineKind, order: PickNextServer, workload: KazooWorkload): Promise<void> {
+async function replaceAll(
+  servers: ServerGroupHandle,
+  kind: EngineKind,
+  order: PickNextServer,
+  workload: KazooWorkload,
+): Promise<void> {
   const remaining = [...servers.servers];
   while (remaining.length > 0) {
     const next = order(remaining, await servers.leader()) as ServerHandle;
@@ -43,20 +49,24 @@ async function replaceAll(servers: ServerGroupHandle, kind: EngineKind, order: P
   expect(servers.servers.map((server) => server.kind)).toEqual([kind, kind, kind]);
 }
 
-describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'an ensemble of Apache’s, replaced by ours and back under load', () => {
-  test.each(CASES)('loses no session and no write (%s)', async (_name, order, config) => {
-    await using servers = await startMixedEnsemble(['apache', 'apache', 'apache'], {
-      config: { maxSessionTimeout: '40000', ...config },
+describeWithPrerequisites(
+  ['java', 'zookeeper', 'kazoo'],
+  'an ensemble of Apache’s, replaced by ours and back under load',
+  () => {
+    test.each(CASES)('loses no session and no write (%s)', async (_name, order, config) => {
+      await using servers = await startMixedEnsemble(['apache', 'apache', 'apache'], {
+        config: { maxSessionTimeout: '40000', ...config },
+      });
+      await using workload = await startKazooWorkload(servers.connectString);
+      await workload.waitForProgress();
+      await replaceAll(servers, 'embedded', order, workload);
+      await workload.waitForProgress(150);
+      await replaceAll(servers, 'apache', order, workload);
+      await workload.waitForProgress(150);
+      const report = await workload.finish(servers);
+      // As in a rolling restart of Apache servers, a session survives if its timeout is longer than an election.
+      expect(report.lost).toBe(0);
+      expect(report.watched).toBeGreaterThan(100);
     });
-    await using workload = await startKazooWorkload(servers.connectString);
-    await workload.waitForProgress();
-    await replaceAll(servers, 'embedded', order, workload);
-    await workload.waitForProgress(150);
-    await replaceAll(servers, 'apache', order, workload);
-    await workload.waitForProgress(150);
-    const report = await workload.finish(servers);
-    // As in a rolling restart of Apache servers, a session survives if its timeout is longer than an election.
-    expect(report.lost).toBe(0);
-    expect(report.watched).toBeGreaterThan(100);
-  });
-});
+  },
+);

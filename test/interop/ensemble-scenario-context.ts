@@ -6,7 +6,7 @@
 import { connectRaw, type RawConnectOptions } from '../support/raw-client.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { requestBody, RecordingClient } from './server-conversation.ts';
+import { requestBody, RecordingClient } from './server-scenario.ts';
 import { readMntrMetric, pollUntil, waitForSameZxid } from './ensemble-support.ts';
 
 export type EnsembleScenarioRole = 'leader' | 'first' | 'second' | 'observer';
@@ -76,7 +76,11 @@ export class EnsembleScenarioContext {
   }
 
   /** Opens a session on the server with the given role. */
-  async openSession(name: string, role: EnsembleScenarioRole, options: RawConnectOptions = {}): Promise<RecordingClient> {
+  async openSession(
+    name: string,
+    role: EnsembleScenarioRole,
+    options: RawConnectOptions = {},
+  ): Promise<RecordingClient> {
     const { host, clientPort } = this.getServer(role);
     const client = new RecordingClient(`${name}@${role}`, await connectRaw(host, clientPort), this.lines);
     this.#clients.set(client, role);
@@ -90,7 +94,11 @@ export class EnsembleScenarioContext {
    * Resumes a session on a new connection. Like a real client, it continues the xid sequence: servers match replies by
    * session and xid, and would otherwise confuse the requests of the two connections.
    */
-  async resumeSession(previous: RecordingClient, role: EnsembleScenarioRole, options: RawConnectOptions = {}): Promise<RecordingClient> {
+  async resumeSession(
+    previous: RecordingClient,
+    role: EnsembleScenarioRole,
+    options: RawConnectOptions = {},
+  ): Promise<RecordingClient> {
     const [name = ''] = previous.name.split('@');
     const { sessionId, password } = previous;
     const resumed = await this.openSession(name, role, { sessionId, password, ...options });
@@ -110,7 +118,10 @@ export class EnsembleScenarioContext {
 
   /** Waits until a `mntr` metric has the given value, and records it. */
   async expectMetric(role: EnsembleScenarioRole, name: string, value: number): Promise<void> {
-    await pollUntil(`${name} is ${value} at the ${role}`, async () => (await readMntrMetric(this.getServer(role), name)) === value);
+    await pollUntil(
+      `${name} is ${value} at the ${role}`,
+      async () => (await readMntrMetric(this.getServer(role), name)) === value,
+    );
     this.record(`${role}: ${name} ${value}`);
   }
 
@@ -122,7 +133,9 @@ export class EnsembleScenarioContext {
     latest.delete(0n);
     for (const client of latest.values()) {
       // A session that outlived its connection would expire during a later scenario and change its zxids.
-      const owner = client.raw.socket.destroyed ? await this.resumeSession(client, this.#clients.get(client) as EnsembleScenarioRole) : client;
+      const owner = client.raw.socket.destroyed
+        ? await this.resumeSession(client, this.#clients.get(client) as EnsembleScenarioRole)
+        : client;
       if (owner.sessionId !== 0n) await owner.request(CLOSE);
     }
     for (const client of this.#clients.keys()) client.raw.destroy();

@@ -6,8 +6,13 @@
 import { test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { isSoak } from '../support/soak.ts';
-import { EnsembleScenarioContext, type EnsembleScenarioRole } from './ensemble-places.ts';
-import { startEnsembleLedByServer3, createThreeVotersAndObserver, type ServerImplementation, type QuorumMemberOptions } from './quorum-support.ts';
+import { EnsembleScenarioContext, type EnsembleScenarioRole } from './ensemble-scenario-context.ts';
+import {
+  startEnsembleLedByServer3,
+  createThreeVotersAndObserver,
+  type ServerImplementation,
+  type QuorumMemberOptions,
+} from './quorum-support.ts';
 
 export interface EnsembleScenario {
   readonly name: string;
@@ -58,7 +63,10 @@ export const ALL_MIXED_ENSEMBLES: readonly NamedEnsembleLayout[] = [
   ['Apache’s leads ours and Apache’s', ['embedded', 'apache', 'apache']],
 ];
 
-const EMBEDDED_ENSEMBLE: NamedEnsembleLayout = ['three of ours and an observer', createThreeVotersAndObserver('embedded')];
+const EMBEDDED_ENSEMBLE: NamedEnsembleLayout = [
+  'three of ours and an observer',
+  createThreeVotersAndObserver('embedded'),
+];
 
 /** No session and no follower may time out just because the machine is busy. */
 const CONFIG = { maxSessionTimeout: '60000', syncLimit: '60' };
@@ -67,19 +75,28 @@ const CONFIG = { maxSessionTimeout: '60000', syncLimit: '60' };
 export function defineEnsembleComparisonTests(title: string, suite: EnsembleScenarioSuite): void {
   describeWithPrerequisites(['java', 'zookeeper'], title, () => {
     let reference: Promise<Transcripts> | undefined;
-    test.concurrent.for([EMBEDDED_ENSEMBLE, ...suite.mixedEnsembles])(`${suite.name}: %s gives the same transcripts as Apache`, async ([, members], { expect }) => {
-      reference ??= runScenarios(createThreeVotersAndObserver('apache'), suite);
-      const [apache, actual] = await Promise.all([reference, runScenarios(members, suite)]);
-      expect(Object.keys(apache)).toHaveLength(ROLE_PAIRS.length * suite.scenarios.length);
-      // An ensemble without an observer skips the observer's scenarios.
-      const expected = Object.entries(apache).filter(([key]) => members.length > 3 || !key.startsWith('observer:'));
-      expect(actual).toEqual(Object.fromEntries(expected));
-    });
+    test.concurrent.for([EMBEDDED_ENSEMBLE, ...suite.mixedEnsembles])(
+      `${suite.name}: %s gives the same transcripts as Apache`,
+      async ([, members], { expect }) => {
+        reference ??= runScenarios(createThreeVotersAndObserver('apache'), suite);
+        const [apache, actual] = await Promise.all([reference, runScenarios(members, suite)]);
+        expect(Object.keys(apache)).toHaveLength(ROLE_PAIRS.length * suite.scenarios.length);
+        // An ensemble without an observer skips the observer's scenarios.
+        const expected = Object.entries(apache).filter(([key]) => members.length > 3 || !key.startsWith('observer:'));
+        expect(actual).toEqual(Object.fromEntries(expected));
+      },
+    );
   });
 }
 
-async function runScenarios(members: NamedEnsembleLayout[1], { options, scenarios }: EnsembleScenarioSuite): Promise<Transcripts> {
-  await using group = await startEnsembleLedByServer3(members, { ...options, config: { ...CONFIG, ...options.config } });
+async function runScenarios(
+  members: NamedEnsembleLayout[1],
+  { options, scenarios }: EnsembleScenarioSuite,
+): Promise<Transcripts> {
+  await using group = await startEnsembleLedByServer3(members, {
+    ...options,
+    config: { ...CONFIG, ...options.config },
+  });
   const context = await EnsembleScenarioContext.discover(group);
   const transcripts: Record<string, readonly string[]> = {};
   for (const [role, other] of ROLE_PAIRS.filter((pair) => pair.every((pairRole) => context.roles.includes(pairRole)))) {

@@ -7,11 +7,17 @@ import { expect, test } from 'vitest';
 import { startKazoo } from '../support/kazoo.ts';
 import { guardProcess, createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { CLI_PATH, launchEnsemble, runLauncherUntilExit, findProcessesUsingDirectory, type LauncherReadyInfo } from './ensemble-launcher-support.ts';
+import {
+  CLI_PATH,
+  launchEnsemble,
+  runLauncherUntilExit,
+  findProcessesUsingDirectory,
+  type LauncherReadyInfo,
+} from './ensemble-launcher-support.ts';
 import { pollUntil } from './ensemble-support.ts';
 
 describeWithPrerequisites(['kazoo'], 'zooscope ensemble in a script', () => {
-  test('--exec passes the connect string in the environment, returns the command\'s exit code and removes its files', async () => {
+  test("--exec passes the connect string in the environment, returns the command's exit code and removes its files", async () => {
     // Other test files create ensembles in the shared temporary directory at the same time.
     const temporary = createTemporaryDirectory();
     const command = 'echo "$ZOOKEEPER_CONNECT"; exit 7';
@@ -38,7 +44,7 @@ describeWithPrerequisites(['kazoo'], 'zooscope ensemble in a script', () => {
     expect(findProcessesUsingDirectory(dir)).toEqual([]);
   });
 
-  test('--detach returns to the shell when ready, logs a server\'s exit, and --stop ends the other servers', async () => {
+  test("--detach returns to the shell when ready, logs a server's exit, and --stop ends the other servers", async () => {
     const dir = join(createTemporaryDirectory(), 'of a script');
     const line = `R=$("$0" "$1" ensemble --detach --json --client-port 0 --dir "$2"); echo "$R"`;
     const ready = JSON.parse(

@@ -1,8 +1,8 @@
 /** Compares sessions that move between servers with the same sessions on an Apache ensemble. */
 
 import { pickForSuite } from '../support/soak.ts';
-import { ALL_MIXED_ENSEMBLES, defineEnsembleComparisonTests, SMALL_MIXED_ENSEMBLES } from './ensemble-talks.ts';
-import { SESSION_MOVE_SCENARIOS } from './session-move-talks.ts';
+import { ALL_MIXED_ENSEMBLES, defineEnsembleComparisonTests, SMALL_MIXED_ENSEMBLES } from './ensemble-scenarios.ts';
+import { SESSION_MOVE_SCENARIOS } from './session-move-scenarios.ts';
 
 defineEnsembleComparisonTests('members', {
   name: 'sessions that move',

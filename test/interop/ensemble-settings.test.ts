@@ -27,10 +27,7 @@ const KINDS = ['embedded', 'apache', 'embedded'] as const;
 const WEIGHTS = { 'group.1': '1:2:3', 'weight.1': '1', 'weight.2': '0', 'weight.3': '1' };
 
 /** Counts the SNAP and DIFF synchronizations in the server's log after the given offset. */
-function countSyncs(
-  server: ServerHandle,
-  logBefore: number,
-): { readonly snapshots: number; readonly diffs: number } {
+function countSyncs(server: ServerHandle, logBefore: number): { readonly snapshots: number; readonly diffs: number } {
   const log = server.log().slice(logBefore);
   return {
     snapshots: log.match(/Getting a snapshot from leader/g)?.length ?? 0,
@@ -47,21 +44,24 @@ describeWithPrerequisites(['java', 'zookeeper'], 'settings of members', () => {
       true,
       { snapshots: 1, diffs: 0 },
     ],
-  ] as const)('listen on the expected addresses and sync by the expected method %s', async (_name, config, listensOnAllIps, expectedSyncs) => {
-    await using servers = await startMixedEnsemble(KINDS, {
-      config: { ...config, ...WEIGHTS, 'leader.maxConcurrentSnapSyncs': '1', commitLogCount: '600' },
-    });
-    expect(await Promise.all(servers.servers.map((server) => acceptsConnections(readElectionPort(server))))).toEqual([
-      listensOnAllIps,
-      listensOnAllIps,
-      listensOnAllIps,
-    ]);
-    await createZnodesOnServer(servers.server(1), '/some', 20);
-    const apache = servers.server(2);
-    await apache.kill();
-    const before = apache.log().length;
-    await apache.start();
-    expect(countSyncs(apache, before)).toEqual(expectedSyncs);
-    await expectEqualTrees(servers);
-  });
+  ] as const)(
+    'listen on the expected addresses and sync by the expected method %s',
+    async (_name, config, listensOnAllIps, expectedSyncs) => {
+      await using servers = await startMixedEnsemble(KINDS, {
+        config: { ...config, ...WEIGHTS, 'leader.maxConcurrentSnapSyncs': '1', commitLogCount: '600' },
+      });
+      expect(await Promise.all(servers.servers.map((server) => acceptsConnections(readElectionPort(server))))).toEqual([
+        listensOnAllIps,
+        listensOnAllIps,
+        listensOnAllIps,
+      ]);
+      await createZnodesOnServer(servers.server(1), '/some', 20);
+      const apache = servers.server(2);
+      await apache.kill();
+      const before = apache.log().length;
+      await apache.start();
+      expect(countSyncs(apache, before)).toEqual(expectedSyncs);
+      await expectEqualTrees(servers);
+    },
+  );
 });

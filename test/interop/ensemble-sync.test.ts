@@ -10,7 +10,13 @@ import type { ServerGroupHandle } from '../support/server-group.ts';
 import { pickForSuite } from '../support/soak.ts';
 import { writeSnapshot } from '../../src/server/log/snapshot-writer.ts';
 import { snapshotCodecs, recoverDataDir, openDataDirStorage } from './disk-support.ts';
-import { expectEqualTrees, readServerTree, pollUntil, waitForSameZxid, createZnodesOnServer } from './ensemble-support.ts';
+import {
+  expectEqualTrees,
+  readServerTree,
+  pollUntil,
+  waitForSameZxid,
+  createZnodesOnServer,
+} from './ensemble-support.ts';
 import { startEnsembleLedByServer3 } from './quorum-support.ts';
 
 type ServerKinds = readonly ('apache' | 'embedded')[];
@@ -97,7 +103,8 @@ const OURS_LEADS: SyncCase = [
 const APACHE_LEADS: SyncCase = ['Apache’s leads ours', ['embedded', 'apache', 'embedded']];
 const CASES = pickForSuite({ regular: [OURS_LEADS, APACHE_LEADS], soak: [OURS, OURS_LEADS, APACHE_LEADS] });
 
-const loggedSync = (kinds: ServerKinds, method: string): readonly string[] => (kinds.slice(1).includes('apache') ? [method] : []);
+const loggedSync = (kinds: ServerKinds, method: string): readonly string[] =>
+  kinds.slice(1).includes('apache') ? [method] : [];
 
 /** This value makes up most of the tree, so the snapshot arrives in several chunks, and nothing larger follows it. */
 const LARGE_BYTES = 1_000_000;
@@ -108,30 +115,33 @@ async function createLargeNode(server: ServerHandle, bytes: number): Promise<voi
 }
 
 describeWithPrerequisites(['java', 'zookeeper'], 'a member that was away', () => {
-  test.each(CASES)('%s: gets a SNAP after losing its data, and a DIFF after missing few or many transactions', async (_name, kinds) => {
-    await using servers = await startEnsemble(kinds);
-    const learner = servers.server(3);
-    await learner.kill();
-    const leader = await servers.leader();
-    expect(leader.id).toBe(2);
-    await createLargeNode(leader, LARGE_BYTES);
-    rmSync(join(learner.dataDir, 'version-2'), { recursive: true });
-    // The learner must start serving without any client traffic, when only the leader's own packets follow the
-    // snapshot.
-    expect(await restartAndReadSyncMethods(servers)).toEqual(loggedSync(kinds, 'SNAP'));
+  test.each(CASES)(
+    '%s: gets a SNAP after losing its data, and a DIFF after missing few or many transactions',
+    async (_name, kinds) => {
+      await using servers = await startEnsemble(kinds);
+      const learner = servers.server(3);
+      await learner.kill();
+      const leader = await servers.leader();
+      expect(leader.id).toBe(2);
+      await createLargeNode(leader, LARGE_BYTES);
+      rmSync(join(learner.dataDir, 'version-2'), { recursive: true });
+      // The learner must start serving without any client traffic, when only the leader's own packets follow the
+      // snapshot.
+      expect(await restartAndReadSyncMethods(servers)).toEqual(loggedSync(kinds, 'SNAP'));
 
-    await learner.kill();
-    await createZnodesOnServer(leader, '/few', 20);
-    expect(await restartAndReadSyncMethods(servers)).toEqual(loggedSync(kinds, 'DIFF'));
+      await learner.kill();
+      await createZnodesOnServer(leader, '/few', 20);
+      expect(await restartAndReadSyncMethods(servers)).toEqual(loggedSync(kinds, 'DIFF'));
 
-    await learner.kill();
-    // The leader keeps 500 transactions in memory, so it must read these from its log.
-    await createZnodesOnServer(leader, '/many', pickForSuite({ regular: 600, soak: 1500 }));
-    expect(await restartAndReadSyncMethods(servers)).toEqual(loggedSync(kinds, 'DIFF'));
+      await learner.kill();
+      // The leader keeps 500 transactions in memory, so it must read these from its log.
+      await createZnodesOnServer(leader, '/many', pickForSuite({ regular: 600, soak: 1500 }));
+      expect(await restartAndReadSyncMethods(servers)).toEqual(loggedSync(kinds, 'DIFF'));
 
-    expect(await restartAndReadSyncMethods(servers)).toEqual(loggedSync(kinds, 'DIFF'));
-    expect((await servers.leader()).id).toBe(2);
-  });
+      expect(await restartAndReadSyncMethods(servers)).toEqual(loggedSync(kinds, 'DIFF'));
+      expect((await servers.leader()).id).toBe(2);
+    },
+  );
 
   test.each([
     ...CASES.map(([name, kinds]) => [`${name}: what only a lost leader had is cut off`, kinds, false] as const),
@@ -178,6 +188,9 @@ async function replaceSnapshotsWithLatest({ dataDir }: ServerHandle): Promise<vo
   const { target } = await recoverDataDir(dataDir);
   const storage = await openDataDirStorage(dataDir);
   const old = (await storage.list()).filter((name) => name.startsWith('snapshot.'));
-  await writeSnapshot(storage, target.snapshot(), () => Promise.resolve(), { compression: 'none', codecs: snapshotCodecs });
+  await writeSnapshot(storage, target.snapshot(), () => Promise.resolve(), {
+    compression: 'none',
+    codecs: snapshotCodecs,
+  });
   for (const name of old) await storage.remove(name);
 }

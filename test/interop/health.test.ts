@@ -11,7 +11,7 @@ import { json } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { formatPrometheusRules } from '../../src/features/health/core/exports/prometheus-rules.ts';
 import { parseAlertRules } from '../../src/features/health/core/rules/rules-file.ts';
-import { spawnCli } from '../e2e/hosts-support.ts';
+import { spawnCli } from '../e2e/cli-process.ts';
 import { startMixedEnsemble, type ServerGroupHandle } from '../support/embedded.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
@@ -51,7 +51,11 @@ const createEventDroppingProxy = (port: number): Server =>
       buffered = Buffer.concat([buffered, chunk]);
       // The reply to a four-letter command parses as an incomplete frame, so it is forwarded whole when the connection
       // ends.
-      for (let end; buffered.length >= 8 && buffered.length >= (end = 4 + buffered.readUInt32BE(0)); buffered = buffered.subarray(end)) {
+      for (
+        let end;
+        buffered.length >= 8 && buffered.length >= (end = 4 + buffered.readUInt32BE(0));
+        buffered = buffered.subarray(end)
+      ) {
         if (buffered.readInt32BE(4) !== -1) clientSocket.write(buffered.subarray(0, end));
       }
     });
@@ -79,7 +83,13 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'promtool'], 'monitorin
   });
 
   test('check evaluates servers and path rules, and reports the result in its exit code', async () => {
-    const run = spawnCli(home, ['check', group.connectString, '--json', '--rules', writeHomeFile('paths.rules', PATH_RULES)]);
+    const run = spawnCli(home, [
+      'check',
+      group.connectString,
+      '--json',
+      '--rules',
+      writeHomeFile('paths.rules', PATH_RULES),
+    ]);
     const lenient = spawnCli(home, ['check', group.connectString, '--fail-on', 'wrong', '--skip', 'acl']);
     expect(await Promise.all([run.ended, lenient.ended])).toEqual([3, 0]);
     const points = run
@@ -131,10 +141,14 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'promtool'], 'monitorin
   ])('the exported rules fire as expected on the metrics of %s', (kind, missingMetrics) => {
     const page = readFileSync(join(import.meta.dirname, `../vectors/prometheus/${kind}.txt`), 'utf8');
     const scraped = [...`${page}up 1`.matchAll(/^(\w+)(?:\{(.*)\})? (\S+)$/gm)];
-    const rules = formatPrometheusRules(parseAlertRules('nodes > 1').rules, { release: '3.8', job: 'zk', packetBytesMax: 1e6 });
-    expect(rules.match(/\w+(?=\{job="zk")/g)?.filter((name) => !scraped.some(([, scrapedName]) => scrapedName === name))).toEqual(
-      missingMetrics,
-    );
+    const rules = formatPrometheusRules(parseAlertRules('nodes > 1').rules, {
+      release: '3.8',
+      job: 'zk',
+      packetBytesMax: 1e6,
+    });
+    expect(
+      rules.match(/\w+(?=\{job="zk")/g)?.filter((name) => !scraped.some(([, scrapedName]) => scrapedName === name)),
+    ).toEqual(missingMetrics);
     const tests = [
       {
         interval: '1m',
@@ -151,7 +165,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'promtool'], 'monitorin
         ],
       },
     ];
-    const suite = writeHomeFile('suite.yml', JSON.stringify({ rule_files: [writeHomeFile('alerts.yml', rules)], tests }));
+    const suite = writeHomeFile(
+      'suite.yml',
+      JSON.stringify({ rule_files: [writeHomeFile('alerts.yml', rules)], tests }),
+    );
     expect(execFileSync('promtool', ['test', 'rules', suite], { encoding: 'utf8' })).toContain('SUCCESS');
   });
 
@@ -225,7 +242,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'promtool'], 'monitorin
     );
   }, 150_000);
 
-  test('path gauges are absent during an outage, which ends when inspect has repaired a member\'s epoch file', async () => {
+  test("path gauges are absent during an outage, which ends when inspect has repaired a member's epoch file", async () => {
     const run = spawnCli(home, [
       'watch',
       group.connectString,
@@ -257,6 +274,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'promtool'], 'monitorin
     rmSync(folder, { recursive: true });
     cpSync(join(home, 'repaired/version-2'), folder, { recursive: true });
     await apache.start();
-    await waitForValue('a majority with it', async () => /^zooscope_up\S+ (\d)/m.exec(await scrape())?.[1] === '1', 90_000);
+    await waitForValue(
+      'a majority with it',
+      async () => /^zooscope_up\S+ (\d)/m.exec(await scrape())?.[1] === '1',
+      90_000,
+    );
   });
 });

@@ -10,7 +10,7 @@ import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { locateAppFiles } from '../../src/app/node/app-files.ts';
-import { parsePrintedUrl, spawnCli } from '../e2e/hosts-support.ts';
+import { parsePrintedUrl, spawnCli } from '../e2e/cli-process.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { logInToWebHost } from '../support/web-page.ts';
 import { restoreExtraCaCertificates } from '../support/registry.ts';
@@ -181,7 +181,9 @@ describeWithPrerequisites(['registry'], 'installed by npm', () => {
       const env = npm === '12' ? { PATH: npm12Path } : {};
       run('npm', ['install', '--global', '--prefix', prefix, ...options, `git+file://${checkout}`], folder, env);
       const program = join(getPackageDir(prefix), 'bin', 'zooscope.js');
-      expect(run(process.execPath, [program, '--version'], dirname(program))).toBe(`${locateAppFiles(REPOSITORY).version}\n`);
+      expect(run(process.execPath, [program, '--version'], dirname(program))).toBe(
+        `${locateAppFiles(REPOSITORY).version}\n`,
+      );
       expect(existsSync(join(getPackageDir(prefix), 'out', 'renderer', 'index.html'))).toBe(true);
     },
     GIT_INSTALL_TIMEOUT_MS,

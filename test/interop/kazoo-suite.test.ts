@@ -67,7 +67,11 @@ const HARNESS_CONFIG = { 'authProvider.1': 'org.apache.zookeeper.server.auth.SAS
 function createClusterStarter(kind: ServerKind, servers: ClusterSize): KazooClusterStarter {
   return (options) => {
     const config = { ...options.config, ...HARNESS_CONFIG };
-    const jvm = [...options.jvm, '-Dreadonlymode.enabled=true', ...(kind === 'apache' ? ['-Dfile.encoding=UTF-8'] : [])];
+    const jvm = [
+      ...options.jvm,
+      '-Dreadonlymode.enabled=true',
+      ...(kind === 'apache' ? ['-Dfile.encoding=UTF-8'] : []),
+    ];
     if (servers === 1)
       return kind === 'apache' ? startApacheStandalone({ config, jvm }) : startEmbeddedStandalone({ config, jvm });
     return kind === 'apache'
@@ -97,7 +101,8 @@ function describeFailures(ids: readonly string[], outcomes: ReadonlyMap<string, 
 
 const expectedFile = (servers: ClusterSize): string =>
   fileURLToPath(new URL(`kazoo-suite-${servers}.expected.json`, import.meta.url));
-const readExpected = (servers: ClusterSize): RecordedResults => JSON.parse(readFileSync(expectedFile(servers), 'utf8')) as RecordedResults;
+const readExpected = (servers: ClusterSize): RecordedResults =>
+  JSON.parse(readFileSync(expectedFile(servers), 'utf8')) as RecordedResults;
 
 async function recordResults(servers: ClusterSize): Promise<void> {
   const { version, tests } = await listKazooTests();

@@ -86,7 +86,10 @@ export async function runKazooTests(
  * last and in one shard.
  */
 function splitIntoShards(tests: readonly string[], shardCount: number, seconds: (test: string) => number): string[][] {
-  const shards = Array.from({ length: Math.min(shardCount, tests.length) }, () => ({ seconds: 0, tests: [] as string[] }));
+  const shards = Array.from({ length: Math.min(shardCount, tests.length) }, () => ({
+    seconds: 0,
+    tests: [] as string[],
+  }));
   const sasl = tests.filter((test) => test.startsWith('test_sasl.'));
   const others = tests.filter((test) => !sasl.includes(test)).sort((a, b) => seconds(b) - seconds(a));
   const first = shards[0];
@@ -142,7 +145,10 @@ function toClusterOptions(message: SuiteMessage, directory: string): KazooCluste
   return { config: { tickTime: '2000', ...Object.fromEntries(entries) }, jvm };
 }
 
-function runSuiteProcess(args: readonly string[], handleMessage: (message: SuiteMessage) => Promise<unknown>): Promise<string> {
+function runSuiteProcess(
+  args: readonly string[],
+  handleMessage: (message: SuiteMessage) => Promise<unknown>,
+): Promise<string> {
   const { python } = requirePrerequisites('kazoo').kazoo;
   const env = { ...process.env, ZOOKEEPER_VERSION: '3.8.0', PYTHONDONTWRITEBYTECODE: '1' };
   const child = spawn(python, ['-u', SUITE_SCRIPT, ...args], { stdio: ['pipe', 'pipe', 'pipe'], env });

@@ -11,11 +11,18 @@ import { createNodeKerberos } from '../../src/platform/kerberos/node-kerberos.ts
 import { nodeClock } from '../../src/platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
 import { createNodeTcpTransport } from '../../src/platform/network/node-transport.ts';
-import { spawnCli } from '../e2e/hosts-support.ts';
+import { spawnCli } from '../e2e/cli-process.ts';
 import { startBastion } from '../support/bastion.ts';
 import { TestCertificateAuthority } from '../support/certificates.ts';
 import { freePort } from '../support/ports.ts';
-import { formatKrb5Conf, KERBEROS_REALM, createClockOffsetEnv, startKerberosServer, startKerberosRealm, type KerberosRealm } from '../support/realm.ts';
+import {
+  formatKrb5Conf,
+  KERBEROS_REALM,
+  createClockOffsetEnv,
+  startKerberosServer,
+  startKerberosRealm,
+  type KerberosRealm,
+} from '../support/realm.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import { NETTY_FACTORY_CONFIG, createPemStoreConfig, waitForOpenPort } from './tls-support.ts';
@@ -73,7 +80,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kerberos', 'openssl', 'sshd'], 
   test('logs in with a keytab and a separate krb5.conf, and leaves no ticket cache', async () => {
     writeFileSync(realm.file('closed.conf'), formatKrb5Conf(await freePort()));
     const env = { KRB5CCNAME: realm.file('untouched'), KRB5_CONFIG: realm.file('closed.conf') };
-    expect(await tryRead(['--keytab', realm.file('anna.keytab'), '--krb5-conf', realm.env.KRB5_CONFIG], env)).toBe('read');
+    expect(await tryRead(['--keytab', realm.file('anna.keytab'), '--krb5-conf', realm.env.KRB5_CONFIG], env)).toBe(
+      'read',
+    );
     expect(existsSync(env.KRB5CCNAME)).toBe(false);
     expect(await tryRead(['--keytab', realm.file('anna.keytab')], env)).toContain('the KDC does not answer');
   });
@@ -85,11 +94,13 @@ describeWithPrerequisites(['java', 'zookeeper', 'kerberos', 'openssl', 'sshd'], 
     expect(await tryRead(options, { ZOOSCOPE_SSH_CONFIG: bastion.configFile }, `localhost:${securePort}`)).toBe('read');
   });
 
-  test('needs --server-principal when the host name differs from the server\'s principal', async () => {
+  test("needs --server-principal when the host name differs from the server's principal", async () => {
     expect(await tryRead(['--kerberos'], {}, server.connectString)).toContain(
       `the KDC does not know the server zookeeper/127.0.0.1@${KERBEROS_REALM}`,
     );
-    expect(await tryRead(['--server-principal', `zookeeper/localhost@${KERBEROS_REALM}`], {}, server.connectString)).toBe('read');
+    expect(
+      await tryRead(['--server-principal', `zookeeper/localhost@${KERBEROS_REALM}`], {}, server.connectString),
+    ).toBe('read');
   });
 
   test('reports a wrong realm', async () => {
@@ -101,7 +112,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kerberos', 'openssl', 'sshd'], 
     );
   });
 
-  test('reports a missing ticket, another user\'s ticket and an expired ticket', async () => {
+  test("reports a missing ticket, another user's ticket and an expired ticket", async () => {
     expect(await tryRead(['--kerberos'], { KRB5CCNAME: realm.file('empty') })).toContain(
       'there is no Kerberos ticket: run kinit',
     );
@@ -128,7 +139,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kerberos', 'openssl', 'sshd'], 
   });
 
   test('reports a server with clock skew, and skips it if another server is available', async ({ onTestFinished }) => {
-    expect(await tryRead(['--kerberos'], {}, toLocalhost(skewedServer))).toContain(`the clock of ${toLocalhost(skewedServer)} is 20 minutes ahead`);
+    expect(await tryRead(['--kerberos'], {}, toLocalhost(skewedServer))).toContain(
+      `the clock of ${toLocalhost(skewedServer)} is 20 minutes ahead`,
+    );
     // The two standalone servers do not share sessions, which does not matter for a new client.
     const sasl = createNodeKerberos(ROOT).login(
       { principal: null, keytab: realm.file('anna.keytab'), serverPrincipal: null, configFile: realm.env.KRB5_CONFIG },
@@ -160,7 +173,12 @@ describeWithPrerequisites(['java', 'zookeeper', 'kerberos', 'openssl', 'sshd'], 
     const installDir = realm.file('node_modules/zooscope');
     for (const part of ['package.json', 'bin', 'out/main'])
       cpSync(join(ROOT, part), join(installDir, part), { recursive: true, filter: (file) => !file.endsWith('.map') });
-    const output = await tryRead(['--kerberos'], { NODE_PATH: '' }, toLocalhost(server), join(installDir, 'bin/zooscope.js'));
+    const output = await tryRead(
+      ['--kerberos'],
+      { NODE_PATH: '' },
+      toLocalhost(server),
+      join(installDir, 'bin/zooscope.js'),
+    );
     expect(output).toContain(
       `the optional package kerberos is missing or not built: run "npm install --omit=dev" in ${installDir}`,
     );

@@ -8,9 +8,9 @@ import { sendFourLetterCommand } from '../../src/core/client/four-letter.ts';
 import { createDirectAccess, type KubernetesAccess } from '../../src/app/contract/access.ts';
 import { nodeClock } from '../../src/platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
-import { createNodeRouteFactory } from '../../src/platform/routes/node-way.ts';
+import { createNodeRouteFactory } from '../../src/platform/routes/node-route.ts';
 import type { ConnectionRoute } from '../../src/app/service/ports.ts';
-import { spawnCli } from '../e2e/hosts-support.ts';
+import { spawnCli } from '../e2e/cli-process.ts';
 import { startWebApp } from '../e2e/support/app.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startFakeKubeApi, type FakeKubeApi } from '../support/kube-api.ts';
@@ -69,7 +69,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kubectl'], 'through kubectl por
     const { sessionId } = client;
     const replies = await Promise.all(
       [1, 2, 3, 4].map(() =>
-        sendFourLetterCommand(transport, nodeClock, client.server ?? { host: '', port: 0 }, 'ruok', { timeoutMs: 30_000 }),
+        sendFourLetterCommand(transport, nodeClock, client.server ?? { host: '', port: 0 }, 'ruok', {
+          timeoutMs: 30_000,
+        }),
       ),
     );
     expect([new Set(replies), [...kube.forwards.values()]]).toEqual([new Set(['imok']), ['zk-0', 'zk-0']]);

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import type { LabReport } from '../../src/features/lab/cli/report.ts';
 import { parseLabRecording } from '../../src/features/lab/core/timeline/events-file.ts';
-import { spawnCli } from '../e2e/hosts-support.ts';
+import { spawnCli } from '../e2e/cli-process.ts';
 import { getFastStartJvmOptions } from '../support/apache.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 
@@ -122,7 +122,9 @@ describeWithPrerequisites(['java', 'zookeeper'], 'on Apache’s servers', () => 
         'expect old is observer within 0s',
       ];
       writeFileSync(file, lines.join('\n'));
-      const run = spawnCli(home, ['lab', 'run', file, '--json', '--junit', junit], { JVMFLAGS: getFastStartJvmOptions().join(' ') });
+      const run = spawnCli(home, ['lab', 'run', file, '--json', '--junit', junit], {
+        JVMFLAGS: getFastStartJvmOptions().join(' '),
+      });
       expect(await run.ended, run.err()).toBe(1);
       expect(JSON.parse(run.out()), run.out()).toMatchObject({ ok: false, engine: 'apache', notRun: 0 });
       expect(readFileSync(junit, 'utf8')).toMatch(/<failure message=".*cut.lab:8: failed/);

@@ -10,13 +10,18 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import type { LocalEnsembleInfo, LocalEnsembleOptions } from '../../src/features/local-ensemble/contract.ts';
-import { queryProcessInfo } from '../../src/platform/processes/process-facts.ts';
+import { queryProcessInfo } from '../../src/platform/processes/process-info.ts';
 import type { Api } from '../../src/app/view/api/api-client.ts';
 import { startWebApp, type WebAppProcess } from '../e2e/support/app.ts';
-import { spawnCli } from '../e2e/hosts-support.ts';
+import { spawnCli } from '../e2e/cli-process.ts';
 import { getFastStartJvmOptions } from '../support/apache.ts';
-import { createLocalEnsembleOptions } from '../support/lab-options.ts';
-import { guardPid, guardProcess, removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
+import { createLocalEnsembleOptions } from '../support/local-ensemble-options.ts';
+import {
+  guardPid,
+  guardProcess,
+  removeTemporaryDirectory,
+  createTemporaryDirectory,
+} from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { launchEnsemble } from './ensemble-launcher-support.ts';
 import { waitForValue } from './services-app.ts';
@@ -96,7 +101,10 @@ test.each([
     expect(found).toMatchObject({ state: 'running', stays: true, connectString: stays.connectString });
     expect(listPids(found)).toEqual(listPids(stays));
     expect(await findEnsemble(after, temporary.labId)).toMatchObject({ state: 'stopped', stays: false });
-    await waitForValue('their roles', async () => formatRoles(await findEnsemble(after, stays.labId)) === 'follower,follower,leader');
+    await waitForValue(
+      'their roles',
+      async () => formatRoles(await findEnsemble(after, stays.labId)) === 'follower,follower,leader',
+    );
 
     // A rediscovered ensemble must support every operation of one that this app started.
     const { connectionId } = await after.call('connections.open', { profileId: stays.profileId });
@@ -126,7 +134,9 @@ test.each([
 test('changing the keep-running setting takes effect immediately, also for a rediscovered ensemble', async () => {
   const api = await launchApp();
   const ensemble = await createEnsemble(api, { name: 'later' });
-  expect(await api.call('localEnsemble.setStays', { labId: ensemble.labId, stays: true })).toMatchObject({ stays: true });
+  expect(await api.call('localEnsemble.setStays', { labId: ensemble.labId, stays: true })).toMatchObject({
+    stays: true,
+  });
   await killApp();
   const again = await launchApp();
   expect(listPids(await findEnsemble(again, ensemble.labId))).toEqual(listPids(ensemble));
@@ -142,7 +152,9 @@ test('a server that is paused when the app exits is found paused and can be resu
   await api.call('localEnsemble.pauseServer', { labId: ensemble.labId, serverId: 1 });
   await endApp();
   const again = await launchApp();
-  expect((await findEnsemble(again, ensemble.labId)).servers).toMatchObject([{ state: 'paused', pid: listPids(ensemble)[0] }]);
+  expect((await findEnsemble(again, ensemble.labId)).servers).toMatchObject([
+    { state: 'paused', pid: listPids(ensemble)[0] },
+  ]);
   await again.call('localEnsemble.resumeServer', { labId: ensemble.labId, serverId: 1 });
   await waitForValue('it serves', async () => formatRoles(await findEnsemble(again, ensemble.labId)) === 'standalone');
 }, 60_000);
@@ -164,7 +176,10 @@ test('a server that died while the app was closed shows as stopped, and a proces
   await once(other.stdout, 'data');
   writeFileSync(file, JSON.stringify({ ...record, pid: other.pid }));
   const again = await launchApp();
-  expect(await findEnsemble(again, ensemble.labId)).toMatchObject({ state: 'stopped', servers: [{ state: 'stopped', pid: null }] });
+  expect(await findEnsemble(again, ensemble.labId)).toMatchObject({
+    state: 'stopped',
+    servers: [{ state: 'stopped', pid: null }],
+  });
   const started = await again.call('localEnsemble.start', { labId: ensemble.labId });
   for (const pid of listPids(started)) guardReleases.push(guardPid(pid));
   await again.call('localEnsemble.stop', { labId: ensemble.labId });
@@ -195,11 +210,15 @@ describeWithPrerequisites(['java', 'zookeeper'], 'Apache ZooKeeper', () => {
     expect((await api.call('localEnsemble.findApache', { zookeeper: null })).zookeeper).toMatchObject({
       version: expect.stringMatching(/^3\./),
     });
-    await expect(api.call('localEnsemble.setEngine', { labId, engine: 'apache', zookeeper: null })).rejects.toMatchObject({
+    await expect(
+      api.call('localEnsemble.setEngine', { labId, engine: 'apache', zookeeper: null }),
+    ).rejects.toMatchObject({
       failure: { code: 'LabRuns' },
     });
     await api.call('localEnsemble.stop', { labId });
-    await expect(api.call('localEnsemble.setEngine', { labId, engine: 'apache', zookeeper: home })).rejects.toMatchObject({
+    await expect(
+      api.call('localEnsemble.setEngine', { labId, engine: 'apache', zookeeper: home }),
+    ).rejects.toMatchObject({
       failure: { message: expect.stringContaining('has no zookeeper jar') },
     });
     expect(await api.call('localEnsemble.setEngine', { labId, engine: 'apache', zookeeper: null })).toMatchObject({

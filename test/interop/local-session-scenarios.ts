@@ -2,10 +2,14 @@
 
 import { installedApacheHasChange } from '../support/apache-releases.ts';
 import { jute } from '../support/raw-client.ts';
-import { EXPIRING_SESSION_TIMEOUT_MS, type EnsembleScenarioContext, type EnsembleScenarioRole } from './ensemble-places.ts';
+import {
+  EXPIRING_SESSION_TIMEOUT_MS,
+  type EnsembleScenarioContext,
+  type EnsembleScenarioRole,
+} from './ensemble-scenario-context.ts';
 import { mergeExpiryBuckets } from './ensemble-support.ts';
-import type { EnsembleScenario } from './ensemble-talks.ts';
-import { requestBody, ENCODED_OPEN_ACL, type RecordingClient } from './server-conversation.ts';
+import type { EnsembleScenario } from './ensemble-scenarios.ts';
+import { requestBody, ENCODED_OPEN_ACL, type RecordingClient } from './server-scenario.ts';
 
 const CREATE = 1;
 const DELETE = 2;
@@ -24,7 +28,12 @@ const EPHEMERAL_SEQUENTIAL = 3;
 /** The minimum session timeout of the test servers, which is two ticks. */
 const SHORT_TIMEOUT_MS = 1000;
 
-const expectSessionCounts = async (context: EnsembleScenarioContext, role: EnsembleScenarioRole, local: number, global: number): Promise<void> => {
+const expectSessionCounts = async (
+  context: EnsembleScenarioContext,
+  role: EnsembleScenarioRole,
+  local: number,
+  global: number,
+): Promise<void> => {
   await context.expectMetric(role, 'zk_local_sessions', local);
   await context.expectMetric(role, 'zk_global_sessions', global);
 };
@@ -38,7 +47,11 @@ async function catchUp(context: EnsembleScenarioContext, client: RecordingClient
   await client.request(SYNC, requestBody.path('/'));
 }
 
-async function createUseAndClose(context: EnsembleScenarioContext, role: EnsembleScenarioRole, other: EnsembleScenarioRole): Promise<void> {
+async function createUseAndClose(
+  context: EnsembleScenarioContext,
+  role: EnsembleScenarioRole,
+  other: EnsembleScenarioRole,
+): Promise<void> {
   const client = await context.openSession('a', role);
   await expectSessionCounts(context, role, 1, 0);
   await expectSessionCounts(context, other, 0, 0);
@@ -85,8 +98,16 @@ const EPHEMERAL_REQUESTS: readonly (readonly [string, number, Uint8Array])[] = [
     ),
   ],
   ['multi of create2', MULTI, requestBody.multi([15, requestBody.create('/e', 'x', EPHEMERAL)])],
-  ['multi that fails before', MULTI, requestBody.multi([2, requestBody.delete('/none')], [1, requestBody.create('/e', 'x', EPHEMERAL)])],
-  ['multi that fails behind', MULTI, requestBody.multi([1, requestBody.create('/e', 'x', EPHEMERAL)], [13, requestBody.delete('/none', 1)])],
+  [
+    'multi that fails before',
+    MULTI,
+    requestBody.multi([2, requestBody.delete('/none')], [1, requestBody.create('/e', 'x', EPHEMERAL)]),
+  ],
+  [
+    'multi that fails behind',
+    MULTI,
+    requestBody.multi([1, requestBody.create('/e', 'x', EPHEMERAL)], [13, requestBody.delete('/none', 1)]),
+  ],
   ['multi without one', MULTI, requestBody.multi([1, requestBody.create('/m', 'x')], [2, requestBody.delete('/m')])],
   // Older releases report an unknown flag as an error of that one operation, unlike all later releases.
   ...(installedApacheHasChange('create2InMulti')
@@ -114,7 +135,9 @@ const createEphemeralScenario = ([name, type, body]: (typeof EPHEMERAL_REQUESTS)
     await catchUp(context, reader);
     await reader.request(EXISTS, requestBody.read('/e'));
     const global = /zk_global_sessions (\d)/;
-    context.record(`${role}: ${global.exec((await context.getServer(role).fourLetterWord('mntr')).replaceAll('\t', ' '))?.[0]}`);
+    context.record(
+      `${role}: ${global.exec((await context.getServer(role).fourLetterWord('mntr')).replaceAll('\t', ' '))?.[0]}`,
+    );
     await client.request(CLOSE);
     await client.waitForClose();
     await catchUp(context, reader);
@@ -144,7 +167,11 @@ async function pipelineAfterUpgrade(context: EnsembleScenarioContext, role: Ense
 }
 
 /** A local session can be resumed only on the server that created it. */
-async function resumeLocalSession(context: EnsembleScenarioContext, role: EnsembleScenarioRole, other: EnsembleScenarioRole): Promise<void> {
+async function resumeLocalSession(
+  context: EnsembleScenarioContext,
+  role: EnsembleScenarioRole,
+  other: EnsembleScenarioRole,
+): Promise<void> {
   const first = await context.openSession('a', role);
   first.raw.destroy();
   await first.raw.closed;
@@ -159,7 +186,11 @@ async function resumeLocalSession(context: EnsembleScenarioContext, role: Ensemb
 }
 
 /** An upgraded session can move to another server. */
-async function moveUpgradedSession(context: EnsembleScenarioContext, role: EnsembleScenarioRole, other: EnsembleScenarioRole): Promise<void> {
+async function moveUpgradedSession(
+  context: EnsembleScenarioContext,
+  role: EnsembleScenarioRole,
+  other: EnsembleScenarioRole,
+): Promise<void> {
   const first = await context.openSession('a', role);
   await first.request(CREATE, requestBody.create('/e', 'x', EPHEMERAL));
   await context.waitForSync();
@@ -191,7 +222,11 @@ async function resumeWithWrongPassword(context: EnsembleScenarioContext, role: E
 }
 
 /** A local session expires on its own server, without any transaction. */
-async function expireLocalSession(context: EnsembleScenarioContext, role: EnsembleScenarioRole, other: EnsembleScenarioRole): Promise<void> {
+async function expireLocalSession(
+  context: EnsembleScenarioContext,
+  role: EnsembleScenarioRole,
+  other: EnsembleScenarioRole,
+): Promise<void> {
   const lost = await context.openSession('lost', role);
   const survivor = await context.openSession('kept', role);
   await survivor.request(GET, requestBody.read('/', true));
@@ -208,7 +243,11 @@ async function expireLocalSession(context: EnsembleScenarioContext, role: Ensemb
 }
 
 /** The leader expires an upgraded session and deletes its ephemerals. */
-async function expireUpgradedSession(context: EnsembleScenarioContext, role: EnsembleScenarioRole, other: EnsembleScenarioRole): Promise<void> {
+async function expireUpgradedSession(
+  context: EnsembleScenarioContext,
+  role: EnsembleScenarioRole,
+  other: EnsembleScenarioRole,
+): Promise<void> {
   const lost = await context.openSession('lost', role, { timeoutMs: EXPIRING_SESSION_TIMEOUT_MS });
   await lost.request(CREATE, requestBody.create('/e', 'x', EPHEMERAL));
   await expectSessionCounts(context, role, 0, 1);

@@ -6,15 +6,15 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import type { DetectedRecipe } from '../../src/features/coordination/contract.ts';
 import { randomIntBelow, createSeededRandom } from '../../src/core/base/random.ts';
-import { buildServiceInstanceNode } from '../../src/features/coordination/view/services/new-instance.ts';
-import { spawnCli } from '../e2e/hosts-support.ts';
+import { buildServiceInstanceNode } from '../../src/features/coordination/view/services/service-instance-node.ts';
+import { spawnCli } from '../e2e/cli-process.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startCuratorProgram, type CuratorProgram } from '../support/curator.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { toProtectedName } from '../unit/recipes/nodes.ts';
+import { toProtectedName } from '../unit/core/recipes/recipe-fixtures.ts';
 import { startInteropApp, type InteropTestApp } from './services-app.ts';
 
 /**
@@ -40,10 +40,7 @@ for name in args['names']:
     client(name)
 `;
 
-async function runCli(
-  home: string,
-  ...argv: string[]
-): Promise<{ code: number | string; out: string; err: string }> {
+async function runCli(home: string, ...argv: string[]): Promise<{ code: number | string; out: string; err: string }> {
   const run = spawnCli(home, argv);
   const code = await run.ended;
   return { code, out: run.out(), err: run.err() };
@@ -127,7 +124,9 @@ lease = a.NonBlockingLease('/leases', datetime.timedelta(minutes=5), 'a')
 wait_for_children(keep[2].lock_path, 1); wait_for_children('/locks/rw', 3); wait_for_children('/election/main', 1)
 `);
     const { found, findings } = await app.call('coordination.find', { connectionId, path: null });
-    const byPath = Object.fromEntries(found.map((result) => [result.path, [result.kind, ...(getHoldersAndWaiters(result) as unknown[]), result.limit]]));
+    const byPath = Object.fromEntries(
+      found.map((result) => [result.path, [result.kind, ...(getHoldersAndWaiters(result) as unknown[]), result.limit]]),
+    );
     expect(byPath).toMatchObject({
       '/semaphores/s': ['semaphore', expect.arrayContaining(['a', 'b']), ['c'], 2],
       '/locks/rw': ['readWriteLock', ['a', 'b'], ['c'], null],
@@ -203,7 +202,11 @@ wait_for_children('/jobs/stock/1', 2); wait_for_children('/jobs/orders/1', 2)
         waiting: [matchParticipant('b')],
         findings: ['deadlock'],
       });
-      expect(stock).toMatchObject({ path: '/stock/1', holder: matchParticipant('b'), waiting: [matchParticipant('a')] });
+      expect(stock).toMatchObject({
+        path: '/stock/1',
+        holder: matchParticipant('b'),
+        waiting: [matchParticipant('a')],
+      });
       const result = await runCli(home, 'locks', group.connectString, '/locks/rw');
       expect(result.out).toMatch(
         /^\/locks\/rw: read-write lock\nPLACE .*\nhas it +a +read .*\nhas it +b +read .*\n1 +c +write /,
@@ -238,14 +241,18 @@ wait_for_children('/jobs/stock/1', 2); wait_for_children('/jobs/orders/1', 2)
     const endsInMs = Number(report?.findings[0]?.facts['expiresAtMs']) - Date.now();
     expect(endsInMs).toBeGreaterThan(-1_500);
     expect(endsInMs).toBeLessThan(6_000);
-    await vi.waitFor(async () => expect(getHoldersAndWaiters(await read('/locks/report'))).toStrictEqual([['worker-4'], []]), {
-      timeout: 15_000,
-    });
+    await vi.waitFor(
+      async () => expect(getHoldersAndWaiters(await read('/locks/report'))).toStrictEqual([['worker-4'], []]),
+      {
+        timeout: 15_000,
+      },
+    );
   });
 
   describeWithPrerequisites(['curator'], "Curator's own recipes", () => {
     let curator: CuratorProgram;
-    const eventually = (check: () => Promise<void>): Promise<void> => vi.waitFor(check, { timeout: 15_000, interval: 20 });
+    const eventually = (check: () => Promise<void>): Promise<void> =>
+      vi.waitFor(check, { timeout: 15_000, interval: 20 });
     beforeAll(async () => {
       curator = startCuratorProgram(group.connectString);
       await curator.send('holders', 'a', '/');
@@ -272,7 +279,10 @@ wait_for_children('/jobs/stock/1', 2); wait_for_children('/jobs/orders/1', 2)
             const found = await read(path);
             expect([found?.kind, getHoldersAndWaiters(found)]).toStrictEqual([
               kind,
-              [contenders.filter((each) => clientView.includes(each)), contenders.filter((each) => !clientView.includes(each))],
+              [
+                contenders.filter((each) => clientView.includes(each)),
+                contenders.filter((each) => !clientView.includes(each)),
+              ],
             ]);
           });
         }
@@ -287,11 +297,14 @@ wait_for_children('/jobs/stock/1', 2); wait_for_children('/jobs/orders/1', 2)
       for (const name of 'ab') await curator.send(recipe, name, `/c/${recipe}`);
       await eventually(async () => {
         const found = await read(`/c/${recipe}`);
-        expect([found?.kind, (getHoldersAndWaiters(found) as string[][]).flat().sort()]).toStrictEqual([kind, ['a', 'b']]);
+        expect([found?.kind, (getHoldersAndWaiters(found) as string[][]).flat().sort()]).toStrictEqual([
+          kind,
+          ['a', 'b'],
+        ]);
       });
     });
 
-    test('the app reads Curator\'s service instance, and Curator finds a manually registered one', async () => {
+    test("the app reads Curator's service instance, and Curator finds a manually registered one", async () => {
       await curator.send('service', 'a', '/c');
       await eventually(async () =>
         expect(await read('/c/pay')).toMatchObject({

@@ -6,14 +6,21 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { createDirectAccess } from '../../src/app/contract/access.ts';
-import { CONFIG_KEY_GROUPS } from '../../src/server/config/keys/keys.ts';
+import { CONFIG_KEY_GROUPS } from '../../src/server/config/keys/key-registry.ts';
 import { createNodeLogFolder } from '../../src/platform/transfer/log-folder.ts';
 import { toAccessForm, formToAccessSettings } from '../../src/app/view/components/connection/access-form.ts';
 import { startEmbeddedEnsemble, startEmbeddedStandalone } from '../support/embedded.ts';
-import { createManualSandbox, type ManualSandbox } from '../support/manual/desk.ts';
+import { createManualSandbox, type ManualSandbox } from '../support/manual/sandbox.ts';
 import { findExpectationKey, MANUAL_EXPECTATIONS } from '../support/manual/expected.ts';
-import { findFirstCodeBlock, MANUAL_CODE_BLOCKS, extractShellCommands, listCodeSpansInColumn, listCodeSpans, type ManualCodeBlock } from '../support/manual/pages.ts';
-import { startManualFixtures, type ManualFixtures } from '../support/manual/stand-ins.ts';
+import {
+  findFirstCodeBlock,
+  MANUAL_CODE_BLOCKS,
+  extractShellCommands,
+  listCodeSpansInColumn,
+  listCodeSpans,
+  type ManualCodeBlock,
+} from '../support/manual/pages.ts';
+import { startManualFixtures, type ManualFixtures } from '../support/manual/fixtures.ts';
 import { freePort } from '../support/ports.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 
@@ -38,7 +45,8 @@ async function runCommands(sandbox: ManualSandbox, block: ManualCodeBlock): Prom
       continue;
     }
     const printed = await sandbox.run(line, expected);
-    for (const documented of prints) expect.soft(printed.split('\n').map(normalizeLine), printed).toContain(normalizeLine(documented));
+    for (const documented of prints)
+      expect.soft(printed.split('\n').map(normalizeLine), printed).toContain(normalizeLine(documented));
   }
 }
 
@@ -147,49 +155,57 @@ const RUNNERS: Readonly<Record<string, BlockRunner>> = {
   },
   // These addresses point to other machines, so only parse them as the dialog does.
   addresses(_sandbox, { text }) {
-    expect(toAccessForm(formToAccessSettings({ ...toAccessForm(createDirectAccess()), addresses: text })).addresses).toBe(text.trim());
+    expect(
+      toAccessForm(formToAccessSettings({ ...toAccessForm(createDirectAccess()), addresses: text })).addresses,
+    ).toBe(text.trim());
   },
 };
 
-describeWithPrerequisites(['shell', 'openssl', 'sshd', 'kubectl', 'java', 'zookeeper'], 'the examples of the manual', () => {
-  let fixtures: ManualFixtures;
-  beforeAll(async () => {
-    fixtures = await startManualFixtures();
-  });
-  afterAll(() => fixtures?.stop());
+describeWithPrerequisites(
+  ['shell', 'openssl', 'sshd', 'kubectl', 'java', 'zookeeper'],
+  'the examples of the manual',
+  () => {
+    let fixtures: ManualFixtures;
+    beforeAll(async () => {
+      fixtures = await startManualFixtures();
+    });
+    afterAll(() => fixtures?.stop());
 
-  // A synopsis cannot be run. The manual's tooling test checks its options.
-  const blocks = MANUAL_CODE_BLOCKS.filter(({ language }) => language !== 'synopsis');
-  test.each(blocks.map((block) => [block.page, block.text.split('\n')[0]!.slice(0, 50), block] as const))(
-    '%s: %s',
-    async (page, _start, block) => {
-      const runner =
-        RUNNERS[`${block.language} ${page}`] ??
-        RUNNERS[block.language] ??
-        expect.unreachable(`nothing runs a block in the language "${block.language}"`);
-      await runner(createManualSandbox(fixtures), block);
-    },
-  );
+    // A synopsis cannot be run. The manual's tooling test checks its options.
+    const blocks = MANUAL_CODE_BLOCKS.filter(({ language }) => language !== 'synopsis');
+    test.each(blocks.map((block) => [block.page, block.text.split('\n')[0]!.slice(0, 50), block] as const))(
+      '%s: %s',
+      async (page, _start, block) => {
+        const runner =
+          RUNNERS[`${block.language} ${page}`] ??
+          RUNNERS[block.language] ??
+          expect.unreachable(`nothing runs a block in the language "${block.language}"`);
+        await runner(createManualSandbox(fixtures), block);
+      },
+    );
 
-  test('every filter in the table of examples is accepted', async () => {
-    const filters = listCodeSpansInColumn('docs/filter.md', 'example');
-    expect(filters.length).toBeGreaterThan(30);
-    const sandbox = createManualSandbox(fixtures);
-    sandbox.write('filter', filters.map((filter) => `(${filter})`).join(' or '));
-    await sandbox.run('zooscope find zk1 / "$(cat filter)"', { says: /db\.properties/ });
-  });
+    test('every filter in the table of examples is accepted', async () => {
+      const filters = listCodeSpansInColumn('docs/filter.md', 'example');
+      expect(filters.length).toBeGreaterThan(30);
+      const sandbox = createManualSandbox(fixtures);
+      sandbox.write('filter', filters.map((filter) => `(${filter})`).join(' or '));
+      await sandbox.run('zooscope find zk1 / "$(cat filter)"', { says: /db\.properties/ });
+    });
 
-  test('every path rule in the table of examples is accepted', async () => {
-    const sandbox = createManualSandbox(fixtures);
-    sandbox.write('a.rules', listCodeSpansInColumn('docs/alarm-rules.md', 'example').join('\n'));
-    await sandbox.run('zooscope check zk1 --rules a.rules', { exitCode: 3, says: /\/services\/payment/ });
-  });
+    test('every path rule in the table of examples is accepted', async () => {
+      const sandbox = createManualSandbox(fixtures);
+      sandbox.write('a.rules', listCodeSpansInColumn('docs/alarm-rules.md', 'example').join('\n'));
+      await sandbox.run('zooscope check zk1 --rules a.rules', { exitCode: 3, says: /\/services\/payment/ });
+    });
 
-  test('the console stores the values that its table of examples shows', async () => {
-    const sandbox = createManualSandbox(fixtures);
-    const lines = listCodeSpansInColumn('docs/console.md', 'type').filter((line) => !line.startsWith('zooscope'));
-    sandbox.write('file', 'of a file');
-    sandbox.write('a.zk', ['quoting shell', 'create /a', ...lines.flatMap((line) => [line, 'get /a'])].join('\n'));
-    await sandbox.run('echo piped | zooscope sh zk9 -f a.zk', { says: /\{"port": 8080\}\nof a file\npiped\n.*@home/s });
-  });
-});
+    test('the console stores the values that its table of examples shows', async () => {
+      const sandbox = createManualSandbox(fixtures);
+      const lines = listCodeSpansInColumn('docs/console.md', 'type').filter((line) => !line.startsWith('zooscope'));
+      sandbox.write('file', 'of a file');
+      sandbox.write('a.zk', ['quoting shell', 'create /a', ...lines.flatMap((line) => [line, 'get /a'])].join('\n'));
+      await sandbox.run('echo piped | zooscope sh zk9 -f a.zk', {
+        says: /\{"port": 8080\}\nof a file\npiped\n.*@home/s,
+      });
+    });
+  },
+);

@@ -11,8 +11,19 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
 import { pickForSuite, isSoak } from '../support/soak.ts';
-import { expectEqualTrees, readMntrMetric, readServerTree, pollUntil, createZnodesOnServer } from './ensemble-support.ts';
-import { createQuorumTlsConfig, startEnsembleLedByServer3, type ZooCfgEntries, type ServerImplementation } from './quorum-support.ts';
+import {
+  expectEqualTrees,
+  readMntrMetric,
+  readServerTree,
+  pollUntil,
+  createZnodesOnServer,
+} from './ensemble-support.ts';
+import {
+  createQuorumTlsConfig,
+  startEnsembleLedByServer3,
+  type ZooCfgEntries,
+  type ServerImplementation,
+} from './quorum-support.ts';
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'openssl'], 'observers of followers', () => {
   let ca: TestCertificateAuthority;
@@ -22,7 +33,11 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'openssl'], 'observers 
   });
 
   /** Starts three voters and the observers, each on its own loopback address, all with the same observerMasterPort. */
-  async function startEnsemble(voters: readonly ServerImplementation[], observers: readonly ServerImplementation[], config: ZooCfgEntries = {}): Promise<ServerGroupHandle> {
+  async function startEnsemble(
+    voters: readonly ServerImplementation[],
+    observers: readonly ServerImplementation[],
+    config: ZooCfgEntries = {},
+  ): Promise<ServerGroupHandle> {
     const port = await freePort();
     return startEnsembleLedByServer3(
       [...voters, ...observers].map((kind, index) => ({
@@ -35,7 +50,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'openssl'], 'observers 
   }
 
   /** Returns the id of the server that the observer is connected to. */
-  const readObserverMasterId = (observer: ServerHandle): Promise<number> => readMntrMetric(observer, 'zk_observer_master_id');
+  const readObserverMasterId = (observer: ServerHandle): Promise<number> =>
+    readMntrMetric(observer, 'zk_observer_master_id');
 
   const failovers: [string, readonly ServerImplementation[], ServerImplementation, ServerImplementation][] = [
     ["Apache's at ours, which follow Apache's", ['embedded', 'embedded', 'apache'], 'apache', 'apache'],
@@ -85,20 +101,17 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'openssl'], 'observers 
   test.each<[string, readonly ServerImplementation[], ServerImplementation]>([
     ['ours at ours', ['embedded', 'embedded', 'embedded'], 'embedded'],
     ["Apache's at ours", ['embedded', 'embedded', 'embedded'], 'apache'],
-  ])(
-    '%s catches up after few and after many missed writes',
-    async (_name, voters, kind) => {
-      await using servers = await startEnsemble(voters, [kind]);
-      const observer = servers.server(4);
-      for (const count of pickForSuite({ regular: [20, 600], soak: [20, 200, 2000] })) {
-        await observer.kill();
-        await createZnodesOnServer(await servers.leader(), `/away-${count}`, count);
-        await observer.start();
-        expect(await readObserverMasterId(observer)).not.toBe((await servers.leader()).id);
-        await expectEqualTrees(servers);
-      }
-    },
-  );
+  ])('%s catches up after few and after many missed writes', async (_name, voters, kind) => {
+    await using servers = await startEnsemble(voters, [kind]);
+    const observer = servers.server(4);
+    for (const count of pickForSuite({ regular: [20, 600], soak: [20, 200, 2000] })) {
+      await observer.kill();
+      await createZnodesOnServer(await servers.leader(), `/away-${count}`, count);
+      await observer.start();
+      expect(await readObserverMasterId(observer)).not.toBe((await servers.leader()).id);
+      await expectEqualTrees(servers);
+    }
+  });
 
   test('connect over TLS when sslQuorum is enabled', async () => {
     await using servers = await startEnsemble(['embedded', 'embedded', 'embedded'], ['embedded', 'apache'], {

@@ -3,7 +3,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { PlaygroundClientInfo, PlaygroundClientId } from '../../src/features/playground/contract.ts';
 import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
-import { toBytes } from '../unit/services/harness.ts';
+import { toBytes } from '../unit/app/service/service-harness.ts';
 import { startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
 
 describe('the playground', () => {
@@ -22,7 +22,10 @@ describe('the playground', () => {
     await servers?.stopAll();
   });
 
-  const getLatestState = (recipe: PlaygroundClientInfo['recipe'], who: PlaygroundClientId): PlaygroundClientInfo | undefined =>
+  const getLatestState = (
+    recipe: PlaygroundClientInfo['recipe'],
+    who: PlaygroundClientId,
+  ): PlaygroundClientInfo | undefined =>
     app
       .getEvents('playground.changed')
       .at(-1)
@@ -36,8 +39,11 @@ describe('the playground', () => {
       const client = getLatestState(recipe, who);
       return client?.state === state ? client : null;
     });
-  const startRecipe = (recipe: 'lock' | 'election' | 'queue' | 'service', who: PlaygroundClientId, path: string): Promise<null> =>
-    app.call('playground.begin', { connectionId, recipe, who, path, name: who });
+  const startRecipe = (
+    recipe: 'lock' | 'election' | 'queue' | 'service',
+    who: PlaygroundClientId,
+    path: string,
+  ): Promise<null> => app.call('playground.begin', { connectionId, recipe, who, path, name: who });
   const countChildren = async (path: string): Promise<number> =>
     (await app.call('node.read', { connectionId, path, watch: false })).stat.numChildren;
 
@@ -118,9 +124,17 @@ describe('the playground', () => {
     await waitForState('service', 'you', 'has');
     const other = await app.open(`${servers.connectString}/services`, { environment: 'development' });
     expect(
-      await app.callExpectingFailure('playground.begin', { connectionId: other, recipe: 'lock', who: 'you', path: '/l', name: '' }),
+      await app.callExpectingFailure('playground.begin', {
+        connectionId: other,
+        recipe: 'lock',
+        who: 'you',
+        path: '/l',
+        name: '',
+      }),
     ).toMatchObject({ code: 'NotLocal' });
-    expect(await app.callExpectingFailure('playground.count', { connectionId: other, who: 'you', path: '/l' })).toMatchObject({
+    expect(
+      await app.callExpectingFailure('playground.count', { connectionId: other, who: 'you', path: '/l' }),
+    ).toMatchObject({
       code: 'NotLocal',
     });
     await app.call('connections.close', { connectionId });

@@ -102,7 +102,11 @@ async function prepareFixture(
   };
 }
 
-async function pollUntil(description: string, condition: () => boolean | Promise<boolean>, timeoutMs = 30_000): Promise<void> {
+async function pollUntil(
+  description: string,
+  condition: () => boolean | Promise<boolean>,
+  timeoutMs = 30_000,
+): Promise<void> {
   const deadline = Date.now() + timeoutMs;
   while (!(await condition())) {
     if (Date.now() > deadline) throw new Error(`not within ${timeoutMs} ms: ${description}`);

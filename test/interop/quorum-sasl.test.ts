@@ -58,7 +58,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'SASL between member
   });
 
   // Our server leads Apache's in the tests below.
-  const mixtures: [ServerImplementation, readonly ServerImplementation[]][] = [['apache', ['embedded', 'embedded', 'apache']]];
+  const mixtures: [ServerImplementation, readonly ServerImplementation[]][] = [
+    ['apache', ['embedded', 'embedded', 'apache']],
+  ];
   if (isSoak)
     mixtures.push(
       ['embedded', ['apache', 'embedded', 'embedded']],
@@ -128,10 +130,14 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'SASL between member
     expect(servers.server(3).log()).not.toContain('guess');
   });
 
-  test('Apache\'s servers reject our member with a wrong password or without SASL', async () => {
+  test("Apache's servers reject our member with a wrong password or without SASL", async () => {
     const invalidLogin = writeJaasFile('wrong', 'nobody', 'guess');
     await using servers = await startQuorumMembers(
-      [member('apache', SASL_REQUIRED), member('apache', SASL_REQUIRED), member('embedded', SASL_REQUIRED, invalidLogin)],
+      [
+        member('apache', SASL_REQUIRED),
+        member('apache', SASL_REQUIRED),
+        member('embedded', SASL_REQUIRED, invalidLogin),
+      ],
       { waitServing: false },
     );
     await pollUntil(
@@ -158,28 +164,31 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'SASL between member
   test.each<[string, ServerImplementation]>([
     ['ours', 'embedded'],
     ['Apache', 'apache'],
-  ])('a member (%s) without SASL is accepted while SASL is optional, and rejected once it is required', async (_name, kind) => {
-    await using servers = await startQuorumMembers([
-      member('embedded', SASL_OPTIONAL),
-      member('embedded', SASL_OPTIONAL),
-      member(kind, {}),
-    ]);
-    await createZnodesOnServer(servers.server(3), '/through', 20);
-    await expectEqualTrees(servers);
-    for (const id of [1, 2]) {
-      updateZooCfg(servers.server(id), SASL_REQUIRED);
-      await servers.server(id).stop();
-    }
-    for (const id of [1, 2]) await servers.server(id).start({ waitServing: false });
-    await pollUntil(
-      'two have a leader',
-      async () => (await servers.server(1).mode()) !== undefined && (await servers.server(2).mode()) !== undefined,
-    );
-    await pollUntil('they say it', () =>
-      /does not prove who it is/.test(servers.server(1).log() + servers.server(2).log()),
-    );
-    expect(await servers.server(3).mode()).toBeUndefined();
-  });
+  ])(
+    'a member (%s) without SASL is accepted while SASL is optional, and rejected once it is required',
+    async (_name, kind) => {
+      await using servers = await startQuorumMembers([
+        member('embedded', SASL_OPTIONAL),
+        member('embedded', SASL_OPTIONAL),
+        member(kind, {}),
+      ]);
+      await createZnodesOnServer(servers.server(3), '/through', 20);
+      await expectEqualTrees(servers);
+      for (const id of [1, 2]) {
+        updateZooCfg(servers.server(id), SASL_REQUIRED);
+        await servers.server(id).stop();
+      }
+      for (const id of [1, 2]) await servers.server(id).start({ waitServing: false });
+      await pollUntil(
+        'two have a leader',
+        async () => (await servers.server(1).mode()) !== undefined && (await servers.server(2).mode()) !== undefined,
+      );
+      await pollUntil('they say it', () =>
+        /does not prove who it is/.test(servers.server(1).log() + servers.server(2).log()),
+      );
+      expect(await servers.server(3).mode()).toBeUndefined();
+    },
+  );
 
   test.each([
     ['no JAAS file', SASL_REQUIRED, [], /java\.security\.auth\.login\.config must name a JAAS file/],
@@ -201,6 +210,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'SASL between member
       { waitServing: false },
     );
     await servers.server(2).kill();
-    await pollUntil('it says it and ends', () => expectedMessage.test(servers.server(1).log()) && !servers.server(1).running);
+    await pollUntil(
+      'it says it and ends',
+      () => expectedMessage.test(servers.server(1).log()) && !servers.server(1).running,
+    );
   });
 });

@@ -9,7 +9,13 @@ import { TestCertificateAuthority } from '../support/certificates.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { isSoak } from '../support/soak.ts';
 import { expectEqualTrees, pollUntil, createZnodesOnServer } from './ensemble-support.ts';
-import { createQuorumTlsConfig, updateZooCfg, startQuorumMembers, startEnsembleLedByServer3, type ServerImplementation } from './quorum-support.ts';
+import {
+  createQuorumTlsConfig,
+  updateZooCfg,
+  startQuorumMembers,
+  startEnsembleLedByServer3,
+  type ServerImplementation,
+} from './quorum-support.ts';
 
 const QUORUM_TLS_ON = { sslQuorum: 'true' };
 
@@ -21,7 +27,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS between members
   });
 
   // Our server leads Apache's in the tests below.
-  const mixtures: [ServerImplementation, readonly ServerImplementation[]][] = [['apache', ['embedded', 'embedded', 'apache']]];
+  const mixtures: [ServerImplementation, readonly ServerImplementation[]][] = [
+    ['apache', ['embedded', 'embedded', 'apache']],
+  ];
   if (isSoak) {
     mixtures.push(
       ['embedded', ['apache', 'embedded', 'embedded']],
@@ -68,7 +76,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS between members
       const [first] = servers.servers;
       updateZooCfg(first!, { sslQuorum: 'false', portUnification: 'false' });
       await first!.restart({ waitServing: false });
-      await pollUntil('it says what is wrong', () => servers.servers.some(({ log }) => /speaks in the clear/.test(log())));
+      await pollUntil('it says what is wrong', () =>
+        servers.servers.some(({ log }) => /speaks in the clear/.test(log())),
+      );
       expect(await first!.mode()).toBeUndefined();
       await createZnodesOnServer(await servers.leader(), '/after', 20);
     },
@@ -98,7 +108,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS between members
         server
           .log()
           .split('\n')
-          .filter((expectedMessage) => /not let in|cannot be called|election connection is closed/.test(expectedMessage)).length,
+          .filter((expectedMessage) =>
+            /not let in|cannot be called|election connection is closed/.test(expectedMessage),
+          ).length,
       ).toBeLessThan(20);
     }
   });
@@ -146,8 +158,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS between members
         'run out',
         {
           ...good,
-          'ssl.quorum.keyStore.location': ca.issue({ subject: '/CN=x', names: 'IP:127.0.0.1', days: -1 })
-            .pemFile,
+          'ssl.quorum.keyStore.location': ca.issue({ subject: '/CN=x', names: 'IP:127.0.0.1', days: -1 }).pemFile,
         },
         /not trusted.*EXPIRED/,
       ],
@@ -195,7 +206,12 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS between members
     const first = createQuorumTlsConfig(ca);
     const file = ca.file('changing.pem');
     copyFileSync(first['ssl.quorum.keyStore.location'] ?? '', file);
-    const config = { ...QUORUM_TLS_ON, ...first, 'ssl.quorum.keyStore.location': file, sslQuorumReloadCertFiles: 'true' };
+    const config = {
+      ...QUORUM_TLS_ON,
+      ...first,
+      'ssl.quorum.keyStore.location': file,
+      sslQuorumReloadCertFiles: 'true',
+    };
     await using servers = await startQuorumMembers(
       ['embedded', 'embedded', 'embedded'].map(() => ({ kind: 'embedded', config })),
     );

@@ -3,7 +3,7 @@
  * must produce the same transcripts.
  */
 
-import { requestBody, ENCODED_OPEN_ACL, type ScenarioRecorder, type RecordingClient } from './server-conversation.ts';
+import { requestBody, ENCODED_OPEN_ACL, type ScenarioRecorder, type RecordingClient } from './server-scenario.ts';
 import { jute } from '../support/raw-client.ts';
 
 const WRITES: readonly (readonly [string, number, Uint8Array])[] = [
@@ -36,7 +36,11 @@ const READS: readonly (readonly [string, number, Uint8Array])[] = [
   ['checkWatches', 17, requestBody.pathInt('/r', 1)],
   ['removeWatches', 18, requestBody.pathInt('/r', 1)],
   ['removeWatches again', 18, requestBody.pathInt('/r', 1)],
-  ['multiRead', 22, requestBody.multi([4, requestBody.read('/r/a')], [8, requestBody.read('/r')], [4, requestBody.read('/none')])],
+  [
+    'multiRead',
+    22,
+    requestBody.multi([4, requestBody.read('/r/a')], [8, requestBody.read('/r')], [4, requestBody.read('/none')]),
+  ],
   ['setWatches', 101, requestBody.setWatches(0n, ['/r/a'], ['/r/a'], ['/none'])],
   ['getEphemerals', 103, requestBody.path('/')],
   ['getAllChildrenNumber', 104, requestBody.path('/r')],
@@ -87,12 +91,19 @@ export async function resumeReadOnlySession(recorder: ScenarioRecorder): Promise
 }
 
 /** Tries to resume a read-only session after the quorum has returned. The ensemble does not know that session. */
-export async function resumeAfterQuorumReturns(recorder: ScenarioRecorder, { sessionId, password }: RecordingClient): Promise<void> {
+export async function resumeAfterQuorumReturns(
+  recorder: ScenarioRecorder,
+  { sessionId, password }: RecordingClient,
+): Promise<void> {
   const again = await recorder.openSession('reader', { readOnly: true, sessionId, password });
   await again.waitForClose();
 }
 
-async function tryToConnect(recorder: ScenarioRecorder, name: string, options: Parameters<RecordingClient['connect']>[0]): Promise<void> {
+async function tryToConnect(
+  recorder: ScenarioRecorder,
+  name: string,
+  options: Parameters<RecordingClient['connect']>[0],
+): Promise<void> {
   const client = await recorder.openConnection(name);
   if ((await client.connect(options)) && client.sessionId === 0n) await client.waitForClose();
 }

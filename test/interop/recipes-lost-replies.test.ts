@@ -11,7 +11,14 @@ import { startApacheStandalone } from '../support/apache.ts';
 import { startFaultProxy, type FaultProxy } from '../support/fault-proxy.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { toUtf8Bytes, getErrorCode, nodeRandom, connectTestClient, fromUtf8Bytes, waitForCondition } from './client-support.ts';
+import {
+  toUtf8Bytes,
+  getErrorCode,
+  nodeRandom,
+  connectTestClient,
+  fromUtf8Bytes,
+  waitForCondition,
+} from './client-support.ts';
 
 describeWithPrerequisites(['java', 'zookeeper'], 'recipes after a lost reply or a disconnect', () => {
   let servers: ServerGroupHandle;

@@ -7,7 +7,7 @@ import { startApacheStandalone } from '../support/apache.ts';
 import { startCreateFaultProxy, type CreateFaultProxy } from '../support/create-fault-proxy.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { toBytes } from '../unit/services/harness.ts';
+import { toBytes } from '../unit/app/service/service-harness.ts';
 import { openTestConsole, type TestConsole } from './console-support.ts';
 import { startInteropApp } from './services-app.ts';
 
@@ -22,8 +22,20 @@ describeWithPrerequisites(['java', 'zookeeper'], 'creating znodes', () => {
   let admin: TestConsole;
   const ids = { bob: '', alice: '' };
 
-  const createParams = (path: string, overrides: Partial<CommandParams<'node.create'>> = {}): CommandParams<'node.create'> => {
-    return { connectionId, path, kind: 'persistent', data: toBytes('x'), acl: null, ttlMs: null, parents: true, ...overrides };
+  const createParams = (
+    path: string,
+    overrides: Partial<CommandParams<'node.create'>> = {},
+  ): CommandParams<'node.create'> => {
+    return {
+      connectionId,
+      path,
+      kind: 'persistent',
+      data: toBytes('x'),
+      acl: null,
+      ttlMs: null,
+      parents: true,
+      ...overrides,
+    };
   };
 
   async function readAcl(path: string): Promise<string> {
@@ -140,7 +152,10 @@ describeWithPrerequisites(['java', 'zookeeper'], 'creating znodes', () => {
     test('a request that never arrived is reported as safe to retry', async () => {
       await admin.ok('create /never');
       proxy.loseNext('request');
-      const failure = await app.callExpectingFailure('node.create', createParams('/never/n', { kind: 'persistentSequential' }));
+      const failure = await app.callExpectingFailure(
+        'node.create',
+        createParams('/never/n', { kind: 'persistentSequential' }),
+      );
       expect(failure).toMatchObject({ code: 'ConnectionLoss', retrySafe: true });
     });
 
@@ -150,14 +165,19 @@ describeWithPrerequisites(['java', 'zookeeper'], 'creating znodes', () => {
     ])('the outcome is unknown if another client has %s the znode', async (name, command) => {
       await admin.ok(`create /${name}`);
       proxy.loseNext('reply', () => admin.ok(command));
-      const failure = await app.callExpectingFailure('node.create', createParams(`/${name}/n`, { kind: 'persistentSequential' }));
+      const failure = await app.callExpectingFailure(
+        'node.create',
+        createParams(`/${name}/n`, { kind: 'persistentSequential' }),
+      );
       expect(failure).toMatchObject({ code: 'ConnectionLoss', retrySafe: false });
     });
 
     test('an equal znode that existed before is not mistaken for the new one', async () => {
       await admin.ok('create /before x');
       proxy.loseNext('reply');
-      expect(await app.callExpectingFailure('node.create', createParams('/before'))).toMatchObject({ code: 'NodeExists' });
+      expect(await app.callExpectingFailure('node.create', createParams('/before'))).toMatchObject({
+        code: 'NodeExists',
+      });
     });
   });
 

@@ -5,7 +5,7 @@
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { spawnCli } from '../e2e/hosts-support.ts';
+import { spawnCli } from '../e2e/cli-process.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
@@ -61,7 +61,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'finding and changing 
     zoneMinutes: 0,
     nodesPerSecondMax,
   });
-  const getProgressEvents = (walkId: string) => app.getEvents('search.progress').filter((event) => event.walkId === walkId);
+  const getProgressEvents = (walkId: string) =>
+    app.getEvents('search.progress').filter((event) => event.walkId === walkId);
   const search = async (filter: string) => ({
     ...(await app.call('search.run', searchParams(filter))),
     paths: getProgressEvents(filter).flatMap(({ hits }) => hits.map(({ path }) => path)),
@@ -116,7 +117,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'finding and changing 
     await delay(700);
     expect(getProgressEvents(walkId).at(-1)?.counts.nodes).toBeLessThan(1_000);
     await app.call('search.steer', { walkId, paused: false, nodesPerSecondMax: null });
-    expect([(await running).found, getProgressEvents(walkId).flatMap(({ hits }) => hits).length]).toEqual([12_031, 10_000]);
+    expect([(await running).found, getProgressEvents(walkId).flatMap(({ hits }) => hits).length]).toEqual([
+      12_031, 10_000,
+    ]);
   });
 
   test('cancels a search when its connection closes', async () => {
@@ -140,7 +143,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'finding and changing 
     });
   });
 
-  test('a bulk ACL write does not overwrite another client\'s change, and is undone as one operation', async () => {
+  test("a bulk ACL write does not overwrite another client's change, and is undone as one operation", async () => {
     const acl = [{ perms: 17, id: { scheme: 'world', id: 'anyone' } }];
     const readAclVersions = async () =>
       (await app.call('bulkEdit.read', { connectionId, paths: DB7_PATHS, part: 'acl' })).nodes.flatMap((node) =>
@@ -199,15 +202,17 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'finding and changing 
     const listQuotas = async () => (await app.call('quotas.list', { connectionId, path: '/' })).quotas;
     await app.call('quotas.write', { ...target, limits, shown: null });
     // Use zkCli, because kazoo 2.8 hangs on the QuotaExceeded error.
-    expect(JSON.stringify(await runZkCliOnce(group.connectString, ['create', '/q/a/c']))).toMatch(/quota has exceeded/i);
+    expect(JSON.stringify(await runZkCliOnce(group.connectString, ['create', '/q/a/c']))).toMatch(
+      /quota has exceeded/i,
+    );
     expect(JSON.stringify(await runZkCliOnce(group.connectString, ['listquota', '/q/a']))).toMatch(
       /bytes=500.*countHardLimit=2/,
     );
     expect(await listQuotas()).toMatchObject([{ path: '/q/a', limits, used: { count: 2, bytes: 0 } }]);
     for (const path of ['/q', '/q/a/b'])
-      expect((await app.callExpectingFailure('quotas.write', { connectionId, path, limits, shown: null })).message).toContain(
-        '/q/a has a quota',
-      );
+      expect(
+        (await app.callExpectingFailure('quotas.write', { connectionId, path, limits, shown: null })).message,
+      ).toContain('/q/a has a quota');
     expect((await app.callExpectingFailure('quotas.write', { ...target, limits, shown: 1n })).code).toBe('BadVersion');
     await app.call('quotas.write', {
       ...target,

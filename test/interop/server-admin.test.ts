@@ -150,9 +150,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the AdminServer besid
         .split('\n<br/>')
         .map((link) => link.trim());
     const newer = ['restore', 'snapshot'].map((name) => `<a href="/commands/${name}">${name}</a>`);
-    expect(links(ours?.text).filter((link) => installedApacheHasChange('stateCommands') || !newer.includes(link))).toEqual(
-      links(apache?.text),
-    );
+    expect(
+      links(ours?.text).filter((link) => installedApacheHasChange('stateCommands') || !newer.includes(link)),
+    ).toEqual(links(apache?.text));
     expect(links(ours?.text)).toEqual(expect.arrayContaining(newer));
   });
 
@@ -166,7 +166,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the AdminServer besid
     }
   });
 
-  test('monitor reports only metrics that Apache\'s has, with the same names and formats', async () => {
+  test("monitor reports only metrics that Apache's has, with the same names and formats", async () => {
     const [apache, ours] = await fetchFromBoth('monitor');
     const fields = (text: string): Map<string, string> =>
       new Map(

@@ -5,7 +5,7 @@
 
 import { installedApacheHasChange } from '../support/apache-releases.ts';
 import { jute } from '../support/raw-client.ts';
-import { requestBody, type ServerScenario } from './server-conversation.ts';
+import { requestBody, type ServerScenario } from './server-scenario.ts';
 
 export const VALID_QUOTA_VALUES = [
   '',
@@ -52,7 +52,8 @@ const malformedQuotas: ServerScenario = {
       await a.request(14, requestBody.multi([1, requestBody.create(path, 'x')]));
       await a.request(1, requestBody.create(path, 'count=1'));
       await a.request(5, requestBody.setData(path, 'x', 99));
-      for (const data of [...MALFORMED_QUOTA_VALUES, ...VALID_QUOTA_VALUES]) await a.request(5, requestBody.setData(path, data));
+      for (const data of [...MALFORMED_QUOTA_VALUES, ...VALID_QUOTA_VALUES])
+        await a.request(5, requestBody.setData(path, data));
       await a.request(2, requestBody.delete(path));
     }
     await a.request(2, requestBody.delete('/zookeeper/quota/checked'));

@@ -9,7 +9,7 @@ import { startEmbeddedStandalone } from '../support/embedded.ts';
 import { jute } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { requestBody, ENCODED_OPEN_ACL, ScenarioRecorder } from './server-conversation.ts';
+import { requestBody, ENCODED_OPEN_ACL, ScenarioRecorder } from './server-scenario.ts';
 
 const config = { 'audit.enable': 'true', tickTime: '2000' };
 const jvm = ['-Dzookeeper.DigestAuthenticationProvider.superDigest=super:xQJmxLMiHGwaqBvst5y6rkB6HQs='];
@@ -23,7 +23,8 @@ async function runOperations(servers: ServerGroupHandle): Promise<void> {
   const { host, clientPort } = servers.server(1);
   const recorder = new ScenarioRecorder(host, clientPort);
   const a = await recorder.openSession('a');
-  for (const [index, flags] of [0, 1, 2, 3, 4, 9].entries()) await a.request(1, requestBody.create(`/n${index}`, 'x', flags));
+  for (const [index, flags] of [0, 1, 2, 3, 4, 9].entries())
+    await a.request(1, requestBody.create(`/n${index}`, 'x', flags));
   await a.request(15, requestBody.create('/two', 'x'));
   await a.request(19, requestBody.create('/container', 'x', 4));
   await a.request(1, requestBody.create('/n0', 'x'));
@@ -35,7 +36,10 @@ async function runOperations(servers: ServerGroupHandle): Promise<void> {
   await a.request(2, requestBody.delete('/two', 3));
   await a.request(2, requestBody.delete('/two'));
   await a.request(2, requestBody.delete('/zookeeper'));
-  await a.request(7, requestBody.setAcl('/n0', jute.vector([jute.acl(5, 'world', 'anyone'), jute.acl(26, 'ip', '10.0.0.0/8')])));
+  await a.request(
+    7,
+    requestBody.setAcl('/n0', jute.vector([jute.acl(5, 'world', 'anyone'), jute.acl(26, 'ip', '10.0.0.0/8')])),
+  );
   await a.request(7, requestBody.setAcl('/n0', ENCODED_OPEN_ACL, 3));
   await a.request(
     14,
@@ -48,7 +52,14 @@ async function runOperations(servers: ServerGroupHandle): Promise<void> {
       [2, requestBody.delete('/m/e')],
     ),
   );
-  await a.request(14, requestBody.multi([5, requestBody.setData('/m', 'z')], [2, requestBody.delete('/missing')], [5, requestBody.setData('/m', 'z')]));
+  await a.request(
+    14,
+    requestBody.multi(
+      [5, requestBody.setData('/m', 'z')],
+      [2, requestBody.delete('/missing')],
+      [5, requestBody.setData('/m', 'z')],
+    ),
+  );
   await a.request(14, requestBody.multi());
   await a.request(14, Buffer.from([0, 0, 0, 1]));
   await a.request(1, Buffer.from([0, 0, 0, 1]));
@@ -99,7 +110,9 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the audit log beside Apache’
       expect(apacheLines.length).toBeGreaterThan(30);
       const ourLines = maskSessionIds(extractAuditLines(file));
       expect(ourLines.filter((line) => TRUNCATED_REQUEST_LINE.test(line))).toHaveLength(4);
-      expect(ourLines.filter((line) => installedApacheHasChange('auditsUnreadable') || !TRUNCATED_REQUEST_LINE.test(line))).toEqual(apacheLines);
+      expect(
+        ourLines.filter((line) => installedApacheHasChange('auditsUnreadable') || !TRUNCATED_REQUEST_LINE.test(line)),
+      ).toEqual(apacheLines);
       for (const line of file.trimEnd().split('\n')) {
         expect(line).toMatch(/^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3} (INFO|ERROR) audit\.Slf4jAuditLogger: /);
         expect(line.includes(' ERROR ')).toBe(line.endsWith('result=failure'));

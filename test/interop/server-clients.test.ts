@@ -12,7 +12,7 @@ import { startFaultProxy } from '../support/fault-proxy.ts';
 import { startKazoo } from '../support/kazoo.ts';
 import { connectRaw } from '../support/raw-client.ts';
 import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
-import { requestBody } from './server-conversation.ts';
+import { requestBody } from './server-scenario.ts';
 
 const jvm = ['-Dzookeeper.extendedTypesEnabled=true'];
 /** The digest id of bob:bobsecret. */

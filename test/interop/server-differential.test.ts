@@ -8,34 +8,38 @@ import { startApacheStandalone } from '../support/apache.ts';
 import { installedApacheHasChange } from '../support/apache-releases.ts';
 import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { ScenarioRecorder } from './server-conversation.ts';
-import { SELECTED_SERVER_SCENARIOS, runSelectedScenarios, SCENARIO_TICK_MS } from './server-conversations.ts';
+import { ScenarioRecorder } from './server-scenario.ts';
+import { SELECTED_SERVER_SCENARIOS, runSelectedScenarios, SCENARIO_TICK_MS } from './server-scenarios.ts';
 
 /** Debian's 3.8.0 checks READ for live watch events, but not for exists or for replayed events. */
 const MATCH_APACHE_OPTIONS = (['existsNeedsRead', 'replayedEventsNeedRead'] as const).map(
   (change) => `-Dzookeeper.zooscope.${change}=${installedApacheHasChange(change)}`,
 );
 
-describeWithPrerequisites(['java', 'zookeeper'], 'conversations with Apache ZooKeeper and with the embedded server', () => {
-  let running: ServerGroupHandle[] = [];
-  let apache = new Map<string, readonly string[]>();
-  let embedded = new Map<string, readonly string[]>();
+describeWithPrerequisites(
+  ['java', 'zookeeper'],
+  'conversations with Apache ZooKeeper and with the embedded server',
+  () => {
+    let running: ServerGroupHandle[] = [];
+    let apache = new Map<string, readonly string[]>();
+    let embedded = new Map<string, readonly string[]>();
 
-  beforeAll(async () => {
-    // Nothing may expire during the run. Each server would log the expiry at a different point in the scenarios, and
-    // all later zxids would differ. Containers are checked hourly, and the shortest session lasts 20 minutes.
-    const jvm = ['-Dzookeeper.extendedTypesEnabled=true', '-Dznode.container.checkIntervalMs=3600000'];
-    const config = { enforceQuota: 'true', tickTime: String(SCENARIO_TICK_MS) };
-    running = await Promise.all([
-      startApacheStandalone({ config, jvm }),
-      startEmbeddedStandalone({ config, jvm: [...jvm, ...MATCH_APACHE_OPTIONS] }),
-    ]);
-    const recorders = running.map((group) => new ScenarioRecorder(group.server(1).host, group.server(1).clientPort));
-    [apache, embedded] = (await Promise.all(recorders.map(runSelectedScenarios))) as [typeof apache, typeof embedded];
-  });
-  afterAll(() => Promise.all(running.map((group) => group.stopAll())));
+    beforeAll(async () => {
+      // Nothing may expire during the run. Each server would log the expiry at a different point in the scenarios, and
+      // all later zxids would differ. Containers are checked hourly, and the shortest session lasts 20 minutes.
+      const jvm = ['-Dzookeeper.extendedTypesEnabled=true', '-Dznode.container.checkIntervalMs=3600000'];
+      const config = { enforceQuota: 'true', tickTime: String(SCENARIO_TICK_MS) };
+      running = await Promise.all([
+        startApacheStandalone({ config, jvm }),
+        startEmbeddedStandalone({ config, jvm: [...jvm, ...MATCH_APACHE_OPTIONS] }),
+      ]);
+      const recorders = running.map((group) => new ScenarioRecorder(group.server(1).host, group.server(1).clientPort));
+      [apache, embedded] = (await Promise.all(recorders.map(runSelectedScenarios))) as [typeof apache, typeof embedded];
+    });
+    afterAll(() => Promise.all(running.map((group) => group.stopAll())));
 
-  test.each(SELECTED_SERVER_SCENARIOS.map(({ name }) => name))('%s', (name) => {
-    expect(embedded.get(name)).toEqual(apache.get(name));
-  });
-});
+    test.each(SELECTED_SERVER_SCENARIOS.map(({ name }) => name))('%s', (name) => {
+      expect(embedded.get(name)).toEqual(apache.get(name));
+    });
+  },
+);

@@ -13,7 +13,15 @@ import { createTemporaryDirectory } from '../support/process-guard.ts';
 import { connectRaw, jute, type RawClient } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { encodeCreateWithAcl, openTlsRawSession, toTlsClientOptions, createPemStoreConfig, sendAndSummarize, startTlsServerPair, describeSessionAttempt } from './tls-support.ts';
+import {
+  encodeCreateWithAcl,
+  openTlsRawSession,
+  toTlsClientOptions,
+  createPemStoreConfig,
+  sendAndSummarize,
+  startTlsServerPair,
+  describeSessionAttempt,
+} from './tls-support.ts';
 
 const CREATE = 1;
 const EXISTS = 3;
@@ -29,7 +37,10 @@ const EXISTS_BODY = Buffer.concat([jute.string('/'), jute.bool(false)]);
 
 /** The requests of each scenario. Every scenario uses its own connection. */
 const SCENARIOS: Readonly<Record<string, (client: RawClient) => Promise<string[]>>> = {
-  'a read': async (client) => [await sendAndSummarize(client, EXISTS, EXISTS_BODY), await sendAndSummarize(client, EXISTS, EXISTS_BODY)],
+  'a read': async (client) => [
+    await sendAndSummarize(client, EXISTS, EXISTS_BODY),
+    await sendAndSummarize(client, EXISTS, EXISTS_BODY),
+  ],
   'a write': async (client) => [await sendAndSummarize(client, CREATE, encodeCreateWithAcl('/x', 'world', 'anyone'))],
   'a ping': async (client) => [await sendAndSummarize(client, PING, Buffer.alloc(0), -2)],
   whoAmI: async (client) => [await sendAndSummarize(client, WHO_AM_I)],

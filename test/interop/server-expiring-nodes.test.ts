@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startEmbeddedStandalone } from '../support/embedded.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { requestBody, ScenarioRecorder, type RecordingClient } from './server-conversation.ts';
+import { requestBody, ScenarioRecorder, type RecordingClient } from './server-scenario.ts';
 
 const jvm = ['-Dzookeeper.extendedTypesEnabled=true', '-Dznode.container.checkIntervalMs=100'];
 /** Only the session that is meant to expire may do so; the watcher sends no pings. */
@@ -36,7 +36,10 @@ async function runScenario(recorder: ScenarioRecorder): Promise<void> {
   await a.request(21, requestBody.createTtl('/e/t', 100n));
   await readEvents(b, 2);
   // One transaction creates both, so the TTL cannot run out before the child exists.
-  await a.request(14, requestBody.multi([21, requestBody.createTtl('/e/parent', 1000n)], [1, requestBody.create('/e/parent/c', 'x')]));
+  await a.request(
+    14,
+    requestBody.multi([21, requestBody.createTtl('/e/parent', 1000n)], [1, requestBody.create('/e/parent/c', 'x')]),
+  );
   await readEvents(b, 2);
   await a.request(21, requestBody.createTtl('/e/s-', 1n, 6));
   await readEvents(b, 2);
@@ -63,7 +66,9 @@ describeWithPrerequisites(['java', 'zookeeper'], 'nodes that go by themselves', 
   test('are deleted by both servers, with the same watch events', async () => {
     await using apache = await startApacheStandalone({ jvm, config });
     await using ours = await startEmbeddedStandalone({ jvm, config });
-    const recorders = [apache, ours].map((group) => new ScenarioRecorder(group.server(1).host, group.server(1).clientPort));
+    const recorders = [apache, ours].map(
+      (group) => new ScenarioRecorder(group.server(1).host, group.server(1).clientPort),
+    );
     await Promise.all(recorders.map(runScenario));
     const [apacheLines = [], ourLines = []] = recorders.map(({ lines }) => maskZxids(lines));
     expect(ourLines).toEqual(apacheLines);

@@ -9,9 +9,9 @@ import { randomIntBelow, createSeededRandom, type Random } from '../../src/core/
 import { startEmbeddedStandalone, type ServerHandle } from '../support/embedded.ts';
 import { addFuzzedLengthPrefix, mutateFrame } from '../support/mutate.ts';
 import { connectRaw, encodeConnectPayload, type RawClient } from '../support/raw-client.ts';
-import { getFrameBytes, loadCapturedFrames } from '../unit/wire/vectors.ts';
+import { getFrameBytes, loadCapturedFrames } from '../unit/core/wire/vectors.ts';
 import { readMntrMetrics } from './disk-support.ts';
-import { requestBody } from './server-conversation.ts';
+import { requestBody } from './server-scenario.ts';
 
 /** The number of frames that the server must parse. Frames sent after one that closed the connection do not count. */
 const FRAMES = Number(process.env['ZOOSCOPE_FRAMES'] ?? 10_000);
@@ -34,7 +34,12 @@ async function sendMutatedFrames(server: ServerHandle, random: Random): Promise<
   client.socket.on('error', () => undefined);
   client.socket.resume();
   const handshake = encodeConnectPayload({ timeoutMs: 1000 });
-  client.sendBytes(addFuzzedLengthPrefix(random, randomIntBelow(random, 10) === 0 ? mutateFrame(random, handshake, requests) : handshake));
+  client.sendBytes(
+    addFuzzedLengthPrefix(
+      random,
+      randomIntBelow(random, 10) === 0 ? mutateFrame(random, handshake, requests) : handshake,
+    ),
+  );
   for (let i = 0; i < FRAMES_PER_CONNECTION && !client.socket.destroyed; i++) {
     const request = requests[randomIntBelow(random, requests.length)] as Uint8Array;
     client.sendBytes(addFuzzedLengthPrefix(random, mutateFrame(random, request, requests)));
@@ -53,7 +58,9 @@ class HealthyClient {
   async run(client: RawClient): Promise<void> {
     while (!this.isStopped) {
       const reply =
-        this.requestCount++ % 2 === 0 ? await client.request(3, requestBody.read('/')) : await client.request(PING, undefined, -2);
+        this.requestCount++ % 2 === 0
+          ? await client.request(3, requestBody.read('/'))
+          : await client.request(PING, undefined, -2);
       if (reply.err !== 0) throw new Error(`the other client got ${reply.err}`);
       await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
     }

@@ -15,7 +15,7 @@ import { startEmbeddedStandalone, type ServerHandle } from '../support/embedded.
 import { connectRaw, jute, parseReply, type RawClient } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { readMntrMetrics, recoverDataDir, readDatabaseTree } from './disk-support.ts';
-import { requestBody } from './server-conversation.ts';
+import { requestBody } from './server-scenario.ts';
 
 const WRITERS = 6;
 const IN_FLIGHT = 40;
@@ -64,7 +64,9 @@ async function startWriter(server: ServerHandle, state: WriterState): Promise<{ 
     if (isChild) state.requested.add(child);
     else state.sent = Math.max(state.sent, next);
     sent.push(isChild ? { child } : { value: next });
-    const body = isChild ? requestBody.create(`${state.path}/${child}`, child) : requestBody.setData(state.path, String(next));
+    const body = isChild
+      ? requestBody.create(`${state.path}/${child}`, child)
+      : requestBody.setData(state.path, String(next));
     client.sendFrame(Buffer.concat([jute.int(xid), jute.int(isChild ? 1 : 5), body]));
   };
   const run = async (): Promise<void> => {

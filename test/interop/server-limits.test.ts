@@ -5,7 +5,14 @@ import { expect, test } from 'vitest';
 import { TestCertificateAuthority } from '../support/certificates.ts';
 import { connectRaw, connectRawTls, sendFourLetterCommand, jute, type RawClient } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { toTlsClientOptions, createPemStoreConfig, startTlsServerPair, describeSessionAttempt, type TlsServerPairOptions, type TlsTestServer } from './tls-support.ts';
+import {
+  toTlsClientOptions,
+  createPemStoreConfig,
+  startTlsServerPair,
+  describeSessionAttempt,
+  type TlsServerPairOptions,
+  type TlsTestServer,
+} from './tls-support.ts';
 
 const CREATE = 1;
 
@@ -24,7 +31,10 @@ function createRequestOfSize(bytes: number): Buffer {
   return encode(bytes - encode(0).length);
 }
 
-async function expectSameOnBoth(options: TlsServerPairOptions, use: (server: TlsTestServer) => Promise<string[]>): Promise<string[]> {
+async function expectSameOnBoth(
+  options: TlsServerPairOptions,
+  use: (server: TlsTestServer) => Promise<string[]>,
+): Promise<string[]> {
   const pair = await startTlsServerPair(options);
   try {
     const [apache, ours] = await Promise.all(pair.map(use));
@@ -54,133 +64,144 @@ async function tryOpenSession(
   }
 }
 
-describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'limits, Apache ZooKeeper beside the embedded server', () => {
-  const ca = new TestCertificateAuthority();
-  const serverCertificate = ca.issue({ subject: '/CN=localhost' });
-  const alice = ca.issue({ subject: '/CN=alice' });
+describeWithPrerequisites(
+  ['java', 'zookeeper', 'openssl'],
+  'limits, Apache ZooKeeper beside the embedded server',
+  () => {
+    const ca = new TestCertificateAuthority();
+    const serverCertificate = ca.issue({ subject: '/CN=localhost' });
+    const alice = ca.issue({ subject: '/CN=alice' });
 
-  test('both close the connection for a request above largeRequestMaxBytes', async () => {
-    const results = await expectSameOnBoth(
-      { config: { largeRequestThreshold: '1000', largeRequestMaxBytes: '3000' }, securePort: false },
-      async (server) => {
-        const out: string[] = [];
-        for (const bytes of [900, 1008, 2999, 3000, 3001, 100_000]) {
-          const client = await connectRaw(server.host, server.plainPort);
-          await client.connectSession();
-          // The length prefix alone causes the rejection.
-          if (bytes > 3000) client.sendBytes(jute.int(bytes));
-          else client.sendFrame(createRequestOfSize(bytes));
-          out.push(
-            `${bytes}: ${await client.readFrame().then(
-              (frame) => `err ${frame.readInt32BE(12)}`,
-              () => 'closed',
-            )}`,
-          );
-          client.destroy();
-        }
+    test('both close the connection for a request above largeRequestMaxBytes', async () => {
+      const results = await expectSameOnBoth(
+        { config: { largeRequestThreshold: '1000', largeRequestMaxBytes: '3000' }, securePort: false },
+        async (server) => {
+          const out: string[] = [];
+          for (const bytes of [900, 1008, 2999, 3000, 3001, 100_000]) {
+            const client = await connectRaw(server.host, server.plainPort);
+            await client.connectSession();
+            // The length prefix alone causes the rejection.
+            if (bytes > 3000) client.sendBytes(jute.int(bytes));
+            else client.sendFrame(createRequestOfSize(bytes));
+            out.push(
+              `${bytes}: ${await client.readFrame().then(
+                (frame) => `err ${frame.readInt32BE(12)}`,
+                () => 'closed',
+              )}`,
+            );
+            client.destroy();
+          }
+          return out;
+        },
+      );
+      expect(results.map((line) => line.includes('err'))).toEqual([true, true, true, true, false, false]);
+    });
+
+    test.each([
+      ['tokens', { connection_throttle_tokens: '3' }],
+      ['tokens by weight', { connection_throttle_tokens: '2', connection_throttle_weight_enabled: 'true' }],
+    ])('both throttle new connections (%s)', async (_name, config) => {
+      const jvm = Object.entries({ ...config, connection_throttle_fill_time: '600000' }).map(
+        ([key, value]) => `-Dzookeeper.${key}=${value}`,
+      );
+      const results = await expectSameOnBoth({ config: {}, jvm, securePort: false }, async (server) => {
+        const clients: RawClient[] = [];
+        const first = await connectRaw(server.host, server.plainPort);
+        const session = await first.connectSession();
+        clients.push(first);
+        const out = [
+          await tryOpenSession(server, clients, session),
+          await tryOpenSession(server, clients),
+          await tryOpenSession(server, clients),
+          await tryOpenSession(server, clients),
+        ];
+        for (const client of clients) client.destroy();
         return out;
-      },
-    );
-    expect(results.map((line) => line.includes('err'))).toEqual([true, true, true, true, false, false]);
-  });
-
-  test.each([
-    ['tokens', { connection_throttle_tokens: '3' }],
-    ['tokens by weight', { connection_throttle_tokens: '2', connection_throttle_weight_enabled: 'true' }],
-  ])('both throttle new connections (%s)', async (_name, config) => {
-    const jvm = Object.entries({ ...config, connection_throttle_fill_time: '600000' }).map(
-      ([key, value]) => `-Dzookeeper.${key}=${value}`,
-    );
-    const results = await expectSameOnBoth({ config: {}, jvm, securePort: false }, async (server) => {
-      const clients: RawClient[] = [];
-      const first = await connectRaw(server.host, server.plainPort);
-      const session = await first.connectSession();
-      clients.push(first);
-      const out = [
-        await tryOpenSession(server, clients, session),
-        await tryOpenSession(server, clients),
-        await tryOpenSession(server, clients),
-        await tryOpenSession(server, clients),
-      ];
-      for (const client of clients) client.destroy();
-      return out;
+      });
+      expect(results).toContain('joined');
+      expect(results).toContain('refused');
     });
-    expect(results).toContain('joined');
-    expect(results).toContain('refused');
-  });
 
-  test('both apply maxClientCnxns to each port separately', async () => {
-    const results = await expectSameOnBoth({ config: { ...createPemStoreConfig(ca, serverCertificate), maxClientCnxns: '2' } }, async (server) => {
-      const clients: RawClient[] = [];
-      const out: string[] = [];
-      // The connections of the startup check may still be counted for a moment.
-      await expect
-        .poll(() =>
-          sendFourLetterCommand(server.host, server.plainPort, 'stat').then((text) => text.match(/^ \/.*$/gm)?.length),
-        )
-        .toBe(1);
-      for (let i = 0; i < 3; i++) out.push(await tryOpenSession(server, clients));
-      for (let i = 0; i < 3; i++) {
-        const client = await connectRawTls(server.host, server.securePort, toTlsClientOptions(alice)).catch(() => null);
-        if (client === null) {
-          out.push('refused');
-          continue;
-        }
-        clients.push(client);
-        out.push(
-          await client.connectSession().then(
-            () => 'joined',
-            () => 'refused',
-          ),
-        );
-      }
-      for (const client of clients) client.destroy();
-      return out;
+    test('both apply maxClientCnxns to each port separately', async () => {
+      const results = await expectSameOnBoth(
+        { config: { ...createPemStoreConfig(ca, serverCertificate), maxClientCnxns: '2' } },
+        async (server) => {
+          const clients: RawClient[] = [];
+          const out: string[] = [];
+          // The connections of the startup check may still be counted for a moment.
+          await expect
+            .poll(() =>
+              sendFourLetterCommand(server.host, server.plainPort, 'stat').then(
+                (text) => text.match(/^ \/.*$/gm)?.length,
+              ),
+            )
+            .toBe(1);
+          for (let i = 0; i < 3; i++) out.push(await tryOpenSession(server, clients));
+          for (let i = 0; i < 3; i++) {
+            const client = await connectRawTls(server.host, server.securePort, toTlsClientOptions(alice)).catch(
+              () => null,
+            );
+            if (client === null) {
+              out.push('refused');
+              continue;
+            }
+            clients.push(client);
+            out.push(
+              await client.connectSession().then(
+                () => 'joined',
+                () => 'refused',
+              ),
+            );
+          }
+          for (const client of clients) client.destroy();
+          return out;
+        },
+      );
+      expect(results).toEqual(['joined', 'joined', 'refused', 'joined', 'joined', 'refused']);
     });
-    expect(results).toEqual(['joined', 'joined', 'refused', 'joined', 'joined', 'refused']);
-  });
 
-  test('both limit the number of outstanding TLS handshakes', async () => {
-    const jvm = ['-Dzookeeper.netty.server.outstandingHandshake.limit=2'];
-    // Without port unification, Apache's server reads the limit before it knows that a port is secure, and then ignores
-    // it.
-    const config = { ...createPemStoreConfig(ca, serverCertificate), 'client.portUnification': 'true' };
-    const results = await expectSameOnBoth({ config, jvm }, async (server) => {
-      const tryTlsSession = (): Promise<string> => describeSessionAttempt(server, toTlsClientOptions(alice));
-      // Warm up the Java server, whose first handshake is so slow that later ones overtake it.
-      expect(await tryTlsSession()).toContain('joined');
-      let silent: Socket[] = [];
-      const fillHandshakeSlots = (): void => {
-        // Replace any socket that was rejected because a concurrent connection took its slot.
-        silent = silent.filter((socket) => !socket.destroyed);
-        while (silent.length < 2)
-          silent.push(
-            connect(server.securePort, server.host)
-              .on('error', () => undefined)
-              .resume(),
-          );
-      };
-      // Apache's metric of outstanding handshakes excludes the secure port, so probe until a connection is refused.
-      await expect
-        .poll(
-          () => {
-            fillHandshakeSlots();
-            return tryTlsSession();
-          },
-          { timeout: 8_000 },
-        )
-        .toBe('refused');
-      const out = ['refused'];
-      silent[0]?.destroy();
-      await expect.poll(tryTlsSession, { timeout: 8_000 }).not.toBe('refused');
-      out.push(await tryTlsSession(), await describeSessionAttempt(server, null, server.plainPort));
-      silent[1]?.destroy();
-      const exceeded = /^zk_tls_handshake_exceeded\t(\d+)/m.exec(
-        await sendFourLetterCommand(server.host, server.plainPort, 'mntr'),
-      )?.[1];
-      expect(Number(exceeded)).toBeGreaterThan(0);
-      return out;
+    test('both limit the number of outstanding TLS handshakes', async () => {
+      const jvm = ['-Dzookeeper.netty.server.outstandingHandshake.limit=2'];
+      // Without port unification, Apache's server reads the limit before it knows that a port is secure, and then ignores
+      // it.
+      const config = { ...createPemStoreConfig(ca, serverCertificate), 'client.portUnification': 'true' };
+      const results = await expectSameOnBoth({ config, jvm }, async (server) => {
+        const tryTlsSession = (): Promise<string> => describeSessionAttempt(server, toTlsClientOptions(alice));
+        // Warm up the Java server, whose first handshake is so slow that later ones overtake it.
+        expect(await tryTlsSession()).toContain('joined');
+        let silent: Socket[] = [];
+        const fillHandshakeSlots = (): void => {
+          // Replace any socket that was rejected because a concurrent connection took its slot.
+          silent = silent.filter((socket) => !socket.destroyed);
+          while (silent.length < 2)
+            silent.push(
+              connect(server.securePort, server.host)
+                .on('error', () => undefined)
+                .resume(),
+            );
+        };
+        // Apache's metric of outstanding handshakes excludes the secure port, so probe until a connection is refused.
+        await expect
+          .poll(
+            () => {
+              fillHandshakeSlots();
+              return tryTlsSession();
+            },
+            { timeout: 8_000 },
+          )
+          .toBe('refused');
+        const out = ['refused'];
+        silent[0]?.destroy();
+        await expect.poll(tryTlsSession, { timeout: 8_000 }).not.toBe('refused');
+        out.push(await tryTlsSession(), await describeSessionAttempt(server, null, server.plainPort));
+        silent[1]?.destroy();
+        const exceeded = /^zk_tls_handshake_exceeded\t(\d+)/m.exec(
+          await sendFourLetterCommand(server.host, server.plainPort, 'mntr'),
+        )?.[1];
+        expect(Number(exceeded)).toBeGreaterThan(0);
+        return out;
+      });
+      expect(results).toEqual(['refused', 'joined as x509:CN=alice ip:127.0.0.1', 'joined as ip:127.0.0.1']);
     });
-    expect(results).toEqual(['refused', 'joined as x509:CN=alice ip:127.0.0.1', 'joined as ip:127.0.0.1']);
-  });
-});
+  },
+);

@@ -10,7 +10,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { getEmbeddedServerEntry } from '../support/embedded.ts';
 import { freePort } from '../support/ports.ts';
 import { connectRaw, sendFourLetterCommand, jute } from '../support/raw-client.ts';
-import { requestBody } from './server-conversation.ts';
+import { requestBody } from './server-scenario.ts';
 
 let directory = '';
 const children: ChildProcess[] = [];
@@ -58,7 +58,8 @@ function writeConfig(port: number, overrides: Readonly<Record<string, string>> =
   return file;
 }
 
-const waitUntilServing = (server: ServerRun): Promise<unknown> => expect.poll(server.out, { timeout: 10_000 }).toContain('serving on');
+const waitUntilServing = (server: ServerRun): Promise<unknown> =>
+  expect.poll(server.out, { timeout: 10_000 }).toContain('serving on');
 
 /** Checks that the server exits with code 2, one line on standard error and no standard output. */
 async function expectRefused(server: ServerRun, message: RegExp): Promise<void> {
@@ -112,7 +113,7 @@ describe('the command line', () => {
   });
 
   test.each(['zoo.cfg', 'a dynamic file'])(
-    'reads a single server\'s client port from its server line in %s, as the Docker image configures it',
+    "reads a single server's client port from its server line in %s, as the Docker image configures it",
     async (where) => {
       const port = await freePort();
       const spare = await freePort();
@@ -205,7 +206,9 @@ describe('directories and ports', () => {
   });
 
   test('supports a separate dataLogDir', async () => {
-    const server = runServer(writeConfig(await freePort(), { dataLogDir: join(directory, 'logs').replaceAll('\\', '/') }));
+    const server = runServer(
+      writeConfig(await freePort(), { dataLogDir: join(directory, 'logs').replaceAll('\\', '/') }),
+    );
     await waitUntilServing(server);
     expect(readdirSync(join(directory, 'data', 'version-2'))).toEqual(['snapshot.0']);
     expect(existsSync(join(directory, 'logs', 'version-2'))).toBe(true);

@@ -5,8 +5,14 @@
 
 import { installedApacheHasChange } from '../support/apache-releases.ts';
 import { jute } from '../support/raw-client.ts';
-import { ScenarioRandom, type OpcodeAndBody } from './server-dice.ts';
-import { requestBody, ENCODED_OPEN_ACL, type ServerScenario, type ScenarioRecorder, type RecordingClient } from './server-conversation.ts';
+import { ScenarioRandom, type OpcodeAndBody } from './scenario-random.ts';
+import {
+  requestBody,
+  ENCODED_OPEN_ACL,
+  type ServerScenario,
+  type ScenarioRecorder,
+  type RecordingClient,
+} from './server-scenario.ts';
 
 const PATHS = [
   '/',
@@ -83,7 +89,9 @@ class RandomRequestGenerator extends ScenarioRandom {
       case 1:
         return [7, requestBody.setAcl(path, this.pick(ACLS), this.version())];
       case 2:
-        return usesPersistentWatches ? [106, requestBody.pathInt(path, 0)] : [this.pick([3, 4, 8, 12]), requestBody.read(path, true)];
+        return usesPersistentWatches
+          ? [106, requestBody.pathInt(path, 0)]
+          : [this.pick([3, 4, 8, 12]), requestBody.read(path, true)];
       case 3:
         return [this.pick([3, 4, 8, 12]), requestBody.read(path)];
       case 4:

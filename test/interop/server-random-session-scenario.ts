@@ -4,8 +4,14 @@
  */
 
 import { jute } from '../support/raw-client.ts';
-import { ScenarioRandom, type OpcodeAndBody } from './server-dice.ts';
-import { requestBody, ENCODED_OPEN_ACL, type ServerScenario, type ScenarioRecorder, type RecordingClient } from './server-conversation.ts';
+import { ScenarioRandom, type OpcodeAndBody } from './scenario-random.ts';
+import {
+  requestBody,
+  ENCODED_OPEN_ACL,
+  type ServerScenario,
+  type ScenarioRecorder,
+  type RecordingClient,
+} from './server-scenario.ts';
 
 const PATHS = ['/a', '/b', '/a/x', '/a/y', '/a/x/1', '/b/z', '/c/q', '/own', '/none/such'];
 const QUOTA_PATHS = ['/a', '/b', '/c/q'];
@@ -114,7 +120,9 @@ class RandomSessionDriver {
       await after.request(101, requestBody.setWatches(zxid, data, exist, child));
     } else {
       const watchedPaths = pickPaths();
-      const [persistent, recursive] = [0, 1].map((mode) => watchedPaths.filter((path) => getPersistentMode(path) === mode));
+      const [persistent, recursive] = [0, 1].map((mode) =>
+        watchedPaths.filter((path) => getPersistentMode(path) === mode),
+      );
       await after.request(105, requestBody.setWatches(zxid, [], [], [], persistent ?? [], recursive ?? []));
     }
   }
@@ -188,7 +196,14 @@ class RandomSessionDriver {
       case 7:
         return [random.pick([6, 9, 103, 104]), requestBody.path(path)];
       case 8:
-        return [22, requestBody.multi([4, requestBody.read(path)], [8, requestBody.read(this.#path())], [4, requestBody.read('/none')])];
+        return [
+          22,
+          requestBody.multi(
+            [4, requestBody.read(path)],
+            [8, requestBody.read(this.#path())],
+            [4, requestBody.read('/none')],
+          ),
+        ];
       case 9:
         return [107, Buffer.alloc(0)];
       case 10:
@@ -212,18 +227,27 @@ class RandomSessionDriver {
       case 1:
         return [random.pick([1, 15]), requestBody.create(path, random.data(), random.pick([0, 0, 1]), this.#acl())];
       case 2:
-        return [random.pick([1, 15]), requestBody.create(`${path}/s-`, random.data(), random.pick([2, 3]), this.#acl())];
+        return [
+          random.pick([1, 15]),
+          requestBody.create(`${path}/s-`, random.data(), random.pick([2, 3]), this.#acl()),
+        ];
       case 3:
         return [random.pick([1, 15]), requestBody.create(`${path}/e${random.below(4)}`, random.data(), 1, this.#acl())];
       case 4:
         return [19, requestBody.create(`${path}/k${random.below(2)}`, random.data(), 4, this.#acl())];
       case 5:
-        return [21, requestBody.createTtl(`${path}/t`, random.pick([100_000n, 0n, 900_000n]), random.pick([5, 6, 6, 0]))];
+        return [
+          21,
+          requestBody.createTtl(`${path}/t`, random.pick([100_000n, 0n, 900_000n]), random.pick([5, 6, 6, 0])),
+        ];
       case 6:
       case 7:
         return [
           2,
-          requestBody.delete(random.pick([path, path, `${path}/e${random.below(4)}`, `${path}/k${random.below(2)}`]), random.version()),
+          requestBody.delete(
+            random.pick([path, path, `${path}/e${random.below(4)}`, `${path}/k${random.below(2)}`]),
+            random.version(),
+          ),
         ];
       case 8:
         return [13, requestBody.pathInt(path, random.version())];

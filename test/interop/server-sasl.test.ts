@@ -108,13 +108,19 @@ function quote(text: string): string {
 }
 
 /** Returns the directives of a correct client (RFC 2831), and the `rspauth` value that the server must reply with. */
-function createDigestResponse(challenge: string, { user, password }: LoginAttempt): { fields: Directives; rspauth: string } {
+function createDigestResponse(
+  challenge: string,
+  { user, password }: LoginAttempt,
+): { fields: Directives; rspauth: string } {
   const nonce = /nonce="([^"]*)"/.exec(challenge)?.[1] ?? '';
   const cnonce = 'c0ffee';
   const uri = 'zookeeper/zk-sasl-md5';
   const connectWithRawLogin = `${user}:zk-sasl-md5:${password}`;
   const isLatin1 = [...connectWithRawLogin].every((char) => (char.codePointAt(0) ?? 0) < 0x100);
-  const secret = md5(md5(Buffer.from(connectWithRawLogin, isLatin1 ? 'latin1' : 'utf8')), `:${nonce}:${cnonce}`).toString('hex');
+  const secret = md5(
+    md5(Buffer.from(connectWithRawLogin, isLatin1 ? 'latin1' : 'utf8')),
+    `:${nonce}:${cnonce}`,
+  ).toString('hex');
   const value = (method: string): string =>
     md5(`${secret}:${nonce}:00000001:${cnonce}:auth:${md5(`${method}:${uri}`).toString('hex')}`).toString('hex');
   const fields = {
@@ -137,7 +143,11 @@ function parseToken(body: Buffer): string {
 }
 
 /** Sends a request, and returns a one-line summary of the outcome and the reply body. */
-async function sendRequest(client: RawClient, opcode: number, body: Uint8Array): Promise<{ line: string; body: Buffer }> {
+async function sendRequest(
+  client: RawClient,
+  opcode: number,
+  body: Uint8Array,
+): Promise<{ line: string; body: Buffer }> {
   try {
     const reply = await client.request(opcode, body);
     return { line: `err ${reply.err} zxid ${opcode === CREATE ? 'any' : reply.zxid}`, body: reply.body };
@@ -186,7 +196,11 @@ async function connectWithRawLogin(server: ServerGroupHandle, user: string, pass
   const client = await connectRaw(server.server(1).host, server.server(1).clientPort);
   await client.connectSession();
   const { body } = await sendRequest(client, SASL, jute.string(''));
-  await sendRequest(client, SASL, jute.string(joinDirectives(createDigestResponse(parseToken(body), { name: '', user, password }).fields)));
+  await sendRequest(
+    client,
+    SASL,
+    jute.string(joinDirectives(createDigestResponse(parseToken(body), { name: '', user, password }).fields)),
+  );
   return client;
 }
 
@@ -216,7 +230,9 @@ async function exerciseAcls(server: ServerGroupHandle): Promise<string[]> {
         );
       }
     }
-    out.push((await sendRequest(bobClient, AUTH, Buffer.concat([jute.int(0), jute.string('sasl'), jute.string('bob')]))).line);
+    out.push(
+      (await sendRequest(bobClient, AUTH, Buffer.concat([jute.int(0), jute.string('sasl'), jute.string('bob')]))).line,
+    );
     return out;
   } finally {
     bobClient.destroy();

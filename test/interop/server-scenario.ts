@@ -122,7 +122,8 @@ class ReplyFormatter {
       const part = this.part(type);
       // Older Apache releases answer a create2 in a multi like a create. With those releases, omit the stat for both
       // servers.
-      const asCreate = type === 15 && this.#multiOpcodes[parts.length] === 15 && !installedApacheHasChange('create2InMulti');
+      const asCreate =
+        type === 15 && this.#multiOpcodes[parts.length] === 15 && !installedApacheHasChange('create2InMulti');
       parts.push(asCreate ? `1/${err} ${part.split(' {')[0]}` : `${type}/${err} ${part}`.trim());
     }
   }

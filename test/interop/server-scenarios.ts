@@ -5,10 +5,16 @@
 
 import { installedApacheHasChange } from '../support/apache-releases.ts';
 import { jute } from '../support/raw-client.ts';
-import { SECURITY_ADVISORY_SCENARIOS } from './server-advisory-conversations.ts';
-import { createRandomRequestScenario } from './server-random-talk.ts';
-import { createRandomSessionScenario } from './server-session-talk.ts';
-import { requestBody, ENCODED_OPEN_ACL, type ServerScenario, type ScenarioRecorder, type RecordingClient } from './server-conversation.ts';
+import { SECURITY_ADVISORY_SCENARIOS } from './server-advisory-scenarios.ts';
+import { createRandomRequestScenario } from './server-random-scenario.ts';
+import { createRandomSessionScenario } from './server-random-session-scenario.ts';
+import {
+  requestBody,
+  ENCODED_OPEN_ACL,
+  type ServerScenario,
+  type ScenarioRecorder,
+  type RecordingClient,
+} from './server-scenario.ts';
 
 /** The servers' tickTime. They limit session timeouts to between 2 and 20 ticks, which outlasts any run. */
 export const SCENARIO_TICK_MS = 600_000;
@@ -93,7 +99,9 @@ export const FIXED_SERVER_SCENARIOS: readonly ServerScenario[] = [
         await runForEach([1, 15, 19], (op) => a.request(op, requestBody.create(`/m/f${flags}op${op}`, 'x', flags)));
         await a.request(21, requestBody.createTtl(`/m/f${flags}ttl`, 100_000n, flags));
       });
-      await runForEach([0n, -1n, 0xff_ffff_ffffn, 0x100_0000_0000n], (ttl) => a.request(21, requestBody.createTtl(`/m/t${ttl}`, ttl)));
+      await runForEach([0n, -1n, 0xff_ffff_ffffn, 0x100_0000_0000n], (ttl) =>
+        a.request(21, requestBody.createTtl(`/m/t${ttl}`, ttl)),
+      );
       await a.request(12, requestBody.read('/m'));
       await a.request(15, requestBody.create('/m/', 'x', 2));
       await a.request(15, requestBody.create('/m/s-', 'x', 3));
@@ -252,7 +260,14 @@ export const FIXED_SERVER_SCENARIOS: readonly ServerScenario[] = [
           [13, requestBody.pathInt('/x', 1)],
         ),
       );
-      await a.request(14, requestBody.multi([1, requestBody.create('/x/z', '1')], [2, requestBody.delete('/x/z', 0)], [1, requestBody.create('/x/z', '2')]));
+      await a.request(
+        14,
+        requestBody.multi(
+          [1, requestBody.create('/x/z', '1')],
+          [2, requestBody.delete('/x/z', 0)],
+          [1, requestBody.create('/x/z', '2')],
+        ),
+      );
       await a.request(4, requestBody.read('/x/z'));
       await a.request(3, requestBody.read('/x'));
       await a.request(
@@ -269,7 +284,11 @@ export const FIXED_SERVER_SCENARIOS: readonly ServerScenario[] = [
       await a.request(14, requestBody.multi([1, requestBody.create('bad', '')], [1, requestBody.create('/ok', '')]));
       await a.request(
         14,
-        requestBody.multi([1, requestBody.create('/x/s', '', 2)], [1, requestBody.create('/x/s', '', 2)], [15, requestBody.create('/x/e', '', 3)]),
+        requestBody.multi(
+          [1, requestBody.create('/x/s', '', 2)],
+          [1, requestBody.create('/x/s', '', 2)],
+          [15, requestBody.create('/x/e', '', 3)],
+        ),
       );
       await a.request(
         14,
@@ -281,7 +300,10 @@ export const FIXED_SERVER_SCENARIOS: readonly ServerScenario[] = [
       );
       // In releases that support create2 in a multi, invalid flags in one operation fail the whole request.
       if (installedApacheHasChange('create2InMulti'))
-        await a.request(14, requestBody.multi([2, requestBody.delete('/nope')], [1, requestBody.create('/x/bad', '', 9)]));
+        await a.request(
+          14,
+          requestBody.multi([2, requestBody.delete('/nope')], [1, requestBody.create('/x/bad', '', 9)]),
+        );
       await a.request(14, requestBody.multi([21, requestBody.createTtl('/x/ttl', 5n)]));
       await a.request(14, requestBody.multi([4, requestBody.read('/x')]));
       await a.request(14, requestBody.multi([7, requestBody.setAcl('/x', ENCODED_OPEN_ACL)]));
@@ -310,7 +332,9 @@ export const FIXED_SERVER_SCENARIOS: readonly ServerScenario[] = [
       await runForEach(ops, (op) => a.request(op));
       await runForEach(ops, (op) => a.request(op, jute.int(-1)));
       await runForEach(ops, (op) => a.request(op, jute.int(0x7fff_ffff)));
-      await runForEach([1, 3, 4], (op) => a.request(op, Buffer.concat([requestBody.read('/', false), Buffer.alloc(50)])));
+      await runForEach([1, 3, 4], (op) =>
+        a.request(op, Buffer.concat([requestBody.read('/', false), Buffer.alloc(50)])),
+      );
       await a.request(106, requestBody.pathInt('/x', 2));
       await a.request(17, requestBody.pathInt('/x', 9));
       await a.request(18, requestBody.pathInt('/x', 0));
@@ -441,7 +465,11 @@ export const FIXED_SERVER_SCENARIOS: readonly ServerScenario[] = [
   {
     name: 'sessions',
     async run(recorder) {
-      const aroundLimits = [2 * SCENARIO_TICK_MS, 20 * SCENARIO_TICK_MS].flatMap((limit) => [limit - 1, limit, limit + 1]);
+      const aroundLimits = [2 * SCENARIO_TICK_MS, 20 * SCENARIO_TICK_MS].flatMap((limit) => [
+        limit - 1,
+        limit,
+        limit + 1,
+      ]);
       await runForEach([-1, 0, 1, 10_000, ...aroundLimits, 100_000_000, 0x7fff_ffff], async (timeoutMs) => {
         await recorder.openSession(`timeout ${timeoutMs}`, { timeoutMs });
       });
@@ -454,7 +482,10 @@ export const FIXED_SERVER_SCENARIOS: readonly ServerScenario[] = [
       const again = await recorder.openSession('again', { sessionId: a.sessionId, password: a.password });
       await a.waitForClose();
       await again.request(3, requestBody.read('/mine'));
-      const wrong = await recorder.openSession('wrong password', { sessionId: again.sessionId, password: Buffer.alloc(16, 9) });
+      const wrong = await recorder.openSession('wrong password', {
+        sessionId: again.sessionId,
+        password: Buffer.alloc(16, 9),
+      });
       await wrong.waitForClose();
       await again.waitForClose();
       const last = await recorder.openSession('last', { sessionId: a.sessionId, password: a.password, timeoutMs: 1 });
@@ -602,10 +633,7 @@ export async function runSelectedScenarios(recorder: ScenarioRecorder): Promise<
     await scenario.run(recorder);
     await recorder.closeAll();
     const lines = recorder.lines.slice(from);
-    out.set(
-      scenario.name,
-      scenario.ownZxids === true ? lines.map((line) => line.replace(/ zxid \d+/, '')) : lines,
-    );
+    out.set(scenario.name, scenario.ownZxids === true ? lines.map((line) => line.replace(/ zxid \d+/, '')) : lines);
   }
   return out;
 }

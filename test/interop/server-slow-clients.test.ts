@@ -8,7 +8,7 @@ import { expect, test } from 'vitest';
 import { startEmbeddedStandalone, type ServerHandle } from '../support/embedded.ts';
 import { connectRaw, jute, parseReply, type RawClient } from '../support/raw-client.ts';
 import { readMntrMetrics } from './disk-support.ts';
-import { requestBody } from './server-conversation.ts';
+import { requestBody } from './server-scenario.ts';
 
 const MIB = 1024 * 1024;
 const VALUE_BYTES = 900_000;
@@ -93,7 +93,9 @@ test('incomplete frames and silent connections use little memory and are closed'
   const server = group.server(1);
   const other = await openSession(server);
   const before = residentBytes(server.pid);
-  const idle = await Promise.all(Array.from({ length: IDLE_CLIENTS }, () => connectRaw(server.host, server.clientPort)));
+  const idle = await Promise.all(
+    Array.from({ length: IDLE_CLIENTS }, () => connectRaw(server.host, server.clientPort)),
+  );
   for (const [i, { socket }] of idle.entries()) {
     socket.on('error', () => undefined);
     // Send nothing, half a length prefix, or the length of a large frame with only its first bytes.

@@ -87,7 +87,11 @@ describeWithPrerequisites(['kazoo'], 'snapshot and restore', () => {
       const seen = await to.kazoo.run('zk.create("/lost/2"); result = zk.last_zxid');
       const restoreResponse = await restore(to.url, bytes);
       expect(restoreResponse.status).toBe(200);
-      const { last_zxid: lastZxid, command, error } = JSON.parse(await restoreResponse.text()) as Record<string, unknown>;
+      const {
+        last_zxid: lastZxid,
+        command,
+        error,
+      } = JSON.parse(await restoreResponse.text()) as Record<string, unknown>;
       expect([command, error]).toEqual(['restore', null]);
       expect(BigInt(lastZxid as number) >= zxid && BigInt(lastZxid as number) > BigInt(seen as number)).toBe(true);
       // The other server's session is in the snapshot and holds its ephemeral until it expires.
@@ -189,7 +193,10 @@ result = zk.retry(zk.exists, "/later")
 
       // The `ip` scheme authenticates without a password.
       const accepted = await requestSnapshot({ authorization: 'ip' });
-      expect([accepted.status, await accepted.text()]).toEqual([200, '{\n  "command" : "snapshot",\n  "error" : null\n}']);
+      expect([accepted.status, await accepted.text()]).toEqual([
+        200,
+        '{\n  "command" : "snapshot",\n  "error" : null\n}',
+      ]);
       expect((await requestSnapshot(AUTH)).status).toBe(429);
       expect((await readMntrMetrics(server.servers.server(1))).get('snapshot_rate_limited_count')).toBe('1');
 
@@ -220,7 +227,7 @@ result = zk.retry(zk.exists, "/later")
 });
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'snapshots that go to and from Apache’s server', () => {
-  test('Apache\'s server starts from our snapshot, and our server restores Apache\'s', async () => {
+  test("Apache's server starts from our snapshot, and our server restores Apache's", async () => {
     const ours = await startServer();
     try {
       await createSampleNodes(ours.kazoo);
@@ -249,7 +256,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'snapshots that go to 
     }
   });
 
-  test('Apache\'s server starts on our data directory after a restore', async () => {
+  test("Apache's server starts on our data directory after a restore", async () => {
     const dataDir = createTemporaryDirectory();
     const from = await startServer();
     const port = await freePort();

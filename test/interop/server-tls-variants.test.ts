@@ -49,90 +49,105 @@ async function negotiate({ host, securePort }: TlsTestServer, options: Connectio
   }
 }
 
-describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'keys of TLS, Apache ZooKeeper beside the embedded server', () => {
-  const ca = new TestCertificateAuthority();
-  const serverCertificate = ca.issue({ subject: '/CN=localhost', names: 'DNS:localhost,IP:127.0.0.1' });
-  const alice = ca.issue({ subject: '/CN=alice' });
-  const untrusted = new TestCertificateAuthority('/CN=Elsewhere').issue({ subject: '/CN=alice' });
+describeWithPrerequisites(
+  ['java', 'zookeeper', 'openssl'],
+  'keys of TLS, Apache ZooKeeper beside the embedded server',
+  () => {
+    const ca = new TestCertificateAuthority();
+    const serverCertificate = ca.issue({ subject: '/CN=localhost', names: 'DNS:localhost,IP:127.0.0.1' });
+    const alice = ca.issue({ subject: '/CN=alice' });
+    const untrusted = new TestCertificateAuthority('/CN=Elsewhere').issue({ subject: '/CN=alice' });
 
-  test.each(['want', 'none'])('both accept the same clients with ssl.clientAuth=%s', async (clientAuth) => {
-    await withPair({ config: { ...createPemStoreConfig(ca, serverCertificate), 'ssl.clientAuth': clientAuth } }, async (pair) => {
-      const [apache, ours] = await runOnBothServers(pair, async (server) => {
-        const out: string[] = [];
-        for (const options of [toTlsClientOptions(alice), {}, toTlsClientOptions(untrusted), null]) out.push(await describeSessionAttempt(server, options));
-        return out;
-      });
-      expect(ours).toEqual(apache);
-      expect(ours?.[1]).toBe('joined as ip:127.0.0.1');
-      // Stopping a server must also close TLS connections, including those with an unfinished handshake.
-      for (const server of pair) {
-        const client = await connectRawTls(server.host, server.securePort, {});
-        await client.connectSession();
-        const silent = await connectRaw(server.host, server.securePort);
-        silent.socket.resume();
-        await server.group.server(1).stop();
-        await Promise.all([client.closed, silent.closed]);
-      }
+    test.each(['want', 'none'])('both accept the same clients with ssl.clientAuth=%s', async (clientAuth) => {
+      await withPair(
+        { config: { ...createPemStoreConfig(ca, serverCertificate), 'ssl.clientAuth': clientAuth } },
+        async (pair) => {
+          const [apache, ours] = await runOnBothServers(pair, async (server) => {
+            const out: string[] = [];
+            for (const options of [toTlsClientOptions(alice), {}, toTlsClientOptions(untrusted), null])
+              out.push(await describeSessionAttempt(server, options));
+            return out;
+          });
+          expect(ours).toEqual(apache);
+          expect(ours?.[1]).toBe('joined as ip:127.0.0.1');
+          // Stopping a server must also close TLS connections, including those with an unfinished handshake.
+          for (const server of pair) {
+            const client = await connectRawTls(server.host, server.securePort, {});
+            await client.connectSession();
+            const silent = await connectRaw(server.host, server.securePort);
+            silent.socket.resume();
+            await server.group.server(1).stop();
+            await Promise.all([client.closed, silent.closed]);
+          }
+        },
+      );
     });
-  });
 
-  test('both accept TLS and plaintext on a unified port, and only TLS on the secure port', async () => {
-    await withPair({ config: { ...createPemStoreConfig(ca, serverCertificate), 'client.portUnification': 'true' } }, async (pair) => {
-      const [apache, ours] = await runOnBothServers(pair, async (server) => {
-        const out: string[] = [];
-        for (const port of [server.plainPort, server.securePort]) {
-          for (const options of [toTlsClientOptions(alice), {}, null]) out.push(await describeSessionAttempt(server, options, port));
-        }
-        out.push(await sendFourLetterCommand(server.host, server.plainPort, 'ruok'));
-        return out;
-      });
-      expect(ours).toEqual(apache);
-      expect(ours?.filter((line) => line.startsWith('joined'))).toHaveLength(3);
+    test('both accept TLS and plaintext on a unified port, and only TLS on the secure port', async () => {
+      await withPair(
+        { config: { ...createPemStoreConfig(ca, serverCertificate), 'client.portUnification': 'true' } },
+        async (pair) => {
+          const [apache, ours] = await runOnBothServers(pair, async (server) => {
+            const out: string[] = [];
+            for (const port of [server.plainPort, server.securePort]) {
+              for (const options of [toTlsClientOptions(alice), {}, null])
+                out.push(await describeSessionAttempt(server, options, port));
+            }
+            out.push(await sendFourLetterCommand(server.host, server.plainPort, 'ruok'));
+            return out;
+          });
+          expect(ours).toEqual(apache);
+          expect(ours?.filter((line) => line.startsWith('joined'))).toHaveLength(3);
+        },
+      );
     });
-  });
 
-  test('both load PKCS#12 stores and a password file, and restrict protocols and cipher suites alike', async () => {
-    const config = {
-      'ssl.keyStore.location': ca.pkcs12(serverCertificate, 'key password', 'key'),
-      'ssl.keyStore.passwordPath': ca.file('key.password', 'key password\n'),
-      'ssl.trustStore.location': ca.file('trust.p12'),
-      'ssl.trustStore.password': 'trust password',
-      'ssl.enabledProtocols': 'TLSv1.2',
-      'ssl.ciphersuites': 'TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384,TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA256',
-    };
-    ca.keytool([
-      '-importcert',
-      '-noprompt',
-      '-alias',
-      'authority',
-      '-file',
-      ca.own.certificateFile,
-      '-keystore',
-      config['ssl.trustStore.location'],
-      '-storetype',
-      'PKCS12',
-      '-storepass',
-      'trust password',
-    ]);
-    await withPair({ config }, async (pair) => {
-      const [apache, ours] = await runOnBothServers(pair, async (server) => {
-        const out = [await describeSessionAttempt(server, toTlsClientOptions(alice)), await describeSessionAttempt(server, toTlsClientOptions(untrusted))];
-        out.push(await negotiate(server, toTlsClientOptions(alice)));
-        out.push(await negotiate(server, { ...toTlsClientOptions(alice), minVersion: 'TLSv1.3' }));
-        out.push(await negotiate(server, { ...toTlsClientOptions(alice), ciphers: 'ECDHE-ECDSA-AES128-SHA256' }));
-        out.push(await negotiate(server, { ...toTlsClientOptions(alice), ciphers: 'ECDHE-ECDSA-AES128-GCM-SHA256' }));
-        return out;
-      });
-      expect(ours).toEqual(apache);
-      expect(ours?.slice(0, 3)).toEqual([
-        'joined as x509:CN=alice ip:127.0.0.1',
-        'refused',
-        'TLSv1.2 TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384',
+    test('both load PKCS#12 stores and a password file, and restrict protocols and cipher suites alike', async () => {
+      const config = {
+        'ssl.keyStore.location': ca.pkcs12(serverCertificate, 'key password', 'key'),
+        'ssl.keyStore.passwordPath': ca.file('key.password', 'key password\n'),
+        'ssl.trustStore.location': ca.file('trust.p12'),
+        'ssl.trustStore.password': 'trust password',
+        'ssl.enabledProtocols': 'TLSv1.2',
+        'ssl.ciphersuites': 'TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384,TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA256',
+      };
+      ca.keytool([
+        '-importcert',
+        '-noprompt',
+        '-alias',
+        'authority',
+        '-file',
+        ca.own.certificateFile,
+        '-keystore',
+        config['ssl.trustStore.location'],
+        '-storetype',
+        'PKCS12',
+        '-storepass',
+        'trust password',
       ]);
-      for (const { group } of pair) expect(group.server(1).log()).not.toMatch(/(key|trust) password/);
-    });
-  }, 60_000);
-});
+      await withPair({ config }, async (pair) => {
+        const [apache, ours] = await runOnBothServers(pair, async (server) => {
+          const out = [
+            await describeSessionAttempt(server, toTlsClientOptions(alice)),
+            await describeSessionAttempt(server, toTlsClientOptions(untrusted)),
+          ];
+          out.push(await negotiate(server, toTlsClientOptions(alice)));
+          out.push(await negotiate(server, { ...toTlsClientOptions(alice), minVersion: 'TLSv1.3' }));
+          out.push(await negotiate(server, { ...toTlsClientOptions(alice), ciphers: 'ECDHE-ECDSA-AES128-SHA256' }));
+          out.push(await negotiate(server, { ...toTlsClientOptions(alice), ciphers: 'ECDHE-ECDSA-AES128-GCM-SHA256' }));
+          return out;
+        });
+        expect(ours).toEqual(apache);
+        expect(ours?.slice(0, 3)).toEqual([
+          'joined as x509:CN=alice ip:127.0.0.1',
+          'refused',
+          'TLSv1.2 TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384',
+        ]);
+        for (const { group } of pair) expect(group.server(1).log()).not.toMatch(/(key|trust) password/);
+      });
+    }, 60_000);
+  },
+);
 
 describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS to a quorum of Apache’s servers and of ours', () => {
   test('have the same x509 identity on every member', async () => {
@@ -163,7 +178,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS to a quorum of 
         await client.request(9, jute.string('/'));
         await bobClients[member]?.request(9, jute.string('/'));
         for (const index of ports.keys()) {
-          expect(await sendAndSummarize(client, 4, read(index)), `member ${member + 1}, node ${index}`).toContain('err 0');
+          expect(await sendAndSummarize(client, 4, read(index)), `member ${member + 1}, node ${index}`).toContain(
+            'err 0',
+          );
           expect(await sendAndSummarize(bobClients[member] as RawClient, 4, read(index))).toContain('err -102');
         }
       }

@@ -4,10 +4,16 @@
 
 import * as v from 'valibot';
 import { PROFILE_DEFAULTS, type ProfileDraft } from '../../src/app/contract/connections.ts';
-import type { CommandName, EventName, EventPayload, CommandParams, CommandResult } from '../../src/app/contract/contract.ts';
+import type {
+  CommandName,
+  EventName,
+  EventPayload,
+  CommandParams,
+  CommandResult,
+} from '../../src/app/contract/contract.ts';
 import type { Failure } from '../../src/app/contract/shapes.ts';
 import { silentLogger } from '../../src/core/base/logger.ts';
-import { CONFIG_NODE_PATH } from '../../src/core/model/zpath.ts';
+import { CONFIG_NODE_PATH } from '../../src/core/model/znode-path.ts';
 import { createCallDispatcher, type CallDispatcher } from '../../src/app/node/dispatcher.ts';
 import { createNodeConsoleMachine } from '../../src/features/console/node/console-machine.ts';
 import { openExternalLockStore } from '../../src/features/comparisons/node/lock-stores.ts';
@@ -17,13 +23,17 @@ import { nodeHash } from '../../src/platform/runtime/node-hash.ts';
 import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
 import { createNodeResolver } from '../../src/platform/network/node-resolver.ts';
 import { createNodeTcpTransport } from '../../src/platform/network/node-transport.ts';
-import { createNodeRouteFactory } from '../../src/platform/routes/node-way.ts';
+import { createNodeRouteFactory } from '../../src/platform/routes/node-route.ts';
 import type { LocalServerManager } from '../../src/features/local-ensemble/service/ports.ts';
 import type { DocumentStore, TransferPorts } from '../../src/app/service/ports.ts';
 import type { AppServices } from '../../src/app/service/services.ts';
 import { readFile } from 'node:fs/promises';
-import { createMemoryTransferPorts } from '../unit/services/memory-logs.ts';
-import { createFakeLocalServers, createMemorySecretStore, createMemoryStore } from '../unit/services/harness.ts';
+import { createMemoryTransferPorts } from '../unit/app/service/memory-logs.ts';
+import {
+  createFakeLocalServers,
+  createMemorySecretStore,
+  createMemoryStore,
+} from '../unit/app/service/service-harness.ts';
 import { createTestServices, type TestPorts } from '../support/features.ts';
 
 export interface InteropTestApp {
@@ -46,7 +56,11 @@ export function createProfileDraft(connectString: string, draft: Partial<Profile
 }
 
 /** Polls until the function returns something other than null, undefined or false, and returns that value. */
-export async function waitForValue<T>(description: string, read: () => T | Promise<T>, timeoutMs = 20_000): Promise<NonNullable<T>> {
+export async function waitForValue<T>(
+  description: string,
+  read: () => T | Promise<T>,
+  timeoutMs = 20_000,
+): Promise<NonNullable<T>> {
   const deadline = Date.now() + timeoutMs;
   for (;;) {
     const value = await read();
@@ -78,7 +92,10 @@ export function startInteropApp(
     transport: createNodeTcpTransport({ random: nodeRandom }),
     openRoute: openWay ?? createNodeRouteFactory({ random: nodeRandom }),
     openLockStore: openExternalLockStore,
-    consoleMachine: { ...createNodeConsoleMachine({ dataDirectory: '.', folder: '.' }), histories: createMemoryTransferPorts().history },
+    consoleMachine: {
+      ...createNodeConsoleMachine({ dataDirectory: '.', folder: '.' }),
+      histories: createMemoryTransferPorts().history,
+    },
     resolver: createNodeResolver(),
     hash: nodeHash,
     digests: nodeMessageDigests,

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startApacheEnsemble } from '../support/apache.ts';
 import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { toBytes } from '../unit/services/harness.ts';
+import { toBytes } from '../unit/app/service/service-harness.ts';
 import { startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
 
 describeWithPrerequisites(['java', 'zookeeper'], 'services on three Apache servers', () => {
@@ -85,7 +85,9 @@ describeWithPrerequisites(['java', 'zookeeper'], 'services on three Apache serve
     });
     expect(reconnected.sessionId).toBe(state?.sessionId);
     expect((await app.call('node.read', { ...target, watch: false })).data).toEqual(toBytes('before'));
-    expect(await app.call('node.write', { ...target, data: toBytes('after'), version: 0 })).toMatchObject({ kind: 'written' });
+    expect(await app.call('node.write', { ...target, data: toBytes('after'), version: 0 })).toMatchObject({
+      kind: 'written',
+    });
     await waitForValue('the watch', async () =>
       (await app.call('feed.history', { connectionId, afterSeq: 0 })).find(({ type }) => type === 'NodeDataChanged'),
     );

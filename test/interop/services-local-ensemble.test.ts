@@ -6,9 +6,9 @@
 import { existsSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { LocalEnsembleInfo, LocalServerInfo } from '../../src/features/local-ensemble/contract.ts';
-import { createBuiltLocalServers, createLocalEnsembleOptions } from '../support/lab-options.ts';
+import { createBuiltLocalServers, createLocalEnsembleOptions } from '../support/local-ensemble-options.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
-import { toBytes } from '../unit/services/harness.ts';
+import { toBytes } from '../unit/app/service/service-harness.ts';
 import { launchEnsemble } from './ensemble-launcher-support.ts';
 import { startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
 
@@ -37,7 +37,10 @@ const findLeader = async (labId: string): Promise<LocalServerInfo | undefined> =
   (await findEnsemble(labId)).servers.find(({ role }) => role === 'leader');
 
 test('a three-server ensemble keeps a session when its leader is killed, restarts with its data, and can be deleted', async () => {
-  const created = await app.call('localEnsemble.create', createLocalEnsembleOptions({ name: 'mine', servers: 3, sampleTree: true }));
+  const created = await app.call(
+    'localEnsemble.create',
+    createLocalEnsembleOptions({ name: 'mine', servers: 3, sampleTree: true }),
+  );
   const { labId, profileId, dataDir } = created;
   expect(created).toMatchObject({ state: 'running', phase: null, failure: null });
   expect(created.servers.every(({ pid }) => isAlive(pid))).toBe(true);
@@ -49,7 +52,9 @@ test('a three-server ensemble keeps a session when its leader is killed, restart
   const { connectionId } = await app.call('connections.open', { profileId });
   const readConnection = async () =>
     (await app.call('connections.list', {})).find((each) => each.connectionId === connectionId)!;
-  const before = await waitForValue('connected', async () => ((await readConnection()).state === 'connected' ? readConnection() : null));
+  const before = await waitForValue('connected', async () =>
+    (await readConnection()).state === 'connected' ? readConnection() : null,
+  );
   const listing = await app.call('tree.children', {
     connectionId,
     path: '/samples/wide',
@@ -94,7 +99,9 @@ test('a three-server ensemble keeps a session when its leader is killed, restart
     toBytes('after the election'),
   );
 
-  expect(await app.callExpectingFailure('localEnsemble.remove', { labId, typedName: 'other' })).toMatchObject({ code: 'NameMismatch' });
+  expect(await app.callExpectingFailure('localEnsemble.remove', { labId, typedName: 'other' })).toMatchObject({
+    code: 'NameMismatch',
+  });
   expect(existsSync(dataDir)).toBe(true);
   await app.call('localEnsemble.remove', { labId, typedName: 'mine' });
   expect(existsSync(dataDir)).toBe(false);
@@ -107,7 +114,10 @@ test('a three-server ensemble keeps a session when its leader is killed, restart
 }, 90_000);
 
 test('an ensemble without a majority reports noQuorum, and accepts writes after it is started again', async () => {
-  const { labId, profileId } = await app.call('localEnsemble.create', createLocalEnsembleOptions({ name: null, servers: 3, sampleTree: false }));
+  const { labId, profileId } = await app.call(
+    'localEnsemble.create',
+    createLocalEnsembleOptions({ name: null, servers: 3, sampleTree: false }),
+  );
   const { connectionId } = await app.call('connections.open', { profileId });
   for (const serverId of [1, 2]) await app.call('localEnsemble.killServer', { labId, serverId });
   expect((await findEnsemble(labId)).state).toBe('noQuorum');
@@ -153,9 +163,9 @@ test('the CLI launcher can run the same directory, but not at the same time as t
   expect((await launcher.ready()).connect).toBe(connectString);
   expect((await app.callExpectingFailure('localEnsemble.start', { labId })).message).toContain('another program');
   const launcherConnectionId = await app.open(connectString!);
-  expect((await app.call('node.read', { connectionId: launcherConnectionId, path: '/by-the-app', watch: false })).data).toEqual(
-    toBytes('kept'),
-  );
+  expect(
+    (await app.call('node.read', { connectionId: launcherConnectionId, path: '/by-the-app', watch: false })).data,
+  ).toEqual(toBytes('kept'));
   await app.call('connections.close', { connectionId: launcherConnectionId });
   expect((await launcher.stop()).code).toBe(0);
 

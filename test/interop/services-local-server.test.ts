@@ -6,10 +6,10 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { createBuiltLocalServers, createLocalEnsembleOptions } from '../support/lab-options.ts';
+import { createBuiltLocalServers, createLocalEnsembleOptions } from '../support/local-ensemble-options.ts';
 import { freePort } from '../support/ports.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
-import { createMemoryStore, toBytes } from '../unit/services/harness.ts';
+import { createMemoryStore, toBytes } from '../unit/app/service/service-harness.ts';
 import { startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
 
 let directory: string;
@@ -108,7 +108,11 @@ test('a server that an earlier release created without a server-1 subdirectory s
       value: { schema: 1, servers: [{ labId: 'old', name: 'of old', dir, profileId: '' }] },
     }),
   };
-  await using laterApp = startInteropApp(createBuiltLocalServers(directory), undefined, (name) => stores[name as keyof typeof stores]);
+  await using laterApp = startInteropApp(
+    createBuiltLocalServers(directory),
+    undefined,
+    (name) => stores[name as keyof typeof stores],
+  );
   expect(await laterApp.call('localEnsemble.list', {})).toMatchObject([
     { name: 'of old', state: 'stopped', connectString: `127.0.0.1:${port}` },
   ]);

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { createDirectAccess } from '../../src/app/contract/access.ts';
 import type { ProfileDraft } from '../../src/app/contract/connections.ts';
 import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
-import { createNodeRouteFactory } from '../../src/platform/routes/node-way.ts';
+import { createNodeRouteFactory } from '../../src/platform/routes/node-route.ts';
 import { apacheLauncher } from '../support/apache.ts';
 import { embeddedLauncher } from '../support/embedded.ts';
 import { TestCertificateAuthority } from '../support/certificates.ts';
@@ -12,7 +12,7 @@ import { freePorts } from '../support/ports.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startServers } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { toBytes } from '../unit/services/harness.ts';
+import { toBytes } from '../unit/app/service/service-harness.ts';
 import { startInteropApp, waitForValue } from './services-app.ts';
 import { NETTY_FACTORY_CONFIG, createPemStoreConfig } from './tls-support.ts';
 
@@ -34,7 +34,11 @@ interface ConnectionSetup {
   readonly access: ProfileDraft['access'];
 }
 
-const plain: ConnectionSetup = { config: () => ({}), nameOf: (server) => server.connectString, access: createDirectAccess() };
+const plain: ConnectionSetup = {
+  config: () => ({}),
+  nameOf: (server) => server.connectString,
+  access: createDirectAccess(),
+};
 
 async function createTlsSetup(): Promise<ConnectionSetup> {
   const ca = new TestCertificateAuthority();
@@ -75,15 +79,31 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the app on what is 
       const names = [1, 2, 3].map((id) => nameOf(servers.server(id)));
       // The session has to outlive the outage, however long servers take to start.
       const draft = { canBeReadOnly: true, access, sessionTimeoutMs: 60_000 };
-      await using app = startInteropApp(undefined, undefined, undefined, createNodeRouteFactory({ random: nodeRandom }));
+      await using app = startInteropApp(
+        undefined,
+        undefined,
+        undefined,
+        createNodeRouteFactory({ random: nodeRandom }),
+      );
       await app.call('settings.set', { clusterPollMs: 200 });
       const readConnection = async (id: string) =>
         (await app.call('connections.list', {})).find((each) => each.connectionId === id);
       const earlierId = await app.open(names.join(), draft);
       const createParams = { path: '/kept', acl: null, ttlMs: null, parents: false } as const;
-      await app.call('node.create', { connectionId: earlierId, ...createParams, kind: 'persistent', data: toBytes('x') });
+      await app.call('node.create', {
+        connectionId: earlierId,
+        ...createParams,
+        kind: 'persistent',
+        data: toBytes('x'),
+      });
       // Creating an ephemeral upgrades the local session to a global one.
-      await app.call('node.create', { connectionId: earlierId, ...createParams, path: '/mine', kind: 'ephemeral', data: null });
+      await app.call('node.create', {
+        connectionId: earlierId,
+        ...createParams,
+        path: '/mine',
+        kind: 'ephemeral',
+        data: null,
+      });
       // A follower may lag briefly, so wait until the surviving server is sure to have the znodes.
       await waitForValue('all have it', async () => {
         const { servers: rows } = await app.call('cluster.status', { connectionId: earlierId });
@@ -102,12 +122,16 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the app on what is 
       expect(await readConnection(earlierId)).toMatchObject({ state: 'connecting', sessionId });
       expect((await app.call('node.read', { ...target, watch: false })).data).toEqual(toBytes('x'));
       // A read with `newest` needs a sync, which fails without a leader.
-      expect(await app.callExpectingFailure('node.read', { ...target, watch: false, newest: true })).toMatchObject({ code: 'NotReadOnly' });
-      expect(await app.callExpectingFailure('node.write', { ...target, data: toBytes('y'), version: 0 })).toMatchObject({
-        layer: 'session',
+      expect(await app.callExpectingFailure('node.read', { ...target, watch: false, newest: true })).toMatchObject({
         code: 'NotReadOnly',
-        hint: 'hint.noQuorum',
       });
+      expect(await app.callExpectingFailure('node.write', { ...target, data: toBytes('y'), version: 0 })).toMatchObject(
+        {
+          layer: 'session',
+          code: 'NotReadOnly',
+          hint: 'hint.noQuorum',
+        },
+      );
       const { servers: rows } = await app.call('cluster.status', { connectionId });
       expect(rows.map(({ server, reach, role }) => [server, reach, role])).toEqual([
         [names[0], 'down', null],
@@ -123,7 +147,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the app on what is 
         40_000,
       );
       expect((await readConnection(earlierId))?.sessionId).toBe(sessionId);
-      expect(await app.call('node.write', { ...target, data: toBytes('y'), version: 0 })).toMatchObject({ kind: 'written' });
+      expect(await app.call('node.write', { ...target, data: toBytes('y'), version: 0 })).toMatchObject({
+        kind: 'written',
+      });
       expect(await app.call('node.read', { ...target, watch: false, newest: true })).toMatchObject({
         data: toBytes('y'),
         newest: true,

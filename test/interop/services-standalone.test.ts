@@ -15,7 +15,7 @@ import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import { pickForSuite } from '../support/soak.ts';
-import { toBytes } from '../unit/services/harness.ts';
+import { toBytes } from '../unit/app/service/service-harness.ts';
 import { createProfileDraft, startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', () => {
@@ -47,7 +47,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
     const shown = await app.call('node.read', { connectionId, path: '/edit', watch: true });
     expect(shown.data).toEqual(toBytes('one'));
     await other.set('/edit', 'theirs');
-    await waitForValue('stale', () => app.getEvents('tree.stale').find(({ path, what }) => path === '/edit' && what === 'data'));
+    await waitForValue('stale', () =>
+      app.getEvents('tree.stale').find(({ path, what }) => path === '/edit' && what === 'data'),
+    );
     const write = { connectionId, path: '/edit', data: toBytes('mine'), version: shown.stat.version };
     const conflict = await app.call('node.write', write);
     expect(conflict).toMatchObject({ kind: 'conflict', current: { data: toBytes('theirs'), stat: { version: 1 } } });
@@ -113,7 +115,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
       [false, null],
       [null, 'NoNode'],
     ]);
-    expect(await app.callExpectingFailure('node.read', { connectionId, path: '/auth/locked', watch: false })).toMatchObject({
+    expect(
+      await app.callExpectingFailure('node.read', { connectionId, path: '/auth/locked', watch: false }),
+    ).toMatchObject({
       code: 'NoAuth',
       layer: 'permission',
       hint: 'hint.addAuth',
@@ -123,8 +127,14 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
 
     // The server closes a connection that uses an unknown scheme, but the app's session must survive.
     expect(
-      (await app.callExpectingFailure('connections.addAuth', { connectionId, scheme: 'digets', user: '', secret: 'bob:bobsecret' }))
-        .code,
+      (
+        await app.callExpectingFailure('connections.addAuth', {
+          connectionId,
+          scheme: 'digets',
+          user: '',
+          secret: 'bob:bobsecret',
+        })
+      ).code,
     ).toBe('AuthFailed');
     await app.call('connections.addAuth', { connectionId, scheme: 'ip', user: '', secret: 'x' });
     await app.call('connections.addAuth', { connectionId, scheme: 'digest', user: 'bob', secret: 'wrong' });
@@ -159,9 +169,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
     const withoutAccess = await app.call('acl.read', { connectionId, path: '/acl' });
     expect(withoutAccess).toMatchObject({ masked: true, rights: { read: true, write: false, admin: false } });
     expect(withoutAccess.acl[0]?.id.id).toBe('ann:x');
-    expect((await app.callExpectingFailure('acl.write', { connectionId, path: '/acl', acl: withoutAccess.acl, aversion: 0 })).code).toBe(
-      'MaskedAcl',
-    );
+    expect(
+      (await app.callExpectingFailure('acl.write', { connectionId, path: '/acl', acl: withoutAccess.acl, aversion: 0 }))
+        .code,
+    ).toBe('MaskedAcl');
     expect(
       (
         await app.callExpectingFailure('acl.write', {
@@ -200,7 +211,12 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
   test('a read-only connection sends no write', async () => {
     const connectionId = await app.open(apache.connectString, { readOnly: true });
     await other.create('/guarded', 'one');
-    const failure = await app.callExpectingFailure('node.write', { connectionId, path: '/guarded', data: toBytes('x'), version: 0 });
+    const failure = await app.callExpectingFailure('node.write', {
+      connectionId,
+      path: '/guarded',
+      data: toBytes('x'),
+      version: 0,
+    });
     expect(failure).toMatchObject({ kind: 'denied', code: 'ReadOnlyConnection' });
     expect(await app.listOperations(connectionId)).toEqual([]);
     expect((await other.get('/guarded')).data.toString()).toBe('one');
@@ -263,7 +279,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
     });
     // If the server allows `exists` on unreadable znodes, the preview can see that one of them has children.
     expect(shown).toMatchObject(
-      installedApacheHasChange('existsNeedsRead') ? { nodes: 3, staying: 0, unseen: 2 } : { nodes: 1, staying: 2, unseen: 0 },
+      installedApacheHasChange('existsNeedsRead')
+        ? { nodes: 3, staying: 0, unseen: 2 }
+        : { nodes: 1, staying: 2, unseen: 0 },
     );
     const outcome = await app.call('node.delete', { connectionId, path: '/hidden', token, jobId: 'd' });
     expect(outcome).toMatchObject({ deleted: 1, leftCount: 2 });
@@ -377,9 +395,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
       const second = await app.call('watches.add', { connectionId, path: '/both', kind: 'recursive' });
       await app.call('watches.remove', { connectionId, watchId: second.watchId });
     } else
-      expect((await app.callExpectingFailure('watches.add', { connectionId, path: '/both', kind: 'recursive' })).code).toBe(
-        'WatchConflict',
-      );
+      expect(
+        (await app.callExpectingFailure('watches.add', { connectionId, path: '/both', kind: 'recursive' })).code,
+      ).toBe('WatchConflict');
     for (let round = 1; round <= 3; round++) {
       await app.call('node.read', { connectionId, path: '/both', watch: true });
       await app.call('tree.children', { connectionId, path: '/both', wideAbove: null, watch: true });
@@ -434,7 +452,13 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
       );
     };
     const before = await countSessions();
-    expect(await runConnectionTest(apache.connectString)).toEqual(['name ok', 'socket ok', 'session ok', 'auth skipped', 'root ok']);
+    expect(await runConnectionTest(apache.connectString)).toEqual([
+      'name ok',
+      'socket ok',
+      'session ok',
+      'auth skipped',
+      'root ok',
+    ]);
     expect(await runConnectionTest(`no-such-host.invalid:${port}`)).toEqual([
       'name failed NameNotFound',
       'socket skipped',
@@ -469,7 +493,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
     httpServer.close();
 
     expect(
-      await runConnectionTest(apache.connectString, { auth: [{ id: null, scheme: 'nonsense', user: '', secret: 'x' }] }),
+      await runConnectionTest(apache.connectString, {
+        auth: [{ id: null, scheme: 'nonsense', user: '', secret: 'x' }],
+      }),
     ).toEqual(['name ok', 'socket ok', 'session ok', 'auth failed AuthFailed', 'root skipped']);
     expect(await runConnectionTest(`${apache.connectString}/no/such/chroot`)).toEqual([
       'name ok',
@@ -493,14 +519,27 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
       'root warning NoAuth',
     ]);
     const validAuth = [{ id: null, scheme: 'digest', user: 'root', secret: 'r' }];
-    expect((await runConnectionTest(apache.connectString, { auth: validAuth })).slice(-2)).toEqual(['auth ok', 'root ok']);
+    expect((await runConnectionTest(apache.connectString, { auth: validAuth })).slice(-2)).toEqual([
+      'auth ok',
+      'root ok',
+    ]);
     const invalidAuth = [{ id: null, scheme: 'digest', user: 'root', secret: 'wrong' }];
-    expect((await runConnectionTest(apache.connectString, { auth: invalidAuth })).slice(-2)).toEqual(['auth ok', 'root warning NoAuth']);
+    expect((await runConnectionTest(apache.connectString, { auth: invalidAuth })).slice(-2)).toEqual([
+      'auth ok',
+      'root warning NoAuth',
+    ]);
 
     // An unreadable root does not prevent access to the znodes below it.
     const withoutAccess = await app.open(apache.connectString);
     expect(
-      (await app.callExpectingFailure('tree.children', { connectionId: withoutAccess, path: '/', wideAbove: null, watch: false })).code,
+      (
+        await app.callExpectingFailure('tree.children', {
+          connectionId: withoutAccess,
+          path: '/',
+          wideAbove: null,
+          watch: false,
+        })
+      ).code,
     ).toBe('NoAuth');
     expect(
       await app.call('tree.children', { connectionId: withoutAccess, path: '/samples', wideAbove: null, watch: false }),

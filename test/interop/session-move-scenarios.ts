@@ -1,8 +1,12 @@
 /** Protocol scenarios for sessions that move between servers: takeover, return, server loss, close and expiry. */
 
-import { EXPIRING_SESSION_TIMEOUT_MS, type EnsembleScenarioContext, type EnsembleScenarioRole } from './ensemble-places.ts';
-import type { EnsembleScenario } from './ensemble-talks.ts';
-import { requestBody, ENCODED_OPEN_ACL, type RecordingClient } from './server-conversation.ts';
+import {
+  EXPIRING_SESSION_TIMEOUT_MS,
+  type EnsembleScenarioContext,
+  type EnsembleScenarioRole,
+} from './ensemble-scenario-context.ts';
+import type { EnsembleScenario } from './ensemble-scenarios.ts';
+import { requestBody, ENCODED_OPEN_ACL, type RecordingClient } from './server-scenario.ts';
 
 const CREATE = 1;
 const DELETE = 2;
@@ -31,7 +35,12 @@ async function catchUp(context: EnsembleScenarioContext, client: RecordingClient
   await client.request(SYNC, requestBody.path('/'));
 }
 
-async function recordSessionEnded(context: EnsembleScenarioContext, role: EnsembleScenarioRole, other: EnsembleScenarioRole, path: string): Promise<void> {
+async function recordSessionEnded(
+  context: EnsembleScenarioContext,
+  role: EnsembleScenarioRole,
+  other: EnsembleScenarioRole,
+  path: string,
+): Promise<void> {
   await context.expectMetric(role, 'zk_global_sessions', 0);
   await context.expectMetric(other, 'zk_global_sessions', 0);
   for (const serverRole of [role, other]) {
@@ -44,7 +53,11 @@ async function recordSessionEnded(context: EnsembleScenarioContext, role: Ensemb
  * Moves a session from one server to another and back. Writes on a connection that no longer owns the session must be
  * rejected.
  */
-async function moveAndMoveBack(context: EnsembleScenarioContext, role: EnsembleScenarioRole, other: EnsembleScenarioRole): Promise<void> {
+async function moveAndMoveBack(
+  context: EnsembleScenarioContext,
+  role: EnsembleScenarioRole,
+  other: EnsembleScenarioRole,
+): Promise<void> {
   const first = await context.openSession('a', role);
   await first.request(CREATE, requestBody.create('/e', 'x', EPHEMERAL));
   await context.waitForSync();
@@ -52,7 +65,10 @@ async function moveAndMoveBack(context: EnsembleScenarioContext, role: EnsembleS
   await moved.request(GET, requestBody.read('/e'));
   first.send(CREATE, requestBody.create('/never', 'x'));
   await first.waitForClose();
-  await moved.request(MULTI, requestBody.multi([1, requestBody.create('/f', 'x', EPHEMERAL)], [5, requestBody.setData('/e', 'y')]));
+  await moved.request(
+    MULTI,
+    requestBody.multi([1, requestBody.create('/f', 'x', EPHEMERAL)], [5, requestBody.setData('/e', 'y')]),
+  );
   await context.waitForSync();
   const back = await context.resumeSession(first, role);
   await back.request(EPHEMERALS, requestBody.path('/'));
@@ -84,7 +100,11 @@ const STALE_CONNECTION_REQUESTS: readonly (readonly [string, number, Uint8Array]
   ['what cannot be read', CREATE, Buffer.of(0, 0)],
 ];
 
-const createStaleConnectionScenario = ([name, type, body]: (typeof STALE_CONNECTION_REQUESTS)[number]): EnsembleScenario => ({
+const createStaleConnectionScenario = ([
+  name,
+  type,
+  body,
+]: (typeof STALE_CONNECTION_REQUESTS)[number]): EnsembleScenario => ({
   name: `over the connection that was left: ${name}`,
   async run(context, role, other) {
     const first = await context.openSession('a', role);
@@ -102,7 +122,11 @@ const createStaleConnectionScenario = ([name, type, body]: (typeof STALE_CONNECT
 });
 
 /** Closing a session also closes its old connection on another server. */
-async function closeOnNewConnection(context: EnsembleScenarioContext, role: EnsembleScenarioRole, other: EnsembleScenarioRole): Promise<void> {
+async function closeOnNewConnection(
+  context: EnsembleScenarioContext,
+  role: EnsembleScenarioRole,
+  other: EnsembleScenarioRole,
+): Promise<void> {
   const first = await context.openSession('a', role);
   await context.waitForSync();
   const moved = await context.resumeSession(first, other);
@@ -116,7 +140,11 @@ async function closeOnNewConnection(context: EnsembleScenarioContext, role: Ense
 }
 
 /** A session can be closed on its old connection, because closeSession does not check the owner. */
-async function closeOnStaleConnection(context: EnsembleScenarioContext, role: EnsembleScenarioRole, other: EnsembleScenarioRole): Promise<void> {
+async function closeOnStaleConnection(
+  context: EnsembleScenarioContext,
+  role: EnsembleScenarioRole,
+  other: EnsembleScenarioRole,
+): Promise<void> {
   const first = await context.openSession('a', role);
   await context.waitForSync();
   const moved = await context.resumeSession(first, other);
@@ -127,10 +155,17 @@ async function closeOnStaleConnection(context: EnsembleScenarioContext, role: En
   await recordSessionEnded(context, role, other, '/e');
 }
 
-async function resumeWithWrongPassword(context: EnsembleScenarioContext, role: EnsembleScenarioRole, other: EnsembleScenarioRole): Promise<void> {
+async function resumeWithWrongPassword(
+  context: EnsembleScenarioContext,
+  role: EnsembleScenarioRole,
+  other: EnsembleScenarioRole,
+): Promise<void> {
   const first = await context.openSession('a', role);
   await context.waitForSync();
-  const impostor = await context.openSession('thief', other, { sessionId: first.sessionId, password: Buffer.alloc(16, 7) });
+  const impostor = await context.openSession('thief', other, {
+    sessionId: first.sessionId,
+    password: Buffer.alloc(16, 7),
+  });
   await impostor.waitForClose();
   await first.request(CREATE, requestBody.create('/e', 'x', EPHEMERAL));
   const unknownSession = await context.openSession('nobody', other, { sessionId: 0x1234n, password: Buffer.alloc(16) });
@@ -140,7 +175,11 @@ async function resumeWithWrongPassword(context: EnsembleScenarioContext, role: E
 /**
  * Only the leader expires sessions. A connected but silent client gets no notification, and its connection is closed.
  */
-async function expireSilentSession(context: EnsembleScenarioContext, role: EnsembleScenarioRole, other: EnsembleScenarioRole): Promise<void> {
+async function expireSilentSession(
+  context: EnsembleScenarioContext,
+  role: EnsembleScenarioRole,
+  other: EnsembleScenarioRole,
+): Promise<void> {
   const watcher = await context.openSession('watcher', other);
   const quiet = await context.openSession('quiet', role, { timeoutMs: EXPIRING_SESSION_TIMEOUT_MS });
   await quiet.request(CREATE, requestBody.create('/e', 'x', EPHEMERAL));
@@ -156,7 +195,11 @@ async function expireSilentSession(context: EnsembleScenarioContext, role: Ensem
 }
 
 /** Pings through a learner keep a session alive for longer than its timeout. */
-async function keepAliveWithPings(context: EnsembleScenarioContext, role: EnsembleScenarioRole, other: EnsembleScenarioRole): Promise<void> {
+async function keepAliveWithPings(
+  context: EnsembleScenarioContext,
+  role: EnsembleScenarioRole,
+  other: EnsembleScenarioRole,
+): Promise<void> {
   const reader = await context.openSession('b', other);
   const client = await context.openSession('a', role, { timeoutMs: EXPIRING_SESSION_TIMEOUT_MS });
   await client.request(CREATE, requestBody.create('/e', 'x', EPHEMERAL));
@@ -174,7 +217,11 @@ async function keepAliveWithPings(context: EnsembleScenarioContext, role: Ensemb
  * Kills the client's server. The client resumes its session and watch on another server, and later lets the session
  * expire.
  */
-async function resumeAfterServerKill(context: EnsembleScenarioContext, role: EnsembleScenarioRole, other: EnsembleScenarioRole): Promise<void> {
+async function resumeAfterServerKill(
+  context: EnsembleScenarioContext,
+  role: EnsembleScenarioRole,
+  other: EnsembleScenarioRole,
+): Promise<void> {
   if (role === 'leader') return;
   const first = await context.openSession('a', role, { timeoutMs: 2 * EXPIRING_SESSION_TIMEOUT_MS });
   await first.request(CREATE, requestBody.create('/e', 'x', EPHEMERAL));
@@ -187,7 +234,10 @@ async function resumeAfterServerKill(context: EnsembleScenarioContext, role: Ens
   await back.request(SET_WATCHES, requestBody.setWatches(first.lastZxid, ['/e'], [], []));
   await watcher.request(SET, requestBody.setData('/e', 'y'));
   await back.readReply(-1);
-  await back.request(MULTI, requestBody.multi([1, requestBody.create('/f', 'x', EPHEMERAL)], [2, requestBody.delete('/e')]));
+  await back.request(
+    MULTI,
+    requestBody.multi([1, requestBody.create('/f', 'x', EPHEMERAL)], [2, requestBody.delete('/e')]),
+  );
   await watcher.request(EXISTS, requestBody.read('/f', true));
   back.raw.destroy();
   await watcher.readReply(-1);
@@ -200,7 +250,11 @@ async function resumeAfterServerKill(context: EnsembleScenarioContext, role: Ens
 }
 
 /** A client can negotiate a new timeout on each server that it moves to. */
-async function renegotiateTimeout(context: EnsembleScenarioContext, role: EnsembleScenarioRole, other: EnsembleScenarioRole): Promise<void> {
+async function renegotiateTimeout(
+  context: EnsembleScenarioContext,
+  role: EnsembleScenarioRole,
+  other: EnsembleScenarioRole,
+): Promise<void> {
   const first = await context.openSession('a', role);
   await context.waitForSync();
   const moved = await context.resumeSession(first, other, { timeoutMs: 20_000 });

@@ -6,14 +6,14 @@
 import { once } from 'node:events';
 import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { encodeUtf8 } from '../../src/core/base/text.ts';
+import { encodeUtf8 } from '../../src/core/base/utf8.ts';
 import { silentLogger } from '../../src/core/base/logger.ts';
 import type { ZooKeeper } from '../../src/core/client/api.ts';
 import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';
 import { CreateMode } from '../../src/core/model/create-mode.ts';
 import { formatHexId } from '../../src/core/model/zxid.ts';
 import { parseCliArguments } from '../../src/hosts/cli/command-line.ts';
-import { runEnsembleQueryCommand } from '../../src/features/sessions/cli/run-look.ts';
+import { runEnsembleQueryCommand } from '../../src/features/sessions/cli/run-query.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startEmbeddedStandalone } from '../support/embedded.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
@@ -98,25 +98,34 @@ describeWithPrerequisites(['java', 'zookeeper'], 'who is connected', () => {
   test('with the default whitelist, identify an owner by its znode and print the zoo.cfg line to add', async () => {
     const { exitCode, out, err } = await runCommand('sessions', defaultServer.connectString);
     expect(exitCode).toBe(0);
-    expect(out).toMatch(new RegExp(`${formatHexId(defaultSessionId)}  worker-3  +unknown  +${defaultServer.connectString}  +1\\n`));
+    expect(out).toMatch(
+      new RegExp(`${formatHexId(defaultSessionId)}  worker-3  +unknown  +${defaultServer.connectString}  +1\\n`),
+    );
     expect(err).toContain('4lw.commands.whitelist=srvr,ruok,mntr,cons,dump,wchs');
     expect((await runCommand('who', defaultServer.connectString, '/locks/lock-1')).out).toContain(
       `unknown; created on ${defaultServer.connectString}`,
     );
   });
 
-  test('with all commands allowed, show the client\'s address and ephemerals', async () => {
+  test("with all commands allowed, show the client's address and ephemerals", async () => {
     const lines = (await runCommand('sessions', permissiveServer.connectString, '--json')).out
       .trim()
       .split('\n')
       .map((line) => JSON.parse(line) as Record<string, unknown>);
     const client = lines.find(({ session }) => session === formatHexId(permissiveSessionId));
-    expect(client).toMatchObject({ who: 'worker-3', server: permissiveServer.connectString, connected: true, ephemerals: 1 });
+    expect(client).toMatchObject({
+      who: 'worker-3',
+      server: permissiveServer.connectString,
+      connected: true,
+      ephemerals: 1,
+    });
     expect(client?.['address']).toMatch(/^127\.0\.0\.1:\d+$/);
     expect((await runCommand('who', permissiveServer.connectString, '/locks/lock-1', '--watches')).out).toContain(
       String(client?.['address']),
     );
-    expect((await runCommand('who', permissiveServer.connectString, formatHexId(permissiveSessionId))).out).toContain('owns      /locks/lock-1');
+    expect((await runCommand('who', permissiveServer.connectString, formatHexId(permissiveSessionId))).out).toContain(
+      'owns      /locks/lock-1',
+    );
   });
 
   test('a command reaches the responding server although two others are silent', { timeout: 60_000 }, async () => {
@@ -127,7 +136,9 @@ describeWithPrerequisites(['java', 'zookeeper'], 'who is connected', () => {
   });
 
   test('explain a znode without an owner, a missing znode and an ended session', async () => {
-    expect((await runCommand('who', permissiveServer.connectString, '/locks')).out).toContain('does not keep who made it');
+    expect((await runCommand('who', permissiveServer.connectString, '/locks')).out).toContain(
+      'does not keep who made it',
+    );
     expect(await runCommand('who', permissiveServer.connectString, '/nothing')).toMatchObject({
       exitCode: 1,
       err: 'zooscope: /nothing does not exist\n',

@@ -12,13 +12,13 @@ import { silentLogger } from '../../src/core/base/logger.ts';
 import { locateAppFiles } from '../../src/app/node/app-files.ts';
 import { openAppSecrets } from '../../src/app/node/app-secrets.ts';
 import { composeApp, type ComposedApp } from '../../src/app/node/compose.ts';
-import { serveRenderer } from '../../src/app/node/view-session.ts';
+import { serveRenderer } from '../../src/app/node/renderer-session.ts';
 import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
-import { createJsonFileStore } from '../../src/platform/files/node-store.ts';
+import { createJsonFileStore } from '../../src/platform/files/json-file-store.ts';
 import { createMemorySecretStore } from '../../src/platform/secrets/memory-secrets.ts';
 import { planConnectionImport } from '../../src/app/service/profiles/files/import-plan.ts';
 import { parseSavedSshSecret } from '../../src/platform/routes/ssh/saved-secret.ts';
-import { createRequiredSecretsService } from '../../src/app/service/profiles/needs.ts';
+import { createRequiredSecretsService } from '../../src/app/service/profiles/required-secrets.ts';
 import { createProfilesService } from '../../src/app/service/profiles/profiles-service.ts';
 import { createApi, type Api } from '../../src/app/view/api/api-client.ts';
 import { createMemoryLinkPair } from '../../src/app/view/api/memory-link.ts';
@@ -86,7 +86,11 @@ describe('stored by commit 55e0064', () => {
   test('its ensemble starts with its data', async () => {
     const [profile] = await api.call('profiles.list', {});
     ({ connectionId } = await api.call('connections.open', { profileId: profile!.id }));
-    await waitForValue('connected', async () => (await api.call('connections.list', {}))[0]?.state === 'connected', 30_000);
+    await waitForValue(
+      'connected',
+      async () => (await api.call('connections.list', {}))[0]?.state === 'connected',
+      30_000,
+    );
     expect(await readText('/readme')).toContain('ZooKeeper');
   }, 60_000);
 

@@ -13,7 +13,7 @@ import { readTlsSettings } from '../../src/server/config/tls-settings.ts';
 import type { TlsHandshakeGate, SocketListener, TlsListenOptions } from '../../src/server/clients/listener.ts';
 import { readCertificateSubject } from '../../src/server/processors/auth/x509/principal-name.ts';
 import { listenTcpWithNode } from '../../src/platform/server/node-listener.ts';
-import { createTlsAcceptor } from '../../src/platform/tls/tls-door.ts';
+import { createTlsAcceptor } from '../../src/platform/tls/tls-acceptor.ts';
 import { TestCertificateAuthority, type TestCertificate } from '../support/certificates.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 
@@ -45,7 +45,10 @@ describeWithPrerequisites(['openssl'], 'the door of a port for TLS', () => {
     readonly reloads: (string | null)[];
   }
 
-  async function startListener(keys: Record<string, string> = {}, overrides: Partial<TlsListenOptions> = {}): Promise<TestListener> {
+  async function startListener(
+    keys: Record<string, string> = {},
+    overrides: Partial<TlsListenOptions> = {},
+  ): Promise<TestListener> {
     const settings = readTlsSettings(
       new Map(
         Object.entries({
@@ -55,7 +58,12 @@ describeWithPrerequisites(['openssl'], 'the door of a port for TLS', () => {
         }).map(([key, value]) => [`zookeeper.${key}`, value]),
       ),
     );
-    const acceptor: Omit<TestListener, 'port'> = { handshakeResults: [], acceptedClients: [], received: [], reloads: [] };
+    const acceptor: Omit<TestListener, 'port'> = {
+      handshakeResults: [],
+      acceptedClients: [],
+      received: [],
+      reloads: [],
+    };
     const handshakes: TlsHandshakeGate = {
       begin: () => true,
       end: (_address, failed) => void acceptor.handshakeResults.push(failed),
@@ -97,14 +105,17 @@ describeWithPrerequisites(['openssl'], 'the door of a port for TLS', () => {
 
   const waitForClose = (socket: Socket): Promise<void> =>
     new Promise((resolve) => void socket.once('close', () => resolve()));
-  const keys = (certificate: TestCertificate): ConnectionOptions => ({ key: certificate.key, cert: certificate.certificate });
+  const keys = (certificate: TestCertificate): ConnectionOptions => ({
+    key: certificate.key,
+    cert: certificate.certificate,
+  });
   const echo = async (socket: Socket, text: string): Promise<string> => {
     socket.write(text);
     return String(((await once(socket, 'data')) as [Uint8Array])[0]);
   };
 
   test.each(['TLSv1.2', 'TLSv1.3'] as const)(
-    '%s: a resumed TLS session keeps the client\'s identity',
+    "%s: a resumed TLS session keeps the client's identity",
     async (version) => {
       const acceptor = await startListener();
       const options = { ...keys(alice), minVersion: version, maxVersion: version };
@@ -115,7 +126,10 @@ describeWithPrerequisites(['openssl'], 'the door of a port for TLS', () => {
       });
       expect(await echo(first, 'hello')).toBe('hello');
       await expect.poll(() => ticket).toBeDefined();
-      const second = connectClient(acceptor.port, { ...options, ...(ticket === undefined ? {} : { session: ticket }) }) as TLSSocket;
+      const second = connectClient(acceptor.port, {
+        ...options,
+        ...(ticket === undefined ? {} : { session: ticket }),
+      }) as TLSSocket;
       expect(await echo(second, 'again')).toBe('again');
       expect(second.isSessionReused()).toBe(true);
       expect(acceptor.acceptedClients).toEqual(['CN=alice', 'CN=alice']);
@@ -130,10 +144,20 @@ describeWithPrerequisites(['openssl'], 'the door of a port for TLS', () => {
    * it has extensions.
    */
   function issueWithSharedSubject(file: string, signer: string | null, extensions = ''): { key: Buffer; cert: Buffer } {
-    const [key = '', request = '', certificate = ''] = ['key', 'csr', 'crt'].map((end) =>
-      ca.file(`${file}.${end}`),
-    );
-    ca.openssl(['req', '-new', '-newkey', 'rsa:2048', '-nodes', '-keyout', key, '-subj', SHARED_SUBJECT, '-out', request]);
+    const [key = '', request = '', certificate = ''] = ['key', 'csr', 'crt'].map((end) => ca.file(`${file}.${end}`));
+    ca.openssl([
+      'req',
+      '-new',
+      '-newkey',
+      'rsa:2048',
+      '-nodes',
+      '-keyout',
+      key,
+      '-subj',
+      SHARED_SUBJECT,
+      '-out',
+      request,
+    ]);
     const signerArgs =
       signer === null
         ? ['-signkey', key]
@@ -155,7 +179,11 @@ describeWithPrerequisites(['openssl'], 'the door of a port for TLS', () => {
     const others = [
       issueWithSharedSubject('forged', 'forger'),
       forger,
-      issueWithSharedSubject('limited', 'root', 'authorityKeyIdentifier=none\nsubjectKeyIdentifier=none\nbasicConstraints=CA:FALSE'),
+      issueWithSharedSubject(
+        'limited',
+        'root',
+        'authorityKeyIdentifier=none\nsubjectKeyIdentifier=none\nbasicConstraints=CA:FALSE',
+      ),
     ];
     for (const client of others) await waitForClose(connectClient(acceptor.port, client));
     await expect

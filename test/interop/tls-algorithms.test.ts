@@ -10,12 +10,18 @@ import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { createDirectAccess, type TlsAccess } from '../../src/app/contract/access.ts';
 import { USES_BORINGSSL } from '../../src/platform/runtime/crypto-library.ts';
 import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
-import { createNodeRouteFactory } from '../../src/platform/routes/node-way.ts';
+import { createNodeRouteFactory } from '../../src/platform/routes/node-route.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { TestCertificateAuthority, type TestCertificate, type KeyType } from '../support/certificates.ts';
 import { freePort } from '../support/ports.ts';
 import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
-import { NETTY_FACTORY_CONFIG, runOnBothServers, createPemStoreConfig, waitForOpenPort, startTlsServerPair } from './tls-support.ts';
+import {
+  NETTY_FACTORY_CONFIG,
+  runOnBothServers,
+  createPemStoreConfig,
+  waitForOpenPort,
+  startTlsServerPair,
+} from './tls-support.ts';
 
 const SERVER = { subject: '/CN=server', names: 'IP:127.0.0.1' };
 /** `openssl s_server -rev` replies with the reversed line. */
@@ -50,7 +56,11 @@ function connectsWithDefaults(port: number): Promise<boolean> {
 }
 
 /** Sends `ruok` with Zooscope's client, and returns the reply or the failure. */
-function sendRuok(port: number, defaultCa: TestCertificateAuthority, settings: Partial<TlsAccess> = {}): Promise<string> {
+function sendRuok(
+  port: number,
+  defaultCa: TestCertificateAuthority,
+  settings: Partial<TlsAccess> = {},
+): Promise<string> {
   const tls = { trustFile: defaultCa.own.certificateFile, certificateFile: null, keyFile: null, accepted: [] };
   const access = { ...createDirectAccess(), tls: { ...tls, ...settings } };
   const route = createNodeRouteFactory({ random: nodeRandom })({ name: 'test', access, secrets: {} });
@@ -144,43 +154,47 @@ describeWithPrerequisites(['openssl'], 'the TLS client against OpenSSL’s serve
   });
 });
 
-describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the TLS client against Apache’s and the embedded server', () => {
-  test.each<KeyType>(['P-521', 'Ed25519'])('%s works for CA, server and client', async (keyType) => {
-    const ca = new TestCertificateAuthority('/CN=CA', undefined, keyType);
-    const certificate = ca.issue({ ...SERVER, keyType });
-    const pair = await startTlsServerPair({
-      config: {
-        ...createPemStoreConfig(ca, certificate),
-        // Apache's PEM reader does not know Ed25519 keys.
-        'ssl.keyStore.location': ca.pkcs12(certificate, 'secret', 'key'),
-        'ssl.keyStore.password': 'secret',
-      },
+describeWithPrerequisites(
+  ['java', 'zookeeper', 'openssl'],
+  'the TLS client against Apache’s and the embedded server',
+  () => {
+    test.each<KeyType>(['P-521', 'Ed25519'])('%s works for CA, server and client', async (keyType) => {
+      const ca = new TestCertificateAuthority('/CN=CA', undefined, keyType);
+      const certificate = ca.issue({ ...SERVER, keyType });
+      const pair = await startTlsServerPair({
+        config: {
+          ...createPemStoreConfig(ca, certificate),
+          // Apache's PEM reader does not know Ed25519 keys.
+          'ssl.keyStore.location': ca.pkcs12(certificate, 'secret', 'key'),
+          'ssl.keyStore.password': 'secret',
+        },
+      });
+      onTestFinished(async () => void (await runOnBothServers(pair, ({ group }) => group.stopAll())));
+      const certificateFile = ca.issue({ subject: '/CN=alice', keyType }).pemFile;
+      expect(await runOnBothServers(pair, ({ securePort }) => sendRuok(securePort, ca, { certificateFile }))).toEqual([
+        'imok',
+        'imok',
+      ]);
     });
-    onTestFinished(async () => void (await runOnBothServers(pair, ({ group }) => group.stopAll())));
-    const certificateFile = ca.issue({ subject: '/CN=alice', keyType }).pemFile;
-    expect(await runOnBothServers(pair, ({ securePort }) => sendRuok(securePort, ca, { certificateFile }))).toEqual([
-      'imok',
-      'imok',
-    ]);
-  });
 
-  test('Apache’s server with only a DHE suite works if the runtime offers DHE, and is explained if not', async () => {
-    const ca = new TestCertificateAuthority();
-    const port = await freePort();
-    const group = await startApacheStandalone({
-      config: {
-        ...NETTY_FACTORY_CONFIG,
-        ...createPemStoreConfig(ca, ca.issue({ ...SERVER, keyType: 'RSA' })),
-        secureClientPort: String(port),
-        'ssl.clientAuth': 'none',
-        'ssl.enabledProtocols': 'TLSv1.2',
-        'ssl.ciphersuites': 'TLS_DHE_RSA_WITH_AES_128_GCM_SHA256',
-      },
+    test('Apache’s server with only a DHE suite works if the runtime offers DHE, and is explained if not', async () => {
+      const ca = new TestCertificateAuthority();
+      const port = await freePort();
+      const group = await startApacheStandalone({
+        config: {
+          ...NETTY_FACTORY_CONFIG,
+          ...createPemStoreConfig(ca, ca.issue({ ...SERVER, keyType: 'RSA' })),
+          secureClientPort: String(port),
+          'ssl.clientAuth': 'none',
+          'ssl.enabledProtocols': 'TLSv1.2',
+          'ssl.ciphersuites': 'TLS_DHE_RSA_WITH_AES_128_GCM_SHA256',
+        },
+      });
+      onTestFinished(() => group.stopAll());
+      await waitForOpenPort('127.0.0.1', port);
+      const offersDhe = getCiphers().includes('dhe-rsa-aes128-gcm-sha256');
+      const explanation = USES_BORINGSSL ? /desktop app does not support:? DHE suites/ : /no cipher suite .* in common/;
+      expect(await sendRuok(port, ca)).toMatch(offersDhe ? 'imok' : explanation);
     });
-    onTestFinished(() => group.stopAll());
-    await waitForOpenPort('127.0.0.1', port);
-    const offersDhe = getCiphers().includes('dhe-rsa-aes128-gcm-sha256');
-    const explanation = USES_BORINGSSL ? /desktop app does not support:? DHE suites/ : /no cipher suite .* in common/;
-    expect(await sendRuok(port, ca)).toMatch(offersDhe ? 'imok' : explanation);
-  });
-});
+  },
+);

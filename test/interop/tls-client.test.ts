@@ -10,8 +10,8 @@ import type { RouteFailure, RouteStep } from '../../src/core/client/transport.ts
 import { createDirectAccess, type AccessSettings, type TlsAccess } from '../../src/app/contract/access.ts';
 import type { TlsHandshakeReport } from '../../src/core/model/certificate.ts';
 import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
-import { createNodeRouteFactory } from '../../src/platform/routes/node-way.ts';
-import { ProtocolProber } from '../../src/platform/routes/first-words.ts';
+import { createNodeRouteFactory } from '../../src/platform/routes/node-route.ts';
+import { ProtocolProber } from '../../src/platform/routes/protocol-probe.ts';
 import { createTcpDialer } from '../../src/platform/routes/tcp-dial.ts';
 import { createTlsDialer } from '../../src/platform/routes/tls/tls-dial.ts';
 import { TlsCredentialsLoader } from '../../src/platform/routes/tls/tls-files.ts';
@@ -119,7 +119,7 @@ describeWithPrerequisites(['openssl'], 'TLS to a server', () => {
 
   const toServerOptions = ({ key, certificate }: TestCertificate): TlsOptions => ({ key, cert: certificate });
 
-  test.each(['TLSv1.2', 'TLSv1.3'] as const)('%s: reports all details of the server\'s certificate', async (version) => {
+  test.each(['TLSv1.2', 'TLSv1.3'] as const)("%s: reports all details of the server's certificate", async (version) => {
     const port = await startTlsServer({ ...toServerOptions(server), minVersion: version, maxVersion: version });
     const { text, report, reason } = await sendRuok(port);
     expect([text, reason]).toEqual(['imok', null]);
@@ -182,7 +182,12 @@ describeWithPrerequisites(['openssl'], 'TLS to a server', () => {
       'CertificateUntrusted',
       /Mallory/,
     ],
-    ['selfSigned', () => new TestCertificateAuthority('/CN=127.0.0.1').own, 'CertificateSelfSigned', /compare its fingerprint/],
+    [
+      'selfSigned',
+      () => new TestCertificateAuthority('/CN=127.0.0.1').own,
+      'CertificateSelfSigned',
+      /compare its fingerprint/,
+    ],
   ])(
     'reports and rejects a certificate that is %s, unless the user accepted it for that server',
     async (problem, issueCertificate, code, expectedReason) => {
@@ -214,10 +219,20 @@ describeWithPrerequisites(['openssl'], 'TLS to a server', () => {
     const leaf = intermediary.issue({ subject: '/CN=server', names: NAMES });
     const withoutIntermediate = await sendRuok(await startTlsServer(toServerOptions(leaf)));
     expect(withoutIntermediate.code).toBe('CertificateUntrusted');
-    expect(withoutIntermediate.reason).toMatch(/does not send the certificate of Between.*the server has to send it too/);
-    const withFullChain = await sendRuok(await startTlsServer({ key: leaf.key, cert: leaf.certificate + intermediary.own.certificate }));
-    expect([withFullChain.text, withFullChain.report?.chain.map(({ subject }) => subject)]).toEqual(['imok', ['server', 'Between']]);
-    expect((await sendRuok(await startTlsServer(toServerOptions(leaf)), { trustFile: intermediary.own.certificateFile })).text).toBe('imok');
+    expect(withoutIntermediate.reason).toMatch(
+      /does not send the certificate of Between.*the server has to send it too/,
+    );
+    const withFullChain = await sendRuok(
+      await startTlsServer({ key: leaf.key, cert: leaf.certificate + intermediary.own.certificate }),
+    );
+    expect([withFullChain.text, withFullChain.report?.chain.map(({ subject }) => subject)]).toEqual([
+      'imok',
+      ['server', 'Between'],
+    ]);
+    expect(
+      (await sendRuok(await startTlsServer(toServerOptions(leaf)), { trustFile: intermediary.own.certificateFile }))
+        .text,
+    ).toBe('imok');
   });
 
   describe.each(['TLSv1.2', 'TLSv1.3'] as const)('%s: with a server that requires a client certificate', (version) => {
@@ -233,14 +248,18 @@ describeWithPrerequisites(['openssl'], 'TLS to a server', () => {
       const alice = ca.issue({ subject: '/CN=alice' });
       const port = await startTlsServer({ ...requireClientCertificate(), rejectUnauthorized: true });
       expect((await sendRuok(port, { certificateFile: alice.pemFile })).text).toBe('imok');
-      expect((await sendRuok(port, { certificateFile: alice.certificateFile, keyFile: alice.keyFile })).text).toBe('imok');
+      expect((await sendRuok(port, { certificateFile: alice.certificateFile, keyFile: alice.keyFile })).text).toBe(
+        'imok',
+      );
     });
 
     test('reports a missing or rejected certificate, whether the server sends an alert or just closes', async () => {
       const mallory = new TestCertificateAuthority('/CN=Mallory').issue({ subject: '/CN=mallory' });
       const ports = [
         await startTlsServer({ ...requireClientCertificate(), rejectUnauthorized: true }),
-        await startTlsServer({ ...requireClientCertificate(), rejectUnauthorized: false }, (socket) => socket.destroy()),
+        await startTlsServer({ ...requireClientCertificate(), rejectUnauthorized: false }, (socket) =>
+          socket.destroy(),
+        ),
       ];
       for (const port of ports) {
         const none = await sendRuok(port);
@@ -255,7 +274,9 @@ describeWithPrerequisites(['openssl'], 'TLS to a server', () => {
       socket.on('data', (bytes: Buffer) => socket.end(bytes.toString().startsWith('ruok') ? 'imok' : '')),
     );
     expect((await sendRuok(answering)).code).toBe('SpeaksPlain');
-    expect((await sendRuok(await startPlainServer((socket) => socket.end('SSH-2.0-OpenSSH_9\r\n')))).code).toBe('SpeaksPlain');
+    expect((await sendRuok(await startPlainServer((socket) => socket.end('SSH-2.0-OpenSSH_9\r\n')))).code).toBe(
+      'SpeaksPlain',
+    );
     expect((await sendRuok(await startTlsServer(toServerOptions(server)), null)).code).toBe('SpeaksTls');
   });
 
@@ -281,7 +302,10 @@ describeWithPrerequisites(['openssl'], 'TLS to a server', () => {
   });
 
   test('does not mistake a plaintext server that closes for another reason for a TLS port', async () => {
-    const { reason, failure } = await sendRuok(await startPlainServer((socket) => socket.on('data', () => socket.end())), null);
+    const { reason, failure } = await sendRuok(
+      await startPlainServer((socket) => socket.on('data', () => socket.end())),
+      null,
+    );
     expect([reason, failure]).toEqual([null, undefined]);
     // Simulate a unified port on a server without a quorum, which answers four-letter commands but opens no session.
     const both = await startPlainServer((socket) =>

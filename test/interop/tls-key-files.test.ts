@@ -58,7 +58,9 @@ describeWithPrerequisites(['openssl'], 'files with keys and certificates', () =>
     [
       'indented, with blank lines and text around',
       () =>
-        text(`Subject: alice\n${combinedPem.replaceAll('\n', '  \n\n\t').replace(BEGIN, 'Hello!\n  -----BEGIN')}\nRegards`),
+        text(
+          `Subject: alice\n${combinedPem.replaceAll('\n', '  \n\n\t').replace(BEGIN, 'Hello!\n  -----BEGIN')}\nRegards`,
+        ),
     ],
     ['on lines that were joined', () => text(combinedPem.replaceAll(/(?<=[A-Za-z0-9+/=])\n(?=[A-Za-z0-9+/=])/g, ' '))],
   ])('reads PEM %s', (_name, bytes) => {
@@ -95,19 +97,21 @@ describeWithPrerequisites(['openssl'], 'files with keys and certificates', () =>
     expect(() => summarize(readBytes(file))).toThrow('it needs its password');
   });
 
-  test.each(['keys.jks', 'keys-pkcs12.jks', 'keys-java8.p12'])('reads keytool\'s %s', (name) => {
+  test.each(['keys.jks', 'keys-pkcs12.jks', 'keys-java8.p12'])("reads keytool's %s", (name) => {
     expect(summarize(readVector(name), PASSWORD)).toEqual(full);
     expect(() => summarize(readVector(name), 'wrong')).toThrow('the password is wrong');
   });
 
-  test('reads keytool\'s trust stores, and a JKS trust store even without its password', () => {
+  test("reads keytool's trust stores, and a JKS trust store even without its password", () => {
     expect(readKeyFile(readVector('trust-pkcs12.jks'), PASSWORD).certificates).toHaveLength(2);
     for (const password of [PASSWORD, null])
       expect(readKeyFile(readVector('trust.jks'), password).certificates).toHaveLength(2);
   });
 
   test('distinguishes a JKS key with its own password from a wrong store password', () => {
-    expect(() => summarize(readVector('keys-own-password.jks'), PASSWORD)).toThrow('the key has another password than the file');
+    expect(() => summarize(readVector('keys-own-password.jks'), PASSWORD)).toThrow(
+      'the key has another password than the file',
+    );
   });
 
   test('throws only one-line Unreadable errors for truncated files', () => {

@@ -33,8 +33,12 @@ describeWithPrerequisites(['openssl'], 'stores of keys and certificates', () => 
       readTlsSettings(new Map(Object.entries(all).map(([key, value]) => [`zookeeper.${key}`, value]))),
     );
   };
-  const p12 = (certificate: TestCertificate, password: string, contents: 'key' | 'certificates', extraArgs: string[] = []): string =>
-    ca.pkcs12(certificate, password, contents, extraArgs);
+  const p12 = (
+    certificate: TestCertificate,
+    password: string,
+    contents: 'key' | 'certificates',
+    extraArgs: string[] = [],
+  ): string => ca.pkcs12(certificate, password, contents, extraArgs);
 
   test('load from PEM, with an encrypted key or several trusted certificates', async () => {
     expect((await load({})).ca).toHaveLength(2);
@@ -61,7 +65,8 @@ describeWithPrerequisites(['openssl'], 'stores of keys and certificates', () => 
       'ssl.trustStore.password': 'päßword',
     });
     expect(options.ca).toEqual([ca.own.certificate]);
-    if (extraArgs[1] !== 'NONE') expect(() => readPkcs12(readFileSync(trust), 'wrong')).toThrow('the password is wrong');
+    if (extraArgs[1] !== 'NONE')
+      expect(() => readPkcs12(readFileSync(trust), 'wrong')).toThrow('the password is wrong');
   });
 
   test('load a PKCS#12 file that is named and declared as JKS, as keytool writes it', async () => {
@@ -86,7 +91,13 @@ describeWithPrerequisites(['openssl'], 'stores of keys and certificates', () => 
       server.once('secureConnection', (socket) => resolve(socket.authorized)),
     );
     const { port } = server.address() as { readonly port: number };
-    const client = connect({ port, host: '127.0.0.1', rejectUnauthorized: false, key: serverCertificate.key, cert: serverCertificate.certificate });
+    const client = connect({
+      port,
+      host: '127.0.0.1',
+      rejectUnauthorized: false,
+      key: serverCertificate.key,
+      cert: serverCertificate.certificate,
+    });
     expect(await authorized).toBe(false);
     client.destroy();
     server.close();
@@ -143,7 +154,11 @@ describeWithPrerequisites(['openssl'], 'stores of keys and certificates', () => 
       () => ({ 'ssl.keyStore.location': encrypted.pemFile, 'ssl.keyStore.password': 'wrong' }),
       /the password is wrong$/,
     ],
-    ['a missing password of a key', () => ({ 'ssl.keyStore.location': encrypted.pemFile }), /its key needs a password$/],
+    [
+      'a missing password of a key',
+      () => ({ 'ssl.keyStore.location': encrypted.pemFile }),
+      /its key needs a password$/,
+    ],
     [
       'a wrong password of a PKCS#12 key store',
       () => ({ 'ssl.keyStore.location': p12(serverCertificate, 'secret', 'key'), 'ssl.keyStore.password': 'wrong' }),
@@ -151,7 +166,10 @@ describeWithPrerequisites(['openssl'], 'stores of keys and certificates', () => 
     ],
     [
       'a PKCS#12 key store without a key',
-      () => ({ 'ssl.keyStore.location': p12(serverCertificate, 'secret', 'certificates'), 'ssl.keyStore.password': 'secret' }),
+      () => ({
+        'ssl.keyStore.location': p12(serverCertificate, 'secret', 'certificates'),
+        'ssl.keyStore.password': 'secret',
+      }),
       /a private key and its certificates are needed in it$/,
     ],
     [
@@ -167,10 +185,7 @@ describeWithPrerequisites(['openssl'], 'stores of keys and certificates', () => 
     [
       'a trust store with a damaged certificate',
       () => ({
-        'ssl.trustStore.location': ca.file(
-          'bad.pem',
-          '-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n',
-        ),
+        'ssl.trustStore.location': ca.file('bad.pem', '-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n'),
       }),
       /a certificate in it is damaged$/,
     ],

@@ -58,7 +58,10 @@ describeWithPrerequisites(['openssl'], 'the algorithms of the embedded server', 
       await client.connectSession();
       await client.request(100, Buffer.concat([jute.int(0), jute.string('digest'), jute.string('bob:secret')]), -4);
       const hex = ca.openssl(['dgst', '-sha3-256', '-r'], 'bob:secret').slice(0, 64);
-      await client.request(1, encodeCreateWithAcl('/bob', 'digest', `bob:${Buffer.from(hex, 'hex').toString('base64')}`));
+      await client.request(
+        1,
+        encodeCreateWithAcl('/bob', 'digest', `bob:${Buffer.from(hex, 'hex').toString('base64')}`),
+      );
       expect((await client.request(4, Buffer.concat([jute.string('/bob'), jute.bool(false)]))).err).toBe(0);
     });
   });

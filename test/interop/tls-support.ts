@@ -9,7 +9,9 @@ import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ConnectionOptions } from 'node:tls';
 
 /** Selects Netty, the only connection factory of Apache's server that supports TLS. */
-export const NETTY_FACTORY_CONFIG = { serverCnxnFactory: 'org.apache.zookeeper.server.NettyServerCnxnFactory' } as const;
+export const NETTY_FACTORY_CONFIG = {
+  serverCnxnFactory: 'org.apache.zookeeper.server.NettyServerCnxnFactory',
+} as const;
 
 export interface TlsTestServer {
   readonly name: 'apache' | 'embedded';
@@ -61,11 +63,17 @@ export async function waitForOpenPort(host: string, port: number): Promise<void>
 }
 
 /** Runs the action on both servers concurrently, and returns the results with Apache's first. */
-export function runOnBothServers<T>(pair: readonly TlsTestServer[], action: (server: TlsTestServer) => Promise<T>): Promise<T[]> {
+export function runOnBothServers<T>(
+  pair: readonly TlsTestServer[],
+  action: (server: TlsTestServer) => Promise<T>,
+): Promise<T[]> {
   return Promise.all(pair.map(action));
 }
 
-export const toTlsClientOptions = ({ key, certificate }: TestCertificate): ConnectionOptions => ({ key, cert: certificate });
+export const toTlsClientOptions = ({ key, certificate }: TestCertificate): ConnectionOptions => ({
+  key,
+  cert: certificate,
+});
 
 /**
  * Returns the zoo.cfg entries for a PEM key store with the server's certificate and a PEM trust store with the CA's.

@@ -10,8 +10,8 @@ import { startApacheStandalone } from '../support/apache.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { createFakeLocalServers, toBytes } from '../unit/services/harness.ts';
-import { createMemoryTransferPorts } from '../unit/services/memory-logs.ts';
+import { createFakeLocalServers, toBytes } from '../unit/app/service/service-harness.ts';
+import { createMemoryTransferPorts } from '../unit/app/service/memory-logs.ts';
 import { startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers of the app on Apache', () => {
@@ -171,7 +171,9 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
     expect((await app.call('acl.read', { connectionId, path: '/rights' })).acl).toMatchObject([{ perms: 31 }]);
 
     const { total } = await app.call('history.list', { profileId: null, path: null, below: false, from: 0, count: 10 });
-    expect(await app.call('node.write', { connectionId, path: '/rights', data: toBytes('x'), version: 7 })).toMatchObject({
+    expect(
+      await app.call('node.write', { connectionId, path: '/rights', data: toBytes('x'), version: 7 }),
+    ).toMatchObject({
       kind: 'conflict',
     });
     expect(
@@ -179,7 +181,9 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
     ).toBe(total);
 
     transfer.history.failFrom = transfer.history.appends;
-    expect(await app.callExpectingFailure('node.write', { connectionId, path: '/rights', data: toBytes('x'), version: 0 })).toMatchObject({
+    expect(
+      await app.callExpectingFailure('node.write', { connectionId, path: '/rights', data: toBytes('x'), version: 0 }),
+    ).toMatchObject({
       code: 'FileFailed',
       hint: 'hint.checkDisk',
     });
@@ -217,7 +221,10 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
     await other.create('/round/new', 'extra');
     const a = { kind: 'live', connectionId, path: '/round' } as const;
     const b = { kind: 'file', file, below: '' } as const;
-    const compared = await app.call('jobs.read', { work: { kind: 'compare', a, b, ...transferOptions }, dryRun: false });
+    const compared = await app.call('jobs.read', {
+      work: { kind: 'compare', a, b, ...transferOptions },
+      dryRun: false,
+    });
     const comparison = await waitForJob(app, compared.jobId);
     expect(comparison).toMatchObject({ state: 'done', counts: { create: 1, change: 1, remove: 1 } });
     const { items } = await app.call('jobs.items', {
@@ -336,8 +343,7 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
     };
     const set = await waitForJob(
       app,
-      (await app.call('jobs.write', { connectionId, work: setAcl, previewId: null, nodesPerSecondMax: null }))
-        .jobId,
+      (await app.call('jobs.write', { connectionId, work: setAcl, previewId: null, nodesPerSecondMax: null })).jobId,
     );
     expect(set).toMatchObject({ state: 'done', counts: { change: 51, fail: 0 } });
     expect((await other.getAcl('/rights-below/n3/leaf-3')).acl).toHaveLength(2);
@@ -400,9 +406,9 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
       compression: 'none',
       overwriteFile: false,
     });
-    expect((await app.callExpectingFailure('jobs.read', { work: exportTo('relative.jsonl') as never, dryRun: false })).code).toBe(
-      'BadFileName',
-    );
+    expect(
+      (await app.callExpectingFailure('jobs.read', { work: exportTo('relative.jsonl') as never, dryRun: false })).code,
+    ).toBe('BadFileName');
     const nowhere = await app.call('jobs.read', {
       work: {
         kind: 'compare',
@@ -452,13 +458,23 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
         ).jobId,
       );
     expect(
-      await app.callExpectingFailure('jobs.write', { connectionId, work: slow(4) as never, previewId: null, nodesPerSecondMax: 5 }),
+      await app.callExpectingFailure('jobs.write', {
+        connectionId,
+        work: slow(4) as never,
+        previewId: null,
+        nodesPerSecondMax: 5,
+      }),
     ).toMatchObject({ code: 'TooManyJobs', reason: { key: 'reason.limit.jobs', params: { most: 4 } } });
-    expect((await app.callExpectingFailure('jobs.control', { jobId: running[0]!, action: 'forget' })).code).toBe('JobRuns');
+    expect((await app.callExpectingFailure('jobs.control', { jobId: running[0]!, action: 'forget' })).code).toBe(
+      'JobRuns',
+    );
     for (const jobId of running) await app.call('jobs.control', { jobId, action: 'cancel' });
-    for (const jobId of running) expect(await waitForJob(app, jobId)).toMatchObject({ state: 'cancelled', resumable: true });
+    for (const jobId of running)
+      expect(await waitForJob(app, jobId)).toMatchObject({ state: 'cancelled', resumable: true });
     await app.call('jobs.control', { jobId: running[0]!, action: 'forget' });
-    expect((await app.callExpectingFailure('jobs.control', { jobId: running[0]!, action: 'resume' })).code).toBe('UnknownJob');
+    expect((await app.callExpectingFailure('jobs.control', { jobId: running[0]!, action: 'resume' })).code).toBe(
+      'UnknownJob',
+    );
   });
 
   test('no job writes to a read-only connection, whether it is the source or the target', async () => {
@@ -474,11 +490,25 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
       policy: 'stop',
     };
     expect(
-      (await app.callExpectingFailure('jobs.write', { connectionId, work: move, previewId: null, nodesPerSecondMax: null })).code,
+      (
+        await app.callExpectingFailure('jobs.write', {
+          connectionId,
+          work: move,
+          previewId: null,
+          nodesPerSecondMax: null,
+        })
+      ).code,
     ).toBe('ReadOnlyConnection');
     const remove: AnyTransferJobSpec = { kind: 'delete', connectionId: readOnly, path: '/save', ...transferOptions };
     expect(
-      (await app.callExpectingFailure('jobs.write', { connectionId, work: remove, previewId: null, nodesPerSecondMax: null })).code,
+      (
+        await app.callExpectingFailure('jobs.write', {
+          connectionId,
+          work: remove,
+          previewId: null,
+          nodesPerSecondMax: null,
+        })
+      ).code,
     ).toBe('InvalidParams');
     expect(await other.exists('/save')).not.toBeNull();
   });

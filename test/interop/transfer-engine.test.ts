@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { createSeededRandom, randomIntBelow } from '../../src/core/base/random.ts';
-import { encodeUtf8 } from '../../src/core/base/text.ts';
+import { encodeUtf8 } from '../../src/core/base/utf8.ts';
 import type { ZooKeeper } from '../../src/core/client/api.ts';
 import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';
 import type { Acl, Id } from '../../src/core/model/acl.ts';
@@ -17,12 +17,25 @@ import { createFileExportInput } from '../../src/platform/transfer/export-input.
 import { createFileExportOutput } from '../../src/platform/transfer/export-output.ts';
 import type { JobSessionProvider } from '../../src/core/transfer/endpoint.ts';
 import type { NodeKindResolver } from '../../src/core/transfer/source.ts';
-import { SINGLE_CREATES_BEFORE_BATCHING } from '../../src/core/transfer/write/create-groups.ts';
+import { SINGLE_CREATES_BEFORE_BATCHING } from '../../src/core/transfer/write/create-batcher.ts';
 import { SERVER_TOPOLOGIES, type ServerGroupHandle } from '../support/embedded.ts';
 import { startFaultProxy } from '../support/fault-proxy.ts';
 import { pickForSuite } from '../support/soak.ts';
-import { listOutcomesAt, createLiveSide, MemoryAppendLog, runJob, startJob } from '../unit/transfer/engine-support.ts';
-import { describeTopology, nodeClock, nodeRandom, connectTestClient, testTransport, waitForCondition } from './client-support.ts';
+import {
+  listOutcomesAt,
+  createLiveSide,
+  MemoryAppendLog,
+  runJob,
+  startJob,
+} from '../unit/core/transfer/engine-helpers.ts';
+import {
+  describeTopology,
+  nodeClock,
+  nodeRandom,
+  connectTestClient,
+  testTransport,
+  waitForCondition,
+} from './client-support.ts';
 
 const JVM = [
   '-Dzookeeper.extendedTypesEnabled=true',
@@ -146,7 +159,8 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
     let client: ZooKeeper;
     /** The contents of /ugly. The first test restores them, and only the last one moves them away. */
     let before: Map<string, string>;
-    const createUserSource = (): JobSessionProvider => createEndpointSource(servers.connectString, { identities: [USER] });
+    const createUserSource = (): JobSessionProvider =>
+      createEndpointSource(servers.connectString, { identities: [USER] });
     const connect = async (): Promise<ZooKeeper> => connectTestClient(servers.connectString, { auth: [SECRET] });
 
     beforeAll(async () => {
@@ -232,14 +246,19 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
         },
       };
       const from = { ...createLiveSide(createUserSource(), '/kinds'), kinds: kindResolver };
-      const { end } = await runJob({ kind: 'write', from, to: createLiveSide(createUserSource(), '/kinds2'), ...WRITE_OPTIONS });
+      const { end } = await runJob({
+        kind: 'write',
+        from,
+        to: createLiveSide(createUserSource(), '/kinds2'),
+        ...WRITE_OPTIONS,
+      });
       expect(end.progress.counts).toMatchObject({ create: 4, fail: 0 });
       // The server deletes a TTL znode when it expires, and a container when its last child is deleted.
       await client.delete('/kinds2/container/child', -1);
       await waitForCondition('both are gone', async () => (await client.getChildren('/kinds2')).children.length === 0);
     });
 
-    test('does not send a znode that exceeds the target\'s request size limit', async () => {
+    test("does not send a znode that exceeds the target's request size limit", async () => {
       client = await connect();
       await client.create('/long', null);
       await client.create('/long/just', new Uint8Array(1_048_575 - 100));
@@ -267,7 +286,12 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
       }, 60);
       try {
         const copy = await runJob(
-          { kind: 'write', from: createLiveSide(proxiedSource(), '/ugly'), to: createLiveSide(proxiedSource(), '/cut'), ...WRITE_OPTIONS },
+          {
+            kind: 'write',
+            from: createLiveSide(proxiedSource(), '/ugly'),
+            to: createLiveSide(proxiedSource(), '/cut'),
+            ...WRITE_OPTIONS,
+          },
           {},
           { log: new MemoryAppendLog() },
         );
@@ -294,7 +318,12 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
         open: async () => (opened.push(await proxiedSource.open()), opened[opened.length - 1] as ZooKeeper),
       };
       const { job } = startJob(
-        { kind: 'write', from: createLiveSide(watched, '/ugly'), to: createLiveSide(watched, '/expired'), ...WRITE_OPTIONS },
+        {
+          kind: 'write',
+          from: createLiveSide(watched, '/ugly'),
+          to: createLiveSide(watched, '/expired'),
+          ...WRITE_OPTIONS,
+        },
         { nodesPerSecondMax: 100 },
       );
       const running = job.run();
@@ -318,7 +347,12 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
     test('two concurrent jobs on one subtree both finish with the expected result', async () => {
       client = await connect();
       const work = () =>
-        ({ kind: 'write', from: createLiveSide(createUserSource(), '/ugly'), to: createLiveSide(createUserSource(), '/twice'), ...WRITE_OPTIONS }) as const;
+        ({
+          kind: 'write',
+          from: createLiveSide(createUserSource(), '/ugly'),
+          to: createLiveSide(createUserSource(), '/twice'),
+          ...WRITE_OPTIONS,
+        }) as const;
       const [one, two] = await Promise.all([runJob(work()), runJob(work())]);
       expect(one.end.state).toBe('done');
       expect(two.end.state).toBe('done');
@@ -359,10 +393,14 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
       expect(copied.end.progress.counts).toMatchObject({ create: leaves, leave: 1, fail: 0 });
       await client.sync('/');
       const read = (root: string): Promise<string[]> =>
-        Promise.all(Array.from({ length: leaves }, async (_, n) => (await dumpSubtree(client, `${root}/${n}`)).get('')!));
+        Promise.all(
+          Array.from({ length: leaves }, async (_, n) => (await dumpSubtree(client, `${root}/${n}`)).get('')!),
+        );
       const expected = await read('/leaves');
       const actual = await read('/grouped');
-      expect(actual.filter((text, n) => text !== expected[n])).toEqual([`${btoa('in the way')} ${JSON.stringify([OPEN])}`]);
+      expect(actual.filter((text, n) => text !== expected[n])).toEqual([
+        `${btoa('in the way')} ${JSON.stringify([OPEN])}`,
+      ]);
     });
 
     test('a move copies the whole subtree and then deletes the source', async () => {

@@ -11,7 +11,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi 
 import { startApacheStandalone } from '../support/apache.ts';
 import { startFaultProxy, type FaultProxy } from '../support/fault-proxy.ts';
 import { startKazoo } from '../support/kazoo.ts';
-import { pauseProcess } from '../support/paused.ts';
+import { pauseProcess } from '../support/pause-process.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { sendFourLetterCommand } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
@@ -121,7 +121,11 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'trouble on the way', 
       killed = await ensemble.leader();
       await killed.kill();
     };
-    const result = await runWithFaults({ home }, ['import', file, ensemble.connectString, '/led', ...RATE], [[1, kill]]);
+    const result = await runWithFaults(
+      { home },
+      ['import', file, ensemble.connectString, '/led', ...RATE],
+      [[1, kill]],
+    );
     expect(result, result.err).toMatchObject({ code: 0 });
     expect(killed).not.toBeNull();
     expect(diffTreeDumps(before, await dumpSubtreeWithKazoo(ensemble.connectString, '/led'))).toStrictEqual([]);
@@ -135,7 +139,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'trouble on the way', 
       const before = await countSessions();
       await proxy.halfOpen();
       proxy.blackhole();
-      await vi.waitFor(async () => expect(await countSessions()).toBeLessThan(before), { timeout: 20_000, interval: 100 });
+      await vi.waitFor(async () => expect(await countSessions()).toBeLessThan(before), {
+        timeout: 20_000,
+        interval: 100,
+      });
       proxy.cut();
       await proxy.heal();
     };
@@ -152,10 +159,19 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'trouble on the way', 
   describe('the disk is full', () => {
     // Two of the three large values are random bytes, so that a compressed export also exceeds the limits below.
     beforeAll(() =>
-      createEdgeCaseTreeOnServer(servers, { root: '/large', nodes: pickForSuite({ regular: 100, soak: NODES }), depth: 20, big: 3 }),
+      createEdgeCaseTreeOnServer(servers, {
+        root: '/large',
+        nodes: pickForSuite({ regular: 100, soak: NODES }),
+        depth: 20,
+        big: 3,
+      }),
     );
 
-    async function exportUntilDiskFull(options: CliProcessOptions, target: string, gzip: readonly string[]): Promise<void> {
+    async function exportUntilDiskFull(
+      options: CliProcessOptions,
+      target: string,
+      gzip: readonly string[],
+    ): Promise<void> {
       const full = await runCliCommand(options, 'export', connect, '/large', '-o', target, ...gzip);
       expect(full.code, full.out).toBe(3);
       expect(full.err).toMatch(/the disk is full \(ENOSPC\)|longer than a file may be here \(EFBIG\)/);
@@ -225,7 +241,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'trouble on the way', 
       await zk.create('/open/shut', 'x', {
         acl: [{ perms: 31, scheme: 'digest', id: 'super:gG7s8t3oDEtIqF6DM9LlI/R+9Ss=' }],
       });
-      expect(await runCliCommand({ home, auth: null }, 'delete', connect, '/shut', '--recursive', '--yes')).toMatchObject({
+      expect(
+        await runCliCommand({ home, auth: null }, 'delete', connect, '/shut', '--recursive', '--yes'),
+      ).toMatchObject({
         code: 0,
       });
       expect(
@@ -259,7 +277,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'trouble on the way', 
     });
   });
 
-  test('an import lists the denied znodes when the server\'s password changes midway, and a second import completes them', async () => {
+  test("an import lists the denied znodes when the server's password changes midway, and a second import completes them", async () => {
     await writeExportFile();
     const dataDir = createTemporaryDirectory();
     const startServer = (password: string): Promise<ServerGroupHandle> =>
@@ -283,8 +301,17 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'trouble on the way', 
       );
       expect(partial.code, partial.err).toBe(1);
       expect(partial.out).toContain('"reason":"NoAuth"');
-      await runCliExpectingSuccess({ home, auth: 'digest:super:other' }, 'import', file, upstreamProxy.connectString, '/ugly', ...overwriteArgs);
-      expect(diffTreeDumps(before, await dumpSubtreeWithKazoo(currentServer.connectString, '/ugly', 'digest:super:other'))).toStrictEqual([]);
+      await runCliExpectingSuccess(
+        { home, auth: 'digest:super:other' },
+        'import',
+        file,
+        upstreamProxy.connectString,
+        '/ugly',
+        ...overwriteArgs,
+      );
+      expect(
+        diffTreeDumps(before, await dumpSubtreeWithKazoo(currentServer.connectString, '/ugly', 'digest:super:other')),
+      ).toStrictEqual([]);
     } finally {
       await upstreamProxy.close();
       await currentServer.stopAll();
@@ -298,7 +325,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'trouble on the way', 
       const other = createTemporaryDirectory();
       try {
         const both = await Promise.all(
-          [home, other].map((each) => runCliCommand({ home: each }, 'import', file, connect, '/twice', '--policy', 'overwrite')),
+          [home, other].map((each) =>
+            runCliCommand({ home: each }, 'import', file, connect, '/twice', '--policy', 'overwrite'),
+          ),
         );
         for (const each of both) expect([0, 1], `${each.out}${each.err}`).toContain(each.code);
         await runCliExpectingSuccess({ home }, 'import', file, connect, '/twice', '--policy', 'overwrite');

@@ -126,17 +126,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a command that is kil
     const file = join(home, 'file');
     await runCliExpectingSuccess({ home }, 'export', connect, '/small', '-o', file);
     await createEdgeCaseTreeOnServer(servers, { nodes: SMALL.nodes, ...FAULT_TREE_SHAPE, root: '/mixed', seed: 2 });
-    await killAndResume(
-      SMALL,
-      { home },
-      'import',
-      file,
-      connect,
-      '/mixed',
-      '--policy',
-      'overwrite',
-      '--remove-extra',
-    );
+    await killAndResume(SMALL, { home }, 'import', file, connect, '/mixed', '--policy', 'overwrite', '--remove-extra');
     expect(diffTreeDumps(small, await dumpSubtreeWithKazoo(connect, '/mixed'))).toStrictEqual([]);
   });
 });

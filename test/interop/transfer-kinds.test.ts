@@ -12,7 +12,14 @@ import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/p
 import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { runCliCommand, runCliExpectingSuccess, diffTreeDumps, createEdgeCaseTreeOnServer, startEdgeCaseStandalone, dumpSubtreeWithKazoo } from './transfer-support.ts';
+import {
+  runCliCommand,
+  runCliExpectingSuccess,
+  diffTreeDumps,
+  createEdgeCaseTreeOnServer,
+  startEdgeCaseStandalone,
+  dumpSubtreeWithKazoo,
+} from './transfer-support.ts';
 
 /** Returns the ephemeralOwner of every znode by path, as SnapshotFormatter prints it from the newest snapshot. */
 function readOwnersFromSnapshot(server: ServerHandle): Map<string, string> {
@@ -26,7 +33,13 @@ function readOwnersFromSnapshot(server: ServerHandle): Map<string, string> {
       .at(-1) ?? '';
   const { stdout, stderr } = spawnSync(
     java.command,
-    [...getFastStartJvmOptions(), '-cp', zookeeper.classpath, 'org.apache.zookeeper.server.SnapshotFormatter', join(folder, newest)],
+    [
+      ...getFastStartJvmOptions(),
+      '-cp',
+      zookeeper.classpath,
+      'org.apache.zookeeper.server.SnapshotFormatter',
+      join(folder, newest),
+    ],
     {
       encoding: 'utf8',
       maxBuffer: 64 * 1024 * 1024,

@@ -39,7 +39,9 @@ for path, data in (('/app/db', b'host=db-7\\n'), ('/app/bytes', bytes(range(256)
   });
 
   /** Runs a Bash line in which `$0 $1` is the CLI, `$2` is the server and `$3` is a temporary folder. */
-  const runShell = (line: string): { readonly status: number | null; readonly stdout: string; readonly stderr: string } =>
+  const runShell = (
+    line: string,
+  ): { readonly status: number | null; readonly stdout: string; readonly stderr: string } =>
     spawnSync('/bin/bash', ['-c', `set -o pipefail; ${line}`, process.execPath, CLI_PATH, connect, home], {
       encoding: 'utf8',
       env: { ...process.env, ZOOSCOPE_HOME: home },

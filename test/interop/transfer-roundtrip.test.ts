@@ -89,9 +89,14 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the ugly tree on an A
       await runCliExpectingSuccess({ home }, 'import', file, connect, '/ugly');
       expect(diffTreeDumps(before, await dumpSubtreeWithKazoo(connect, '/ugly'))).toStrictEqual([]);
 
-      const again = parseFinalJsonReport(await runCliExpectingSuccess({ home }, 'import', file, connect, '/ugly', '--json'));
+      const again = parseFinalJsonReport(
+        await runCliExpectingSuccess({ home }, 'import', file, connect, '/ugly', '--json'),
+      );
       expect(again.progress.counts).toMatchObject({ same: before.length, create: 0, change: 0 });
-      expect(parseFinalJsonReport(await runCliExpectingSuccess({ home }, 'diff', file, connect, '/ugly', '--json')).progress.counts).toMatchObject({
+      expect(
+        parseFinalJsonReport(await runCliExpectingSuccess({ home }, 'diff', file, connect, '/ugly', '--json')).progress
+          .counts,
+      ).toMatchObject({
         same: before.length,
       });
       await runCliExpectingSuccess({ home }, 'export', connect, '/ugly', '-o', `${file}.again`, '--data-dir', dataDir);
@@ -107,7 +112,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the ugly tree on an A
       const file = join(home, 'ugly.jsonl.gz');
       await runCliExpectingSuccess({ home }, 'export', connect, '/ugly', '-o', file);
       expect(gunzipSync(readFileSync(file)).length).toBeGreaterThan(statSync(file).size);
-      const dry = parseFinalJsonReport(await runCliExpectingSuccess({ home }, 'import', file, connect, '/other', '--dry-run', '--json'));
+      const dry = parseFinalJsonReport(
+        await runCliExpectingSuccess({ home }, 'import', file, connect, '/other', '--dry-run', '--json'),
+      );
       expect(dry.progress.counts).toMatchObject({ create: before.length });
       await expect(dumpSubtreeWithKazoo(connect, '/other')).rejects.toThrow(/NoNode/);
       await runCliExpectingSuccess({ home }, 'import', file, connect, '/other');
@@ -187,11 +194,22 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the ugly tree on an A
       await runCliExpectingSuccess({ home }, 'import', file, member, '/small', '--policy', 'skip');
       expect((await zk.get('/small/a')).data.toString()).toBe('two');
       expect((await zk.get('/small/b')).data).toHaveLength(0);
-      await expect(runCliCommand({ home }, 'import', file, member, '/small', '--policy', 'unchanged')).resolves.toMatchObject({
+      await expect(
+        runCliCommand({ home }, 'import', file, member, '/small', '--policy', 'unchanged'),
+      ).resolves.toMatchObject({
         code: 1,
         out: expect.stringContaining('left     /small/a  changed'),
       });
-      await runCliExpectingSuccess({ home }, 'import', file, member, '/small', '--policy', 'overwrite', '--remove-extra');
+      await runCliExpectingSuccess(
+        { home },
+        'import',
+        file,
+        member,
+        '/small',
+        '--policy',
+        'overwrite',
+        '--remove-extra',
+      );
       expect((await zk.get('/small/a')).data.toString()).toBe('one');
       expect(await zk.children('/small')).toStrictEqual(['a', 'b']);
       await runCliExpectingSuccess({ home }, 'diff', member, '/small', file);
@@ -202,7 +220,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the ugly tree on an A
       await zk.create('/eph', 'x');
       await zk.create('/eph/mine', 'y', { ephemeral: true });
       const file = join(home, 'eph.jsonl');
-      const exported = parseFinalJsonReport(await runCliExpectingSuccess({ home }, 'export', member, '/eph', '-o', file, '--json'));
+      const exported = parseFinalJsonReport(
+        await runCliExpectingSuccess({ home }, 'export', member, '/eph', '-o', file, '--json'),
+      );
       expect(exported.progress.leftOut).toMatchObject({ ephemeral: 1 });
       const { code, out } = await runCliCommand({ home }, 'delete', member, '/eph', '--recursive', '--yes');
       expect(code, out).toBe(1);

@@ -52,7 +52,11 @@ export interface RunningCliProcess {
   readonly ended: Promise<CliExitResult>;
 }
 
-function spawnProcess(command: string, args: readonly string[], env: Readonly<Record<string, string>> = {}): RunningCliProcess {
+function spawnProcess(
+  command: string,
+  args: readonly string[],
+  env: Readonly<Record<string, string>> = {},
+): RunningCliProcess {
   const child = spawn(command, args, { env: { ...process.env, ...env }, stdio: ['ignore', 'pipe', 'pipe'] });
   guardProcess(child);
   let out = '';
@@ -75,10 +79,17 @@ export interface CliProcessOptions {
 }
 
 /** Starts a CLI command without waiting for it. */
-export function spawnCliCommand({ home, auth = SUPER_USER_AUTH, fileKbMax }: CliProcessOptions, ...args: readonly string[]): RunningCliProcess {
+export function spawnCliCommand(
+  { home, auth = SUPER_USER_AUTH, fileKbMax }: CliProcessOptions,
+  ...args: readonly string[]
+): RunningCliProcess {
   const env = { ZOOSCOPE_HOME: home, ...(auth === null ? {} : { ZOOSCOPE_AUTH: auth }) };
   if (fileKbMax === undefined) return spawnProcess(process.execPath, [CLI, ...args], env);
-  return spawnProcess('/bin/bash', ['-c', `ulimit -f ${fileKbMax}; exec "$0" "$@"`, process.execPath, CLI, ...args], env);
+  return spawnProcess(
+    '/bin/bash',
+    ['-c', `ulimit -f ${fileKbMax}; exec "$0" "$@"`, process.execPath, CLI, ...args],
+    env,
+  );
 }
 
 /** Runs a CLI command until it exits. */
@@ -87,10 +98,15 @@ export function runCliCommand(options: CliProcessOptions, ...args: readonly stri
 }
 
 /** Runs a CLI command, and throws unless it exits with code 0. */
-export async function runCliExpectingSuccess(options: CliProcessOptions, ...args: readonly string[]): Promise<CliExitResult> {
+export async function runCliExpectingSuccess(
+  options: CliProcessOptions,
+  ...args: readonly string[]
+): Promise<CliExitResult> {
   const result = await runCliCommand(options, ...args);
   if (result.code !== 0)
-    throw new Error(`${args.join(' ')} ended with ${result.code}\n${result.out.slice(-3000)}\n${result.err.slice(-3000)}`);
+    throw new Error(
+      `${args.join(' ')} ended with ${result.code}\n${result.out.slice(-3000)}\n${result.err.slice(-3000)}`,
+    );
   return result;
 }
 
@@ -99,7 +115,11 @@ export async function runCliExpectingSuccess(options: CliProcessOptions, ...args
  *
  * @returns True if it was killed, or false if it finished first.
  */
-export async function killCliAfterNodes(nodes: number, options: CliProcessOptions, ...args: readonly string[]): Promise<boolean> {
+export async function killCliAfterNodes(
+  nodes: number,
+  options: CliProcessOptions,
+  ...args: readonly string[]
+): Promise<boolean> {
   const running = spawnCliCommand(options, ...args, '--json');
   let killed = false;
   const lines = createInterface({ input: running.child.stdout as NodeJS.ReadableStream });
@@ -164,7 +184,12 @@ export async function createEdgeCaseTreeOnServer(
  */
 export async function dumpSubtreeWithKazoo(connect: string, root: string, auth = SUPER_USER_AUTH): Promise<string[]> {
   const { kazoo } = requirePrerequisites('kazoo');
-  const { code, out, err } = await spawnProcess(kazoo.python, [resolvePath('../support/kazoo_walk.py'), connect, root, auth]).ended;
+  const { code, out, err } = await spawnProcess(kazoo.python, [
+    resolvePath('../support/kazoo_walk.py'),
+    connect,
+    root,
+    auth,
+  ]).ended;
   if (code !== 0) throw new Error(`the walk failed: ${err.slice(-2000)}`);
   return out.trimEnd().split('\n');
 }

@@ -20,7 +20,7 @@ import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/p
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
-import { createNodeRouteFactory } from '../../src/platform/routes/node-way.ts';
+import { createNodeRouteFactory } from '../../src/platform/routes/node-route.ts';
 import { createSshTunnelOpener } from '../../src/platform/routes/ssh/ssh-route.ts';
 import { createProfileDraft, startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
 
@@ -30,7 +30,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'sshd'], 'servers behind a basti
   let app: InteropTestApp;
   /** The temporary directory of this file's tunnels. Other test files open tunnels at the same time. */
   let tunnelDirectory: string;
-  const listTunnelFolders = (): string[] => readdirSync(tunnelDirectory).filter((name) => /^zooscope-\w{6}$/.test(name));
+  const listTunnelFolders = (): string[] =>
+    readdirSync(tunnelDirectory).filter((name) => /^zooscope-\w{6}$/.test(name));
 
   beforeAll(async () => {
     // The prefix is short because the path of a Unix socket is limited to about 100 bytes.
@@ -46,7 +47,11 @@ describeWithPrerequisites(['java', 'zookeeper', 'sshd'], 'servers behind a basti
   });
   afterEach(async () => {
     await app?.close();
-    await waitForValue('nothing is left behind', () => listTunnelFolders().length === 0 && listTunnelProcesses().length === 0, 5_000);
+    await waitForValue(
+      'nothing is left behind',
+      () => listTunnelFolders().length === 0 && listTunnelProcesses().length === 0,
+      5_000,
+    );
   });
 
   /** Lists the processes that use the bastion's configuration or one of this file's tunnel sockets. */
@@ -264,7 +269,11 @@ describeWithPrerequisites(['java', 'zookeeper', 'sshd'], 'servers behind a basti
     target.addHost('any');
     copyFileSync(target.getKnownHostsFile('any'), bastion.getKnownHostsFile(name));
     const connectionId = await openThrough(name);
-    await app.call('questions.answer', { id: (await waitForQuestion()).id, answer: BASTION_KEY_PASSPHRASE, keep: true });
+    await app.call('questions.answer', {
+      id: (await waitForQuestion()).id,
+      answer: BASTION_KEY_PASSPHRASE,
+      keep: true,
+    });
     await waitForConnected();
     expect((await app.call('cluster.status', { connectionId })).servers[0]?.reach).toBe('up');
     expect(app.getEvents('questions.changed').length).toBe(2);
@@ -377,11 +386,17 @@ describeWithPrerequisites(['java', 'zookeeper', 'sshd'], 'servers behind a basti
   test('reopens a cut tunnel with the earlier answers, and keeps the session', async () => {
     startAppWithTunnels();
     const connectionId = await openThrough(bastion.addHost('cut', { key: 'locked' }));
-    await app.call('questions.answer', { id: (await waitForQuestion()).id, answer: BASTION_KEY_PASSPHRASE, keep: false });
+    await app.call('questions.answer', {
+      id: (await waitForQuestion()).id,
+      answer: BASTION_KEY_PASSPHRASE,
+      keep: false,
+    });
     await waitForConnected();
     const session = (await app.call('connections.list', {}))[0]?.sessionId;
     const logins = bastion.countLogins();
-    const master = listTunnelProcesses().find((line) => line.includes('ControlMaster=yes') && !line.includes('zooscope-tunnel'));
+    const master = listTunnelProcesses().find(
+      (line) => line.includes('ControlMaster=yes') && !line.includes('zooscope-tunnel'),
+    );
     process.kill(Number(master?.trim().split(' ')[0]), 'SIGKILL');
     await waitForValue('another login', () => bastion.countLogins() > logins);
     await waitForConnected();

@@ -11,7 +11,7 @@ import type { RouteFailure, RouteStep } from '../../src/core/client/transport.ts
 import { createDirectAccess, type AccessSettings, type TlsAccess } from '../../src/app/contract/access.ts';
 import { nodeClock } from '../../src/platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
-import { createNodeRouteFactory } from '../../src/platform/routes/node-way.ts';
+import { createNodeRouteFactory } from '../../src/platform/routes/node-route.ts';
 import { createSshTunnelOpener, type OpenSshTunnel } from '../../src/platform/routes/ssh/ssh-route.ts';
 import type { AccessSecrets, ConnectionRoute } from '../../src/app/service/ports.ts';
 import { lookUpSessions } from '../../src/features/sessions/service/find-sessions.ts';
@@ -63,7 +63,12 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the way to a server
     readonly openTunnel?: OpenSshTunnel;
   }
 
-  function openRoute({ tls = {}, secrets = { certificateFile: 'open sesame' }, access = {}, openTunnel }: Attempt): ConnectionRoute {
+  function openRoute({
+    tls = {},
+    secrets = { certificateFile: 'open sesame' },
+    access = {},
+    openTunnel,
+  }: Attempt): ConnectionRoute {
     const settings =
       tls === null
         ? null
@@ -188,7 +193,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the way to a server
     const draft = { access: { ...createDirectAccess(), tls }, accessSecrets: { certificateFile: 'open sesame' } };
     const connectionId = await app.open(`localhost:${securePort}`, draft);
     await expect(app.call('node.read', { connectionId, path: '/zookeeper', watch: false })).resolves.toBeDefined();
-    const steps = await app.call('profiles.test', { testId: 't', draft: createProfileDraft(`localhost:${securePort}`, draft) });
+    const steps = await app.call('profiles.test', {
+      testId: 't',
+      draft: createProfileDraft(`localhost:${securePort}`, draft),
+    });
     expect(steps.map(({ outcome }) => outcome)).not.toContain('failed');
     const logged = JSON.stringify(
       [await app.call('requests.history', { connectionId, afterSeq: 0 }), steps],
@@ -215,9 +223,14 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the way to a server
         })
       ).find(({ outcome }) => outcome === 'failed');
     // With a connect timeout of 30 seconds, retrying would exceed this test's time limit.
-    expect(await findFailedStep(createDirectAccess())).toMatchObject({ step: 'session', failure: { code: 'SpeaksTls' } });
+    expect(await findFailedStep(createDirectAccess())).toMatchObject({
+      step: 'session',
+      failure: { code: 'SpeaksTls' },
+    });
     const tls = { trustFile: ca.own.certificateFile, certificateFile: null, keyFile: null, accepted: [] };
-    expect(await findFailedStep({ ...createDirectAccess(), tls })).toMatchObject({ failure: { code: 'ClientCertificateNeeded' } });
+    expect(await findFailedStep({ ...createDirectAccess(), tls })).toMatchObject({
+      failure: { code: 'ClientCertificateNeeded' },
+    });
   }, 30_000);
 
   test('a session on one client port is unknown, not disconnected, when cons is sent to the other port', async () => {
@@ -268,7 +281,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the way to a server
     });
     afterAll(() => bastion?.stop());
 
-    test('verifies the certificate against the server\'s name instead of the tunnel\'s, and detects a TLS port', async () => {
+    test("verifies the certificate against the server's name instead of the tunnel's, and detects a TLS port", async () => {
       const openTunnel = createSshTunnelOpener({
         ssh: { program: 'ssh', configFile: bastion.configFile },
         node: { command: process.execPath },

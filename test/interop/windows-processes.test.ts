@@ -3,16 +3,22 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import type { LocalEnsembleInfo } from '../../src/features/local-ensemble/contract.ts';
-import { isLoopbackPortOpen } from '../../src/platform/processes/node-processes.ts';
+import { isLoopbackPortOpen } from '../../src/platform/processes/server-process.ts';
 import { createApi, type Api } from '../../src/app/view/api/api-client.ts';
 import { createWebSocketLink } from '../../src/app/view/api/websocket-link.ts';
-import { parsePrintedUrl } from '../e2e/hosts-support.ts';
+import { parsePrintedUrl } from '../e2e/cli-process.ts';
 import { closeAppPages, openAppPage, captureScreenshot } from '../e2e/support/browser.ts';
-import { createLocalEnsembleOptions } from '../support/lab-options.ts';
+import { createLocalEnsembleOptions } from '../support/local-ensemble-options.ts';
 import { freePort } from '../support/ports.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { logInToWebHost, createWebSocketLinkOptions } from '../support/web-page.ts';
-import { startWine, WINDOWS_LAUNCHER_PATH, WINDOWS_NODE_PATH, WINDOWS_WORK_DIR, type WineEnvironment } from '../support/wine.ts';
+import {
+  startWine,
+  WINDOWS_LAUNCHER_PATH,
+  WINDOWS_NODE_PATH,
+  WINDOWS_WORK_DIR,
+  type WineEnvironment,
+} from '../support/wine.ts';
 import { waitForValue } from './services-app.ts';
 
 const TIMEOUT_MS = 90_000;
@@ -39,12 +45,16 @@ describeWithPrerequisites(['wine'], 'child processes on Node for Windows', () =>
     return { html: await response.text(), api, kill };
   }
 
-  const isListening = (ensemble: LocalEnsembleInfo): Promise<boolean> => isLoopbackPortOpen(ensemble.servers[0]!.clientPort);
+  const isListening = (ensemble: LocalEnsembleInfo): Promise<boolean> =>
+    isLoopbackPortOpen(ensemble.servers[0]!.clientPort);
 
   test('serve delivers the UI, and only the server that is set to keep running survives a crash', async () => {
     const first = await serve();
     expect(first.html).toContain('<script');
-    const kept = await first.api.call('localEnsemble.create', createLocalEnsembleOptions({ name: 'kept', stays: true }));
+    const kept = await first.api.call(
+      'localEnsemble.create',
+      createLocalEnsembleOptions({ name: 'kept', stays: true }),
+    );
     const temporary = await first.api.call('localEnsemble.create', createLocalEnsembleOptions({ name: 'temporary' }));
     await first.kill();
     await waitForValue('the guard ends the other server', async () => !(await isListening(temporary)), TIMEOUT_MS);
@@ -54,7 +64,10 @@ describeWithPrerequisites(['wine'], 'child processes on Node for Windows', () =>
     const { api } = await serve();
     const found = (await api.call('localEnsemble.list', {})).find(({ labId }) => labId === kept.labId);
     expect(found).toMatchObject({ state: 'running', servers: [{ pid: kept.servers[0]!.pid }] });
-    expect(await api.call('localEnsemble.stop', { labId: kept.labId })).toMatchObject({ state: 'stopped', failure: null });
+    expect(await api.call('localEnsemble.stop', { labId: kept.labId })).toMatchObject({
+      state: 'stopped',
+      failure: null,
+    });
     expect(await isListening(kept)).toBe(false);
   });
 

@@ -2,7 +2,7 @@
 
 import { appendFileSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { UNDO_ID_LENGTH } from '../../src/features/console/service/writing/record.ts';
+import { UNDO_ID_LENGTH } from '../../src/features/console/service/writing/undo-stack.ts';
 import { canListen } from '../support/ports.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startWine, WINDOWS_WORK_DIR, type WineEnvironment, type WineResult } from '../support/wine.ts';

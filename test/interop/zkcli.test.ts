@@ -6,7 +6,7 @@ import { installedApacheHasChange } from '../support/apache-releases.ts';
 import { startEmbeddedEnsemble, startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { pickForSuite } from '../support/soak.ts';
-import { makeServerLeader } from './ensemble-places.ts';
+import { makeServerLeader } from './ensemble-scenario-context.ts';
 import { ZKCLI_ONE_SHOT_COMMANDS, ZKCLI_SCRIPTS } from './zkcli-scripts.ts';
 import { runZkCliOnce, runZkCliCommands, type ZkCliReport } from './zkcli.ts';
 

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
-import { RECORDINGS_FOLDER } from '../support/products/scene.ts';
+import { RECORDINGS_FOLDER } from '../support/products/tree-fixture.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import { Chdb, CHDB_VERSION } from './clickhouse/chdb.ts';
 import { ClickHouseCluster, CLICKHOUSE_REPLICAS, type ReplicaName } from './clickhouse/cluster.ts';
@@ -126,7 +126,9 @@ test('SYSTEM RESTART REPLICA reactivates a replica on a running server', async (
   ] as const;
   for (const [table, code] of cases) {
     await recorder.client.delete(`${TABLES}/${table}/replicas/ch2/is_active`, -1);
-    expect(listSuggestedCommands(await waitForFinding(recorder, code))).toEqual([`SYSTEM RESTART REPLICA default.${table}`]);
+    expect(listSuggestedCommands(await waitForFinding(recorder, code))).toEqual([
+      `SYSTEM RESTART REPLICA default.${table}`,
+    ]);
     await cluster.sql('ch2', await waitForSuggestedCommand(recorder, code));
     await waitForNoFindings(recorder);
   }
@@ -153,7 +155,9 @@ test('a server that stays down leaves inactive and lost replicas, an offline tab
   const create = "CREATE TABLE default.users ON CLUSTER shop (note String DEFAULT 'not-for-all-eyes') ENGINE = Memory";
   await cluster.sql('ch1', create, 'distributed_ddl_task_timeout=0');
   await record('broken', ['abandoned', 'ddlWaits', 'inactive', 'lost']);
-  expect(await cluster.sql('ch1', await waitForSuggestedCommand(recorder, 'ddlWaits'))).toMatch(/^shop\t127\.0\.0\.1\t\d+\t1$/m);
+  expect(await cluster.sql('ch1', await waitForSuggestedCommand(recorder, 'ddlWaits'))).toMatch(
+    /^shop\t127\.0\.0\.1\t\d+\t1$/m,
+  );
   await cluster.start('ch2');
   await waitForNoFindings(recorder);
   await waitForEqualRows('events');

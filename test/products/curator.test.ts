@@ -11,7 +11,7 @@ import { startInteropApp, type InteropTestApp } from '../interop/services-app.ts
 import { startApacheStandalone } from '../support/apache.ts';
 import { startKazoo } from '../support/kazoo.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { listFindings } from '../unit/services/coordination/report.ts';
+import { listFindings } from '../unit/features/coordination/service/finder-helpers.ts';
 import { CURATOR_VERSION, prepareCurator, type CuratorProcess } from './curator/launcher.ts';
 import { waitFor } from './support/processes.ts';
 import { ProductRecorder } from './support/recorder.ts';
@@ -51,8 +51,7 @@ const openRecorder = (path: string): Promise<ProductRecorder> =>
     name: 'curator',
     paths: [path],
   });
-const find = (path: string | null): Promise<RecipeReport> =>
-  app.call('coordination.find', { connectionId, path });
+const find = (path: string | null): Promise<RecipeReport> => app.call('coordination.find', { connectionId, path });
 const listHolders = (path: string): Promise<string[]> => curator.run('holders', '-', path);
 
 /** Joins a recipe with each client in turn, so that their order is known. */

@@ -6,7 +6,13 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
 import { freePort } from '../support/ports.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
-import { HADOOP_VERSION, readFindingCodes, readSuggestedCommands, startHadoop, type HadoopLauncher } from './hadoop/launcher.ts';
+import {
+  HADOOP_VERSION,
+  readFindingCodes,
+  readSuggestedCommands,
+  startHadoop,
+  type HadoopLauncher,
+} from './hadoop/launcher.ts';
 import { waitFor } from './support/processes.ts';
 import { ProductRecorder } from './support/recorder.ts';
 

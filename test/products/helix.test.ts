@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
 import { resolveClasspath } from '../support/maven.ts';
-import { RECORDINGS_FOLDER } from '../support/products/scene.ts';
+import { RECORDINGS_FOLDER } from '../support/products/tree-fixture.ts';
 import { compileLauncher, startCommandJvm, type CommandJvm } from './support/command-jvm.ts';
 import { waitFor } from './support/processes.ts';
 import { ProductRecorder } from './support/recorder.ts';

@@ -9,7 +9,7 @@ import { listProblems } from '../support/products/problems.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import { BROKER_IDS, KRAFT_CONTROLLER_ID, KAFKA_VERSION, KafkaCluster, type KafkaProperties } from './kafka/cluster.ts';
 import { waitFor } from './support/processes.ts';
-import { getFindingByCode, listCommandsOfFinding, readLens, type ReadLensOptions } from './support/readings.ts';
+import { getFindingByCode, listCommandsOfFinding, readLens, type ReadLensOptions } from './support/read-lens.ts';
 import { ProductRecorder } from './support/recorder.ts';
 
 const ROOT = '/kafka';
@@ -171,7 +171,10 @@ test('a lost broker blocks deletions and reassignments to it, and an empty repla
   await deleteTopic('arriving');
   await kafka.runCommand(cancel?.replace('FILE', leavingPlan));
   await kafka.deleteTopic('leaving');
-  expect(getFindingByCode(await read(LATER), 'brokerGone').steps.map((step) => step.destructive)).toEqual([false, true]);
+  expect(getFindingByCode(await read(LATER), 'brokerGone').steps.map((step) => step.destructive)).toEqual([
+    false,
+    true,
+  ]);
   kafka.eraseData(3);
   await kafka.start(3);
   await waitUntilHealthy();
@@ -194,7 +197,9 @@ test('a failed log directory leaves a partition under-replicated and delays a de
   await waitForLastingProblems(['deletionSlow', 'underReplicated']);
   const report = await read(LATER);
   const [logDirs, reassignments] = listCommandsOfFinding(report, 'deletionSlow');
-  expect(await kafka.runCommand(listCommandsOfFinding(report, 'underReplicated')[0])).toContain('KafkaStorageException');
+  expect(await kafka.runCommand(listCommandsOfFinding(report, 'underReplicated')[0])).toContain(
+    'KafkaStorageException',
+  );
   expect(await kafka.runCommand(logDirs)).toContain('KafkaStorageException');
   expect(await kafka.runCommand(reassignments)).toContain('No partition reassignments');
   await recorder.record('disk-failed', []);
@@ -260,7 +265,9 @@ test('a migration to KRaft causes no warning or error', async () => {
     listeners: `CONTROLLER://${kafka.address(KRAFT_CONTROLLER_ID)}`,
   };
   const readJson = async (path: string) =>
-    JSON.parse(Buffer.from((await recorder.client.getData(`${ROOT}/${path}`)).data ?? []).toString()) as KafkaProperties;
+    JSON.parse(
+      Buffer.from((await recorder.client.getData(`${ROOT}/${path}`)).data ?? []).toString(),
+    ) as KafkaProperties;
   const file = kafka.writeProperties(KRAFT_CONTROLLER_ID, { ...controller, ...migrating });
   await kafka.runCommand(`kafka-storage.sh format --cluster-id=${(await readJson('cluster/id'))['id']} -c ${file}`);
   await kafka.start(KRAFT_CONTROLLER_ID, { ...controller, ...migrating });

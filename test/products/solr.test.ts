@@ -9,7 +9,7 @@ import { listProblems } from '../support/products/problems.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import { SOLR_CONFIG_FOLDER, SOLR_VERSION, SolrCloud } from './solr/cloud.ts';
 import { waitFor } from './support/processes.ts';
-import { getFindingByCode, listCommandsOfFinding, readLens, type ReadLensOptions } from './support/readings.ts';
+import { getFindingByCode, listCommandsOfFinding, readLens, type ReadLensOptions } from './support/read-lens.ts';
 import { ProductRecorder } from './support/recorder.ts';
 
 const ROOT = '/solr';

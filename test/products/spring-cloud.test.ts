@@ -4,8 +4,8 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
 import { resolveClasspath } from '../support/maven.ts';
 import { freePorts } from '../support/ports.ts';
-import { loadRecording } from '../support/products/scene.ts';
-import { findRecipesInTree, sceneToMemoryTree } from '../unit/services/coordination/report.ts';
+import { loadRecording } from '../support/products/tree-fixture.ts';
+import { findRecipesInTree, sceneToMemoryTree } from '../unit/features/coordination/service/finder-helpers.ts';
 import { compileLauncher, startCommandJvm, type CommandJvm } from './support/command-jvm.ts';
 import { ProductRecorder } from './support/recorder.ts';
 

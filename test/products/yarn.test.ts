@@ -7,7 +7,13 @@ import { OPEN_ACL } from '../../src/core/model/acl.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { freePort } from '../support/ports.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
-import { HADOOP_VERSION, readFindingCodes, readSuggestedCommands, startHadoop, type HadoopLauncher } from './hadoop/launcher.ts';
+import {
+  HADOOP_VERSION,
+  readFindingCodes,
+  readSuggestedCommands,
+  startHadoop,
+  type HadoopLauncher,
+} from './hadoop/launcher.ts';
 import { waitFor } from './support/processes.ts';
 import { ProductRecorder } from './support/recorder.ts';
 
@@ -121,7 +127,10 @@ test('a rolling restart under load causes no warning', async () => {
 test('stopping both ResourceManagers is an error', async () => {
   for (const id of ['rm2', 'rm1']) await stop(id);
   await record('stopped', ['noManager']);
-  expect(await readSuggestedCommands(recorder, 'noManager')).toEqual([GET_STATES, 'yarn --daemon start resourcemanager']);
+  expect(await readSuggestedCommands(recorder, 'noManager')).toEqual([
+    GET_STATES,
+    'yarn --daemon start resourcemanager',
+  ]);
   await start('rm1');
   await waitForStates('active', 'Failed');
   await recorder.waitForProblems([]);

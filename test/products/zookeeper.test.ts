@@ -13,7 +13,7 @@ import { DEFAULT_ALERT_RULES } from '../../src/features/health/core/rules/rules.
 import { createApacheLauncher } from '../support/apache.ts';
 import { resolveApacheClasspath, startApacheRelease, startApacheReleaseEnsemble } from '../support/apache-maven.ts';
 import { resolveClasspath } from '../support/maven.ts';
-import { runLiveCheckup } from '../support/monitoring/live-checkup.ts';
+import { runLiveCheckup } from '../support/health/live-checkup.ts';
 import { freePorts } from '../support/ports.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { startServers, type ServerGroupHandle } from '../support/server-group.ts';

@@ -5,7 +5,14 @@
 
 import type { Page } from 'playwright-core';
 import { en } from '../support/messages.ts';
-import { createAndOpenConnection, navigateToNode, selectNodeTab, pasteIntoEditor, getTreeRow, waitForEditorText } from '../e2e/support/workbench.ts';
+import {
+  createAndOpenConnection,
+  navigateToNode,
+  selectNodeTab,
+  pasteIntoEditor,
+  getTreeRow,
+  waitForEditorText,
+} from '../e2e/support/workbench.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 
 export interface ScreenContext {
@@ -79,7 +86,11 @@ const selectAll: Step = ({ page }) => page.getByRole('checkbox', { name: en.comm
 export const SCREENS: Readonly<Record<string, Readonly<Record<string, readonly Step[]>>>> = {
   views: {
     overview: [runCommand(view.overview.show), waitForVisibleText('holds it')],
-    health: [runCommand(en.health.view.health.show), clickButton(en.health.checkup.run), waitForVisibleText(/^Of \d+ points/)],
+    health: [
+      runCommand(en.health.view.health.show),
+      clickButton(en.health.checkup.run),
+      waitForVisibleText(/^Of \d+ points/),
+    ],
     rules: [clickButton(en.health.rules.open), waitForVisibleText(en.health.rules.about)],
     sessions: [runCommand(en.sessions.view.sessions.show), clickFirstRow],
     locks: [runCommand(en.coordination.view.locks.show), clickFirstRow],
@@ -189,10 +200,17 @@ export const SCREENS: Readonly<Record<string, Readonly<Record<string, readonly S
     health: [runCommand(en.health.view.health.show)],
     sessions: [runCommand(en.sessions.view.sessions.show), waitForVisibleText(en.sessions.setting.title)],
     locks: [runCommand(en.coordination.view.locks.show), waitForVisibleText(en.coordination.locks.title.noneUsual)],
-    services: [runCommand(en.coordination.view.services.show), waitForVisibleText(en.coordination.services.title.noneUsual)],
+    services: [
+      runCommand(en.coordination.view.services.show),
+      waitForVisibleText(en.coordination.services.title.noneUsual),
+    ],
     configuration: [runCommand(en.configuration.view.configuration.show)],
     space: [runCommand(en.search.view.space.show)],
-    lost: [({ bare }) => bare.servers[0]!.kill(), runCommand(view.overview.show), waitForVisibleText(en.status.verdict.singleDown)],
+    lost: [
+      ({ bare }) => bare.servers[0]!.kill(),
+      runCommand(view.overview.show),
+      waitForVisibleText(en.status.verdict.singleDown),
+    ],
     failing: [runCommand(en.lenses.view.products.show), ({ page }) => page.locator('.page .error-note').waitFor()],
   },
   lab: {

@@ -16,7 +16,7 @@ import { closeAppPages, openAppPage, type AppPage } from '../e2e/support/browser
 import { waitUntilConnected } from '../e2e/support/workbench.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
-import { createTreeOnServer } from '../support/products/scene.ts';
+import { createTreeOnServer } from '../support/products/tree-fixture.ts';
 import { BROKEN_TREES } from '../support/products/trees.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import { SCREENS, type ScreenContext } from './screens.ts';
@@ -38,7 +38,9 @@ const VARIANTS = SIZES.flatMap((size) =>
 );
 /** The variant in which the navigation steps run. */
 const DEFAULT_VARIANT = VARIANTS.at(-1)!;
-const SELECTED_VARIANTS = VARIANTS.filter(({ name }) => process.env['ZOOSCOPE_LOOKS']?.split(',').includes(name) ?? true);
+const SELECTED_VARIANTS = VARIANTS.filter(
+  ({ name }) => process.env['ZOOSCOPE_LOOKS']?.split(',').includes(name) ?? true,
+);
 /** The time for a screen to load its data after it appears. */
 const SETTLE_MS = 500;
 /** The time for the editor to highlight its text again after a theme change. */

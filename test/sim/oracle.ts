@@ -9,8 +9,8 @@ import { decodeTransaction } from '../../src/server/txn/transaction-codec.ts';
 import type { Transaction } from '../../src/server/txn/transaction.ts';
 import type { TreeReader } from '../../src/server/tree/tree-reader.ts';
 import { formatHexId } from '../../src/core/model/zxid.ts';
-import { ReferenceDataTree } from '../unit/ensemble/tree/simple-tree.ts';
-import { walkTree } from '../unit/ensemble/tree/walk.ts';
+import { ReferenceDataTree } from '../unit/server/tree/reference-tree.ts';
+import { walkTree } from '../unit/server/tree/walk.ts';
 
 /** Thrown when the server violates a guarantee. Any other error indicates a bug in the simulation. */
 export class InvariantViolation extends Error {
@@ -66,14 +66,18 @@ export class DurabilityOracle {
   verifyRecovery(tree: TreeReader, sessions: readonly bigint[], mismatches: number): void {
     const zxid = tree.lastZxid;
     if (zxid < this.lastAcknowledgedZxid)
-      throw new InvariantViolation(`a client was told of ${formatHexId(this.lastAcknowledgedZxid)}, but only ${formatHexId(zxid)} came back`);
+      throw new InvariantViolation(
+        `a client was told of ${formatHexId(this.lastAcknowledgedZxid)}, but only ${formatHexId(zxid)} came back`,
+      );
     if (zxid > BigInt(this.#transactions.length))
       throw new InvariantViolation(`${formatHexId(zxid)} came back, which was never written`);
     this.#transactions = this.#transactions.slice(0, Number(zxid));
     const { model, open, made: created } = this.#replay();
     for (const session of this.#acknowledgedSessions) {
       if (!created.has(session))
-        throw new InvariantViolation(`session ${formatHexId(session)} was given to a client, and its beginning is lost`);
+        throw new InvariantViolation(
+          `session ${formatHexId(session)} was given to a client, and its beginning is lost`,
+        );
     }
     try {
       expect(tree.digest).toBe(model.digest());

@@ -4,7 +4,7 @@
  */
 
 import { expect, test, vi } from 'vitest';
-import { ANY_VIOLATION, findViolationsBySeed } from './first-broken.ts';
+import { ANY_VIOLATION, findViolationsBySeed } from './find-violations.ts';
 
 vi.mock('../../src/core/base/checksum.ts', async (original) => ({ ...(await original<object>()), adler32: () => 1 }));
 

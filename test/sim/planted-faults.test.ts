@@ -1,7 +1,7 @@
 /** Checks that the simulation can fail at all: it must detect each of these deliberately injected faults. */
 
 import { describe, expect, test } from 'vitest';
-import { ANY_VIOLATION, findViolationsBySeed } from './first-broken.ts';
+import { ANY_VIOLATION, findViolationsBySeed } from './find-violations.ts';
 import { runStandaloneSimulation } from './world.ts';
 
 describe('the simulation detects', () => {
@@ -15,7 +15,9 @@ describe('the simulation detects', () => {
   });
 
   test('a recovery that trusts the data that a failed fsync left in the page cache', async () => {
-    expect((await findViolationsBySeed(600, { faults: { forgetsDoubt: true } }, ANY_VIOLATION)).size).toBeGreaterThan(0);
+    expect((await findViolationsBySeed(600, { faults: { forgetsDoubt: true } }, ANY_VIOLATION)).size).toBeGreaterThan(
+      0,
+    );
   });
 
   test('a deleted transaction log, because the server refuses to start and names the problem', async () => {

@@ -4,7 +4,7 @@
  */
 
 import { expect, test, vi } from 'vitest';
-import { findViolationsBySeed } from './first-broken.ts';
+import { findViolationsBySeed } from './find-violations.ts';
 
 vi.mock('../../src/server/log/log-format.ts', async (original) => ({
   ...(await original<object>()),

@@ -11,12 +11,12 @@ import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';
 import type { Connection, ConnectionEvents, ServerAddress, Transport } from '../../src/core/client/transport.ts';
 import type { ClientSocket, SocketHandler } from '../../src/server/clients/listener.ts';
 import { parseZooCfg } from '../../src/server/config/zoo-cfg.ts';
-import { StandaloneServer } from '../../src/server/server.ts';
+import { StandaloneServer } from '../../src/server/standalone-server.ts';
 import { ConnectionLostError, SessionExpiredError } from '../../src/core/model/errors.ts';
 import { nodeMessageDigests } from '../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../src/platform/runtime/node-gzip.ts';
-import type { RecipeDeps } from '../../src/core/recipes/client/steady.ts';
-import { FakeClock, flushPromises } from '../unit/client/fake-clock.ts';
+import type { RecipeDeps } from '../../src/core/recipes/client/retry.ts';
+import { FakeClock, flushPromises } from '../unit/core/client/fake-clock.ts';
 import type { SocketAcceptor } from './sim-client.ts';
 import { SimDisk } from './sim-disk.ts';
 
@@ -138,7 +138,11 @@ export class RecipesSimulation {
    *
    * @param verify Checks the final state, using its own session.
    */
-  async run(steps: number, actors: readonly RecipeActor[], verify: RecipeActor = () => Promise.resolve()): Promise<void> {
+  async run(
+    steps: number,
+    actors: readonly RecipeActor[],
+    verify: RecipeActor = () => Promise.resolve(),
+  ): Promise<void> {
     const starting = this.#start();
     while (this.#server === null && this.#failure === null) await this.#step();
     await starting;

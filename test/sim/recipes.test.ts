@@ -5,13 +5,13 @@
 
 import { expect, test, vi } from 'vitest';
 import { randomIntBelow } from '../../src/core/base/random.ts';
-import { decodeUtf8, encodeUtf8 } from '../../src/core/base/text.ts';
+import { decodeUtf8, encodeUtf8 } from '../../src/core/base/utf8.ts';
 import { addToCounter } from '../../src/core/recipes/client/counter.ts';
 import { joinElection, acquireLock } from '../../src/core/recipes/client/lock.ts';
-import type { Lock } from '../../src/core/recipes/client/place.ts';
+import type { Lock } from '../../src/core/recipes/client/lock-contender.ts';
 import { openQueue, type DistributedQueueEntry } from '../../src/core/recipes/client/queue.ts';
 import { registerService } from '../../src/core/recipes/client/registration.ts';
-import { retryOnConnectionLoss } from '../../src/core/recipes/client/steady.ts';
+import { retryOnConnectionLoss } from '../../src/core/recipes/client/retry.ts';
 import { pickForSuite } from '../support/soak.ts';
 import { RecipesSimulation, type RecipeActor } from './recipes-world.ts';
 
@@ -176,9 +176,16 @@ test('a counter applies each addition exactly once', async () => {
       await world.pause(20);
     };
     let counted = 0n;
-    await world.run(STEPS, [actor, actor, actor], async (parts) => void (counted = await addToCounter(parts, '/counter', 0n)));
+    await world.run(
+      STEPS,
+      [actor, actor, actor],
+      async (parts) => void (counted = await addToCounter(parts, '/counter', 0n)),
+    );
     // An addition whose session was lost may or may not have been applied.
-    expect(counted >= confirmed && counted <= confirmed + lost, `${counted} counted, ${confirmed} sure, ${lost} lost`).toBe(true);
+    expect(
+      counted >= confirmed && counted <= confirmed + lost,
+      `${counted} counted, ${confirmed} sure, ${lost} lost`,
+    ).toBe(true);
     expect(confirmed > 5n).toBe(true);
   });
 });

@@ -5,7 +5,7 @@
 
 import { randomIntBelow, type Random } from '../../src/core/base/random.ts';
 import type { ClientSocket, SocketHandler } from '../../src/server/clients/listener.ts';
-import { requestBody } from '../interop/server-conversation.ts';
+import { requestBody } from '../interop/server-scenario.ts';
 import { encodeConnectPayload, jute, parseReply } from '../support/raw-client.ts';
 import { InvariantViolation, type DurabilityOracle } from './oracle.ts';
 
@@ -72,7 +72,12 @@ export class SimClient {
     this.#connectSentMs = this.#nowMs();
     const { id = 0n, password = Buffer.alloc(16) } = this.#session ?? {};
     socket.sendFrame(
-      encodeConnectPayload({ timeoutMs: SESSION_TIMEOUT_MS, sessionId: id, password, lastZxidSeen: this.#lastZxidSeen }),
+      encodeConnectPayload({
+        timeoutMs: SESSION_TIMEOUT_MS,
+        sessionId: id,
+        password,
+        lastZxidSeen: this.#lastZxidSeen,
+      }),
     );
   }
 
@@ -118,7 +123,13 @@ export class SimClient {
           ),
         ];
       case 8:
-        return [14, requestBody.multi([1, requestBody.create(`/m${randomIntBelow(random, 5)}`, 'm')], [5, requestBody.setData('/', this.#createPayload())])];
+        return [
+          14,
+          requestBody.multi(
+            [1, requestBody.create(`/m${randomIntBelow(random, 5)}`, 'm')],
+            [5, requestBody.setData('/', this.#createPayload())],
+          ),
+        ];
       case 9:
         return [4, requestBody.read(path)];
       case 10:
@@ -158,7 +169,8 @@ export class SimClient {
     const timeoutMs = payload.readInt32BE(4);
     const id = payload.readBigInt64BE(8);
     if (timeoutMs > 0) {
-      if (this.#session !== null && this.#session.id !== id) throw new InvariantViolation('another session than asked for');
+      if (this.#session !== null && this.#session.id !== id)
+        throw new InvariantViolation('another session than asked for');
       this.#oracle.recordAcknowledgedSession(id);
       if (id !== this.#session?.id) this.#hasSentClose = false;
       this.#session = { id, password: Buffer.from(payload.subarray(20, 36)) };

@@ -123,7 +123,8 @@ export class SimDisk {
         this.onAppend(name, bytes);
         const at = end;
         end += bytes.length;
-        const writePrefix = (): void => file.write(at, bytes.subarray(0, randomIntBelow(this.#random, bytes.length + 1)));
+        const writePrefix = (): void =>
+          file.write(at, bytes.subarray(0, randomIntBelow(this.#random, bytes.length + 1)));
         return this.#enqueue(() => {
           if (this.full) {
             writePrefix();

@@ -18,26 +18,29 @@ const count = Number(process.env['ZOOSCOPE_SEEDS'] ?? pickForSuite({ regular: 12
 const PARTS = 4;
 const STEPS = 400;
 
-test.each(Array.from({ length: PARTS }, (_, part) => part))('a standalone server keeps its durability guarantees under crashes and disk faults (part %i)', async (part) => {
-  let crashes = 0;
-  let answers = 0;
-  let steps = 0;
-  const seeds =
-    onlySeed === undefined
-      ? Array.from({ length: Math.ceil(count / PARTS) }, (_, i) => part + 1 + i * PARTS)
-      : part === 0
-        ? [Number(onlySeed)]
-        : [];
-  for (const seed of seeds) {
-    const report = await runStandaloneSimulation({ seed, steps: STEPS });
-    crashes += report.crashes;
-    answers += report.answers;
-    steps += report.steps;
-  }
-  if (onlySeed !== undefined) return;
-  // Check that the runs had enough activity to be meaningful.
-  expect(crashes).toBeGreaterThan(seeds.length * 2);
-  expect(answers).toBeGreaterThan(seeds.length * 30);
-  expect(steps).toBe(seeds.length * STEPS);
-  console.log(`${seeds.length} seeds, ${steps} steps, ${crashes} crashes, ${answers} answers`);
-});
+test.each(Array.from({ length: PARTS }, (_, part) => part))(
+  'a standalone server keeps its durability guarantees under crashes and disk faults (part %i)',
+  async (part) => {
+    let crashes = 0;
+    let answers = 0;
+    let steps = 0;
+    const seeds =
+      onlySeed === undefined
+        ? Array.from({ length: Math.ceil(count / PARTS) }, (_, i) => part + 1 + i * PARTS)
+        : part === 0
+          ? [Number(onlySeed)]
+          : [];
+    for (const seed of seeds) {
+      const report = await runStandaloneSimulation({ seed, steps: STEPS });
+      crashes += report.crashes;
+      answers += report.answers;
+      steps += report.steps;
+    }
+    if (onlySeed !== undefined) return;
+    // Check that the runs had enough activity to be meaningful.
+    expect(crashes).toBeGreaterThan(seeds.length * 2);
+    expect(answers).toBeGreaterThan(seeds.length * 30);
+    expect(steps).toBe(seeds.length * STEPS);
+    console.log(`${seeds.length} seeds, ${steps} steps, ${crashes} crashes, ${answers} answers`);
+  },
+);

@@ -1,9 +1,9 @@
 /** Tests cases of undo that the randomized undo test does not generate, on the same simulated server. */
 
 import { expect, test } from 'vitest';
-import { encodeUtf8 } from '../../src/core/base/text.ts';
+import { encodeUtf8 } from '../../src/core/base/utf8.ts';
 import { CreateMode } from '../../src/core/model/create-mode.ts';
-import { toBytes } from '../unit/services/harness.ts';
+import { toBytes } from '../unit/app/service/service-harness.ts';
 import { ALICE_DIGEST_ID, BOB_DIGEST_ID, OPEN_ACL_TEXT, toAcl } from './undo/choices.ts';
 import { UndoSimulation } from './undo/world.ts';
 
@@ -38,7 +38,10 @@ test('the console warns before deleting an ephemeral znode, and its undo fails a
 });
 
 test('a znode whose ACL was masked is not recreated, and neither is a parent for its children', async () => {
-  const { world, newest, undo, paths } = await setUp({ '/t': `world:anyone:cdrw,${BOB_DIGEST_ID}:a`, '/t/a': OPEN_ACL_TEXT });
+  const { world, newest, undo, paths } = await setUp({
+    '/t': `world:anyone:cdrw,${BOB_DIGEST_ID}:a`,
+    '/t/a': OPEN_ACL_TEXT,
+  });
   await world.runConsole('deleteall /t');
   const operationId = await newest();
   const { entries } = await world.call('history.entries', { operationId, from: 0, count: 10 });
@@ -55,7 +58,11 @@ test('a save is refused if the znode has become unreadable', async () => {
 });
 
 test('a value that was damaged on disk is reported, and the other entries keep their numbers', async () => {
-  const { world, newest, undo, paths } = await setUp({ '/t': OPEN_ACL_TEXT, '/t/a': OPEN_ACL_TEXT, '/t/b': OPEN_ACL_TEXT });
+  const { world, newest, undo, paths } = await setUp({
+    '/t': OPEN_ACL_TEXT,
+    '/t/a': OPEN_ACL_TEXT,
+    '/t/b': OPEN_ACL_TEXT,
+  });
   await world.runConsole('deleteall /t');
   const operationId = await newest();
   const lines = world.transfer.history.files.get(`${operationId}.log`) as string[];
@@ -67,7 +74,11 @@ test('a value that was damaged on disk is reported, and the other entries keep t
 });
 
 test('a second undo does not repeat the entries that the first one restored', async () => {
-  const { world, newest, undo, paths } = await setUp({ '/t': OPEN_ACL_TEXT, '/t/a': OPEN_ACL_TEXT, '/t/b': OPEN_ACL_TEXT });
+  const { world, newest, undo, paths } = await setUp({
+    '/t': OPEN_ACL_TEXT,
+    '/t/a': OPEN_ACL_TEXT,
+    '/t/b': OPEN_ACL_TEXT,
+  });
   await world.runConsole('deleteall /t');
   const operationId = await newest();
   await undo(operationId, [0, 1]);

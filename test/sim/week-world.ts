@@ -10,15 +10,15 @@ import type { Connection, ConnectionEvents } from '../../src/core/client/transpo
 import type { CommandName, CommandParams, CommandResult } from '../../src/app/contract/contract.ts';
 import type { SocketHandler } from '../../src/server/clients/listener.ts';
 import { parseZooCfg } from '../../src/server/config/zoo-cfg.ts';
-import { StandaloneServer } from '../../src/server/server.ts';
+import { StandaloneServer } from '../../src/server/standalone-server.ts';
 import { createCallDispatcher } from '../../src/app/node/dispatcher.ts';
 import { nodeMessageDigests } from '../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../src/platform/runtime/node-gzip.ts';
 import type { LogFolder } from '../../src/app/service/ports.ts';
 import type { AppServices } from '../../src/app/service/services.ts';
-import { FakeClock, flushPromises } from '../unit/client/fake-clock.ts';
-import { createServiceHarness } from '../unit/services/harness.ts';
-import { createMemoryLogFolder, type MemoryLogFolder } from '../unit/services/memory-logs.ts';
+import { FakeClock, flushPromises } from '../unit/core/client/fake-clock.ts';
+import { createServiceHarness } from '../unit/app/service/service-harness.ts';
+import { createMemoryLogFolder, type MemoryLogFolder } from '../unit/app/service/memory-logs.ts';
 import type { SocketAcceptor } from './sim-client.ts';
 import { SimDisk } from './sim-disk.ts';
 import { createTestServices, type TestPorts } from '../support/features.ts';
@@ -198,7 +198,8 @@ export class LongRunSimulation {
   #connect(port: number, events: ConnectionEvents): Connection {
     let server: SocketHandler | null = null;
     let client: ConnectionEvents | null = events;
-    const defer = (action: () => void): void => void Promise.resolve().then(() => this.#connectionClosers.has(cut) && action());
+    const defer = (action: () => void): void =>
+      void Promise.resolve().then(() => this.#connectionClosers.has(cut) && action());
     const send = (bytes: Uint8Array, to: Pick<SocketHandler, 'onData'> | null): void => {
       const copy = bytes.slice();
       defer(() => (to === server || to === client ? to?.onData(copy) : undefined));

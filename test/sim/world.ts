@@ -7,7 +7,7 @@ import { randomIntBelow, createSeededRandom, type Random } from '../../src/core/
 import type { Clock } from '../../src/core/base/clock.ts';
 import { silentLogger } from '../../src/core/base/logger.ts';
 import { parseZooCfg } from '../../src/server/config/zoo-cfg.ts';
-import { StandaloneServer } from '../../src/server/server.ts';
+import { StandaloneServer } from '../../src/server/standalone-server.ts';
 import { nodeMessageDigests } from '../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../src/platform/runtime/node-gzip.ts';
 import { InvariantViolation, DurabilityOracle } from './oracle.ts';
@@ -160,7 +160,9 @@ class StandaloneSimulation {
     else if (roll < 960) this.#stepClient(serverProcess);
     else if (roll < 990)
       this.#clock.advance(
-        randomIntBelow(this.#random, 40) === 0 ? randomIntBelow(this.#random, 20 * TICK_MS) : randomIntBelow(this.#random, TICK_MS),
+        randomIntBelow(this.#random, 40) === 0
+          ? randomIntBelow(this.#random, 20 * TICK_MS)
+          : randomIntBelow(this.#random, TICK_MS),
       );
     else if (!this.#faultsStopped) this.#injectFault();
   }
@@ -239,7 +241,9 @@ class StandaloneSimulation {
         if (/ENOSPC|EIO/.test(String(error))) fail(error);
         else
           this.#failure =
-            error instanceof InvariantViolation ? error : new InvariantViolation(`it does not start again: ${String(error)}`);
+            error instanceof InvariantViolation
+              ? error
+              : new InvariantViolation(`it does not start again: ${String(error)}`);
       },
     );
   }
@@ -255,12 +259,16 @@ class StandaloneSimulation {
 }
 
 /** @throws InvariantViolation with the seed in its message if the server violates a guarantee. */
-export async function runStandaloneSimulation(options: StandaloneSimulationOptions): Promise<StandaloneSimulationReport> {
+export async function runStandaloneSimulation(
+  options: StandaloneSimulationOptions,
+): Promise<StandaloneSimulationReport> {
   try {
     return await new StandaloneSimulation(options).run();
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);
     const messageWithSeed = `seed ${options.seed} (again: ZOOSCOPE_SEED=${options.seed} npx vitest run test/sim/standalone.test.ts): ${message}`;
-    throw error instanceof InvariantViolation ? new InvariantViolation(messageWithSeed) : new Error(messageWithSeed, { cause: error });
+    throw error instanceof InvariantViolation
+      ? new InvariantViolation(messageWithSeed)
+      : new Error(messageWithSeed, { cause: error });
   }
 }

@@ -3,7 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { decodeUtf8 } from '../../src/core/base/text.ts';
+import { decodeUtf8 } from '../../src/core/base/utf8.ts';
 import type { Api } from '../../src/app/view/api/api-client.ts';
 import type { WebAppProcess } from '../e2e/support/app.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
@@ -11,7 +11,7 @@ import { createTemporaryDirectory } from '../support/process-guard.ts';
 const appDirectory = createTemporaryDirectory();
 // These modules read the variable when they are loaded.
 process.env['ZOOSCOPE_CLI'] = join(appDirectory, 'out', 'main', 'cli.js');
-const { spawnCli } = await import('../e2e/hosts-support.ts');
+const { spawnCli } = await import('../e2e/cli-process.ts');
 const { startWebApp } = await import('../e2e/support/app.ts');
 
 const WAIT_OPTIONS = { timeout: 30_000, interval: 100 };

@@ -49,13 +49,19 @@ export async function resolveApacheEngine(version: string): Promise<ServerEngine
   return { kind: 'apache', launcher: createApacheLauncher(await resolveApacheClasspath(version)) };
 }
 
-export async function startApacheRelease(version: string, options: TestStandaloneOptions = {}): Promise<ServerGroupHandle> {
+export async function startApacheRelease(
+  version: string,
+  options: TestStandaloneOptions = {},
+): Promise<ServerGroupHandle> {
   const { dataDir } = options;
   const member = { ...(await resolveApacheEngine(version)), ...(dataDir === undefined ? {} : { dataDir }) };
   return startServers({ ...toCommonGroupSpec(options), name: `Apache ${version}`, quorum: false, members: [member] });
 }
 
-export async function startApacheReleaseEnsemble(version: string, options: TestEnsembleOptions): Promise<ServerGroupHandle> {
+export async function startApacheReleaseEnsemble(
+  version: string,
+  options: TestEnsembleOptions,
+): Promise<ServerGroupHandle> {
   const members = createMemberSpecs(await resolveApacheEngine(version), options);
   return startServers({ ...toCommonGroupSpec(options), name: `Apache ${version} ensemble`, quorum: true, members });
 }

@@ -46,7 +46,10 @@ export function releaseHasChange(release: string, change: ApacheBehaviorChange):
   const { since } = APACHE_CHANGES[change];
   const [line, patch] = parseRelease(release);
   const firstReleases = since.map(parseRelease);
-  return firstReleases.some(([first, from]) => line === first && patch >= from) || firstReleases.every(([first]) => line > first);
+  return (
+    firstReleases.some(([first, from]) => line === first && patch >= from) ||
+    firstReleases.every(([first]) => line > first)
+  );
 }
 
 /** Returns the release line (major and minor version) as one comparable number, and the patch version. */

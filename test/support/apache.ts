@@ -104,7 +104,10 @@ export function startApacheEnsemble(options: TestEnsembleOptions): Promise<Serve
 }
 
 /** Returns one copy of `member` for each voter and then each observer, each with its own data directory. */
-export function createMemberSpecs(member: ServerGroupMemberSpec, options: TestEnsembleOptions): ServerGroupMemberSpec[] {
+export function createMemberSpecs(
+  member: ServerGroupMemberSpec,
+  options: TestEnsembleOptions,
+): ServerGroupMemberSpec[] {
   const count = options.servers + (options.observers ?? 0);
   return Array.from({ length: count }, (_, index) => {
     const dataDir = options.dataDirs?.[index];

@@ -67,7 +67,11 @@ export class TestCertificateAuthority {
   #count = 0;
 
   /** @param parent The CA that signs this CA's certificate. Without it, the certificate is self-signed. */
-  constructor(subject = '/O=Zooscope tests/CN=Authority', parent?: TestCertificateAuthority, keyType: KeyType = 'P-256') {
+  constructor(
+    subject = '/O=Zooscope tests/CN=Authority',
+    parent?: TestCertificateAuthority,
+    keyType: KeyType = 'P-256',
+  ) {
     this.directory = createTemporaryDirectory('zooscope-tls-');
     this.own =
       parent === undefined
@@ -112,11 +116,18 @@ export class TestCertificateAuthority {
    *
    * @param more Additional options for `openssl pkcs12`.
    */
-  pkcs12(certificate: TestCertificate, password: string, contents: 'key' | 'certificates', more: readonly string[] = []): string {
+  pkcs12(
+    certificate: TestCertificate,
+    password: string,
+    contents: 'key' | 'certificates',
+    more: readonly string[] = [],
+  ): string {
     this.#count++;
     const file = this.file(`store-${this.#count}.p12`);
     const source =
-      contents === 'key' ? ['-inkey', certificate.keyFile, '-in', certificate.certificateFile] : ['-nokeys', '-in', certificate.certificateFile];
+      contents === 'key'
+        ? ['-inkey', certificate.keyFile, '-in', certificate.certificateFile]
+        : ['-nokeys', '-in', certificate.certificateFile];
     this.openssl(['pkcs12', '-export', ...source, '-out', file, '-passout', `pass:${password}`, ...more]);
     return file;
   }

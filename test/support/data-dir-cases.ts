@@ -117,7 +117,9 @@ const LOG_DAMAGE = [
   define('a last log of zeros', 'fails confirmed logEmpty > repairedCopy', (files) =>
     files.write('log.100000031', Buffer.alloc(4_096)),
   ),
-  define('a last log with only a header', 'starts confirmed', (files) => files.write('log.100000031', encodeTxnLog([]))),
+  define('a last log with only a header', 'starts confirmed', (files) =>
+    files.write('log.100000031', encodeTxnLog([])),
+  ),
   define('a check outside a multi', 'fails confirmed checkEntry > resync repairedCopy', (files) =>
     files.append({ type: 13, path: '/app', version: 0 }),
   ),

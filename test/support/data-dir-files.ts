@@ -44,7 +44,11 @@ function encodeAnyTransaction({ header, body, digest }: Transaction): Uint8Array
 
 /** Encodes a transaction log with preallocated zeros after its entries. */
 export const encodeTxnLog = (txns: readonly Transaction[], zeros = 200_000): Buffer =>
-  Buffer.concat([encodeLogHeader(), ...txns.map((txn) => encodeLogEntry(encodeAnyTransaction(txn))), Buffer.alloc(zeros)]);
+  Buffer.concat([
+    encodeLogHeader(),
+    ...txns.map((txn) => encodeLogEntry(encodeAnyTransaction(txn))),
+    Buffer.alloc(zeros),
+  ]);
 
 /** Encodes a transaction log that belongs to another ensemble. */
 export const encodeForeignLog = (firstZxid: bigint, count: number, atMs = START_MS + 5): Buffer =>

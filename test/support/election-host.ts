@@ -6,7 +6,10 @@
 import { nodeClock } from '../../src/platform/runtime/node-clock.ts';
 import { NodeElectionNetwork } from '../../src/platform/server/node-election-network.ts';
 import type { Logger } from '../../src/core/base/logger.ts';
-import { ElectionStateMachine, type ElectionInput } from '../../src/server/replication/election/election-peer.ts';
+import {
+  ElectionStateMachine,
+  type ElectionInput,
+} from '../../src/server/replication/election/election-state-machine.ts';
 import type { ElectionOutcome } from '../../src/server/replication/election/election-effects.ts';
 import type { LocalHistoryState } from '../../src/server/replication/election/fast-leader-election.ts';
 import type { EnsembleMembership } from '../../src/server/replication/quorum/membership.ts';
@@ -61,7 +64,8 @@ export async function startElectionHost(options: ElectionHostOptions): Promise<E
   const step = (input: ElectionInput): void => {
     if (closed) return;
     if (input.kind === 'connected') opened.set(input.link, new ElectionFrameDecoder());
-    if (input.kind === 'data') heard.push(...(opened.get(input.link)?.push(input.bytes) ?? []).map(decodeElectionNotification));
+    if (input.kind === 'data')
+      heard.push(...(opened.get(input.link)?.push(input.bytes) ?? []).map(decodeElectionNotification));
     const { network: effects, outcome } = peer.step(input, nodeClock.monotonicMs());
     network.perform(effects);
     if (outcome !== null) outcomes.push(outcome);

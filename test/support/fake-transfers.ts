@@ -5,7 +5,11 @@ import type { AnyTransferJobSpec, TransferAction, TransferItem, TransferJob } fr
 const transferOptions = { ephemerals: false, acl: true };
 
 /** Returns a transfer job that is in progress. */
-export function createFakeTransferJob(jobId: string, work: AnyTransferJobSpec, overrides: Partial<TransferJob> = {}): TransferJob {
+export function createFakeTransferJob(
+  jobId: string,
+  work: AnyTransferJobSpec,
+  overrides: Partial<TransferJob> = {},
+): TransferJob {
   return {
     jobId,
     work,

@@ -4,7 +4,7 @@ import type { TreeRowStat } from '../../src/app/contract/nodes.ts';
 import type { InferOutput } from 'valibot';
 import type { Acl } from '../../src/core/model/acl.ts';
 import type { Stat } from '../../src/core/model/stat.ts';
-import { nodeName, parentPath, listPathsFromRoot } from '../../src/core/model/zpath.ts';
+import { nodeName, parentPath, listPathsFromRoot } from '../../src/core/model/znode-path.ts';
 
 export interface FakeZnode {
   data: Uint8Array<ArrayBuffer> | null;

@@ -110,7 +110,11 @@ class OneWayQueue {
   #stopped = false;
   held = false;
 
-  constructor(settings: ProxyLinkSettings, direction: FaultDirection, byteCounts: { toServer: number; toClient: number }) {
+  constructor(
+    settings: ProxyLinkSettings,
+    direction: FaultDirection,
+    byteCounts: { toServer: number; toClient: number },
+  ) {
     this.#settings = settings;
     this.#direction = direction;
     this.#byteCounts = byteCounts;

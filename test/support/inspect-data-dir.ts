@@ -3,14 +3,17 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { DataDirInspection } from '../../src/features/data-dir/contract.ts';
-import { createAppDataDirFileSystem } from '../../src/features/data-dir/node/app-data-disk.ts';
+import { createAppDataDirFileSystem } from '../../src/features/data-dir/node/app-data-dir-file-system.ts';
 import { DataDir } from '../../src/features/data-dir/core/data-dir.ts';
 
 export const NEVER_CANCELLED = { signal: new AbortController().signal };
 
 /** @param home The folder in which indexes are stored. */
 export async function openTestDataDir(home: string, path: string): Promise<DataDir> {
-  return DataDir.open(await createAppDataDirFileSystem(home).open(path, NEVER_CANCELLED.signal), NEVER_CANCELLED.signal);
+  return DataDir.open(
+    await createAppDataDirFileSystem(home).open(path, NEVER_CANCELLED.signal),
+    NEVER_CANCELLED.signal,
+  );
 }
 
 /**

@@ -172,7 +172,10 @@ export class FakeKeeperCluster {
   };
 }
 
-export async function startFakeKeeper(release: KeeperReleaseName, options: FakeKeeperOptions = {}): Promise<FakeKeeperCluster> {
+export async function startFakeKeeper(
+  release: KeeperReleaseName,
+  options: FakeKeeperOptions = {},
+): Promise<FakeKeeperCluster> {
   const { servers = 1, commands = DEFAULT_KEEPER_COMMANDS } = options;
   const cluster = new FakeKeeperCluster(KEEPER_RELEASES[release], await freePorts(servers), commands);
   await Promise.all(cluster.members.map((member) => member.start()));

@@ -3,7 +3,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { catalogs, type Messages } from '../../src/app/view/i18n/messages.ts';
-import type { TranslationOf } from '../../src/app/view/i18n/same.ts';
+import type { TranslationOf } from '../../src/app/view/i18n/message-types.ts';
 // This import brings in the namespaces that the features declare.
 import type {} from '../../src/hosts/renderer/features.ts';
 

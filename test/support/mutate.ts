@@ -50,7 +50,10 @@ function applyMutation(random: Random, bytes: Buffer<ArrayBuffer>, others: reado
       return Buffer.concat([bytes.subarray(0, at), other.subarray(randomIntBelow(random, other.length + 1))]);
     }
     default:
-      return Buffer.concat([bytes.subarray(0, at), bytes.subarray(Math.min(bytes.length, at + 1 + randomIntBelow(random, 8)))]);
+      return Buffer.concat([
+        bytes.subarray(0, at),
+        bytes.subarray(Math.min(bytes.length, at + 1 + randomIntBelow(random, 8))),
+      ]);
   }
 }
 
@@ -58,6 +61,8 @@ function applyMutation(random: Random, bytes: Buffer<ArrayBuffer>, others: reado
 export function addFuzzedLengthPrefix(random: Random, payload: Uint8Array): Buffer {
   const length = Buffer.alloc(4);
   const useWrongLength = randomIntBelow(random, 50) === 0;
-  length.writeInt32BE(useWrongLength ? (BOUNDARY_VALUES[randomIntBelow(random, BOUNDARY_VALUES.length)] as number) | 0 : payload.length);
+  length.writeInt32BE(
+    useWrongLength ? (BOUNDARY_VALUES[randomIntBelow(random, BOUNDARY_VALUES.length)] as number) | 0 : payload.length,
+  );
   return Buffer.concat([length, payload]);
 }

@@ -5,7 +5,7 @@
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
-import { queryProcessInfo } from '../../src/platform/processes/process-facts.ts';
+import { queryProcessInfo } from '../../src/platform/processes/process-info.ts';
 
 const POLL_MS = 2;
 const TIMEOUT_MS = 10_000;

@@ -11,7 +11,7 @@ import { ConnectRequest, SESSION_PASSWORD_BYTES } from '../../src/core/wire/reco
 import { RequestHeader } from '../../src/core/wire/records/headers.ts';
 import { formatServer } from '../../src/core/client/connect-string.ts';
 import { readHandshake } from '../../src/core/client/handshake.ts';
-import { MAX_HANDSHAKE_FRAME_BYTES, describeNonZooKeeperPeer } from '../../src/core/client/link.ts';
+import { MAX_HANDSHAKE_FRAME_BYTES, describeNonZooKeeperPeer } from '../../src/core/client/framed-connection.ts';
 import { runOneShotRequest, type OneShotOptions } from '../../src/core/client/one-shot.ts';
 import type { ServerAddress, Transport } from '../../src/core/client/transport.ts';
 

@@ -76,7 +76,10 @@ export async function prepareReconfigurableEnsemble({
       ...config,
     };
     const dynamic = join(home, 'zoo.cfg.dynamic');
-    writeFileSync(dynamic, `${known.map((one) => formatServerLine(one, one > members ? newcomer : 'participant')).join('\n')}\n`);
+    writeFileSync(
+      dynamic,
+      `${known.map((one) => formatServerLine(one, one > members ? newcomer : 'participant')).join('\n')}\n`,
+    );
     const configFile = join(home, 'zoo.cfg');
     writeFileSync(
       configFile,

@@ -85,7 +85,9 @@ export async function startServers(spec: ServerGroupSpec): Promise<ServerGroupHa
   try {
     const membersWithPorts = await withPorts(spec.members);
     const servers = await Promise.all(
-      membersWithPorts.map(async (one) => prepareServer(spec, one, spec.quorum ? await serverLines(spec, one, membersWithPorts) : [], directory)),
+      membersWithPorts.map(async (one) =>
+        prepareServer(spec, one, spec.quorum ? await serverLines(spec, one, membersWithPorts) : [], directory),
+      ),
     );
     const group = createGroupHandle(spec.name, servers, directory);
     try {
@@ -116,7 +118,11 @@ async function withPorts(members: readonly ServerGroupMemberSpec[]): Promise<Mem
  * its initial election message would announce its real address, and peers would connect back past the proxy. Peers
  * ignore a wildcard address.
  */
-function serverLines({ between }: ServerGroupSpec, from: MemberWithPorts, all: readonly MemberWithPorts[]): Promise<string[]> {
+function serverLines(
+  { between }: ServerGroupSpec,
+  from: MemberWithPorts,
+  all: readonly MemberWithPorts[],
+): Promise<string[]> {
   return Promise.all(
     all.map(async ({ id, member, quorumPort, electionPort }) => {
       const role = member.observer === true ? ':observer' : '';
@@ -128,7 +134,12 @@ function serverLines({ between }: ServerGroupSpec, from: MemberWithPorts, all: r
   );
 }
 
-function prepareServer(spec: ServerGroupSpec, withPorts: MemberWithPorts, serverLines: readonly string[], directory: string): ServerHandle {
+function prepareServer(
+  spec: ServerGroupSpec,
+  withPorts: MemberWithPorts,
+  serverLines: readonly string[],
+  directory: string,
+): ServerHandle {
   const { member, id, clientPort } = withPorts;
   const home = join(directory, `server-${id}`);
   const dataDir = member.dataDir ?? join(home, 'data');

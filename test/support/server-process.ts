@@ -7,7 +7,7 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { closeSync, openSync, readFileSync, existsSync } from 'node:fs';
 import { once } from 'node:events';
-import { pauseProcess } from './paused.ts';
+import { pauseProcess } from './pause-process.ts';
 import { guardProcess } from './process-guard.ts';
 import { sendFourLetterCommand } from './raw-client.ts';
 

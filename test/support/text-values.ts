@@ -6,7 +6,7 @@
 import { deflateSync, gzipSync } from 'node:zlib';
 import { randomIntBelow, createSeededRandom, type Random } from '../../src/core/base/random.ts';
 import type { ValueLayerName } from '../../src/core/values/layers.ts';
-import { encodeValueLayers, decodeValueLayers } from '../../src/core/values/open-value.ts';
+import { encodeValueLayers, decodeValueLayers } from '../../src/core/values/decode-value.ts';
 
 export interface TextValueSample {
   readonly title: string;

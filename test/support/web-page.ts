@@ -1,7 +1,12 @@
 /** Logs in to the web host in the same way as a browser and the UI page do. */
 
 import { WebSocket } from 'ws';
-import { ENTRY_CODE_HASH_PREFIX, KEY_EXCHANGE_URL_PATH, WEBSOCKET_URL_PATH, formatBearerHeader } from '../../src/app/contract/wire-api.ts';
+import {
+  ENTRY_CODE_HASH_PREFIX,
+  KEY_EXCHANGE_URL_PATH,
+  WEBSOCKET_URL_PATH,
+  formatBearerHeader,
+} from '../../src/app/contract/wire-api.ts';
 import type { WebSocketLinkOptions } from '../../src/app/view/api/websocket-link.ts';
 
 /** The credentials that a browser holds after it has opened the URL that the web host printed. */
@@ -18,7 +23,9 @@ export async function logInToWebHost(address: string): Promise<WebCredentials> {
   const redirect = await fetch(address, { redirect: 'manual' });
   const cookie = (redirect.headers.get('set-cookie') ?? '').split(';')[0] ?? '';
   const code = new URL(redirect.headers.get('location') ?? '', origin).hash.slice(ENTRY_CODE_HASH_PREFIX.length);
-  const response = await fetch(`${origin}${KEY_EXCHANGE_URL_PATH}`, { headers: { cookie, authorization: formatBearerHeader(code) } });
+  const response = await fetch(`${origin}${KEY_EXCHANGE_URL_PATH}`, {
+    headers: { cookie, authorization: formatBearerHeader(code) },
+  });
   if (response.status !== 200) throw new TypeError(`no key: ${response.status}`);
   return { cookie, key: await response.text() };
 }

@@ -11,7 +11,8 @@ const { checkTidy } = (await import(script)) as { checkTidy(root: string): { pro
 const findProblems = (files: Files): string[] => checkTidy(createTempWorkspace(files)).problems;
 const runScript = (files: Files) => runCheckScript('check-tidy.mjs', createTempWorkspace(files));
 
-const generateFunction = (lines: number): string => `export function long(): void {\n${'  void 0;\n'.repeat(lines - 2)}}\n`;
+const generateFunction = (lines: number): string =>
+  `export function long(): void {\n${'  void 0;\n'.repeat(lines - 2)}}\n`;
 
 describe('check-tidy', () => {
   test('accepts sources that are exactly at the limits', () => {

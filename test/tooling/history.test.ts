@@ -2,7 +2,12 @@
 
 import { describe, expect, test } from 'vitest';
 import { randomIntBelow, createSeededRandom, type Random } from '../../src/core/base/random.ts';
-import { findLinearizabilityViolation, type RegisterAction, type RegisterOperation, type RegisterState } from '../support/history/linearise.ts';
+import {
+  findLinearizabilityViolation,
+  type RegisterAction,
+  type RegisterOperation,
+  type RegisterState,
+} from '../support/history/linearise.ts';
 import { findOrderViolations, type CompletedRequest } from '../support/history/orders.ts';
 import { findEphemeralViolations, type ChildListingRecord } from '../support/history/presence.ts';
 
@@ -47,17 +52,35 @@ describe('the linearizability checker accepts', () => {
     ],
     [
       'overlapping, answered the other way round',
-      [op('a', 0, 10, successfulWrite('x', 2)), op('b', 1, 9, successfulWrite('y', 1)), op('c', 11, 12, readResult(2, 'x'))],
+      [
+        op('a', 0, 10, successfulWrite('x', 2)),
+        op('b', 1, 9, successfulWrite('y', 1)),
+        op('c', 11, 12, readResult(2, 'x')),
+      ],
     ],
     [
       'a read beside a write sees either',
-      [op('a', 0, 10, successfulWrite('x', 1)), op('b', 1, 2, readResult(0, 'start')), op('b', 3, 4, readResult(1, 'x'))],
+      [
+        op('a', 0, 10, successfulWrite('x', 1)),
+        op('b', 1, 2, readResult(0, 'start')),
+        op('b', 3, 4, readResult(1, 'x')),
+      ],
     ],
-    ['a lost connection: it took effect', [op('a', 0, Infinity, indeterminateWrite('x')), op('b', 5, 6, readResult(1, 'x'))]],
-    ['a lost connection: it did not', [op('a', 0, Infinity, indeterminateWrite('x')), op('b', 5, 6, readResult(0, 'start'))]],
+    [
+      'a lost connection: it took effect',
+      [op('a', 0, Infinity, indeterminateWrite('x')), op('b', 5, 6, readResult(1, 'x'))],
+    ],
+    [
+      'a lost connection: it did not',
+      [op('a', 0, Infinity, indeterminateWrite('x')), op('b', 5, 6, readResult(0, 'start'))],
+    ],
     [
       'a lost connection: it took effect late',
-      [op('a', 0, Infinity, indeterminateWrite('x')), op('b', 5, 6, readResult(0, 'start')), op('b', 7, 8, readResult(1, 'x'))],
+      [
+        op('a', 0, Infinity, indeterminateWrite('x')),
+        op('b', 5, 6, readResult(0, 'start')),
+        op('b', 7, 8, readResult(1, 'x')),
+      ],
     ],
     [
       'two that nobody saw, and a version that shows one of them',
@@ -78,26 +101,54 @@ describe('the linearizability checker rejects', () => {
     ['a stale read behind a sync', [op('a', 0, 1, successfulWrite('x', 1)), op('b', 2, 3, readResult(0, 'start'))]],
     [
       'a read that goes back',
-      [op('a', 0, 10, successfulWrite('x', 1)), op('b', 1, 2, readResult(1, 'x')), op('c', 3, 4, readResult(0, 'start'))],
+      [
+        op('a', 0, 10, successfulWrite('x', 1)),
+        op('b', 1, 2, readResult(1, 'x')),
+        op('c', 3, 4, readResult(0, 'start')),
+      ],
     ],
     ['a lost write', [op('a', 0, 1, successfulWrite('x', 1)), op('b', 2, 3, successfulWrite('y', 1))]],
     [
       'a lost write, told by a later read',
-      [op('a', 0, 1, successfulWrite('x', 1)), op('b', 2, 3, successfulWrite('y', 2)), op('c', 4, 5, readResult(1, 'x'))],
+      [
+        op('a', 0, 1, successfulWrite('x', 1)),
+        op('b', 2, 3, successfulWrite('y', 2)),
+        op('c', 4, 5, readResult(1, 'x')),
+      ],
     ],
-    ['writes in another order than the clock', [op('a', 0, 1, successfulWrite('x', 2)), op('b', 2, 3, successfulWrite('y', 1))]],
+    [
+      'writes in another order than the clock',
+      [op('a', 0, 1, successfulWrite('x', 2)), op('b', 2, 3, successfulWrite('y', 1))],
+    ],
     ['one write twice', [op('a', 0, 1, successfulWrite('x', 1)), op('b', 2, 3, readResult(2, 'x'))]],
     [
       'an unknown write twice',
-      [op('a', 0, Infinity, indeterminateWrite('x')), op('b', 2, 3, readResult(1, 'x')), op('b', 4, 5, readResult(2, 'x'))],
+      [
+        op('a', 0, Infinity, indeterminateWrite('x')),
+        op('b', 2, 3, readResult(1, 'x')),
+        op('b', 4, 5, readResult(2, 'x')),
+      ],
     ],
     ['a value that nobody wrote', [op('b', 2, 3, readResult(1, 'ghost'))]],
-    ['an unknown write before it was called', [op('b', 0, 1, readResult(1, 'x')), op('a', 2, Infinity, indeterminateWrite('x'))]],
-    ['a conditional write over another version', [op('a', 0, 1, successfulWrite('x', 1)), op('b', 2, 3, successfulWrite('y', 2, 0))]],
-    ['a refusal though the version was right', [op('a', 0, 1, successfulWrite('x', 1)), op('b', 2, 3, rejectedWrite('y', 1))]],
+    [
+      'an unknown write before it was called',
+      [op('b', 0, 1, readResult(1, 'x')), op('a', 2, Infinity, indeterminateWrite('x'))],
+    ],
+    [
+      'a conditional write over another version',
+      [op('a', 0, 1, successfulWrite('x', 1)), op('b', 2, 3, successfulWrite('y', 2, 0))],
+    ],
+    [
+      'a refusal though the version was right',
+      [op('a', 0, 1, successfulWrite('x', 1)), op('b', 2, 3, rejectedWrite('y', 1))],
+    ],
     [
       'an unknown conditional write that could not take effect',
-      [op('a', 0, 1, successfulWrite('x', 1)), op('b', 2, Infinity, indeterminateWrite('y', 0)), op('c', 4, 5, readResult(2, 'y'))],
+      [
+        op('a', 0, 1, successfulWrite('x', 1)),
+        op('b', 2, Infinity, indeterminateWrite('y', 0)),
+        op('c', 4, 5, readResult(2, 'y')),
+      ],
     ],
   ])('%s', (_name, generateHistory) => {
     expect(findLinearizabilityViolation(INITIAL_REGISTER, generateHistory)).toMatch(/none of these can be next/);
@@ -242,7 +293,11 @@ describe('the checker of the order across znodes', () => {
       /are the same/,
       [createReply('a', 0, 5, 4n, 'write', 1, '/b'), createReply('b', 2, 3, 4n, 'write', 1)],
     ],
-    ['one version made twice', /are the same/, [createReply('a', 0, 5, 4n, 'write', 1), createReply('b', 2, 3, 5n, 'write', 1)]],
+    [
+      'one version made twice',
+      /are the same/,
+      [createReply('a', 0, 5, 4n, 'write', 1), createReply('b', 2, 3, 5n, 'write', 1)],
+    ],
     [
       'a client that goes back in time',
       /an older state/,

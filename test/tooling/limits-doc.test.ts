@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { MAX_CONNECTION_FILE_BYTES, MAX_CONNECTIONS_PER_FILE } from '../../src/app/contract/connection-files.ts';
 import { DEFAULT_MAX_IN_FLIGHT, DEFAULT_MAX_QUEUED_REQUESTS } from '../../src/core/client/engine.ts';
 import { DEFAULT_MAX_COMMAND_RESPONSE_BYTES } from '../../src/core/client/four-letter.ts';
-import { MAX_REPLY_BYTES } from '../../src/core/client/link.ts';
+import { MAX_REPLY_BYTES } from '../../src/core/client/framed-connection.ts';
 import { MAX_CONSOLE_LINES } from '../../src/features/console/contract.ts';
 import { MAX_EVENT_FEED_ENTRIES, MAX_REQUEST_LOG_ENTRIES } from '../../src/app/contract/watches.ts';
 import { MAX_RENDERER_FRAME_BYTES } from '../../src/app/contract/wire-api.ts';
@@ -15,44 +15,55 @@ import { LENS_READ_BUDGETS, type LensReadBudget } from '../../src/features/lense
 import { MAX_LENS_FILE_BYTES, MAX_LENS_FILES } from '../../src/features/lenses/node/lens-folder.ts';
 import { MAX_CONNECT_STRING_LENGTH } from '../../src/core/model/connect-string.ts';
 import { MAX_DELETION_RUNS } from '../../src/features/data-dir/core/log/deletion-runs.ts';
-import { MAX_SESSION_UNDO_NODES } from '../../src/features/data-dir/core/put-back.ts';
+import { MAX_SESSION_UNDO_NODES } from '../../src/features/data-dir/core/undo-session.ts';
 import { MAX_OPEN_CONNECTIONS } from '../../src/app/service/connections/connections-service.ts';
 import { MAX_CHILDREN_FOR_COMPLETION } from '../../src/features/console/service/completer.ts';
-import { MAX_PLANNED_DELETIONS } from '../../src/features/console/service/writing/many-nodes.ts';
-import { MAX_RECIPE_FIND_REQUESTS } from '../../src/features/coordination/service/finder.ts';
+import { MAX_PLANNED_DELETIONS } from '../../src/features/console/service/writing/subtree-jobs.ts';
+import { MAX_RECIPE_FIND_REQUESTS } from '../../src/features/coordination/service/recipe-finder.ts';
 import { MAX_BULK_EDIT_BYTES, MAX_BULK_EDIT_NODES } from '../../src/features/bulk-edit/contract.ts';
 import { MAX_SEARCH_HITS } from '../../src/features/search/contract.ts';
 import { MAX_FILTER_LENGTH } from '../../src/core/filter/parse-filter.ts';
 import { MAX_HEALTH_EVENTS } from '../../src/features/health/core/history/timeline.ts';
-import { MAX_PATH_RULES, MAX_ALERT_RECEIVERS, MAX_RULES_FILE_BYTES } from '../../src/features/health/core/rules/rules-file.ts';
+import {
+  MAX_PATH_RULES,
+  MAX_ALERT_RECEIVERS,
+  MAX_RULES_FILE_BYTES,
+} from '../../src/features/health/core/rules/rules-file.ts';
 import { MAX_NODES_PER_PATH_RULE } from '../../src/features/health/service/path-rules.ts';
 import { MAX_LISTED_QUOTA_NODES } from '../../src/features/quotas/service/quota-handlers.ts';
 import { MAX_SPACE_SAMPLE_NODES } from '../../src/features/search/service/sample-space.ts';
-import { MAX_CONCURRENT_SCANS } from '../../src/features/search/service/walks.ts';
-import { MAX_FOUND_RECIPES } from '../../src/features/coordination/service/search.ts';
+import { MAX_CONCURRENT_SCANS } from '../../src/features/search/service/scan-service.ts';
+import { MAX_FOUND_RECIPES } from '../../src/features/coordination/service/full-scan.ts';
 import { MAX_HISTORY_BYTES, MAX_HISTORY_OPERATIONS } from '../../src/app/service/history/journal.ts';
 import { MAX_EVENTS_FILE_BYTES } from '../../src/features/lab/core/timeline/events-file.ts';
-import { MAX_RECENT_LAB_EVENTS, MAX_OLDER_ENSEMBLE_EVENTS } from '../../src/features/lab/core/timeline/kept-events.ts';
+import {
+  MAX_RECENT_LAB_EVENTS,
+  MAX_OLDER_ENSEMBLE_EVENTS,
+} from '../../src/features/lab/core/timeline/event-retention.ts';
 import { MAX_LAB_SCRIPT_CHARS } from '../../src/features/lab/core/script/parse.ts';
 import { MAX_LAB_ACTORS } from '../../src/features/lab/service/steps/actors.ts';
 import { MAX_LAB_MEMBERS } from '../../src/features/lab/service/steps/faults.ts';
-import { MAX_LOCAL_ENSEMBLES } from '../../src/features/local-ensemble/service/local-ensembles.ts';
+import { MAX_LOCAL_ENSEMBLES } from '../../src/features/local-ensemble/service/local-ensemble-service.ts';
 import { MAX_RENAME_NODES } from '../../src/app/service/nodes/rename.ts';
 import { MAX_REPORTED_SESSIONS } from '../../src/features/sessions/service/report.ts';
 import { MAX_OPEN_FILES } from '../../src/app/service/sources/opened-files.ts';
 import { MAX_JOB_ITEMS } from '../../src/app/service/jobs/job-items.ts';
-import { MAX_RUNNING_JOBS } from '../../src/app/service/jobs/transfer-service.ts';
+import { MAX_RUNNING_JOBS } from '../../src/app/service/jobs/job-service.ts';
 import { MAX_USER_WATCHES } from '../../src/app/service/watches/watches-service.ts';
 import { MAX_INDEXED_NODES } from '../../src/core/transfer/format/index-file.ts';
-import { MAX_IN_MEMORY_EXPORT_BYTES } from '../../src/core/transfer/foreign/bytes.ts';
-import { MAX_REQUEST_WINDOW } from '../../src/core/transfer/pace.ts';
-import { MAX_VALUE_LAYERS, MAX_BULK_DECODED_VALUE_BYTES, MAX_DECODED_VALUE_BYTES } from '../../src/core/values/open-value.ts';
+import { MAX_IN_MEMORY_EXPORT_BYTES } from '../../src/core/transfer/third-party/bytes.ts';
+import { MAX_REQUEST_WINDOW } from '../../src/core/transfer/concurrency-limiter.ts';
+import {
+  MAX_VALUE_LAYERS,
+  MAX_BULK_DECODED_VALUE_BYTES,
+  MAX_DECODED_VALUE_BYTES,
+} from '../../src/core/values/decode-value.ts';
 import { MAX_BINARY_DECODE_BYTES } from '../../src/core/values/readers.ts';
 import { MAX_DECODE_DEPTH } from '../../src/core/values/readers/reader.ts';
 import { MAX_PREVIEW_DECODED_BYTES } from '../../src/features/bulk-edit/view/preview-rows.ts';
 import { MAX_JSON_TABLE_TEXT_LENGTH } from '../../src/app/view/editor/value/json-tables.ts';
 import { MAX_DELETE_PREVIEW_NODES } from '../../src/app/view/stores/node-jobs.ts';
-import { DEFAULT_CONFIG_NODE_LIMIT } from '../../src/features/configuration/view/setting-reading.ts';
+import { DEFAULT_CONFIG_NODE_LIMIT } from '../../src/features/configuration/view/config-loader.ts';
 import { DEFAULT_JUTE_MAX_BUFFER } from '../../src/core/wire/framing.ts';
 import { MAX_ACL_SCAN_GROUPS, MAX_ACL_SCAN_NODES } from '../../src/app/contract/acl-editor.ts';
 import { MAX_CONCURRENT_ACL_SCANS } from '../../src/app/service/acl/acl-editor-handlers.ts';
@@ -120,7 +131,9 @@ const LIMITS: Readonly<Record<string, string>> = {
   'what a window sends the app at once, such as a value': formatMebibytes(MAX_RENDERER_FRAME_BYTES),
   'sessions that are listed': formatNumber(MAX_REPORTED_SESSIONS),
   History: `${formatMebibytes(MAX_HISTORY_BYTES)}, ${formatNumber(MAX_HISTORY_OPERATIONS)} operations`,
-  'rows of the feed, and of the requests, of one connection': formatNumber(Math.max(MAX_EVENT_FEED_ENTRIES, MAX_REQUEST_LOG_ENTRIES)),
+  'rows of the feed, and of the requests, of one connection': formatNumber(
+    Math.max(MAX_EVENT_FEED_ENTRIES, MAX_REQUEST_LOG_ENTRIES),
+  ),
   'connect string': `${formatNumber(MAX_CONNECT_STRING_LENGTH)} characters`,
   request: `${formatNumber(DEFAULT_JUTE_MAX_BUFFER)} bytes, or the connection's \`jute.maxbuffer\``,
   "reply, such as the names of a node's children": formatMebibytes(MAX_REPLY_BYTES),

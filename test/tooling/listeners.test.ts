@@ -19,6 +19,6 @@ test('only listenExclusively binds TCP ports', () => {
   expect(binding.sort()).toEqual([
     'src/platform/files/instance-lock.ts',
     'src/platform/network/listen-exclusively.ts',
-    'src/platform/routes/ssh/ask-door.ts',
+    'src/platform/routes/ssh/askpass-listener.ts',
   ]);
 });

@@ -10,7 +10,14 @@ import { locateAppFiles } from '../../src/app/node/app-files.ts';
 import { parseCliArguments } from '../../src/hosts/cli/command-line.ts';
 import { en } from '../support/messages.ts';
 import { findExpectationKey, MANUAL_EXPECTATIONS } from '../support/manual/expected.ts';
-import { MANUAL_CODE_BLOCKS, extractShellCommands, MANUAL_PAGES, REPOSITORY_ROOT, listCodeSpans, readMarkdownTokens } from '../support/manual/pages.ts';
+import {
+  MANUAL_CODE_BLOCKS,
+  extractShellCommands,
+  MANUAL_PAGES,
+  REPOSITORY_ROOT,
+  listCodeSpans,
+  readMarkdownTokens,
+} from '../support/manual/pages.ts';
 
 const COMMANDS = MANUAL_CODE_BLOCKS.flatMap(extractShellCommands);
 
@@ -62,10 +69,14 @@ test('every code block has a language, every example command has an expectation,
     COMMANDS.filter(({ line, prints }) => {
       const row = MANUAL_EXPECTATIONS[findExpectationKey(line) ?? ''];
       if (row === undefined) return true;
-      return 'why' in row ? !existsSync(join(REPOSITORY_ROOT, row.by ?? '')) : row.says === undefined && prints.length === 0;
+      return 'why' in row
+        ? !existsSync(join(REPOSITORY_ROOT, row.by ?? ''))
+        : row.says === undefined && prints.length === 0;
     }),
   ).toEqual([]);
-  expect(Object.keys(MANUAL_EXPECTATIONS).filter((key) => !COMMANDS.some(({ line }) => findExpectationKey(line) === key))).toEqual([]);
+  expect(
+    Object.keys(MANUAL_EXPECTATIONS).filter((key) => !COMMANDS.some(({ line }) => findExpectationKey(line) === key)),
+  ).toEqual([]);
 });
 
 test('every example command parses exactly as it is written', () => {
@@ -73,12 +84,17 @@ test('every example command parses exactly as it is written', () => {
   expect(calls.length).toBeGreaterThan(50);
   for (const call of calls)
     expect
-      .soft(getParserOutput(call.match(/'.*?'|".*?"|\S+/g)!.map((word) => word.replace(/^(['"])(.*)\1$/, '$2'))).err, call)
+      .soft(
+        getParserOutput(call.match(/'.*?'|".*?"|\S+/g)!.map((word) => word.replace(/^(['"])(.*)\1$/, '$2'))).err,
+        call,
+      )
       .toBe('');
 });
 
 test('every option in an inline command or synopsis exists for that command', () => {
-  const synopses = MANUAL_CODE_BLOCKS.filter(({ language }) => language === 'synopsis').flatMap(({ text }) => text.split('\n'));
+  const synopses = MANUAL_CODE_BLOCKS.filter(({ language }) => language === 'synopsis').flatMap(({ text }) =>
+    text.split('\n'),
+  );
   for (const line of [...MANUAL_PAGES.flatMap(listCodeSpans), ...synopses]) {
     // `zooscope server` parses its own arguments, so it is excluded.
     const subcommand = /^zooscope (?!server)(connections \w+|\w+)/.exec(line)?.[1];
@@ -98,5 +114,7 @@ test('the names of buttons and menu items that open a dialog match the UI', () =
 });
 
 test('the install instructions use the tarball name of the current version', () => {
-  expect(listCodeSpans('docs/install.md')).toContain(`npm install --global zooscope-${locateAppFiles(REPOSITORY_ROOT).version}.tgz`);
+  expect(listCodeSpans('docs/install.md')).toContain(
+    `npm install --global zooscope-${locateAppFiles(REPOSITORY_ROOT).version}.tgz`,
+  );
 });

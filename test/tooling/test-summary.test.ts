@@ -38,7 +38,10 @@ describe('retries', () => {
   test('only failed server and browser files are retried', () => {
     const suites = ['unit', 'unit-isolated', 'extended', 'smoke', 'interop', 'e2e'];
     const files = suites.map((suite) => createFileResult(suite, { one: 'failed' }, { suite }));
-    expect(selectFilesToRetry(createRun(...files, createFileResult('fine', { one: 'passed' })))).toEqual(['interop', 'e2e']);
+    expect(selectFilesToRetry(createRun(...files, createFileResult('fine', { one: 'passed' })))).toEqual([
+      'interop',
+      'e2e',
+    ]);
   });
 
   test('nothing is retried when more than eight files fail', () => {
@@ -51,7 +54,10 @@ describe('retries', () => {
       createFileResult('a', { stable: 'passed', racy: 'failed' }),
       createFileResult('hook', { any: 'skipped' }, { errors: ['no server'] }),
     );
-    const retry = createRun(createFileResult('a', { stable: 'passed', racy: 'passed' }), createFileResult('hook', { any: 'passed' }));
+    const retry = createRun(
+      createFileResult('a', { stable: 'passed', racy: 'passed' }),
+      createFileResult('hook', { any: 'passed' }),
+    );
     const { lines, passed } = summarizeRun(mergeRetry(first, retry));
     expect(lines.slice(-3)).toEqual([
       'flaky (passed on retry): a > racy',
@@ -80,18 +86,25 @@ describe('retries', () => {
 
 describe('the summary', () => {
   test('a failed check counts as a failure', () => {
-    expect(summarizeRun({ run: createRun(createFileResult('a', { one: 'passed', two: 'skipped' })) }, ['lint'])).toMatchObject({
+    expect(
+      summarizeRun({ run: createRun(createFileResult('a', { one: 'passed', two: 'skipped' })) }, ['lint']),
+    ).toMatchObject({
       passed: false,
       last: 'tests: 1 passed, 1 failed, 1 skipped',
     });
   });
 
   test('a run without tests fails', () => {
-    expect(summarizeRun({ run: createRun() })).toMatchObject({ passed: false, last: 'tests: 0 passed, 1 failed, 0 skipped' });
+    expect(summarizeRun({ run: createRun() })).toMatchObject({
+      passed: false,
+      last: 'tests: 0 passed, 1 failed, 0 skipped',
+    });
   });
 
   test('it lists each stage, each suite and the ten slowest files', () => {
-    const files = Array.from({ length: 12 }, (_, i) => createFileResult(`f${i}`, { one: 'passed' }, { durationMs: i * 1000 }));
+    const files = Array.from({ length: 12 }, (_, i) =>
+      createFileResult(`f${i}`, { one: 'passed' }, { durationMs: i * 1000 }),
+    );
     const { lines } = summarizeRun({ run: createRun(...files) });
     expect(lines).toContain('61 s  build');
     expect(lines).toContain('66 s  interop: 12 passed, 0 failed, 0 skipped');

@@ -2,12 +2,12 @@
 
 import { resolve } from 'node:path';
 import { InvalidArgumentError } from 'commander';
-import { errorMessage } from '../../core/base/thrown.ts';
-import { unescapeDisplayText } from '../../core/model/visible-text.ts';
+import { errorMessage } from '../../core/base/error-info.ts';
+import { unescapeDisplayText } from '../../core/model/display-escape.ts';
 import { formatConnectStringProblem, tryParseConnectString } from '../../core/model/connect-string.ts';
-import { describeInvalidPath } from '../../core/model/zpath.ts';
+import { describeInvalidPath } from '../../core/model/znode-path.ts';
 import { readPasswordFileLines } from '../node/password-file.ts';
-import { looksLikeDataDirPath } from './server-files/words.ts';
+import { looksLikeDataDirPath } from './server-files/data-dir-arguments.ts';
 
 /** Takes the place of the connect string in the arguments when a saved connection is used. */
 export const SAVED = '(saved)';
@@ -75,7 +75,10 @@ export function parseAuthArguments(texts: readonly string[]): readonly AuthArgum
  *
  * @throws InvalidArgumentError if the file cannot be read or a line is malformed.
  */
-export function readAuthFromEnv(env: Readonly<Record<string, string | undefined>>, name: string): readonly AuthArgument[] {
+export function readAuthFromEnv(
+  env: Readonly<Record<string, string | undefined>>,
+  name: string,
+): readonly AuthArgument[] {
   const value = env[name] ?? '';
   const file = env[`${name}_FILE`] ?? '';
   const lines = value !== '' || file === '' ? value.split(/\r?\n/) : readAuthFile(file);

@@ -4,7 +4,7 @@
  */
 
 import { join } from 'node:path';
-import { decodeUtf8 } from '../../core/base/text.ts';
+import { decodeUtf8 } from '../../core/base/utf8.ts';
 import type { Logger } from '../../core/base/logger.ts';
 import { onCancel, type CancelSignal } from '../../core/base/signal.ts';
 import { sendAdminServerCommand } from '../../core/client/admin-command.ts';
@@ -14,31 +14,32 @@ import { sendFourLetterCommand } from '../../core/client/four-letter.ts';
 import { createDirectAccess, type AccessSettings } from '../contract/access.ts';
 import type { ConnectionProfile } from '../contract/connections.ts';
 import { isKeeperError, ZooError } from '../../core/model/errors.ts';
-import { toSingleLine } from '../../core/model/visible-text.ts';
+import { toSingleLine } from '../../core/model/display-escape.ts';
 import { nodeClock } from '../../platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../platform/runtime/node-random.ts';
-import { createJsonFileStore } from '../../platform/files/node-store.ts';
-import { createNodeRouteFactory } from '../../platform/routes/node-way.ts';
+import { createJsonFileStore } from '../../platform/files/json-file-store.ts';
+import { createNodeRouteFactory } from '../../platform/routes/node-route.ts';
 import { createLocalSshEnvironment, createSshTunnelOpener } from '../../platform/routes/ssh/ssh-route.ts';
-import { explainLoginFailure } from '../service/connection-test/server-clock.ts';
-import type { ServerQueryContext } from '../service/server-queries/asking.ts';
+import { explainLoginFailure } from '../service/connection-test/clock-skew.ts';
+import type { ServerQueryContext } from '../service/server-queries/server-queries.ts';
 import { withTimeout } from '../../core/tasks/cancel.ts';
 import { DEFAULT_JUTE_MAX_BUFFER } from '../../core/wire/framing.ts';
 import { openAppSecrets } from '../node/app-secrets.ts';
-import { resolveEnsembleAccess } from './access/open-access.ts';
+import { resolveEnsembleAccess } from './access/resolve-access.ts';
 import { createPasswordProviders, type EnvironmentVariables } from './access/passwords.ts';
-import { withPassphrasePrompt } from './access/saved-passwords.ts';
-import { startWaitReporter } from './access/waiting.ts';
+import { withPassphrasePrompt } from './access/passphrase-prompt.ts';
+import { startWaitReporter } from './access/wait-reporter.ts';
 import type { Terminal } from './terminal.ts';
-import { createEnsembleSource, type EnsembleSourceOptions } from './ensemble.ts';
-import { createTerminalRoutePrompter } from './way-questions.ts';
+import { createEnsembleSource, type EnsembleSourceOptions } from './ensemble-source.ts';
+import { createTerminalRoutePrompter } from './route-prompts.ts';
 import type { EnsembleTargetArguments } from './one-ensemble-options.ts';
 
 const SESSION_TIMEOUT_MS = 30_000;
 const LOGIN_PROBE_TIMEOUT_MS = 3_000;
 const LOGIN_REQUIRED_MESSAGE = 'the servers demand a login: say --sasl USER, --kerberos or --auth';
 /** Matches the errors of a server that drops a client's connection. Such a server gives no reason. */
-const CONNECTION_DROPPED_PATTERN = /: the (?:server closed the connection|connection was (?:reset|closed while sending))$/;
+const CONNECTION_DROPPED_PATTERN =
+  /: the (?:server closed the connection|connection was (?:reset|closed while sending))$/;
 
 export interface CliEnsembleConnection {
   /** The connect string, from the command line or from the saved connection. */
@@ -88,7 +89,10 @@ export function describeSessionFailure(ensemble: CliEnsembleConnection): string 
  *
  * @throws The same errors as `connectEnsemble`.
  */
-export async function openEnsemble(target: EnsembleTargetArguments, parts: OpenEnsembleDeps): Promise<CliEnsembleConnection> {
+export async function openEnsemble(
+  target: EnsembleTargetArguments,
+  parts: OpenEnsembleDeps,
+): Promise<CliEnsembleConnection> {
   const ensemble = await connectEnsemble(target, parts);
   if (!ensemble.stands) return ensemble;
   const lacksLogin = await withTimeout(
@@ -109,7 +113,10 @@ export async function openEnsemble(target: EnsembleTargetArguments, parts: OpenE
  * @throws UsageError if the options cannot be used.
  * @throws CancelledError if the signal is aborted.
  */
-export async function connectEnsemble(target: EnsembleTargetArguments, parts: OpenEnsembleDeps): Promise<CliEnsembleConnection> {
+export async function connectEnsemble(
+  target: EnsembleTargetArguments,
+  parts: OpenEnsembleDeps,
+): Promise<CliEnsembleConnection> {
   const { logger, stderr, signal } = parts;
   const { connect, profile, options } = await resolveTarget(target, parts);
   const { way, settings, requestBytesMax } = options;
@@ -156,7 +163,8 @@ export async function connectEnsemble(target: EnsembleTargetArguments, parts: Op
       stands: hasSession,
       requestBytesMax,
       asking: createServerQueryContext(way.transport, connect, client, hasSession),
-      describeFailure: () => source.getPermanentFailure() ?? refusal ?? client.failure?.message ?? withLikelyCause(source.describeFailure()),
+      describeFailure: () =>
+        source.getPermanentFailure() ?? refusal ?? client.failure?.message ?? withLikelyCause(source.describeFailure()),
       openSession,
       close,
     };
@@ -173,7 +181,10 @@ interface ResolvedTarget {
 }
 
 /** Combines the command's options with the saved connection, if any. The caller must close `options.way`. */
-async function resolveTarget(target: EnsembleTargetArguments, { dataDirectory, env, terminal, logger }: OpenEnsembleDeps): Promise<ResolvedTarget> {
+async function resolveTarget(
+  target: EnsembleTargetArguments,
+  { dataDirectory, env, terminal, logger }: OpenEnsembleDeps,
+): Promise<ResolvedTarget> {
   const side =
     target.access === null
       ? null
@@ -189,13 +200,22 @@ async function resolveTarget(target: EnsembleTargetArguments, { dataDirectory, e
     ...(side?.route ?? { name: connect, access: createDirectAccess(), secrets: {} }),
     ...(ask === undefined ? {} : { ask }),
   };
-  const way = createNodeRouteFactory({ random: nodeRandom, openTunnel: createSshTunnelOpener(createLocalSshEnvironment(dataDirectory)) })(settings);
+  const way = createNodeRouteFactory({
+    random: nodeRandom,
+    openTunnel: createSshTunnelOpener(createLocalSshEnvironment(dataDirectory)),
+  })(settings);
   const limits = {
     sessionTimeoutMs: SESSION_TIMEOUT_MS,
     waitMs: target.timeoutMs,
     requestBytesMax: side?.profile?.juteMaxBuffer ?? DEFAULT_JUTE_MAX_BUFFER,
   };
-  const options = { auth: [...(side?.auth ?? []), ...target.auth], ...limits, way, settings, typed: side?.profile == null };
+  const options = {
+    auth: [...(side?.auth ?? []), ...target.auth],
+    ...limits,
+    way,
+    settings,
+    typed: side?.profile == null,
+  };
   return { connect, profile: side?.profile ?? undefined, options };
 }
 

@@ -2,9 +2,9 @@
 
 import { connectZooKeeper } from '../../core/client/connect-zookeeper.ts';
 import { formatServer, parseConnectString } from '../../core/client/connect-string.ts';
-import { znodeExists } from '../../core/client/presence.ts';
+import { znodeExists } from '../../core/client/znode-existence.ts';
 import type { AuthInfo } from '../../core/client/api.ts';
-import { encodeUtf8 } from '../../core/base/text.ts';
+import { encodeUtf8 } from '../../core/base/utf8.ts';
 import type { Logger } from '../../core/base/logger.ts';
 import { isTunnelled, getKubernetesNetworkKey } from '../contract/access.ts';
 import type { Id } from '../../core/model/acl.ts';
@@ -15,12 +15,12 @@ import { nodeHash } from '../../platform/runtime/node-hash.ts';
 import { nodeRandom } from '../../platform/runtime/node-random.ts';
 import { nodeMessageDigests } from '../../platform/runtime/node-digests.ts';
 import { computeDigestId } from '../service/acl/digest.ts';
-import { createSaslLogin } from '../service/connections/way.ts';
+import { createSaslLogin } from '../service/connections/route.ts';
 import type { ConnectionRoute, RouteSettings } from '../service/ports.ts';
 import type { JobSessionProvider } from '../../core/transfer/endpoint.ts';
 import { locateAppFiles } from '../node/app-files.ts';
 import { computeAttemptTimeoutMs } from './access/attempt-timeout.ts';
-import { createTransportDiagnostics } from './access/help.ts';
+import { createTransportDiagnostics } from './access/transport-diagnostics.ts';
 import { withTimeout } from '../../core/tasks/cancel.ts';
 import type { AuthArgument } from './arguments.ts';
 
@@ -66,7 +66,11 @@ export async function createEnsembleSource(options: EnsembleSourceOptions, logge
   const { transport } = diagnostics;
   let permanentFailure: string | null = null;
   const sasl = createSaslLogin(
-    { digests: nodeMessageDigests, random: nodeRandom, kerberos: createNodeKerberos(locateAppFiles(import.meta.dirname).root) },
+    {
+      digests: nodeMessageDigests,
+      random: nodeRandom,
+      kerberos: createNodeKerberos(locateAppFiles(import.meta.dirname).root),
+    },
     settings,
   );
   const packets: AuthInfo[] = auth.map(({ scheme, credentials }) => ({ scheme, auth: encodeUtf8(credentials) }));

@@ -1,10 +1,25 @@
 /** The options of every command that connects to one ensemble. */
 
 import { Option } from 'commander';
-import { createAccessOptions, parseAccessOptions, type RawAccessOptions, type AccessArguments } from './access/access-options.ts';
+import {
+  createAccessOptions,
+  parseAccessOptions,
+  type RawAccessOptions,
+  type AccessArguments,
+} from './access/access-options.ts';
 import type { EnvironmentVariables } from './access/passwords.ts';
-import { parseAuthArguments, readAuthFromEnv, parseSecondsToMs, parseSourceArgument, type AuthArgument } from './arguments.ts';
-import { createPointInTimeOption, requireDataDirForOption, type PointInTimeArgument } from './server-files/words.ts';
+import {
+  parseAuthArguments,
+  readAuthFromEnv,
+  parseSecondsToMs,
+  parseSourceArgument,
+  type AuthArgument,
+} from './arguments.ts';
+import {
+  createPointInTimeOption,
+  requireDataDirForOption,
+  type PointInTimeArgument,
+} from './server-files/data-dir-arguments.ts';
 
 /** The ensemble of a command, and how it is reached. */
 export interface EnsembleTargetArguments {
@@ -42,7 +57,11 @@ export const createEnsembleTargetOptions = (): Option[] => [
 ];
 
 /** @throws InvalidArgumentError if the text is not an integer from 1024 to 2^31 - 1. */
-export function lookTextOf(connect: string, options: OneEnsembleOptions, env: EnvironmentVariables): EnsembleTargetArguments {
+export function lookTextOf(
+  connect: string,
+  options: OneEnsembleOptions,
+  env: EnvironmentVariables,
+): EnsembleTargetArguments {
   const source = parseSourceArgument(connect);
   requireDataDirForOption('--at', options.at, source);
   return {

@@ -4,8 +4,13 @@ import { InvalidArgumentError, type Command, type Option } from 'commander';
 import { hasConnectionOption } from './access/access-options.ts';
 import type { EnvironmentVariables } from './access/passwords.ts';
 import { SAVED } from './arguments.ts';
-import { lookTextOf, createEnsembleTargetOptions, type EnsembleTargetArguments, type OneEnsembleOptions } from './one-ensemble-options.ts';
-import { looksLikeDataDirPath } from './server-files/words.ts';
+import {
+  lookTextOf,
+  createEnsembleTargetOptions,
+  type EnsembleTargetArguments,
+  type OneEnsembleOptions,
+} from './one-ensemble-options.ts';
+import { looksLikeDataDirPath } from './server-files/data-dir-arguments.ts';
 
 const MORE = '\nNothing is changed. Exit codes: 0 told, 1 not known, 2 wrong use, 130 interrupted. More in docs/';
 

@@ -1,12 +1,12 @@
 /** Runs a query (see query-command.ts): opens the ensemble, closes it, and turns failures into exit codes. */
 
 import { setMaxListeners } from 'node:events';
-import { znodeExists } from '../../core/client/presence.ts';
+import { znodeExists } from '../../core/client/znode-existence.ts';
 import { CancelledError, KeeperError, UsageError, ZooError } from '../../core/model/errors.ts';
-import { toSingleLine, escapeForDisplay } from '../../core/model/visible-text.ts';
+import { toSingleLine, escapeForDisplay } from '../../core/model/display-escape.ts';
 import { installNodeTextRoutines } from '../../platform/runtime/node-text.ts';
 import { EXIT_USAGE, signalExitCode } from '../node/exit-codes.ts';
-import type { CliEnsembleConnection, OpenEnsembleDeps } from './one-ensemble.ts';
+import type { CliEnsembleConnection, OpenEnsembleDeps } from './ensemble-connection.ts';
 
 export const EXIT_UNKNOWN = 1;
 /**

@@ -5,9 +5,12 @@
 import type { CancelSignal } from '../../core/base/signal.ts';
 import { nodeClock } from '../../platform/runtime/node-clock.ts';
 import { TransferEndpoint } from '../../core/transfer/endpoint.ts';
-import type { CliEnsembleConnection } from './one-ensemble.ts';
+import type { CliEnsembleConnection } from './ensemble-connection.ts';
 
-export function toTransferEndpoint({ connect, client, requestBytesMax }: CliEnsembleConnection, signal: CancelSignal): TransferEndpoint {
+export function toTransferEndpoint(
+  { connect, client, requestBytesMax }: CliEnsembleConnection,
+  signal: CancelSignal,
+): TransferEndpoint {
   return new TransferEndpoint(
     {
       name: connect,

@@ -1,7 +1,7 @@
 /** Quotes arguments of the commands that are printed for the user to paste into their own shell. */
 
-import { quoteCommandArgument } from '../../core/model/command-words.ts';
-import { escapeForDisplay } from '../../core/model/visible-text.ts';
+import { quoteCommandArgument } from '../../core/model/command-tokenizer.ts';
+import { escapeForDisplay } from '../../core/model/display-escape.ts';
 
 /** Double quotes work in every shell, but POSIX shells still expand `$`, backticks and `!` inside them. */
 export function quoteFileName(name: string, platform: string = process.platform): string {

@@ -2,7 +2,7 @@
 
 import type { Command } from 'commander';
 import { formatConnectStringProblem } from '../../core/model/connect-string.ts';
-import { toSingleLine } from '../../core/model/visible-text.ts';
+import { toSingleLine } from '../../core/model/display-escape.ts';
 import { PASSWORD_OPTION_ADVICE } from './access/access-options.ts';
 import type { CommandSyntax, ParsedCommand } from './registration.ts';
 

@@ -36,7 +36,8 @@ export function findPipePeer(stream: { readonly isTTY?: boolean }): WindowsPipeP
   return stream.isTTY !== true && stream instanceof Socket ? guessPipePeer(process.platform, process.env) : null;
 }
 
-const printWarning = (text: string): void => void process.stderr.write(`zooscope: warning: ${text}. ${OVERRIDE_HINT}.\n`);
+const printWarning = (text: string): void =>
+  void process.stderr.write(`zooscope: warning: ${text}. ${OVERRIDE_HINT}.\n`);
 
 function isJson(text: string): boolean {
   try {

@@ -2,9 +2,9 @@
 
 import { open, rm, writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { getSystemErrorCode } from '../../core/base/thrown.ts';
+import { getSystemErrorCode } from '../../core/base/error-info.ts';
 import { isDeviceOrPipe, saveFileSafely } from '../../platform/files/save-file.ts';
-import { toFileError } from '../../platform/files/file-failure.ts';
+import { toFileError } from '../../platform/files/file-error.ts';
 import { resolveWriteTarget } from '../../platform/transfer/regular-file.ts';
 
 /** @throws UsageError FileFailed if the write fails, or if the file exists and `overwrite` is false. */

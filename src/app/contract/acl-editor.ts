@@ -37,7 +37,12 @@ export const aclEditorCommands = {
    */
   'acl.scan': defineCommand(
     'read',
-    v.object({ connectionId: v.string(), path: NodePathSchema, jobId: v.string(), excludePaths: v.optional(v.array(NodePathSchema)) }),
+    v.object({
+      connectionId: v.string(),
+      path: NodePathSchema,
+      jobId: v.string(),
+      excludePaths: v.optional(v.array(NodePathSchema)),
+    }),
     AclScanResult,
   ),
   /** Returns the identities of the session. `SessionIdentities` describes the fields. */

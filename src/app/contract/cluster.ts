@@ -91,7 +91,11 @@ export const clusterCommands = {
    * Queries each server once to find the addresses of members whose names do not resolve on this machine. An address is
    * empty if no server reports it.
    */
-  'cluster.places': defineCommand('read', ConnectionRefSchema, v.array(v.object({ name: v.string(), address: v.string() }))),
+  'cluster.places': defineCommand(
+    'read',
+    ConnectionRefSchema,
+    v.array(v.object({ name: v.string(), address: v.string() })),
+  ),
   /** Polls every server once, immediately. */
   'cluster.status': defineCommand('read', ConnectionRefSchema, ClusterStatus),
   /**

@@ -33,8 +33,16 @@ export type ConnectionImportPreview = v.InferOutput<typeof ConnectionImportPrevi
 
 export const connectionFileCommands = {
   /** Lists the connection files that other tools store in the user's home directory on the backend machine. */
-  'connectionFiles.installed': defineCommand('read', v.object({}), v.array(v.object({ tool: ConnectionFileTool, file: v.string() }))),
-  'connectionFiles.preview': defineCommand('read', v.object({ source: ConnectionImportSource }), ConnectionImportPreview),
+  'connectionFiles.installed': defineCommand(
+    'read',
+    v.object({}),
+    v.array(v.object({ tool: ConnectionFileTool, file: v.string() })),
+  ),
+  'connectionFiles.preview': defineCommand(
+    'read',
+    v.object({ source: ConnectionImportSource }),
+    ConnectionImportPreview,
+  ),
   /**
    * Saves the new connections among `chosen`, which holds indexes into the preview. It neither changes existing
    * profiles nor opens a connection.

@@ -1,7 +1,13 @@
 /** Defines the calls for saved connections (profiles) and open connections. */
 
 import * as v from 'valibot';
-import { ACCESS_SECRET_NAMES, AccessSettings, AccessSecretName, CertificateReportSchema, createDirectAccess } from './access.ts';
+import {
+  ACCESS_SECRET_NAMES,
+  AccessSettings,
+  AccessSecretName,
+  CertificateReportSchema,
+  createDirectAccess,
+} from './access.ts';
 import { defineCommand } from './define.ts';
 import { ConnectionRefSchema, CountSchema, FailureSchema, Int64Schema } from './shapes.ts';
 import { FileSourceInfo } from './sources.ts';
@@ -20,7 +26,8 @@ export const AuthEntrySchema = v.object({
   hasSecret: v.boolean(),
 });
 
-const millisecondsSchema = (min: number, max: number) => v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
+const millisecondsSchema = (min: number, max: number) =>
+  v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
 
 export const ConnectionProfile = v.object({
   id: v.string(),
@@ -170,7 +177,16 @@ export const SessionCloseImpact = v.object({
 });
 export type SessionCloseImpact = v.InferOutput<typeof SessionCloseImpact>;
 
-export const CONNECTION_TEST_STEPS = ['tunnel', 'kubernetes', 'name', 'socket', 'tls', 'session', 'auth', 'root'] as const;
+export const CONNECTION_TEST_STEPS = [
+  'tunnel',
+  'kubernetes',
+  'name',
+  'socket',
+  'tls',
+  'session',
+  'auth',
+  'root',
+] as const;
 
 /** The message of a connection test step, as a translation key and its parameters. */
 const ConnectionTestMessage = v.object({
@@ -234,7 +250,11 @@ export const connectionCommands = {
   'profiles.save': defineCommand('admin', ProfileDraft, ConnectionProfile),
   'profiles.remove': defineCommand('admin', v.object({ id: v.string() }), v.null()),
   /** Tests the connection layer by layer. Emits `profiles.testStep` for each step and can be cancelled. */
-  'profiles.test': defineCommand('read', v.object({ testId: v.string(), draft: ProfileDraft }), v.array(ConnectionTestStep)),
+  'profiles.test': defineCommand(
+    'read',
+    v.object({ testId: v.string(), draft: ProfileDraft }),
+    v.array(ConnectionTestStep),
+  ),
   /** Lists the secrets that the profile needs but does not store. */
   'connections.needs': defineCommand('read', v.object({ profileId: v.string() }), v.array(RequiredSecret)),
   /**

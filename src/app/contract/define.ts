@@ -12,14 +12,21 @@ export type ContractSchema<T = unknown> = BaseSchema<unknown, T, BaseIssue<unkno
  */
 export type CommandAccess = 'read' | 'write' | 'admin';
 
-export interface CommandDefinition<P extends ContractSchema = ContractSchema, R extends ContractSchema = ContractSchema> {
+export interface CommandDefinition<
+  P extends ContractSchema = ContractSchema,
+  R extends ContractSchema = ContractSchema,
+> {
   readonly access: CommandAccess;
   /** The parameters of a write command always include its `connectionId`. */
   readonly params: P;
   readonly result: R;
 }
 
-export function defineCommand<P extends ContractSchema, R extends ContractSchema>(access: CommandAccess, params: P, result: R): CommandDefinition<P, R> {
+export function defineCommand<P extends ContractSchema, R extends ContractSchema>(
+  access: CommandAccess,
+  params: P,
+  result: R,
+): CommandDefinition<P, R> {
   return { access, params, result };
 }
 

@@ -8,7 +8,12 @@ const MAX_SELECTED_NODES = 100_000;
 const targetFields = { connectionId: v.string(), path: NodePathSchema };
 
 /** A selected znode as the user saw it, for example in search results. */
-export const ExpectedNodeVersion = v.object({ path: NodePathSchema, czxid: Int64Schema, version: v.number(), aversion: v.number() });
+export const ExpectedNodeVersion = v.object({
+  path: NodePathSchema,
+  czxid: Int64Schema,
+  version: v.number(),
+  aversion: v.number(),
+});
 export type ExpectedNodeVersion = v.InferOutput<typeof ExpectedNodeVersion>;
 
 /** How a plan differs from the selection that it was made for. Paths are absolute. */
@@ -103,5 +108,9 @@ export const deletionCommands = {
    * Deletes the previewed znodes, children first, each with the version that the preview read. The call can be
    * cancelled.
    */
-  'node.delete': defineCommand('write', v.object({ ...targetFields, token: v.string(), jobId: v.string() }), DeleteOutcome),
+  'node.delete': defineCommand(
+    'write',
+    v.object({ ...targetFields, token: v.string(), jobId: v.string() }),
+    DeleteOutcome,
+  ),
 };

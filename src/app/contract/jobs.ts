@@ -6,7 +6,15 @@
 import * as v from 'valibot';
 import { JOB_WARNING_KINDS } from '../../core/model/job-warnings.ts';
 import { defineCommand } from './define.ts';
-import { AclSchema, CountSchema, NodeDataSchema, FailureSchema, Int64Schema, StatSchema, NodePathSchema } from './shapes.ts';
+import {
+  AclSchema,
+  CountSchema,
+  NodeDataSchema,
+  FailureSchema,
+  Int64Schema,
+  StatSchema,
+  NodePathSchema,
+} from './shapes.ts';
 
 /** Selects the changes that one session made at or below a path, in a server's transaction logs. */
 export const SessionChangeSelector = v.object({
@@ -60,7 +68,12 @@ export const ExportJobSpecSchema = v.object({
   /** Exports only the root znode and these descendants. By default the whole subtree is exported. */
   only: v.optional(v.pipe(v.array(SelectedPathSchema), v.minLength(1), v.maxLength(100_000))),
 });
-export const CompareJobSpecSchema = v.object({ kind: v.literal('compare'), a: TransferSide, b: TransferSide, ...includeFields });
+export const CompareJobSpecSchema = v.object({
+  kind: v.literal('compare'),
+  a: TransferSide,
+  b: TransferSide,
+  ...includeFields,
+});
 /**
  * Specifies an import, a copy, or the application of selected differences. `only` holds the relative paths of the
  * selected znodes.
@@ -96,9 +109,24 @@ export const SetAclJobSpecSchema = v.object({
 /** An undo also runs as a job. `history.undo` starts it, and it is listed with the other jobs. */
 const UndoJobSpecSchema = v.object({ kind: v.literal('undo'), ...targetFields, operationId: v.string() });
 
-export const TransferJobSpec = v.variant('kind', [ExportJobSpecSchema, CompareJobSpecSchema, WriteJobSpecSchema, MoveJobSpecSchema, DeleteJobSpecSchema, SetAclJobSpecSchema]);
+export const TransferJobSpec = v.variant('kind', [
+  ExportJobSpecSchema,
+  CompareJobSpecSchema,
+  WriteJobSpecSchema,
+  MoveJobSpecSchema,
+  DeleteJobSpecSchema,
+  SetAclJobSpecSchema,
+]);
 export type TransferJobSpec = v.InferOutput<typeof TransferJobSpec>;
-const AnyJobSpecSchema = v.variant('kind', [ExportJobSpecSchema, CompareJobSpecSchema, WriteJobSpecSchema, MoveJobSpecSchema, DeleteJobSpecSchema, SetAclJobSpecSchema, UndoJobSpecSchema]);
+const AnyJobSpecSchema = v.variant('kind', [
+  ExportJobSpecSchema,
+  CompareJobSpecSchema,
+  WriteJobSpecSchema,
+  MoveJobSpecSchema,
+  DeleteJobSpecSchema,
+  SetAclJobSpecSchema,
+  UndoJobSpecSchema,
+]);
 export type AnyTransferJobSpec = v.InferOutput<typeof AnyJobSpecSchema>;
 
 export const TransferAction = v.picklist(['create', 'change', 'remove', 'same', 'leave', 'fail']);
@@ -148,7 +176,11 @@ export const TransferState = v.picklist([
 ]);
 export type TransferState = v.InferOutput<typeof TransferState>;
 
-const TransferWarningSchema = v.object({ kind: v.picklist(JOB_WARNING_KINDS), count: CountSchema, paths: v.array(v.string()) });
+const TransferWarningSchema = v.object({
+  kind: v.picklist(JOB_WARNING_KINDS),
+  count: CountSchema,
+  paths: v.array(v.string()),
+});
 
 export const TransferJob = v.object({
   jobId: v.string(),
@@ -296,7 +328,10 @@ export const transferCommands = {
   'files.list': defineCommand(
     'read',
     v.object({}),
-    v.object({ folder: v.string(), files: v.array(v.object({ file: v.string(), bytes: CountSchema, atMs: v.number() })) }),
+    v.object({
+      folder: v.string(),
+      files: v.array(v.object({ file: v.string(), bytes: CountSchema, atMs: v.number() })),
+    }),
   ),
   /**
    * Reads the header of an export file.

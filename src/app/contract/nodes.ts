@@ -3,7 +3,18 @@
 import * as v from 'valibot';
 import { defineCommand } from './define.ts';
 import { deletionCommands } from './deletion.ts';
-import { AclSchema, BytesSchema, CountSchema, CreatePathSchema, NodeDataSchema, Int64Schema, ReadOrigin, StatSchema, NodeVersionSchema, NodePathSchema } from './shapes.ts';
+import {
+  AclSchema,
+  BytesSchema,
+  CountSchema,
+  CreatePathSchema,
+  NodeDataSchema,
+  Int64Schema,
+  ReadOrigin,
+  StatSchema,
+  NodeVersionSchema,
+  NodePathSchema,
+} from './shapes.ts';
 
 export { DeleteOutcome, DeletePreview } from './deletion.ts';
 
@@ -161,7 +172,11 @@ export const nodeCommands = {
    * Lists the children with one getChildren2, or sends only an exists if there are more than `wideAbove`. `watch` also
    * sets a child watch.
    */
-  'tree.children': defineCommand('read', v.object({ ...nodeRefFields, wideAbove: v.nullable(CountSchema), watch: v.boolean() }), ChildListResult),
+  'tree.children': defineCommand(
+    'read',
+    v.object({ ...nodeRefFields, wideAbove: v.nullable(CountSchema), watch: v.boolean() }),
+    ChildListResult,
+  ),
   /** Counts the znodes at and below a path with one request. The count is null if the source does not support this. */
   'tree.countNodes': defineCommand(
     'read',
@@ -187,15 +202,28 @@ export const nodeCommands = {
    * Reads the data and Stat. `watch` also sets a data watch. A normal read may be stale. With `newest`, the server
    * first syncs with the leader, which requires a quorum.
    */
-  'node.read': defineCommand('read', v.object({ ...nodeRefFields, watch: v.boolean(), newest: v.optional(v.boolean()) }), NodeReadResult),
-  'node.stat': defineCommand('read', v.object(nodeRefFields), v.nullable(v.object({ stat: StatSchema, read: ReadOrigin }))),
+  'node.read': defineCommand(
+    'read',
+    v.object({ ...nodeRefFields, watch: v.boolean(), newest: v.optional(v.boolean()) }),
+    NodeReadResult,
+  ),
+  'node.stat': defineCommand(
+    'read',
+    v.object(nodeRefFields),
+    v.nullable(v.object({ stat: StatSchema, read: ReadOrigin })),
+  ),
   /**
    * Writes the data if `version` matches. Version -1 (any) is rejected: to overwrite after a conflict, pass the version
    * from the conflict.
    */
   'node.write': defineCommand(
     'write',
-    v.object({ ...nodeRefFields, data: NodeDataSchema, version: v.pipe(NodeVersionSchema, v.minValue(0)), shown: NodeIdentitySchema }),
+    v.object({
+      ...nodeRefFields,
+      data: NodeDataSchema,
+      version: v.pipe(NodeVersionSchema, v.minValue(0)),
+      shown: NodeIdentitySchema,
+    }),
     NodeWriteOutcome,
   ),
   'node.create': defineCommand(
@@ -237,15 +265,28 @@ export const nodeCommands = {
    * Renames a subtree by copying and deleting it in one transaction. `to` is the full new path, which must have the
    * same parent.
    */
-  'node.rename': defineCommand('write', v.object({ ...nodeRefFields, to: NodePathSchema }), v.object({ nodes: CountSchema })),
+  'node.rename': defineCommand(
+    'write',
+    v.object({ ...nodeRefFields, to: NodePathSchema }),
+    v.object({ nodes: CountSchema }),
+  ),
   'acl.read': defineCommand('read', v.object(nodeRefFields), AclReadResult),
   'acl.write': defineCommand(
     'write',
-    v.object({ ...nodeRefFields, acl: v.pipe(v.array(AclSchema), v.minLength(1)), aversion: NodeVersionSchema, shown: NodeIdentitySchema }),
+    v.object({
+      ...nodeRefFields,
+      acl: v.pipe(v.array(AclSchema), v.minLength(1)),
+      aversion: NodeVersionSchema,
+      shown: NodeIdentitySchema,
+    }),
     AclWriteResult,
   ),
   /** Computes the ID of a digest ACL entry: `user:base64(sha1(user:password))`. */
-  'acl.digest': defineCommand('read', v.object({ user: v.string(), password: v.string() }), v.object({ id: v.string() })),
+  'acl.digest': defineCommand(
+    'read',
+    v.object({ user: v.string(), password: v.string() }),
+    v.object({ id: v.string() }),
+  ),
 };
 
 export const nodeEvents = {

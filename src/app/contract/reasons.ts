@@ -12,6 +12,9 @@ export interface ReasonsByOwner {
 export type FailureReasonName = ReasonsByOwner[keyof ReasonsByOwner];
 
 /** @param params The values for the message's placeholders. */
-export function createFailureReason(name: FailureReasonName, params: TranslatableMessage['params']): TranslatableMessage {
+export function createFailureReason(
+  name: FailureReasonName,
+  params: TranslatableMessage['params'],
+): TranslatableMessage {
   return { key: `reason.${name}`, params };
 }

@@ -1,7 +1,7 @@
 /** Defines the schemas of the values that many commands and events share. */
 
 import * as v from 'valibot';
-import { describeInvalidCreatePath, describeInvalidPath } from '../../core/model/zpath.ts';
+import { describeInvalidCreatePath, describeInvalidPath } from '../../core/model/znode-path.ts';
 
 /**
  * A 64-bit value such as a zxid or session ID. It remains a bigint over both Electron IPC and the WebSocket's
@@ -25,7 +25,10 @@ export const NodePathSchema = v.pipe(
  */
 export const CreatePathSchema = v.pipe(
   v.string(),
-  v.check((path) => describeInvalidPath(path) === null || describeInvalidCreatePath(path, true) === null, 'not a valid path'),
+  v.check(
+    (path) => describeInvalidPath(path) === null || describeInvalidCreatePath(path, true) === null,
+    'not a valid path',
+  ),
 );
 
 export const CountSchema = v.pipe(v.number(), v.integer(), v.minValue(0));

@@ -87,7 +87,11 @@ export const watchCommands = {
   ),
   'watches.remove': defineCommand('read', v.object({ connectionId: v.string(), watchId: v.string() }), v.null()),
   'watches.list': defineCommand('read', ConnectionRefSchema, v.array(WatchInfo)),
-  'feed.history': defineCommand('read', v.object({ connectionId: v.string(), afterSeq: v.number() }), v.array(EventFeedEntry)),
+  'feed.history': defineCommand(
+    'read',
+    v.object({ connectionId: v.string(), afterSeq: v.number() }),
+    v.array(EventFeedEntry),
+  ),
   'requests.history': defineCommand(
     'read',
     v.object({ connectionId: v.string(), afterSeq: v.number() }),

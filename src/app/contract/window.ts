@@ -65,7 +65,11 @@ export const windowCommands = {
   /** Shows the system's open dialog. `path` is null if the user cancels or the host has no dialogs. */
   'window.choosePath': defineCommand('admin', PathRequest, v.object({ path: v.nullable(v.string()) })),
   /** Writes bytes to a file that the user selects. `saved` is false if the user cancels. @throws UsageError FileFailed */
-  'window.saveFile': defineCommand('admin', v.object({ name: v.string(), bytes: BytesSchema }), v.object({ saved: v.boolean() })),
+  'window.saveFile': defineCommand(
+    'admin',
+    v.object({ name: v.string(), bytes: BytesSchema }),
+    v.object({ saved: v.boolean() }),
+  ),
   /** Reads a page of the manual, named without its extension. `markdown` is null if the host has no manual. */
   'window.manualPage': defineCommand(
     'read',

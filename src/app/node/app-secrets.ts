@@ -29,7 +29,8 @@ export function openAppSecrets({ dataDirectory, logger, otherKeychain, former }:
     folder: join(dataDirectory, 'secrets'),
     platform,
     keychains: otherKeychain === undefined ? keychains : [...keychains, otherKeychain],
-    readPassphrase: async () => (knownPassphrase ??= file === '' ? null : readPasswordFile(file, 'ZOOSCOPE_PASSPHRASE_FILE')),
+    readPassphrase: async () =>
+      (knownPassphrase ??= file === '' ? null : readPasswordFile(file, 'ZOOSCOPE_PASSPHRASE_FILE')),
     former,
     logger,
   });

@@ -19,24 +19,31 @@ import { nodeMessageDigests } from '../../platform/runtime/node-digests.ts';
 import { nodeHash } from '../../platform/runtime/node-hash.ts';
 import { nodeRandom } from '../../platform/runtime/node-random.ts';
 import { createNodeResolver } from '../../platform/network/node-resolver.ts';
-import { createJsonFileStore } from '../../platform/files/node-store.ts';
+import { createJsonFileStore } from '../../platform/files/json-file-store.ts';
 import { installNodeTextRoutines } from '../../platform/runtime/node-text.ts';
 import { createNodeTcpTransport } from '../../platform/network/node-transport.ts';
 import { kubectlDiscovery } from '../../platform/routes/kubernetes/lookups.ts';
-import { createNodeRouteFactory } from '../../platform/routes/node-way.ts';
+import { createNodeRouteFactory } from '../../platform/routes/node-route.ts';
 import { createLocalSshEnvironment, createSshTunnelOpener } from '../../platform/routes/ssh/ssh-route.ts';
 import { createNodeExportFiles } from '../../platform/transfer/export-files.ts';
 import { createNodeLogFolder } from '../../platform/transfer/log-folder.ts';
 import { isZstdSupported } from '../../platform/transfer/zstd-members.ts';
 import { nodeTransferTools } from '../../platform/transfer/tools.ts';
-import type { AccessSecrets, AppRuntimeInfo, ExportFileSystem, HostWindow, PlatformPorts, SecretStore } from '../service/ports.ts';
+import type {
+  AccessSecrets,
+  AppRuntimeInfo,
+  ExportFileSystem,
+  HostWindow,
+  PlatformPorts,
+  SecretStore,
+} from '../service/ports.ts';
 import type { StartupTarget } from '../service/shell/app-service.ts';
-import type { WindowBridge } from '../service/shell/window-desk.ts';
+import type { WindowBridge } from '../service/shell/window-bridge.ts';
 import { createServices, type AppServices } from '../service/services.ts';
 import type { AppFilePaths } from './app-files.ts';
 import { createCallDispatcher } from './dispatcher.ts';
 import type { NodeContext, NodeFeature } from './features.ts';
-import type { DispatcherFactory } from './view-session.ts';
+import type { DispatcherFactory } from './renderer-session.ts';
 
 export interface ComposeAppOptions {
   readonly host: AppRuntimeInfo['host'];
@@ -135,9 +142,19 @@ export async function composeApp(options: ComposeAppOptions): Promise<ComposedAp
  * Local servers cannot outlive an AppImage, because its executable is on a file system that is unmounted when the app
  * exits.
  */
-const canServersOutliveApp = (env: Readonly<Record<string, string | undefined>>): boolean => (env['APPIMAGE'] ?? '') === '';
+const canServersOutliveApp = (env: Readonly<Record<string, string | undefined>>): boolean =>
+  (env['APPIMAGE'] ?? '') === '';
 
-function createPorts({ host, files, dataDirectory, secrets, logger, serverEnv, chooseFile, window }: ComposeAppOptions): PlatformPorts {
+function createPorts({
+  host,
+  files,
+  dataDirectory,
+  secrets,
+  logger,
+  serverEnv,
+  chooseFile,
+  window,
+}: ComposeAppOptions): PlatformPorts {
   return {
     app: {
       version: files.version,
@@ -149,7 +166,10 @@ function createPorts({ host, files, dataDirectory, secrets, logger, serverEnv, c
     openStore: (name) => createJsonFileStore(join(dataDirectory, `${name}.json`)),
     secrets,
     transport: createNodeTcpTransport({ random: nodeRandom }),
-    openRoute: createNodeRouteFactory({ random: nodeRandom, openTunnel: createSshTunnelOpener(createLocalSshEnvironment(dataDirectory, serverEnv)) }),
+    openRoute: createNodeRouteFactory({
+      random: nodeRandom,
+      openTunnel: createSshTunnelOpener(createLocalSshEnvironment(dataDirectory, serverEnv)),
+    }),
     kerberos: createNodeKerberos(files.root),
     kubernetes: kubectlDiscovery,
     home: nodeHomeFolder,
@@ -187,7 +207,9 @@ async function selectStartupTarget(
     try {
       const profileId =
         namedProfileId ??
-        (connect === null ? await services.createFirstRunEnsemble(onServersStarting) : await services.findOrCreateProfile(connect, access, environment));
+        (connect === null
+          ? await services.createFirstRunEnsemble(onServersStarting)
+          : await services.findOrCreateProfile(connect, access, environment));
       if (profileId !== null) services.provideStartupSecrets(profileId, secrets);
       return { profileId, file: null };
     } catch (error) {

@@ -97,11 +97,17 @@ function authorize(services: AppServices, name: string, params: unknown): Failur
   const { access } = services.commands[name as CommandName];
   if (access !== 'write') return null;
   const connectionId = connectionIdOf(params);
-  if (connectionId === null) return createFailure('usage', 'InvalidParams', 'connectionId: a write names its connection');
+  if (connectionId === null)
+    return createFailure('usage', 'InvalidParams', 'connectionId: a write names its connection');
   const guard = services.guard(connectionId);
   if (guard === null) return createFailure('usage', 'UnknownConnection', `there is no open connection ${connectionId}`);
   if (!guard.readOnly) return null;
-  return createFailure('denied', 'ReadOnlyConnection', `the connection is read-only: ${name} is refused`, pathOf(params));
+  return createFailure(
+    'denied',
+    'ReadOnlyConnection',
+    `the connection is read-only: ${name} is refused`,
+    pathOf(params),
+  );
 }
 
 async function invokeHandler(
@@ -115,7 +121,10 @@ async function invokeHandler(
   if (!checked.success) {
     const [issue] = checked.issues;
     const field = v.getDotPath(issue) ?? 'params';
-    return { ok: false, failure: createFailure('usage', 'InvalidParams', `${field}: ${issue.message}`, pathOf(params)) };
+    return {
+      ok: false,
+      failure: createFailure('usage', 'InvalidParams', `${field}: ${issue.message}`, pathOf(params)),
+    };
   }
   try {
     // The casts are safe, because the schema of this same command has just validated the parameters.

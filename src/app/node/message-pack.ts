@@ -4,7 +4,7 @@
  */
 
 import { Decoder, Encoder } from '@msgpack/msgpack';
-import { unshareByteArrays } from './own-bytes.ts';
+import { unshareByteArrays } from './unshare-bytes.ts';
 
 const decoder = new Decoder({ useBigInt64: true });
 

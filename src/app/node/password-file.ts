@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { decodeTextFile } from '../../core/base/text-file.ts';
-import { errorMessage } from '../../core/base/thrown.ts';
+import { errorMessage } from '../../core/base/error-info.ts';
 import { UsageError } from '../../core/model/errors.ts';
-import { toSingleLine } from '../../core/model/visible-text.ts';
+import { toSingleLine } from '../../core/model/display-escape.ts';
 
 /**
  * Reads the lines of a small file in UTF-8, or in another encoding that editors and PowerShell produce.
@@ -22,7 +22,9 @@ export function readPasswordFileLines(file: string, label: string): readonly str
   const { text, encoding } = decodeTextFile(bytes);
   // Latin-1 is only a guess, because a password has no natural-language text from which to infer the encoding.
   if (encoding === 'latin-1') {
-    process.stderr.write(`zooscope: warning: ${toSingleLine(file)} is not UTF-8 and is read as Latin-1; save it as UTF-8\n`);
+    process.stderr.write(
+      `zooscope: warning: ${toSingleLine(file)} is not UTF-8 and is read as Latin-1; save it as UTF-8\n`,
+    );
   }
   return text.split(/\r?\n/);
 }

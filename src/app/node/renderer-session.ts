@@ -6,11 +6,11 @@
 
 import { createBirpc } from 'birpc';
 import type { Logger } from '../../core/base/logger.ts';
-import { errorMessage } from '../../core/base/thrown.ts';
+import { errorMessage } from '../../core/base/error-info.ts';
 import type { Failure } from '../contract/shapes.ts';
 import type { RpcCallOutcome, BackendRpcFunctions, RendererRpcFunctions } from '../contract/wire-api.ts';
-import { unshareByteArrays } from './own-bytes.ts';
-import { parseRendererFrame } from './view-frames.ts';
+import { unshareByteArrays } from './unshare-bytes.ts';
+import { parseRendererFrame } from './renderer-frames.ts';
 
 /** The host's end of the channel to a renderer. `send` does nothing after either side has closed the channel. */
 export interface RendererChannel {

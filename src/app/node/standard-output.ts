@@ -1,8 +1,8 @@
 /** Makes a failed write to standard output fail the process. A reader that closes the pipe is not a failure. */
 
 import { fstatSync, writeSync } from 'node:fs';
-import { getSystemErrorCode } from '../../core/base/thrown.ts';
-import { toFileError } from '../../platform/files/file-failure.ts';
+import { getSystemErrorCode } from '../../core/base/error-info.ts';
+import { toFileError } from '../../platform/files/file-error.ts';
 
 const EXIT_FAILED = 1;
 const STDOUT = 1;

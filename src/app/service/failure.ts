@@ -3,7 +3,7 @@
  * try. Anything that is not a ZooError is reported as a bug.
  */
 
-import { errorMessage } from '../../core/base/thrown.ts';
+import { errorMessage } from '../../core/base/error-info.ts';
 import type { FailureAdvice, FailureTable } from '../contract/failures.ts';
 import type { FailureHintKey } from '../contract/hints.ts';
 import type { Failure, FailureLayer } from '../contract/shapes.ts';

@@ -7,27 +7,27 @@ import { createAclHandlers } from './acl/acl-service.ts';
 import { createSecretsHandlers } from './shell/secrets-handlers.ts';
 import { createAppHandlers, type StartupTarget, type SettingsService } from './shell/app-service.ts';
 import type { NoticeService } from './shell/notices.ts';
-import type { createWindowBridge } from './shell/window-desk.ts';
+import type { createWindowBridge } from './shell/window-bridge.ts';
 import { createClusterHandlers, type ClusterService } from './cluster/cluster-service.ts';
 import { createConnectionHandlers, type ConnectionsService } from './connections/connections-service.ts';
 import type { HandlersOf, EmitEvent } from './context.ts';
 import { createHistoryHandlers } from './history/history-handlers.ts';
 import type { UndoJournal } from './history/journal.ts';
-import { createJournaledWriter } from './history/keep.ts';
-import { createDeletionService } from './nodes/deletions.ts';
+import { createJournaledWriter } from './history/write-recorder.ts';
+import { createDeletionService } from './nodes/deletion-service.ts';
 import { createNodeHandlers } from './nodes/create-handlers.ts';
-import { createNodeWriteHandlers } from './nodes/nodes-service.ts';
+import { createNodeWriteHandlers } from './nodes/node-write-handlers.ts';
 import type { ServerCommandSender, PlatformPorts } from './ports.ts';
 import { createConnectionTestHandlers } from './connection-test/connection-test.ts';
-import type { RecentSshLogins } from './connection-test/recent-logins.ts';
+import type { RecentSshLogins } from './connection-test/recent-ssh-logins.ts';
 import { createAccessLookupHandlers } from './connection-test/access-lookups.ts';
 import { createConnectionFileHandlers } from './profiles/files/handlers.ts';
-import type { RequiredSecretsService } from './profiles/needs.ts';
+import type { RequiredSecretsService } from './profiles/required-secrets.ts';
 import { createProfileHandlers, type ProfilesService } from './profiles/profiles-service.ts';
-import { createRoutePromptHandlers, type RoutePromptService } from './questions/questions-service.ts';
-import { type NodeSourceRegistry, createSourceHandlers } from './sources/sources.ts';
+import { createRoutePromptHandlers, type RoutePromptService } from './prompts/prompt-service.ts';
+import { type NodeSourceRegistry, createSourceHandlers } from './sources/source-registry.ts';
 import { createJobHandlers } from './jobs/handlers.ts';
-import type { JobService } from './jobs/transfer-service.ts';
+import type { JobService } from './jobs/job-service.ts';
 import { createWatchHandlers } from './watches/watches-service.ts';
 
 /** The dependencies that handlers share: the platform interfaces and the services that live as long as the app. */
@@ -72,7 +72,12 @@ export function createAllHandlers(deps: HandlerDeps): HandlersOf<keyof typeof AP
     ...createSourceHandlers(sources, connections),
     ...createWatchHandlers(connections, ports),
     // Changing znodes.
-    ...createNodeWriteHandlers(connections, createDeletionService(ports, connections, journal, emit), recorder, journal),
+    ...createNodeWriteHandlers(
+      connections,
+      createDeletionService(ports, connections, journal, emit),
+      recorder,
+      journal,
+    ),
     ...createNodeHandlers(deps),
     ...createAclHandlers(connections, deps.identityParts, recorder, ports.clock),
     ...createAclEditorHandlers(deps),

@@ -153,7 +153,11 @@ export interface ServerCommandOptions {
 }
 
 /** Sends a four-letter or AdminServer command to one server, without a session, and returns the reply. */
-export type ServerCommandSender = (server: ServerAddress, command: string, options: ServerCommandOptions) => Promise<string>;
+export type ServerCommandSender = (
+  server: ServerAddress,
+  command: string,
+  options: ServerCommandOptions,
+) => Promise<string>;
 
 export type AccessSecrets = Readonly<Partial<Record<AccessSecretName, string>>>;
 

@@ -7,19 +7,19 @@ import { sendFourLetterCommand } from '../../core/client/four-letter.ts';
 import type { IdentityDeps } from './acl/identities.ts';
 import { createSettingsService } from './shell/app-service.ts';
 import { createNoticeService } from './shell/notices.ts';
-import { createWindowBridge } from './shell/window-desk.ts';
+import { createWindowBridge } from './shell/window-bridge.ts';
 import { createClusterService } from './cluster/cluster-service.ts';
 import { createConnectionsService } from './connections/connections-service.ts';
 import type { ServiceEvent, EmitEvent } from './context.ts';
 import type { HandlerDeps } from './handlers.ts';
 import { UndoJournal } from './history/journal.ts';
 import type { ServerCommandSender, PlatformPorts } from './ports.ts';
-import { RecentSshLogins } from './connection-test/recent-logins.ts';
-import { createRequiredSecretsService } from './profiles/needs.ts';
+import { RecentSshLogins } from './connection-test/recent-ssh-logins.ts';
+import { createRequiredSecretsService } from './profiles/required-secrets.ts';
 import { createProfilesService } from './profiles/profiles-service.ts';
-import { createRoutePromptService } from './questions/questions-service.ts';
-import { NodeSourceRegistry } from './sources/sources.ts';
-import { JobService } from './jobs/transfer-service.ts';
+import { createRoutePromptService } from './prompts/prompt-service.ts';
+import { NodeSourceRegistry } from './sources/source-registry.ts';
+import { JobService } from './jobs/job-service.ts';
 import { createJob } from '../../core/transfer/job.ts';
 import { restoreUserWatches } from './watches/watches-service.ts';
 import { AppHooks } from './hooks.ts';
@@ -126,12 +126,14 @@ function createJournal({ clock, random, logger, transfer }: PlatformPorts, emit:
 }
 
 function createFourLetterSender({ transport, clock }: PlatformPorts): ServerCommandSender {
-  return (server, command, options) => sendFourLetterCommand(options.transport ?? transport, clock, server, command, options);
+  return (server, command, options) =>
+    sendFourLetterCommand(options.transport ?? transport, clock, server, command, options);
 }
 
 function createAdminCommandSender({ transport, clock, askAdmin }: PlatformPorts): ServerCommandSender {
   return (
     askAdmin ??
-    ((server, command, options) => sendAdminServerCommand(options.transport ?? transport, clock, server, command, options))
+    ((server, command, options) =>
+      sendAdminServerCommand(options.transport ?? transport, clock, server, command, options))
   );
 }

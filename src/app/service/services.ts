@@ -10,15 +10,15 @@ import { createDirectAccess, type AccessSettings } from '../contract/access.ts';
 import { PROFILE_DEFAULTS, type ProfileEnvironment } from '../contract/connections.ts';
 import { APP_COMMANDS, APP_EVENTS, type Commands, type Events } from '../contract/contract.ts';
 import type { StartupTarget } from './shell/app-service.ts';
-import type { WindowBridge } from './shell/window-desk.ts';
+import type { WindowBridge } from './shell/window-bridge.ts';
 import type { CommandHandlers, ServiceEvent } from './context.ts';
 import { registerFailures } from './failure.ts';
 import type { BackendFeature } from './feature.ts';
 import { createAllHandlers } from './handlers.ts';
 import type { AccessSecrets, PlatformPorts } from './ports.ts';
 import { normalizeConnectString, tryParseConnectString } from '../../core/model/connect-string.ts';
-import { isLoopback } from '../../core/model/server-names.ts';
-import { getProfileByName, findProfileByTarget } from './profiles/by-name.ts';
+import { isLoopback } from '../../core/model/server-address.ts';
+import { getProfileByName, findProfileByTarget } from './profiles/find-profile.ts';
 import type { ProfilesService } from './profiles/profiles-service.ts';
 import { createServiceGraph } from './service-graph.ts';
 
@@ -54,7 +54,11 @@ export interface AppServices {
    *   machine.
    * @returns The profile id.
    */
-  findOrCreateProfile(connectString: string, access?: AccessSettings, environment?: ProfileEnvironment): Promise<string>;
+  findOrCreateProfile(
+    connectString: string,
+    access?: AccessSettings,
+    environment?: ProfileEnvironment,
+  ): Promise<string>;
   /**
    * Returns the id of the saved connection with this name.
    *
@@ -91,8 +95,11 @@ export function createServices(ports: PlatformPorts, features: readonly BackendF
       onStarting?.();
       return hooks.createFirstRunEnsemble();
     },
-    findOrCreateProfile: (connectString, access = createDirectAccess(), environment = getDefaultEnvironment(connectString)) =>
-      findOrCreateProfile(profiles, connectString, access, environment),
+    findOrCreateProfile: (
+      connectString,
+      access = createDirectAccess(),
+      environment = getDefaultEnvironment(connectString),
+    ) => findOrCreateProfile(profiles, connectString, access, environment),
     getProfileIdByName: async (name) => getProfileByName(await profiles.list(), name).id,
     provideStartupSecrets: (profileId, secrets) => needs.provideStartupSecrets(profileId, secrets),
     setStartupTarget: (target) => void (start = target),

@@ -2,20 +2,20 @@
 /** The root component: the top bar, the current page, and the dialogs and toasts above them. */
 import { computed, onBeforeUnmount, onMounted, watchEffect } from 'vue';
 import { isCaretMovementKey } from './base/key-bindings.ts';
-import UiProviders from './components/base/Providers.vue';
+import UiProviders from './components/base/UiProviders.vue';
 import ToastArea from './components/base/ToastArea.vue';
 import { useCommandHandler } from './components/base/use-command.ts';
-import HealthAnnouncer from './components/status/HealthNews.vue';
+import HealthAnnouncer from './components/status/HealthAnnouncer.vue';
 import { useHealthText } from './components/status/use-health-text.ts';
-import PasswordDialogs from './components/passwords/KeepingDialogs.vue';
+import PasswordDialogs from './components/passwords/PasswordDialogs.vue';
 import NodeDialogs from './components/node/NodeDialogs.vue';
-import RoutePromptDialog from './components/connection/QuestionDialog.vue';
+import RoutePromptDialog from './components/connection/RoutePromptDialog.vue';
 import AppDialogs from './components/workbench/AppDialogs.vue';
-import BackendLostBanner from './components/workbench/HostBanner.vue';
+import BackendLostBanner from './components/workbench/BackendLostBanner.vue';
 import TopBar from './components/workbench/TopBar.vue';
-import { useOpenRequestHandler } from './components/workbench/use-arrivals.ts';
-import { useUnsavedChangesGuard } from './components/workbench/use-leaving.ts';
-import { useDiagnosticsCommands } from './components/workbench/use-reporting.ts';
+import { useOpenRequestHandler } from './components/workbench/use-open-requests.ts';
+import { useUnsavedChangesGuard } from './components/workbench/use-unload-guard.ts';
+import { useDiagnosticsCommands } from './components/workbench/use-diagnostics-commands.ts';
 import { useText } from './i18n/use-text.ts';
 import ActivityPage from './pages/ActivityPage.vue';
 import StartPage from './pages/StartPage.vue';
@@ -27,7 +27,7 @@ import { useConnectionsStore } from './stores/connections.ts';
 import { useDialogsStore } from './stores/dialogs.ts';
 import { useEnsembleStatusStore } from './stores/status-store.ts';
 import { createEmptyProfileDraft } from './stores/profiles.ts';
-import { useRoutePromptsStore } from './stores/questions.ts';
+import { useRoutePromptsStore } from './stores/route-prompts.ts';
 import { useSecretsStore } from './stores/secrets.ts';
 import { useWorkbenchStore } from './stores/workbench.ts';
 
@@ -56,7 +56,11 @@ watchEffect(() => {
   const unhealthy = connections.list
     .flatMap(({ connectionId }) => health.of(connectionId) ?? [])
     .find((view) => view.health.tone === 'bad');
-  document.title = [...(unhealthy === undefined ? [] : [`⚠ ${formatBrief(unhealthy)}`]), ...titleParts, t('common.appName')].join(' · ');
+  document.title = [
+    ...(unhealthy === undefined ? [] : [`⚠ ${formatBrief(unhealthy)}`]),
+    ...titleParts,
+    t('common.appName'),
+  ].join(' · ');
 });
 
 useUnsavedChangesGuard();
@@ -79,7 +83,9 @@ onMounted(() => window.addEventListener('keydown', onKey));
 onBeforeUnmount(() => window.removeEventListener('keydown', onKey));
 
 useCommandHandler('showPalette', () => dialogs.open({ kind: 'palette' }));
-useCommandHandler('newConnection', () => dialogs.open({ kind: 'connection', draft: createEmptyProfileDraft(), savedAuth: [] }));
+useCommandHandler('newConnection', () =>
+  dialogs.open({ kind: 'connection', draft: createEmptyProfileDraft(), savedAuth: [] }),
+);
 useCommandHandler('importConnections', () => dialogs.open({ kind: 'importConnections' }));
 useCommandHandler('exportConnections', () => dialogs.open({ kind: 'exportConnections' }));
 useCommandHandler('openFile', () => dialogs.open({ kind: 'openFile', file: null }));

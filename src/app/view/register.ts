@@ -11,7 +11,7 @@ registerView('overview', {
   icon: Gauge,
   place: 'tab',
   isAvailable: (state) => hasServers(state) || isDataDir(state),
-  component: defineAsyncComponent(() => import('./components/workbench/HomeView.vue')),
+  component: defineAsyncComponent(() => import('./components/workbench/ConnectionHomeView.vue')),
 });
 
 registerView('feed', {

@@ -63,4 +63,5 @@ export async function* skipLeadingBytes(count: number, chunks: AsyncIterable<Uin
 }
 
 /** Returns a DataView over the same memory, for reading and writing fixed-width numbers. */
-export const toDataView = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+export const toDataView = (bytes: Uint8Array): DataView =>
+  new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);

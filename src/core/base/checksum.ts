@@ -2,7 +2,7 @@
  * The two checksums that ZooKeeper uses: Adler-32 for transaction logs and snapshots, and CRC-32 for the tree digest.
  */
 
-import { encodeUtf8 } from './text.ts';
+import { encodeUtf8 } from './utf8.ts';
 
 const ADLER_MODULUS = 65521;
 /** The maximum number of bytes that can be summed between two modulo operations while the sums stay below 2^31. */

@@ -48,5 +48,9 @@ export function sortLikeClonedHashSet(cloned: readonly string[], added: readonly
   let capacity = 1;
   while (capacity < Math.floor(cloned.length / LOAD_FACTOR + 1)) capacity *= 2;
   const original = sortInJavaHashOrder(cloned, javaStringHashCode, computeHashMapCapacity(cloned.length));
-  return sortInJavaHashOrder([...original, ...added], javaStringHashCode, computeHashMapCapacity(cloned.length + added.length, capacity));
+  return sortInJavaHashOrder(
+    [...original, ...added],
+    javaStringHashCode,
+    computeHashMapCapacity(cloned.length + added.length, capacity),
+  );
 }

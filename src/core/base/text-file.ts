@@ -5,7 +5,7 @@
  * and Latin-1 is the fallback. PowerShell's `>` and Windows editors may also add a byte order mark or write UTF-16.
  */
 
-import { encodeUtf8, decodeUtf8Strict } from './text.ts';
+import { encodeUtf8, decodeUtf8Strict } from './utf8.ts';
 
 export type TextEncoding = 'utf-8' | 'latin-1' | 'utf-16le' | 'utf-16be';
 
@@ -70,7 +70,8 @@ export function encodeTextFile({ text, encoding }: TextFile): Uint8Array {
 /** Decodes Latin-1, which maps each byte to one character. */
 export function decodeLatin1(bytes: Uint8Array): string {
   const parts: string[] = [];
-  for (let at = 0; at < bytes.length; at += MAX_CALL_ARGUMENTS) parts.push(String.fromCharCode(...bytes.subarray(at, at + MAX_CALL_ARGUMENTS)));
+  for (let at = 0; at < bytes.length; at += MAX_CALL_ARGUMENTS)
+    parts.push(String.fromCharCode(...bytes.subarray(at, at + MAX_CALL_ARGUMENTS)));
   return parts.join('');
 }
 

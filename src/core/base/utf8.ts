@@ -40,7 +40,9 @@ export function encodeUtf8(text: string): Uint8Array {
 }
 
 /** Reusable arrays of code units, one for each possible length of a short string. */
-const CODE_UNIT_BUFFERS = Array.from({ length: MAX_SHORT_TEXT_BYTES + 1 }, (_, length) => Array.from({ length }, () => 0));
+const CODE_UNIT_BUFFERS = Array.from({ length: MAX_SHORT_TEXT_BYTES + 1 }, (_, length) =>
+  Array.from({ length }, () => 0),
+);
 
 /** Builds the string in a single call, because appending characters one by one allocates an object for each of them. */
 function decodeShortAscii(bytes: Uint8Array, start: number, end: number): string | null {
@@ -148,4 +150,5 @@ export function decodeUtf8Strict(bytes: Uint8Array): string | null {
 }
 
 /** Splits text into lines and copies each line. In V8, a substring would keep the whole original string in memory. */
-export const splitIntoCopiedLines = (text: string): string[] => JSON.parse(JSON.stringify(text.split('\n'))) as string[];
+export const splitIntoCopiedLines = (text: string): string[] =>
+  JSON.parse(JSON.stringify(text.split('\n'))) as string[];

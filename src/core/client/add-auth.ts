@@ -6,7 +6,7 @@ import { AuthPacket } from '../wire/records/headers.ts';
 import { AUTH_OPERATION as authOperation } from '../wire/operations/session.ts';
 import type { AuthInfo, CallOptions } from './api.ts';
 import type { CallWaiter } from './call.ts';
-import { checkAuthArgument } from './checks.ts';
+import { checkAuthArgument } from './argument-checks.ts';
 import type { ClientEngine } from './engine.ts';
 import { encodeRequestFrame } from './request-frame.ts';
 

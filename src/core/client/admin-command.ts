@@ -5,7 +5,7 @@
 
 import { concatBytes } from '../base/bytes.ts';
 import type { Clock } from '../base/clock.ts';
-import { decodeUtf8, encodeUtf8 } from '../base/text.ts';
+import { decodeUtf8, encodeUtf8 } from '../base/utf8.ts';
 import { ConnectionLostError, UsageError, WireError } from '../model/errors.ts';
 import { formatServer } from './connect-string.ts';
 import { DEFAULT_MAX_COMMAND_RESPONSE_BYTES } from './four-letter.ts';

@@ -4,7 +4,7 @@
  */
 
 import type { Acl } from '../model/acl.ts';
-import { describeInvalidCreatePath, describeInvalidPath } from '../model/zpath.ts';
+import { describeInvalidCreatePath, describeInvalidPath } from '../model/znode-path.ts';
 import { isSequentialMode, isTtlMode, MAX_TTL_MS, type CreateMode } from '../model/create-mode.ts';
 import { KeeperError, UsageError } from '../model/errors.ts';
 import { ErrorCode } from '../model/error-code.ts';
@@ -25,7 +25,8 @@ export function checkPath(path: string): void {
  * @throws UsageError with the code BadPath or BadArguments.
  */
 export function checkCreatePath(path: string, mode: CreateMode): void {
-  const problem = typeof path === 'string' ? describeInvalidCreatePath(path, isSequentialMode(mode)) : PATH_NOT_A_STRING;
+  const problem =
+    typeof path === 'string' ? describeInvalidCreatePath(path, isSequentialMode(mode)) : PATH_NOT_A_STRING;
   if (problem !== null) throw new UsageError('BadPath', `${problem}: '${path}'`);
   if (!Number.isInteger(mode)) throw badArgumentError('a mode is one of CreateMode', mode);
 }
@@ -36,12 +37,14 @@ export function checkCreatePath(path: string, mode: CreateMode): void {
  * @throws UsageError (BadArguments) for any other value.
  */
 export function checkDataArgument(data: Uint8Array | null): void {
-  if (data !== null && !isBytes(data)) throw badArgumentError('data is a Uint8Array, such as Buffer.from(text), or null', data);
+  if (data !== null && !isBytes(data))
+    throw badArgumentError('data is a Uint8Array, such as Buffer.from(text), or null', data);
 }
 
 /** @throws UsageError (BadArguments) if the credential is not a byte array. */
 export function checkAuthArgument({ auth }: AuthInfo): void {
-  if (!isBytes(auth)) throw badArgumentError("credentials are a Uint8Array, such as Buffer.from('user:password')", auth);
+  if (!isBytes(auth))
+    throw badArgumentError("credentials are a Uint8Array, such as Buffer.from('user:password')", auth);
 }
 
 /**

@@ -18,12 +18,22 @@ import { GET_ACL_OPERATION } from '../wire/operations/get-acl.ts';
 import { GET_CHILDREN2_OPERATION } from '../wire/operations/get-children.ts';
 import { GET_DATA_OPERATION } from '../wire/operations/get-data.ts';
 import { MULTI_OPERATION, MULTI_READ_OPERATION } from '../wire/operations/multi.ts';
-import { GET_ALL_CHILDREN_NUMBER_OPERATION, GET_EPHEMERALS_OPERATION, WHO_AM_I_OPERATION } from '../wire/operations/queries.ts';
+import {
+  GET_ALL_CHILDREN_NUMBER_OPERATION,
+  GET_EPHEMERALS_OPERATION,
+  WHO_AM_I_OPERATION,
+} from '../wire/operations/queries.ts';
 import { RECONFIG_OPERATION } from '../wire/operations/reconfig.ts';
 import { SET_ACL_OPERATION } from '../wire/operations/set-acl.ts';
 import { SET_DATA_OPERATION } from '../wire/operations/set-data.ts';
 import { SYNC_OPERATION } from '../wire/operations/sync.ts';
-import { ADD_WATCH_OPERATION, CHECK_WATCHES_OPERATION, REMOVE_WATCHES_OPERATION, SET_WATCHES_OPERATION, SET_WATCHES2_OPERATION } from '../wire/operations/watches.ts';
+import {
+  ADD_WATCH_OPERATION,
+  CHECK_WATCHES_OPERATION,
+  REMOVE_WATCHES_OPERATION,
+  SET_WATCHES_OPERATION,
+  SET_WATCHES2_OPERATION,
+} from '../wire/operations/watches.ts';
 import { CLOSE_SESSION_OPERATION } from '../wire/operations/session.ts';
 import { StatRecord } from '../wire/records/shared.ts';
 import type { MultiResult, ReplyInfo, WithStat } from './api.ts';
@@ -77,7 +87,10 @@ function defineRawCallKind<Req, Out>(
 const copyBytes = (bytes: Uint8Array | null): Uint8Array | null => (bytes === null ? null : bytes.slice());
 
 const ignoreBody = (): void => undefined;
-const withStat = ({ stat }: { readonly stat: Stat }, _call: ClientCall, reply: ReplyInfo): WithStat => ({ stat, reply });
+const withStat = ({ stat }: { readonly stat: Stat }, _call: ClientCall, reply: ReplyInfo): WithStat => ({
+  stat,
+  reply,
+});
 
 const toCreateResult = ({ path, stat }: Create2Response, call: ClientCall, reply: ReplyInfo): CreateResult => ({
   path: withoutChroot(call.chroot, path),
@@ -100,8 +113,16 @@ export const EXISTS_CALL = defineCallKind(
   (err, _call, reply) => (err === ErrorCode.NoNode ? { stat: null, reply } : undefined),
 );
 
-export const GET_DATA_CALL = defineCallKind(GET_DATA_OPERATION, ({ data, stat }, _call, reply): DataResult => ({ data: copyBytes(data), stat, reply }));
-export const RECONFIG_CALL = defineCallKind(RECONFIG_OPERATION, ({ data, stat }, _call, reply): DataResult => ({ data: copyBytes(data), stat, reply }));
+export const GET_DATA_CALL = defineCallKind(GET_DATA_OPERATION, ({ data, stat }, _call, reply): DataResult => ({
+  data: copyBytes(data),
+  stat,
+  reply,
+}));
+export const RECONFIG_CALL = defineCallKind(RECONFIG_OPERATION, ({ data, stat }, _call, reply): DataResult => ({
+  data: copyBytes(data),
+  stat,
+  reply,
+}));
 export const SET_DATA_CALL = defineCallKind(SET_DATA_OPERATION, withStat);
 export const SET_ACL_CALL = defineCallKind(SET_ACL_OPERATION, withStat);
 /** ClickHouse Keeper reports the ACL of an open znode as an empty list, which no server accepts in a write. */
@@ -110,7 +131,11 @@ export const GET_ACL_CALL = defineCallKind(GET_ACL_OPERATION, ({ acl, stat }, _c
   stat,
   reply,
 }));
-export const GET_CHILDREN_CALL = defineCallKind(GET_CHILDREN2_OPERATION, ({ children, stat }, _call, reply) => ({ children, stat, reply }));
+export const GET_CHILDREN_CALL = defineCallKind(GET_CHILDREN2_OPERATION, ({ children, stat }, _call, reply) => ({
+  children,
+  stat,
+  reply,
+}));
 
 /** Validates the lengths of the child names, but does not decode them or allocate strings. */
 export const GET_CHILDREN_RAW_CALL = defineRawCallKind(GET_CHILDREN2_OPERATION, (reader, _call, reply) => {
@@ -153,5 +178,8 @@ export const CLOSE_SESSION_CALL = defineRawCallKind(CLOSE_SESSION_OPERATION, (_r
 export const GET_EPHEMERALS_CALL = defineCallKind(GET_EPHEMERALS_OPERATION, ({ ephemerals }, call) =>
   ephemerals.map((path) => withoutChroot(call.chroot, path)),
 );
-export const GET_ALL_CHILDREN_NUMBER_CALL = defineCallKind(GET_ALL_CHILDREN_NUMBER_OPERATION, ({ totalNumber }) => totalNumber);
+export const GET_ALL_CHILDREN_NUMBER_CALL = defineCallKind(
+  GET_ALL_CHILDREN_NUMBER_OPERATION,
+  ({ totalNumber }) => totalNumber,
+);
 export const WHO_AM_I_CALL = defineCallKind(WHO_AM_I_OPERATION, ({ clientInfo }) => clientInfo);

@@ -1,8 +1,12 @@
 /** Wraps the model's connect string parser for the client, which reports an invalid string by throwing. */
 
-import { formatConnectStringProblem, tryParseConnectString, type ParsedConnectString } from '../model/connect-string.ts';
+import {
+  formatConnectStringProblem,
+  tryParseConnectString,
+  type ParsedConnectString,
+} from '../model/connect-string.ts';
 import { UsageError } from '../model/errors.ts';
-import { formatAddress } from '../model/server-names.ts';
+import { formatAddress } from '../model/server-address.ts';
 
 export { formatAddress as formatServer };
 

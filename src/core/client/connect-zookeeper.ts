@@ -3,7 +3,7 @@
 import { UsageError } from '../model/errors.ts';
 import { DEFAULT_JUTE_MAX_BUFFER } from '../wire/framing.ts';
 import type { ClientOptions, ZooKeeper } from './api.ts';
-import { checkAuthArgument } from './checks.ts';
+import { checkAuthArgument } from './argument-checks.ts';
 import { parseConnectString } from './connect-string.ts';
 import { ClientEngine } from './engine.ts';
 import { ZooKeeperClient } from './zookeeper-client.ts';

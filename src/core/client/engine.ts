@@ -23,28 +23,35 @@ import type { AuthInfo, CallOptions, ClientOptions } from './api.ts';
 import type { ClientCall, CallWaiter } from './call.ts';
 import type { ParsedConnectString } from '../model/connect-string.ts';
 import { formatServer } from './connect-string.ts';
-import { EventDispatcher } from './deliveries.ts';
-import { RequestPipeline } from './exchange.ts';
+import { EventDispatcher } from './event-dispatcher.ts';
+import { RequestPipeline } from './request-pipeline.ts';
 import { FeatureGate } from './feature-gate.ts';
-import { FlushScheduler } from './flusher.ts';
-import { createCloseSessionCall, readSystemZnode, createWatchRenewalCalls, renewWatches, type WatchRenewalDeps } from './own-calls.ts';
+import { FlushScheduler } from './flush-scheduler.ts';
+import {
+  createCloseSessionCall,
+  readSystemZnode,
+  createWatchRenewalCalls,
+  renewWatches,
+  type WatchRenewalDeps,
+} from './internal-calls.ts';
 import { readHandshake } from './handshake.ts';
-import { FramedConnection } from './link.ts';
-import { SaslAuthenticator, type SaslLoginOutcome } from './logins.ts';
+import { FramedConnection } from './framed-connection.ts';
+import { SaslAuthenticator, type SaslLoginOutcome } from './sasl-authenticator.ts';
 import { ServerIdentifier } from './server-identifier.ts';
 import { SessionStateMachine, type SessionEffects, type SessionInput } from './session.ts';
 import { isFinalPhase, isConnectedPhase } from './session-phase.ts';
 import { SessionTimer } from './session-timer.ts';
 import { DEFAULT_SESSION_TIMEOUT_MS } from './session-timing.ts';
-import { ClientStatePublisher } from './state-announcer.ts';
+import { ClientStatePublisher } from './state-publisher.ts';
 import type { ServerAddress } from './transport.ts';
 import { WaiterSet } from './waiters.ts';
-import { WritableServerFinder } from './writable-search.ts';
+import { WritableServerFinder } from './writable-server-finder.ts';
 
 export const DEFAULT_MAX_IN_FLIGHT = 128;
 export const DEFAULT_MAX_QUEUED_REQUESTS = 100_000;
 
-const encodePingFrame = (): Uint8Array => encodeFrame(framePart(RequestHeader, { xid: ReservedXid.PING, type: PING_OPERATION.code }));
+const encodePingFrame = (): Uint8Array =>
+  encodeFrame(framePart(RequestHeader, { xid: ReservedXid.PING, type: PING_OPERATION.code }));
 const RESOLVED = Promise.resolve();
 
 export class ClientEngine {
@@ -190,7 +197,8 @@ export class ClientEngine {
 
   /** Registers the watches on one znode with the server again. The path includes the chroot. */
   renewWatchesAt(path: string): void {
-    for (const call of createWatchRenewalCalls(this.#renewal, this.exchange.watches.at(path))) this.submit(call, undefined);
+    for (const call of createWatchRenewalCalls(this.#renewal, this.exchange.watches.at(path)))
+      this.submit(call, undefined);
   }
 
   /** Calls a listener in order with replies and watch events. */
@@ -311,7 +319,8 @@ export class ClientEngine {
   /** Leaves a removed server once no requests are pending. Apache's client leaves immediately and loses them. */
   #switchServerIfIdle(): void {
     const { inFlight, queued } = this.exchange.pending;
-    if (this.session.leaves && isConnectedPhase(this.session.phase) && inFlight + queued === 0) this.#step({ kind: 'idle' });
+    if (this.session.leaves && isConnectedPhase(this.session.phase) && inFlight + queued === 0)
+      this.#step({ kind: 'idle' });
   }
 
   #sendCloseSession(): void {

@@ -7,7 +7,7 @@ import { UnsupportedError } from '../model/capabilities.ts';
 import { KeeperError, ZooError } from '../model/errors.ts';
 import type { ClientCall } from './call.ts';
 import { CREATE_CALL, CREATE_WITHOUT_STAT_CALL } from './call-kinds.ts';
-import type { RequestPipeline } from './exchange.ts';
+import type { RequestPipeline } from './request-pipeline.ts';
 import type { ServerIdentifier } from './server-identifier.ts';
 
 export class FeatureGate {

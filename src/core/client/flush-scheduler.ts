@@ -5,7 +5,7 @@
  */
 
 import type { CancelTimer, Clock } from '../base/clock.ts';
-import type { PendingCalls } from './pending.ts';
+import type { PendingCalls } from './pending-calls.ts';
 
 /** With this many outstanding requests, the server stays busy while new requests are delayed. */
 export const MIN_IN_FLIGHT_TO_DELAY_FLUSH = 16;

@@ -2,7 +2,7 @@
 
 import { concatBytes } from '../base/bytes.ts';
 import type { Clock } from '../base/clock.ts';
-import { decodeUtf8, encodeUtf8 } from '../base/text.ts';
+import { decodeUtf8, encodeUtf8 } from '../base/utf8.ts';
 import { ConnectionLostError, UsageError, WireError } from '../model/errors.ts';
 import { formatServer } from './connect-string.ts';
 import { runOneShotRequest, type OneShotOptions } from './one-shot.ts';
@@ -33,7 +33,8 @@ export function sendFourLetterCommand(
   command: string,
   options: FourLetterOptions = {},
 ): Promise<string> {
-  if (!/^[a-z]{4}$/.test(command)) return Promise.reject(new UsageError('BadWord', `'${command}' is no four-letter word`));
+  if (!/^[a-z]{4}$/.test(command))
+    return Promise.reject(new UsageError('BadWord', `'${command}' is no four-letter word`));
   const bytesMax = options.bytesMax ?? DEFAULT_MAX_COMMAND_RESPONSE_BYTES;
   const limits = { timeoutMs: options.timeoutMs ?? DEFAULT_TIMEOUT_MS, signal: options.signal };
   return runOneShotRequest<string>(transport, clock, address, limits, ({ write, succeed, fail }) => {

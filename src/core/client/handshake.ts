@@ -24,7 +24,8 @@ const KEEPER_REJECTION = 42;
 export function readHandshake(payload: Uint8Array): HandshakeResult {
   if (payload.length === HEADER_BYTES) {
     const { xid, err } = decodeJute(ReplyHeader, payload);
-    if (xid === 0 && err < 0) return { kind: 'refused', reason: `the server refused a session: ${describeErrorCode(err)}` };
+    if (xid === 0 && err < 0)
+      return { kind: 'refused', reason: `the server refused a session: ${describeErrorCode(err)}` };
   }
   const response = decodeJute(ConnectResponse, payload);
   if (response.protocolVersion === KEEPER_REJECTION) {

@@ -4,7 +4,7 @@
  */
 
 import { randomIntBelow, toShuffled, type Random } from '../base/random.ts';
-import { isSameServer } from '../model/server-names.ts';
+import { isSameServer } from '../model/server-address.ts';
 import type { ServerAddress } from './transport.ts';
 
 /** The delay after the first failed round of connection attempts. Apache's client uses the same value. */

@@ -6,7 +6,7 @@ import { KeeperState } from '../model/watch.ts';
 import type { SetWatches2Request } from '../wire/operations/watches.ts';
 import { ClientCall, type CallKind, type CallWaiter } from './call.ts';
 import { CLOSE_SESSION_CALL, GET_DATA_CALL, SET_WATCHES_CALL, SET_WATCHES2_CALL } from './call-kinds.ts';
-import type { RequestPipeline } from './exchange.ts';
+import type { RequestPipeline } from './request-pipeline.ts';
 import { encodeRequestFrame } from './request-frame.ts';
 import { MAX_SET_WATCHES_BYTES, buildWatchRenewalBatches } from './watch-renewal.ts';
 import type { WatchedPaths } from './zk-watch-manager.ts';
@@ -21,7 +21,10 @@ export interface WatchRenewalDeps {
  * Creates the setWatches requests for the given watches. setWatches2 is used only for persistent watches, because
  * servers before 3.6 do not support it.
  */
-export function createWatchRenewalCalls({ exchange, requestBytesMax, logger }: WatchRenewalDeps, watches: WatchedPaths): ClientCall[] {
+export function createWatchRenewalCalls(
+  { exchange, requestBytesMax, logger }: WatchRenewalDeps,
+  watches: WatchedPaths,
+): ClientCall[] {
   const maxBytes = Math.min(MAX_SET_WATCHES_BYTES, requestBytesMax - 64);
   return buildWatchRenewalBatches(watches, exchange.lastZxid, maxBytes).map(({ persistent, request }) => {
     const kind: CallKind<unknown, SetWatches2Request> = persistent ? SET_WATCHES2_CALL : SET_WATCHES_CALL;
@@ -67,6 +70,11 @@ export function createCloseSessionCall(onClosed: () => void): ClientCall {
   return createInternalCall(CLOSE_SESSION_CALL, frame, { resolve: onClosed, reject: () => undefined });
 }
 
-function createInternalCall(kind: CallKind<unknown>, frame: Uint8Array, waiter: CallWaiter, path: string | null = null): ClientCall {
+function createInternalCall(
+  kind: CallKind<unknown>,
+  frame: Uint8Array,
+  waiter: CallWaiter,
+  path: string | null = null,
+): ClientCall {
   return new ClientCall({ kind, path, serverPath: path ?? '', chroot: '', frame, watch: null }, waiter);
 }

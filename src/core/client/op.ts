@@ -1,7 +1,7 @@
 /** Factory functions for the operations of a `multi`, modelled on Apache's `Op` class. */
 
 import type { MultiOp } from './api.ts';
-import { checkOptionsArgument } from './checks.ts';
+import { checkOptionsArgument } from './argument-checks.ts';
 import { OPEN_ACL, type Acl } from '../model/acl.ts';
 import { CreateMode } from '../model/create-mode.ts';
 

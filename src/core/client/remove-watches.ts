@@ -17,7 +17,7 @@ import { KeeperState as State } from '../model/watch.ts';
 import type { CallOptions, WatchedEvent, Watcher } from './api.ts';
 import { ClientCall, type CallKind } from './call.ts';
 import { CHECK_WATCHES_CALL, REMOVE_WATCHES_CALL } from './call-kinds.ts';
-import { checkPath, createNoWatcherError } from './checks.ts';
+import { checkPath, createNoWatcherError } from './argument-checks.ts';
 import { withChroot } from './chroot.ts';
 import type { ClientEngine } from './engine.ts';
 import { encodeRequestFrame } from './request-frame.ts';
@@ -65,8 +65,17 @@ export function removeWatches(
       finish();
       return;
     }
-    const send = ({ kind, type: requestType }: RemovalRequest, onSuccess: () => void, onError: (error: Error) => void): void => {
-      const frame = encodeRequestFrame(kind.code, kind.request, { path: serverPath, type: requestType }, engine.requestBytesMax);
+    const send = (
+      { kind, type: requestType }: RemovalRequest,
+      onSuccess: () => void,
+      onError: (error: Error) => void,
+    ): void => {
+      const frame = encodeRequestFrame(
+        kind.code,
+        kind.request,
+        { path: serverPath, type: requestType },
+        engine.requestBytesMax,
+      );
       const call = new ClientCall(
         { kind, path, serverPath, chroot: engine.chroot, frame, watch: null },
         { resolve: onSuccess, reject: onError },
@@ -94,7 +103,12 @@ export function removeWatches(
   });
 }
 
-function planRemovalRequests(watches: ZkWatchManager, serverPath: string, watch: Watcher | null, type: WatcherType): RemovalRequest[] {
+function planRemovalRequests(
+  watches: ZkWatchManager,
+  serverPath: string,
+  watch: Watcher | null,
+  type: WatcherType,
+): RemovalRequest[] {
   if (!watches.hasOthers(serverPath, watch, type)) return [REMOVE_ALL];
   const emptiedKinds = watches.findKindsEmptiedByRemoval(serverPath, watch, type);
   const persistentTypes = [
@@ -110,7 +124,13 @@ function isUnknownType(error: Error, { type }: RemovalRequest): boolean {
   return type >= WatcherType.Persistent && error instanceof KeeperError && error.number === ErrorCode.MarshallingError;
 }
 
-function removeLocally(engine: ClientEngine, path: string, serverPath: string, watch: Watcher | null, type: WatcherType): void {
+function removeLocally(
+  engine: ClientEngine,
+  path: string,
+  serverPath: string,
+  watch: Watcher | null,
+  type: WatcherType,
+): void {
   const state: KeeperState =
     engine.session.state === 'connectedReadOnly' ? State.ConnectedReadOnly : State.SyncConnected;
   for (const { kind, watcher } of engine.exchange.watches.remove(serverPath, watch, type)) {

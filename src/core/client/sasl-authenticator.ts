@@ -112,7 +112,10 @@ export class SaslAuthenticator {
    * Decides whether to retry a rejected login. Each server is tried once. Only a session that has logged in before
    * retries later; a new session reports the failure immediately.
    */
-  #onRejected({ server, serverCount }: LoginAttempt, { reason, retry }: Extract<SaslStep, { kind: 'refused' }>): SaslLoginOutcome {
+  #onRejected(
+    { server, serverCount }: LoginAttempt,
+    { reason, retry }: Extract<SaslStep, { kind: 'refused' }>,
+  ): SaslLoginOutcome {
     const triesAnother =
       retry === 'elsewhere' && !this.#refusedBy.has(server) && this.#refusedBy.size + 1 < serverCount;
     if (triesAnother) this.#refusedBy.add(server);

@@ -73,7 +73,8 @@ export function createDigestMd5Login({ digests, random, user, password }: Digest
         first: () => ({ kind: 'response', token: new Uint8Array(0) }),
         next(token) {
           // With allowSaslFailedClients, a wrong password only yields a null token and an unauthenticated session.
-          if (token === null) return challenged ? badCredentials : { kind: 'refused', reason: describeMissingMechanism(mechanism) };
+          if (token === null)
+            return challenged ? badCredentials : { kind: 'refused', reason: describeMissingMechanism(mechanism) };
           challenged = true;
           const step = exchange.next(token);
           return step.kind === 'refused'

@@ -17,7 +17,7 @@ import {
   type ServerProduct,
 } from '../model/capabilities.ts';
 import { isKeeperError, ZooError } from '../model/errors.ts';
-import { CONFIG_NODE_PATH } from '../model/zpath.ts';
+import { CONFIG_NODE_PATH } from '../model/znode-path.ts';
 import { formatServer } from './connect-string.ts';
 import { sendFourLetterCommand } from './four-letter.ts';
 import type { ServerAddress, Transport } from './transport.ts';

@@ -10,8 +10,14 @@ import { invariant } from '../base/invariant.ts';
 import type { Random } from '../base/random.ts';
 import { SESSION_PASSWORD_BYTES, type ConnectRequest, type ConnectResponse } from '../wire/records/connect.ts';
 import type { ClientState } from './api.ts';
-import { HostProvider } from './host-list.ts';
-import { assertPhaseTransition, isFinalPhase, isConnectedPhase, toClientState, type SessionPhase } from './session-phase.ts';
+import { HostProvider } from './host-provider.ts';
+import {
+  assertPhaseTransition,
+  isFinalPhase,
+  isConnectedPhase,
+  toClientState,
+  type SessionPhase,
+} from './session-phase.ts';
 import {
   getConnectTimeoutMs,
   getCloseTimeoutMs,

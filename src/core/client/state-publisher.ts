@@ -4,7 +4,7 @@ import type { Clock } from '../base/clock.ts';
 import { Emitter } from '../base/emitter.ts';
 import type { Logger } from '../base/logger.ts';
 import type { ClientState, StateChange } from './api.ts';
-import type { EventDispatcher } from './deliveries.ts';
+import type { EventDispatcher } from './event-dispatcher.ts';
 import type { ServerAddress } from './transport.ts';
 
 /** The maximum number of distinct failure reasons that are published during one outage. */

@@ -22,7 +22,11 @@ const emptyLists = (): PathsByKind => ({ data: [], exist: [], child: [], persist
  * @param relativeZxid The last zxid that this client has seen. Watches on znodes that changed since then fire
  *   immediately.
  */
-export function buildWatchRenewalBatches(watches: WatchedPaths, relativeZxid: bigint, maxBytes = MAX_SET_WATCHES_BYTES): WatchRenewalBatch[] {
+export function buildWatchRenewalBatches(
+  watches: WatchedPaths,
+  relativeZxid: bigint,
+  maxBytes = MAX_SET_WATCHES_BYTES,
+): WatchRenewalBatch[] {
   const batches: WatchRenewalBatch[] = [];
   let lists = emptyLists();
   let bytes = 0;

@@ -4,7 +4,7 @@
  */
 
 import { EventType, WatcherType } from '../model/watch.ts';
-import { listPathsFromRoot } from '../model/zpath.ts';
+import { listPathsFromRoot } from '../model/znode-path.ts';
 import type { Watcher } from './api.ts';
 
 /** Identifies the table in which a watcher is registered. */

@@ -43,7 +43,7 @@ import {
   checkTtl,
   checkVersionArgument,
   checkWatcherArgument,
-} from './checks.ts';
+} from './argument-checks.ts';
 import { opsWithChroot, withChroot } from './chroot.ts';
 import { readCreationStat } from './create-stat.ts';
 import type { ClientEngine } from './engine.ts';
@@ -369,5 +369,8 @@ export class ZooKeeperClient implements ZooKeeper {
 
 function listOpFeatures({ type, request }: MultiOp): Feature[] {
   const feature = kinds.REQUIRED_FEATURE_BY_OPCODE[type];
-  return [...(feature === undefined ? [] : [feature]), ...('acl' in request ? listFeaturesRequiredByAcl(request.acl ?? []) : [])];
+  return [
+    ...(feature === undefined ? [] : [feature]),
+    ...('acl' in request ? listFeaturesRequiredByAcl(request.acl ?? []) : []),
+  ];
 }

@@ -64,7 +64,15 @@ export function parseDateTime(text: string): FilterTimePoint | null {
     .slice(1, 7)
     .map((part) => Number(part ?? 0));
   const days = daysSinceEpoch(year, month) + day - 1;
-  if (month < 1 || month > 12 || day < 1 || days >= daysSinceEpoch(year, month + 1) || hour > 23 || minute > 59 || second >= 60)
+  if (
+    month < 1 ||
+    month > 12 ||
+    day < 1 ||
+    days >= daysSinceEpoch(year, month + 1) ||
+    hour > 23 ||
+    minute > 59 ||
+    second >= 60
+  )
     return null;
   return {
     atMs: days * DAY_MS + (hour * 60 + minute) * MINUTE_MS + Math.round(second * 1_000),

@@ -2,7 +2,7 @@
  * Defines the options of the `find` command in the CLI and the console. Each option translates to a filter condition.
  */
 
-import { quoteFilterText } from './tokens.ts';
+import { quoteFilterText } from './tokenizer.ts';
 
 /** Follows Unix `find`: +5 means more than 5, and -5 means less than 5. */
 const toComparisonCondition =
@@ -10,11 +10,23 @@ const toComparisonCondition =
   (text: string): string =>
     `${keyword} ${text.replace(/^\+/, '>').replace(/^-/, '<')}`;
 
-export const FIND_COMMAND_OPTIONS: readonly (readonly [flags: string, help: string, words: (text: string) => string])[] = [
+export const FIND_COMMAND_OPTIONS: readonly (readonly [
+  flags: string,
+  help: string,
+  words: (text: string) => string,
+])[] = [
   ['--name <glob>', "the whole name, such as '*.json'", (text) => `name like ${quoteFilterText(text)}`],
-  ['--path <glob>', 'the whole path; * within a name, ** through names', (text) => `path like ${quoteFilterText(text)}`],
+  [
+    '--path <glob>',
+    'the whole path; * within a name, ** through names',
+    (text) => `path like ${quoteFilterText(text)}`,
+  ],
   ['--value <text>', 'the value has this text', (text) => `value ${quoteFilterText(text)}`],
-  ['--regex <expression>', 'the value has a match of this regular expression', (text) => `value ~ ${quoteFilterText(text)}`],
+  [
+    '--regex <expression>',
+    'the value has a match of this regular expression',
+    (text) => `value ~ ${quoteFilterText(text)}`,
+  ],
   ['--kind <kind>', 'persistent, ephemeral or sequential', (text) => `kind ${text}`],
   ['--size <bytes>', 'of the value: +100kB more, -10 less, 0 exactly', toComparisonCondition('size')],
   ['--children <count>', 'the same for the number of children', toComparisonCondition('children')],

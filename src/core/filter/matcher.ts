@@ -5,7 +5,13 @@
 
 import type { Acl } from '../model/acl.ts';
 import type { Stat } from '../model/stat.ts';
-import { decodeUrlEncodedName, isInSubtree, nodeName, splitSequenceSuffix, findCommonAncestor } from '../model/zpath.ts';
+import {
+  decodeUrlEncodedName,
+  isInSubtree,
+  nodeName,
+  splitSequenceSuffix,
+  findCommonAncestor,
+} from '../model/znode-path.ts';
 import { listFilterConditions, type NumericComparison, type FilterCondition, type NodeFilter } from './filter.ts';
 import { selectJsonFields, getJsonFieldText, parseJsonTree } from './json-path.ts';
 import type { TextRange } from './text-pattern.ts';
@@ -37,7 +43,10 @@ export interface FilterContext {
   readonly listedSessions?: ReadonlySet<bigint> | undefined;
 }
 
-function evaluateTree(filter: NodeFilter, evaluate: (condition: FilterCondition) => FilterMatchResult): FilterMatchResult {
+function evaluateTree(
+  filter: NodeFilter,
+  evaluate: (condition: FilterCondition) => FilterMatchResult,
+): FilterMatchResult {
   if (!('of' in filter)) return evaluate(filter);
   if (filter.on === 'not') {
     const inner = evaluateTree(filter.of[0], evaluate);
@@ -53,13 +62,18 @@ function evaluateTree(filter: NodeFilter, evaluate: (condition: FilterCondition)
   return verdict;
 }
 
-export const evaluateFilter = (filter: NodeFilter, node: FilterCandidateNode, context: FilterContext): FilterMatchResult =>
-  evaluateTree(filter, (condition) => evaluateCondition(condition, node, context));
+export const evaluateFilter = (
+  filter: NodeFilter,
+  node: FilterCandidateNode,
+  context: FilterContext,
+): FilterMatchResult => evaluateTree(filter, (condition) => evaluateCondition(condition, node, context));
 
 /** Whether the znode at `path`, or any of its descendants, can match the filter. */
 export const canMatchInSubtree = (filter: NodeFilter, path: string): boolean =>
   evaluateTree(filter, (condition) =>
-    condition.on !== 'below' ? null : isInSubtree(path, condition.path) || (isInSubtree(condition.path, path) ? null : false),
+    condition.on !== 'below'
+      ? null
+      : isInSubtree(path, condition.path) || (isInSubtree(condition.path, path) ? null : false),
   ) !== false;
 
 /** Returns the deepest path whose subtree contains all possible matches. */
@@ -105,7 +119,9 @@ function evaluateCondition(
       return condition.pattern.how === 'differs' ? matches && storedMatches : matches || storedMatches;
     }
     case 'kind':
-      return condition.kind === 'sequential' ? splitSequenceSuffix(nodeName(path)) !== null : kind && kind === condition.kind;
+      return condition.kind === 'sequential'
+        ? splitSequenceSuffix(nodeName(path)) !== null
+        : kind && kind === condition.kind;
     case 'dataLength':
     case 'numChildren':
     case 'version': {
@@ -129,7 +145,8 @@ function evaluateCondition(
       return (
         acl &&
         acl.some(
-          (entry) => (entry.perms & condition.perms) === condition.perms && listAclEntryNames(entry).includes(condition.who),
+          (entry) =>
+            (entry.perms & condition.perms) === condition.perms && listAclEntryNames(entry).includes(condition.who),
         )
       );
   }

@@ -1,10 +1,17 @@
 /** Parses a filter. `not` has the highest precedence, followed by `and` (explicit or implicit), and then `or`. */
 
 import { parseAcl } from '../model/acl.ts';
-import { unescapeDisplayText } from '../model/visible-text.ts';
-import { describeInvalidPath } from '../model/zpath.ts';
+import { unescapeDisplayText } from '../model/display-escape.ts';
+import { describeInvalidPath } from '../model/znode-path.ts';
 import { parseHexId } from '../model/zxid.ts';
-import { COUNT_UNITS, parseAmountWithUnit, parseDateTime, SIZE_UNITS, DURATION_UNITS, type UnitFactors } from './amounts.ts';
+import {
+  COUNT_UNITS,
+  parseAmountWithUnit,
+  parseDateTime,
+  SIZE_UNITS,
+  DURATION_UNITS,
+  type UnitFactors,
+} from './amounts.ts';
 import {
   COMPARISON_OPERATORS,
   FILTER_NODE_KINDS,
@@ -18,7 +25,7 @@ import {
   type FilterKeyword,
 } from './filter.ts';
 import { parseJsonPath } from './json-path.ts';
-import { FilterProblem, type ExpectedFilterToken } from './problem.ts';
+import { FilterProblem, type ExpectedFilterToken } from './syntax-error.ts';
 import {
   createContainsPattern,
   createEqualsPattern,
@@ -29,7 +36,7 @@ import {
   type TextRange,
   type TextPattern,
 } from './text-pattern.ts';
-import { tokenizeFilter, type FilterToken } from './tokens.ts';
+import { tokenizeFilter, type FilterToken } from './tokenizer.ts';
 
 export const MAX_FILTER_LENGTH = 2_000;
 const KEYWORDS = Object.keys(FILTER_KEYWORD_EXAMPLES) as FilterKeyword[];
@@ -42,7 +49,9 @@ const UNSUPPORTED_OPERATOR = /^(?:[|&]+$|!)/;
 
 export type FilterParseResult = {
   /** The ranges of the keywords in the text, up to the point where parsing stopped. */ readonly words: readonly TextRange[];
-} & ({ readonly filter: NodeFilter; readonly problem: null } | { readonly filter: null; readonly problem: FilterProblem });
+} & (
+  { readonly filter: NodeFilter; readonly problem: null } | { readonly filter: null; readonly problem: FilterProblem }
+);
 
 /** Parses a filter. An empty text matches every znode. A syntax error is returned in `problem` and never thrown. */
 export function parseFilter(text: string): FilterParseResult {
@@ -154,7 +163,9 @@ class Parser {
     const on = token.text.includes('/') ? 'path' : 'name';
     const pattern = this.#parsePattern(on);
     const isUnsupported = token.kind === 'plain' && UNSUPPORTED_KEYWORD.test(token.text) && !this.#atConditionEnd;
-    return isUnsupported || this.#peek([...COMPARISON_OPERATORS, '~', ...FILTER_TIME_OPERATORS]) ? this.#fail('word', token) : { on, pattern };
+    return isUnsupported || this.#peek([...COMPARISON_OPERATORS, '~', ...FILTER_TIME_OPERATORS])
+      ? this.#fail('word', token)
+      : { on, pattern };
   }
 
   #parseCondition(word: FilterKeyword): FilterCondition {
@@ -204,7 +215,9 @@ class Parser {
     return {
       on: 'acl',
       who,
-      perms: this.#takeKeyword(['can']) ? 1 << FILTER_PERMISSION_NAMES.indexOf(this.#take(FILTER_PERMISSION_NAMES) ?? this.#fail('right')) : 0,
+      perms: this.#takeKeyword(['can'])
+        ? 1 << FILTER_PERMISSION_NAMES.indexOf(this.#take(FILTER_PERMISSION_NAMES) ?? this.#fail('right'))
+        : 0,
     };
   }
 
@@ -230,7 +243,8 @@ class Parser {
 
   #parseField(): FilterCondition {
     const path = this.#read('jsonPath', parseJsonPath);
-    if (this.#peek(['>', '>=', '<', '<='])) return { on: 'field', path, test: this.#parseComparison('number', COUNT_UNITS) };
+    if (this.#peek(['>', '>=', '<', '<=']))
+      return { on: 'field', path, test: this.#parseComparison('number', COUNT_UNITS) };
     return { on: 'field', path, test: this.#atConditionEnd ? null : this.#parsePattern('value') };
   }
 
@@ -249,7 +263,9 @@ class Parser {
       return { agoMs };
     }
     return this.#read('moment', (day) =>
-      parseDateTime(/^\d\d?:\d\d/.test(this.#next?.text ?? '') ? `${day} ${this.#read('moment', (time) => time)}` : day),
+      parseDateTime(
+        /^\d\d?:\d\d/.test(this.#next?.text ?? '') ? `${day} ${this.#read('moment', (time) => time)}` : day,
+      ),
     );
   }
 }

@@ -1,11 +1,18 @@
 /** Provides autocompletion for filters, and suggests an alternative to a filter that has no matches. */
 
-import { escapeForDisplay } from '../model/visible-text.ts';
-import { listFilterConditions, FILTER_NODE_KINDS, FILTER_PERMISSION_NAMES, FILTER_TIME_OPERATORS, FILTER_KEYWORD_EXAMPLES, type NodeFilter } from './filter.ts';
+import { escapeForDisplay } from '../model/display-escape.ts';
+import {
+  listFilterConditions,
+  FILTER_NODE_KINDS,
+  FILTER_PERMISSION_NAMES,
+  FILTER_TIME_OPERATORS,
+  FILTER_KEYWORD_EXAMPLES,
+  type NodeFilter,
+} from './filter.ts';
 import { getFilterRootPath } from './matcher.ts';
 import { parseFilter } from './parse-filter.ts';
-import type { ExpectedFilterToken } from './problem.ts';
-import { quoteFilterTextIfNeeded, tokenizeFilter } from './tokens.ts';
+import type { ExpectedFilterToken } from './syntax-error.ts';
+import { quoteFilterTextIfNeeded, tokenizeFilter } from './tokenizer.ts';
 
 export interface FilterCompletions {
   /** The offset of the partial word that a completion replaces. */

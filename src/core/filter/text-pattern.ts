@@ -4,7 +4,7 @@
  */
 
 import { RE2JS } from 're2js';
-import { unescapeDisplayText } from '../model/visible-text.ts';
+import { unescapeDisplayText } from '../model/display-escape.ts';
 
 export interface TextRange {
   readonly start: number;
@@ -21,7 +21,8 @@ export interface TextPattern {
 
 /** Escapes a text so that a regular expression matches it literally. */
 export const escapeRegExp = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
-const toFullRange = (text: string, matches: boolean): TextRange | null => (matches ? { start: 0, end: text.length } : null);
+const toFullRange = (text: string, matches: boolean): TextRange | null =>
+  matches ? { start: 0, end: text.length } : null;
 
 export function createContainsPattern(text: string, ignoreCase: boolean): TextPattern {
   const literal = new RegExp(escapeRegExp(text), ignoreCase ? 'iu' : 'u');

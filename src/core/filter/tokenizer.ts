@@ -32,7 +32,8 @@ export function tokenizeFilter(text: string): FilterToken[] {
   const tokens: FilterToken[] = [];
   for (let start = 0; start < text.length;) {
     const closing = CLOSING_QUOTES[text.charAt(start)];
-    const token = closing === undefined ? readUnquotedToken(text, start, tokens.at(-1)) : readQuotedToken(text, start, closing);
+    const token =
+      closing === undefined ? readUnquotedToken(text, start, tokens.at(-1)) : readQuotedToken(text, start, closing);
     if (token !== null) tokens.push(token);
     start = token?.end ?? start + 1;
   }
@@ -43,8 +44,10 @@ function readUnquotedToken(text: string, start: number, previous: FilterToken | 
   const sign = matchAt(OPERATOR, text, start);
   if (sign !== undefined) return { kind: 'sign', text: sign === '==' ? '=' : sign, start, end: start + sign.length };
   // In `value version=2`, `version=2` is the search text and not a condition.
-  const isSearchText = previous?.kind === 'plain' && /^(?:name|path|value)$/i.test(previous.text) && text[start] !== '$';
-  const plain = (isSearchText ? undefined : matchAt(KEYWORD_BEFORE_OPERATOR, text, start)) ?? matchAt(PLAIN, text, start);
+  const isSearchText =
+    previous?.kind === 'plain' && /^(?:name|path|value)$/i.test(previous.text) && text[start] !== '$';
+  const plain =
+    (isSearchText ? undefined : matchAt(KEYWORD_BEFORE_OPERATOR, text, start)) ?? matchAt(PLAIN, text, start);
   return plain === undefined ? null : { kind: 'plain', text: plain, start, end: start + plain.length };
 }
 
@@ -69,4 +72,6 @@ export const quoteFilterText = (text: string): string => `"${text.replaceAll('"'
 
 /** Quotes a text for use in a filter, unless it is already a valid single token. */
 export const quoteFilterTextIfNeeded = (text: string): string =>
-  /^[\p{L}\p{N}/_.*?-][\p{L}\p{N}/_.*?:%@-]*$/u.test(text) && !/^(?:like|contains)$/i.test(text) ? text : quoteFilterText(text);
+  /^[\p{L}\p{N}/_.*?-][\p{L}\p{N}/_.*?:%@-]*$/u.test(text) && !/^(?:like|contains)$/i.test(text)
+    ? text
+    : quoteFilterText(text);

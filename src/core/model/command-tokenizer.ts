@@ -48,7 +48,8 @@ export function tokenizeCommands(text: string): TokenizedCommands {
   const commands = [words];
   let open: string | null = null;
   for (let at = 0; at < text.length;) {
-    const gap = matchLengthAt(SEPARATOR, text, at) ?? (words.length === 0 ? matchLengthAt(COMMAND_PREFIX, text, at) : null);
+    const gap =
+      matchLengthAt(SEPARATOR, text, at) ?? (words.length === 0 ? matchLengthAt(COMMAND_PREFIX, text, at) : null);
     if (gap !== null) {
       at += gap;
     } else if (text[at] === '\n' || text[at] === ';') {
@@ -144,7 +145,12 @@ function readFragment(text: string, at: number): TokenFragment {
 }
 
 /** @param unescape Decodes the escapes in the quoted text. Null means that a backslash is an ordinary character. */
-function readQuoted(text: string, start: number, quote: string, unescape: ((inner: string) => string) | null): TokenFragment {
+function readQuoted(
+  text: string,
+  start: number,
+  quote: string,
+  unescape: ((inner: string) => string) | null,
+): TokenFragment {
   let at = start;
   while (at < text.length && text[at] !== quote) at += unescape !== null && text[at] === '\\' ? 2 : 1;
   const inner = text.slice(start, at);

@@ -5,8 +5,8 @@
  */
 
 import { parseIpAddress } from './ip-address.ts';
-import { splitAddress, type HostPort } from './server-names.ts';
-import { findPathViolation, describeInvalidPath } from './zpath.ts';
+import { splitAddress, type HostPort } from './server-address.ts';
+import { findPathViolation, describeInvalidPath } from './znode-path.ts';
 
 export const DEFAULT_CLIENT_PORT = 2181;
 /**
@@ -223,7 +223,8 @@ function parseServerEntry(entry: string): ServerEntry {
     found?.bracketed === true &&
     /^[\da-f:.]*:[\da-f:.]*(%[\w.-]+)?$/i.test(found.host) &&
     parseIpAddress(found.host) !== null;
-  if (found === null || (!isV6 && (found.bracketed || found.host.includes(':')))) throw new InvalidConnectString('bracket', entry);
+  if (found === null || (!isV6 && (found.bracketed || found.host.includes(':'))))
+    throw new InvalidConnectString('bracket', entry);
   const { host, port } = found;
   if (!isV6 && (!HOST.test(host) || /^\d+$/.test(host))) throw new InvalidConnectString('host', entry);
   if (port === null) return { host, port };

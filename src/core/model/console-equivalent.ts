@@ -1,14 +1,14 @@
 /** Formats an action from the UI as the equivalent console command. */
 
 import { toBase64 } from '../base/base64.ts';
-import { decodeUtf8Strict } from '../base/text.ts';
-import { joinAclEntries } from './acl-words.ts';
+import { decodeUtf8Strict } from '../base/utf8.ts';
+import { joinAclEntries } from './acl-argument.ts';
 import { equalAcls, OPEN_ACL, type Acl } from './acl.ts';
-import { quoteCommandArgument } from './command-words.ts';
+import { quoteCommandArgument } from './command-tokenizer.ts';
 import { isContainerMode, isEphemeralMode, isSequentialMode, type CreateMode } from './create-mode.ts';
 import { QUOTA_FLAGS } from './quota-nodes.ts';
-import { escapeForDisplay } from './visible-text.ts';
-import { nodeName } from './zpath.ts';
+import { escapeForDisplay } from './display-escape.ts';
+import { nodeName } from './znode-path.ts';
 
 /** A longer value is shown as a file reference, because the activity feed holds thousands of these commands. */
 const MAX_INLINE_BYTES = 4_096;
@@ -22,7 +22,8 @@ const formatPathArgument = (path: string): string => quoteCommandArgument(escape
 /**
  * The console does not decode `\uXXXX` escapes in a file name such as `json://FILE`, so only znode paths are escaped.
  */
-const formatLocationArgument = (end: string): string => (end.startsWith('/') ? formatPathArgument(end) : quoteCommandArgument(end));
+const formatLocationArgument = (end: string): string =>
+  end.startsWith('/') ? formatPathArgument(end) : quoteCommandArgument(end);
 
 /** `@-` would read standard input, and `@` alone would be stored as the value. */
 function formatFileArgument(path: string): string {
@@ -61,7 +62,9 @@ export const consoleCommandFormatters = {
     return words.filter((word) => word !== false).join(' ');
   },
   set: (path: string, data: Uint8Array | null): string =>
-    data === null ? `zero ${formatPathArgument(path)}` : `set ${formatPathArgument(path)} ${formatValueArguments(path, data)}`,
+    data === null
+      ? `zero ${formatPathArgument(path)}`
+      : `set ${formatPathArgument(path)} ${formatValueArguments(path, data)}`,
   setAcl: (path: string, acl: readonly Acl[], recursive = false): string =>
     `setAcl ${recursive ? '-R ' : ''}${formatPathArgument(path)} ${formatAclArgument(acl)}`,
   /**

@@ -56,7 +56,8 @@ export function unescapeDisplayText(text: string): string {
 }
 
 /** Whether the user has typed the name to confirm an action. Both the raw name and its escaped form are accepted. */
-export const matchesTypedConfirmation = (typed: string, name: string): boolean => typed === name || unescapeDisplayText(typed) === name;
+export const matchesTypedConfirmation = (typed: string, name: string): boolean =>
+  typed === name || unescapeDisplayText(typed) === name;
 
 const decodeCodeUnit = (digits: string): string => String.fromCharCode(Number.parseInt(digits, 16));
 

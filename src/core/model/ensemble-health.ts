@@ -5,7 +5,12 @@
  */
 
 import type { Confidence } from './confidence.ts';
-import { createHierarchicalVerifier, createMajorityVerifier, type QuorumGroupConfig, type QuorumVerifier } from './quorum.ts';
+import {
+  createHierarchicalVerifier,
+  createMajorityVerifier,
+  type QuorumGroupConfig,
+  type QuorumVerifier,
+} from './quorum.ts';
 
 /**
  * The outcome of asking a server for its state.
@@ -18,7 +23,8 @@ import { createHierarchicalVerifier, createMajorityVerifier, type QuorumGroupCon
  * - unreachable: the server cannot be reached from this machine.
  * - unknown: the server has not been polled yet.
  */
-export type ServerProbeOutcome = 'serves' | 'leaderless' | 'mute' | 'hangs' | 'closes' | 'refuses' | 'unreachable' | 'unknown';
+export type ServerProbeOutcome =
+  'serves' | 'leaderless' | 'mute' | 'hangs' | 'closes' | 'refuses' | 'unreachable' | 'unknown';
 
 export interface ServerProbeResult {
   /** The address, as `host:port`. */
@@ -162,12 +168,18 @@ function assessQuorum(poll: EnsemblePollResult, groups: ServerGroups): Assessmen
   const { servers } = poll;
   if (servers.every(({ answer }) => answer === 'unknown')) return UNKNOWN;
   const configuredVoters = poll.members?.filter(({ votes }) => votes).length ?? 0;
-  if (!groups.isEnsemble && (groups.alone.length > 0 || servers.length === 1) && configuredVoters <= 1) return assessStandalone(poll, groups);
-  const serves = groups.quorum.length > 0 || groups.observers.length > 0 || (poll.takesWrites && groups.alone.length === 0);
+  if (!groups.isEnsemble && (groups.alone.length > 0 || servers.length === 1) && configuredVoters <= 1)
+    return assessStandalone(poll, groups);
+  const serves =
+    groups.quorum.length > 0 || groups.observers.length > 0 || (poll.takesWrites && groups.alone.length === 0);
   return serves ? assessServing(poll, groups) : assessLeaderless(poll, groups);
 }
 
-function rateConfidence(poll: EnsemblePollResult, { counted, gone }: ServerGroups, { verdict, up, all }: Assessment): Confidence {
+function rateConfidence(
+  poll: EnsemblePollResult,
+  { counted, gone }: ServerGroups,
+  { verdict, up, all }: Assessment,
+): Confidence {
   if (UNDETERMINED.includes(verdict)) return 'unknown';
   if (poll.isLocal || OBSERVED.includes(verdict)) return 'confirmed';
   if (poll.members === null || verdict === 'adrift') return 'inferred';
@@ -258,7 +270,10 @@ function assessStandalone({ servers }: EnsemblePollResult, { alone, gone }: Serv
 }
 
 /** Assesses an ensemble in which no server reports having a leader. */
-function assessLeaderless(poll: EnsemblePollResult, { leaderless, mute, gone, all, unasked, alone }: ServerGroups): Assessment {
+function assessLeaderless(
+  poll: EnsemblePollResult,
+  { leaderless, mute, gone, all, unasked, alone }: ServerGroups,
+): Assessment {
   const up = leaderless.length + mute.length;
   const withVerdict = (verdict: EnsembleHealthVerdict, tone: EnsembleHealth['tone']): Assessment => ({
     ...UNKNOWN,
@@ -314,7 +329,8 @@ function assessServing(poll: EnsemblePollResult, groups: ServerGroups): Assessme
       ? { ...base, verdict: 'seen', tone: 'warning' }
       : { ...base, verdict: 'stopped', tone: 'bad' };
   const more = poll.grouping === null ? ids.size - Math.floor(all / 2) - 1 : countToleratedFailures(verifier, ids);
-  if (up === all) return { ...base, more, verdict: more === 0 ? 'brittle' : 'all', tone: hasNoNotes ? 'good' : 'warning' };
+  if (up === all)
+    return { ...base, more, verdict: more === 0 ? 'brittle' : 'all', tone: hasNoNotes ? 'good' : 'warning' };
   return { ...base, more, verdict: more === 0 ? 'last' : 'stands', tone: 'warning' };
 }
 
@@ -322,7 +338,11 @@ function assessServing(poll: EnsemblePollResult, groups: ServerGroups): Assessme
  * Returns notes about the servers that did not reply: observers first, then voters. If all voters are known to be up,
  * the voters that did not reply are marked `unseen`.
  */
-function buildMissingServerNotes({ members }: EnsemblePollResult, { quorum, gone, all }: ServerGroups, up: number): EnsembleHealthNote[] {
+function buildMissingServerNotes(
+  { members }: EnsemblePollResult,
+  { quorum, gone, all }: ServerGroups,
+  up: number,
+): EnsembleHealthNote[] {
   const allVotersSeen = members !== null && quorum.length === all;
   const observers = gone.filter(({ isObserver }) => allVotersSeen || isObserver);
   const voters = gone.filter((probe) => !observers.includes(probe));
@@ -346,7 +366,9 @@ function toNotes(kind: EnsembleHealthNote['kind'], poll: readonly ServerProbeRes
 /** Creates a quorum verifier from the configuration. If that is unknown, assumes `all` voters with placeholder ids. */
 function createVerifier({ members, grouping }: EnsemblePollResult, all: number): QuorumVerifier {
   const configuredVoters = members?.filter(({ votes }) => votes).map(({ id }) => id) ?? [];
-  const voters = new Set(configuredVoters.length > 0 ? configuredVoters : Array.from({ length: all }, (_, index) => BigInt(index)));
+  const voters = new Set(
+    configuredVoters.length > 0 ? configuredVoters : Array.from({ length: all }, (_, index) => BigInt(index)),
+  );
   return grouping === null ? createMajorityVerifier(voters) : createHierarchicalVerifier(voters, grouping);
 }
 
@@ -360,17 +382,21 @@ function findServerIds(poll: EnsemblePollResult, servers: readonly ServerProbeRe
   return ids.includes(undefined) ? null : new Set(ids as bigint[]);
 }
 
-const takeVoterIds = ({ voters }: QuorumVerifier, count: number): ReadonlySet<bigint> => new Set([...voters].slice(0, count));
+const takeVoterIds = ({ voters }: QuorumVerifier, count: number): ReadonlySet<bigint> =>
+  new Set([...voters].slice(0, count));
 
 /** Returns how many of these servers can fail together, in any combination, without losing the quorum. */
 function countToleratedFailures(verifier: QuorumVerifier, ids: ReadonlySet<bigint>): number {
   const alwaysKeepsQuorum = (remaining: readonly bigint[], gone: number, from: number): boolean => {
     if (gone === 0) return verifier.hasQuorum(new Set(remaining));
-    return remaining.every((_, index) => index < from || alwaysKeepsQuorum(remaining.toSpliced(index, 1), gone - 1, index));
+    return remaining.every(
+      (_, index) => index < from || alwaysKeepsQuorum(remaining.toSpliced(index, 1), gone - 1, index),
+    );
   };
   const all = [...ids];
   let tolerated = 0;
-  while (tolerated < MAX_TOLERATED_FAILURES && tolerated < all.length && alwaysKeepsQuorum(all, tolerated + 1, 0)) tolerated++;
+  while (tolerated < MAX_TOLERATED_FAILURES && tolerated < all.length && alwaysKeepsQuorum(all, tolerated + 1, 0))
+    tolerated++;
   return tolerated;
 }
 

@@ -139,7 +139,9 @@ function suggestAcl(acl: readonly Acl[], identities: readonly Id[]): readonly Ac
 
 /** The permissions that the session certainly has. An empty list grants nothing here. */
 function getSessionPerms(acl: readonly Acl[], identities: readonly Id[]): number {
-  return acl.length === 0 ? 0 : [WORLD_ANYONE_ID, ...identities].reduce((perms, id) => perms | getGrantedPerms(acl, id), 0);
+  return acl.length === 0
+    ? 0
+    : [WORLD_ANYONE_ID, ...identities].reduce((perms, id) => perms | getGrantedPerms(acl, id), 0);
 }
 
 /** The distinct digests of the session that have the user name of `id`. */

@@ -1,6 +1,6 @@
 /** Defines the warnings about the effects of a job that writes. The UI, the console and the CLI share them. */
 
-import { escapeForDisplay } from './visible-text.ts';
+import { escapeForDisplay } from './display-escape.ts';
 
 /**
  * The kinds of warning.

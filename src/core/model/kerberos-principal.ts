@@ -19,6 +19,7 @@ export interface ServerPrincipal {
 
 /** @param text A text that matches SERVER_PRINCIPAL_PATTERN, or null for the default principal. */
 export function parseServerPrincipal(text: string | null): ServerPrincipal {
-  const [, service = DEFAULT_KERBEROS_SERVICE, host = null, realm = null] = SERVER_PRINCIPAL_PATTERN.exec(text ?? '') ?? [];
+  const [, service = DEFAULT_KERBEROS_SERVICE, host = null, realm = null] =
+    SERVER_PRINCIPAL_PATTERN.exec(text ?? '') ?? [];
   return { service, host: host === '_HOST' ? null : host, realm };
 }

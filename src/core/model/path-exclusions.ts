@@ -1,6 +1,6 @@
 /** Matches paths against subtrees that the user excluded. The ACL preview and its job share this rule. */
 
-import { listPathsFromRoot } from './zpath.ts';
+import { listPathsFromRoot } from './znode-path.ts';
 
 /** Returns the excluded paths that are `path` itself or one of its ancestors. All paths are absolute. */
 export function findExclusions(excluded: ReadonlySet<string>, path: string): string[] {

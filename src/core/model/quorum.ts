@@ -42,7 +42,10 @@ export interface QuorumGroupConfig {
  * Creates a verifier that requires more than half of the weight in more than half of the groups. Groups with a total
  * weight of 0 are ignored, and divisions round down.
  */
-export function createHierarchicalVerifier(voters: ReadonlySet<bigint>, { groups, weights }: QuorumGroupConfig): QuorumVerifier {
+export function createHierarchicalVerifier(
+  voters: ReadonlySet<bigint>,
+  { groups, weights }: QuorumGroupConfig,
+): QuorumVerifier {
   const weightOf = (sid: bigint): bigint => weights.get(sid) ?? 0n;
   const sum = (sids: Iterable<bigint>): bigint => {
     let total = 0n;

@@ -4,8 +4,8 @@
  * firing watches.
  */
 
-import { decodeUtf8, encodeUtf8 } from '../base/text.ts';
-import { isInSubtree } from './zpath.ts';
+import { decodeUtf8, encodeUtf8 } from '../base/utf8.ts';
+import { isInSubtree } from './znode-path.ts';
 
 export const QUOTA_ROOT = '/zookeeper/quota';
 /** Maps each zkCli flag to the name of its limit. */
@@ -42,7 +42,8 @@ export function parseQuotaStatsPath(nodePath: string): string | null {
  * Returns the path whose quota is meant when the user selects a znode. A limits or stats znode stands for the path that
  * it describes; any other znode stands for itself.
  */
-export const resolveQuotaTargetPath = (nodePath: string): string => parseQuotaLimitsPath(nodePath) ?? parseQuotaStatsPath(nodePath) ?? nodePath;
+export const resolveQuotaTargetPath = (nodePath: string): string =>
+  parseQuotaLimitsPath(nodePath) ?? parseQuotaStatsPath(nodePath) ?? nodePath;
 
 function extractTargetPath(nodePath: string, name: string): string | null {
   if (!nodePath.startsWith(`${QUOTA_ROOT}/`) || !nodePath.endsWith(`/${name}`)) return null;

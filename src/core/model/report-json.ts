@@ -11,6 +11,8 @@ export const escapeNonAscii = (json: string): string =>
 
 /** Returns single-line JSON without a trailing newline. 64-bit ids are written as hex strings. */
 export function formatJsonLine(fields: object): string {
-  const text = JSON.stringify(fields, (_key, value: unknown) => (typeof value === 'bigint' ? formatHexId(value) : value));
+  const text = JSON.stringify(fields, (_key, value: unknown) =>
+    typeof value === 'bigint' ? formatHexId(value) : value,
+  );
   return text.replace(UNICODE_LINE_SEPARATORS, (each) => `\\u${each.charCodeAt(0).toString(16)}`);
 }

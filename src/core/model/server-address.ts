@@ -85,7 +85,8 @@ export function applyAddressOverrides(server: HostPort, overrides: readonly Host
   const matching = overrides
     .map(({ name, address }) => ({ name: parseHostAndPort(name), address: parseHostAndPort(address) }))
     .filter(({ name }) => name.host.toLowerCase() === server.host.toLowerCase());
-  const found = matching.find(({ name }) => name.port === server.port) ?? matching.find(({ name }) => name.port === null);
+  const found =
+    matching.find(({ name }) => name.port === server.port) ?? matching.find(({ name }) => name.port === null);
   return found === undefined ? server : { host: found.address.host, port: found.address.port ?? server.port };
 }
 

@@ -43,7 +43,12 @@ export interface VoteSummary {
 export type ServerEvent =
   | { readonly kind: 'started'; readonly version: number }
   | { readonly kind: 'dropped'; readonly count: number }
-  | ({ readonly kind: 'vote'; readonly round: number; readonly why: VoteReason; readonly over?: VoteSummary } & VoteSummary)
+  | ({
+      readonly kind: 'vote';
+      readonly round: number;
+      readonly why: VoteReason;
+      readonly over?: VoteSummary;
+    } & VoteSummary)
   | { readonly kind: 'elected'; readonly leader: number; readonly supporters: readonly number[] }
   | { readonly kind: 'serving'; readonly role: MemberRole; readonly epoch: number }
   | { readonly kind: 'ended'; readonly reason: string }

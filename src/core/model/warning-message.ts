@@ -1,6 +1,6 @@
 /** Prepares the messages for the warnings of a successful job. The UI, the console and the CLI share this code. */
 
-import { escapeForDisplay } from './visible-text.ts';
+import { escapeForDisplay } from './display-escape.ts';
 
 interface JobWarningInfo {
   readonly kind: 'secrets' | 'sequence';

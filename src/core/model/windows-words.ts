@@ -3,7 +3,7 @@
  * `D:\out\_v.txt` into `D:\out_v.txt`, and `\\server\share` into `\server\share`.
  */
 
-import type { CommandToken } from './command-words.ts';
+import type { CommandToken } from './command-tokenizer.ts';
 
 /** A drive, a UNC path or a relative path, possibly as the value of an option. */
 const WINDOWS_PATH = /^(?:[-\w.]+=|@)?(?:[A-Za-z]:\\|\\\\|[\p{L}\p{N}_.-]+\\)/u;

@@ -12,7 +12,8 @@ export interface SequentialNodeInfo {
  * parent's counter (DataTree.createNode). It repeats the highest number, and assigns negative numbers to concurrent
  * creates.
  */
-export const hasOverflowedSequence = ({ sequence }: SequentialNodeInfo): boolean => sequence < 0 || sequence === 0x7fff_ffff;
+export const hasOverflowedSequence = ({ sequence }: SequentialNodeInfo): boolean =>
+  sequence < 0 || sequence === 0x7fff_ffff;
 
 /**
  * Sorts znodes by sequence number. The parent's counter is a signed 32-bit integer, so after an overflow the znodes are
@@ -21,6 +22,7 @@ export const hasOverflowedSequence = ({ sequence }: SequentialNodeInfo): boolean
 export function sortByCreationOrder<T extends SequentialNodeInfo>(nodes: readonly T[]): T[] {
   if (!nodes.some(hasOverflowedSequence)) return nodes.toSorted((a, b) => a.sequence - b.sequence);
   const hasAllStats = nodes.every(({ stat }) => stat !== undefined);
-  const sortKey = ({ sequence, stat }: T): bigint => (hasAllStats && stat !== undefined ? stat.czxid : BigInt(sequence >>> 0));
+  const sortKey = ({ sequence, stat }: T): bigint =>
+    hasAllStats && stat !== undefined ? stat.czxid : BigInt(sequence >>> 0);
   return nodes.toSorted((a, b) => (sortKey(a) < sortKey(b) ? -1 : sortKey(a) > sortKey(b) ? 1 : 0));
 }

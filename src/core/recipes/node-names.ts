@@ -6,7 +6,7 @@
  * and the other products named below.
  */
 
-import { splitSequenceSuffix } from '../model/zpath.ts';
+import { splitSequenceSuffix } from '../model/znode-path.ts';
 
 export type RecipeNodeRole =
   /** A contender in a wait queue, where the first one holds the lock or leads. */
@@ -44,7 +44,13 @@ export interface RecipeNamingRule {
   readonly isDistinctive: boolean;
 }
 
-const row = (madeBy: string | null, role: RecipeNodeRole, stem: RegExp, sequential: boolean, namingScheme = madeBy ?? ''): RecipeNamingRule => ({
+const row = (
+  madeBy: string | null,
+  role: RecipeNodeRole,
+  stem: RegExp,
+  sequential: boolean,
+  namingScheme = madeBy ?? '',
+): RecipeNamingRule => ({
   madeBy,
   role,
   stem,

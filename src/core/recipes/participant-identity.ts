@@ -3,7 +3,7 @@
  * protobuf record.
  */
 
-import { decodeUtf8 } from '../base/text.ts';
+import { decodeUtf8 } from '../base/utf8.ts';
 
 /** A longer text is probably not just a name. */
 const MAX_IDENTITY_LENGTH = 60;
@@ -46,7 +46,9 @@ export function valueClaimsLeadership(value: Uint8Array | null | undefined): boo
   if (!text.startsWith('{')) return LEADER_ROLE.test(text);
   const { role, state, leader, isLeader } = parseJsonObject(text) ?? {};
   return (
-    leader === true || isLeader === true || [role, state].some((word) => typeof word === 'string' && LEADER_ROLE.test(word))
+    leader === true ||
+    isLeader === true ||
+    [role, state].some((word) => typeof word === 'string' && LEADER_ROLE.test(word))
   );
 }
 
@@ -54,7 +56,9 @@ export function valueClaimsLeadership(value: Uint8Array | null | undefined): boo
 export function parseJsonObject(text: string): Readonly<Record<string, unknown>> | null {
   try {
     const parsed: unknown = JSON.parse(text);
-    return typeof parsed === 'object' && parsed !== null && !Array.isArray(parsed) ? (parsed as Record<string, unknown>) : null;
+    return typeof parsed === 'object' && parsed !== null && !Array.isArray(parsed)
+      ? (parsed as Record<string, unknown>)
+      : null;
   } catch {
     return null;
   }

@@ -1,10 +1,10 @@
 /** Recognizes the recipes that queue sequential znodes: locks, read-write locks and elections. */
 
 import type { Confidence } from '../model/confidence.ts';
-import { isDistinctiveRecipeName, parseRecipeNodeName, type RecipeNamingRule } from './names.ts';
-import type { RecipeParentNode, RecognizedParticipant, RecognizedRecipe, RecipeChildNode } from './node.ts';
-import { sortByCreationOrder } from './order.ts';
-import { valueClaimsLeadership, extractParticipantIdentity } from './who.ts';
+import { isDistinctiveRecipeName, parseRecipeNodeName, type RecipeNamingRule } from './node-names.ts';
+import type { RecipeParentNode, RecognizedParticipant, RecognizedRecipe, RecipeChildNode } from './types.ts';
+import { sortByCreationOrder } from './creation-order.ts';
+import { valueClaimsLeadership, extractParticipantIdentity } from './participant-identity.ts';
 
 interface ContenderNode extends RecipeChildNode {
   readonly row: RecipeNamingRule | null;
@@ -20,13 +20,18 @@ const LOCK = /(?<!(?:^|[^a-z])[bc])lock|mutex|semaphore/i;
 export const pathSuggestsLock = (path: string): boolean => LOCK.test(path) || ELECTION.test(path);
 
 /** Whether a znode is known to belong to a session. */
-export const isKnownEphemeral = ({ stat }: RecipeChildNode): boolean => stat !== undefined && stat.ephemeralOwner !== 0n;
+export const isKnownEphemeral = ({ stat }: RecipeChildNode): boolean =>
+  stat !== undefined && stat.ephemeralOwner !== 0n;
 
 /** A recipe is confirmed by a name that only a library uses, or by a conventional name on an ephemeral znode. */
 export const rateRecipeConfidence = (nodes: readonly RecipeChildNode[]): Confidence =>
   nodes.some((node) => isKnownEphemeral(node) || isDistinctiveRecipeName(node.name)) ? 'confirmed' : 'inferred';
 
-export const toRecognizedParticipant = ({ name, stat, value }: RecipeChildNode, pathPrefix = '', mode: RecognizedParticipant['mode'] = null): RecognizedParticipant => ({
+export const toRecognizedParticipant = (
+  { name, stat, value }: RecipeChildNode,
+  pathPrefix = '',
+  mode: RecognizedParticipant['mode'] = null,
+): RecognizedParticipant => ({
   node: `${pathPrefix}/${name}`,
   mode,
   stat: stat ?? null,
@@ -35,13 +40,18 @@ export const toRecognizedParticipant = ({ name, stat, value }: RecipeChildNode, 
 });
 
 /** Whether a znode is known not to be ephemeral. Returns false if its stat was not read. */
-export const isKnownPersistent = ({ stat }: RecipeChildNode | RecognizedParticipant): boolean => stat != null && stat.ephemeralOwner === 0n;
+export const isKnownPersistent = ({ stat }: RecipeChildNode | RecognizedParticipant): boolean =>
+  stat != null && stat.ephemeralOwner === 0n;
 
 /** @param limit The maximum number of concurrent holders, or null if it is unknown. */
 export function recognizeLockOrElection(folder: RecipeParentNode, limit: number | null): RecognizedRecipe | null {
   const read = folder.children.flatMap((node): ContenderNode[] => {
     const parsedName = parseRecipeNodeName(node.name);
-    if (parsedName === null || parsedName.sequence === null || (parsedName.row !== null && !CONTENDER_ROLES.has(parsedName.row.role)))
+    if (
+      parsedName === null ||
+      parsedName.sequence === null ||
+      (parsedName.row !== null && !CONTENDER_ROLES.has(parsedName.row.role))
+    )
       return [];
     return [{ ...node, row: parsedName.row, sequence: parsedName.sequence }];
   });
@@ -87,7 +97,12 @@ function selectHolders(contenders: readonly ContenderNode[], limit: number): rea
   return writer === -1 ? contenders : contenders.slice(0, writer);
 }
 
-function inferRecipeKind({ path }: RecipeParentNode, contenders: readonly ContenderNode[], shared: boolean, limit: number | null): RecognizedRecipe['kind'] {
+function inferRecipeKind(
+  { path }: RecipeParentNode,
+  contenders: readonly ContenderNode[],
+  shared: boolean,
+  limit: number | null,
+): RecognizedRecipe['kind'] {
   if (shared) return 'readWriteLock';
   if (contenders.every(({ row }) => row?.role === 'candidate')) return 'election';
   if (limit !== null && limit > 1) return 'semaphore';
@@ -95,7 +110,12 @@ function inferRecipeKind({ path }: RecipeParentNode, contenders: readonly Conten
 }
 
 /** Sequential ephemeral znodes alone do not make a lock, because registries use them too. The path must suggest one. */
-function resemblesLockQueue({ path, children }: RecipeParentNode, sequential: readonly ContenderNode[], named: readonly ContenderNode[]): boolean {
-  if (named.length === 0) return sequential.length > 0 && sequential.length === children.length && pathSuggestsLock(path);
+function resemblesLockQueue(
+  { path, children }: RecipeParentNode,
+  sequential: readonly ContenderNode[],
+  named: readonly ContenderNode[],
+): boolean {
+  if (named.length === 0)
+    return sequential.length > 0 && sequential.length === children.length && pathSuggestsLock(path);
   return !named.some(isKnownPersistent) || named.some(({ row }) => row?.role === 'exclusive') || pathSuggestsLock(path);
 }

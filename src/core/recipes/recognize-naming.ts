@@ -3,11 +3,11 @@
  * library defines a convention for these.
  */
 
-import { decodeUtf8 } from '../base/text.ts';
-import { isKnownPersistent, toRecognizedParticipant } from './line.ts';
-import { parseRecipeNodeName } from './names.ts';
-import { RECIPE_DEFAULTS, type RecipeParentNode, type RecognizedRecipe, type RecipeChildNode } from './node.ts';
-import { sortByCreationOrder } from './order.ts';
+import { decodeUtf8 } from '../base/utf8.ts';
+import { isKnownPersistent, toRecognizedParticipant } from './recognize-lock.ts';
+import { parseRecipeNodeName } from './node-names.ts';
+import { RECIPE_DEFAULTS, type RecipeParentNode, type RecognizedRecipe, type RecipeChildNode } from './types.ts';
+import { sortByCreationOrder } from './creation-order.ts';
 
 /** The names that are commonly used for the parent znode of a name table. */
 export const NAME_TABLE_PARENT_NAMES = ['dns', 'DNS', 'ddns', 'DDNS', 'names', 'naming'] as const;
@@ -43,7 +43,11 @@ const arePersistentLeaves = (nodes: readonly RecipeChildNode[]): boolean =>
 /** Recognizes a name table: persistent children whose values are addresses. The entries are sorted by name. */
 export function recognizeNameTable({ children }: RecipeParentNode): RecognizedRecipe | null {
   const filled = children.filter(({ value }) => value != null && value.length > 0);
-  if (filled.length === 0 || !arePersistentLeaves(children) || filled.some(({ value }) => parseAddressList(value) === null))
+  if (
+    filled.length === 0 ||
+    !arePersistentLeaves(children) ||
+    filled.some(({ value }) => parseAddressList(value) === null)
+  )
     return null;
   return {
     ...RECIPE_DEFAULTS,
@@ -68,5 +72,7 @@ export function recognizeIdSequence({ path, stat, children }: RecipeParentNode):
   });
   if (numbered.length < children.length) return null;
   const participants = sortByCreationOrder(numbered).map((node) => toRecognizedParticipant(node));
-  return /queue/i.test(path) ? { ...base, kind: 'queue', waiting: participants } : { ...base, holders: participants.reverse() };
+  return /queue/i.test(path)
+    ? { ...base, kind: 'queue', waiting: participants }
+    : { ...base, holders: participants.reverse() };
 }

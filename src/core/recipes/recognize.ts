@@ -4,14 +4,25 @@
  * treated as unknown, and `wants` lists what else the caller should read.
  */
 
-import { decodeUtf8 } from '../base/text.ts';
-import { parseServiceInstance } from './instance.ts';
-import { isKnownEphemeral, isKnownPersistent, toRecognizedParticipant, rateRecipeConfidence, recognizeLockOrElection } from './line.ts';
-import { isDistinctiveRecipeName, LEADER_NODE_PATTERNS, parseRecipeNodeName, type RecipeNamingRule } from './names.ts';
-import { recognizeNameTable, recognizeIdSequence } from './naming.ts';
-import { RECIPE_DEFAULTS, type RecipeParentNode, type RecognizedRecipe, type RecipeChildNode } from './node.ts';
-import { sortByCreationOrder } from './order.ts';
-import { parseJsonObject, extractParticipantIdentity } from './who.ts';
+import { decodeUtf8 } from '../base/utf8.ts';
+import { parseServiceInstance } from './service-instance.ts';
+import {
+  isKnownEphemeral,
+  isKnownPersistent,
+  toRecognizedParticipant,
+  rateRecipeConfidence,
+  recognizeLockOrElection,
+} from './recognize-lock.ts';
+import {
+  isDistinctiveRecipeName,
+  LEADER_NODE_PATTERNS,
+  parseRecipeNodeName,
+  type RecipeNamingRule,
+} from './node-names.ts';
+import { recognizeNameTable, recognizeIdSequence } from './recognize-naming.ts';
+import { RECIPE_DEFAULTS, type RecipeParentNode, type RecognizedRecipe, type RecipeChildNode } from './types.ts';
+import { sortByCreationOrder } from './creation-order.ts';
+import { parseJsonObject, extractParticipantIdentity } from './participant-identity.ts';
 
 export interface RecognizeRecipeOptions {
   /**
@@ -21,7 +32,10 @@ export interface RecognizeRecipeOptions {
   readonly limit?: number | null;
 }
 
-export function recognizeRecipe(folder: RecipeParentNode, { limit = null }: RecognizeRecipeOptions = {}): RecognizedRecipe | null {
+export function recognizeRecipe(
+  folder: RecipeParentNode,
+  { limit = null }: RecognizeRecipeOptions = {},
+): RecognizedRecipe | null {
   return (
     recognizeLeaderNode(folder) ??
     recognizeLease(folder) ??
@@ -154,7 +168,9 @@ function recognizeLockingQueue({ children, beside }: RecipeParentNode): Recogniz
     ...base,
     confidence: rateNames(entries),
     holders: sortBySequence(taken).map((node) => toRecognizedParticipant(node, '/taken')),
-    waiting: sortQueueItems(entries.filter(({ name }) => !claimed.has(name))).map((node) => toRecognizedParticipant(node, '/entries')),
+    waiting: sortQueueItems(entries.filter(({ name }) => !claimed.has(name))).map((node) =>
+      toRecognizedParticipant(node, '/entries'),
+    ),
   };
 }
 
@@ -162,7 +178,12 @@ function recognizeDoubleBarrier({ children }: RecipeParentNode): RecognizedRecip
   const inside = children.filter(({ name }) => name !== 'ready');
   if (inside.length === 0 || inside.length === children.length) return null;
   if (inside.some((node) => isKnownPersistent(node) || parseRecipeNodeName(node.name)?.sequence != null)) return null;
-  return { ...RECIPE_DEFAULTS, kind: 'barrier', madeBy: 'DoubleBarrier', holders: inside.map((node) => toRecognizedParticipant(node)) };
+  return {
+    ...RECIPE_DEFAULTS,
+    kind: 'barrier',
+    madeBy: 'DoubleBarrier',
+    holders: inside.map((node) => toRecognizedParticipant(node)),
+  };
 }
 
 /** Sorts queue items in the order in which they are taken: by priority or due time, and then by sequence number. */
@@ -172,7 +193,10 @@ function sortQueueItems(nodes: readonly RecipeChildNode[]): RecipeChildNode[] {
   return sortBySequence(nodes).sort((a, b) => (of(a) < of(b) ? -1 : of(a) > of(b) ? 1 : 0));
 }
 
-const selectByRole = (children: readonly RecipeChildNode[], role: RecipeNamingRule['role']): (RecipeNamingRule & { node: RecipeChildNode })[] =>
+const selectByRole = (
+  children: readonly RecipeChildNode[],
+  role: RecipeNamingRule['role'],
+): (RecipeNamingRule & { node: RecipeChildNode })[] =>
   children.flatMap((node) => {
     const row = parseRecipeNodeName(node.name)?.row ?? null;
     return row?.role === role ? [{ ...row, node }] : [];
@@ -273,6 +297,9 @@ function recognizeGroup({ path, children }: RecipeParentNode): RecognizedRecipe 
       holders: selectByRole(children, 'member').map(({ node }) => toRecognizedParticipant(node)),
     };
   const isGroup =
-    children.length > 0 && children.every((node) => isKnownEphemeral(node) && parseRecipeNodeName(node.name)?.row?.role !== 'lease');
-  return isGroup ? { ...RECIPE_DEFAULTS, kind: 'group', holders: children.map((node) => toRecognizedParticipant(node)) } : null;
+    children.length > 0 &&
+    children.every((node) => isKnownEphemeral(node) && parseRecipeNodeName(node.name)?.row?.role !== 'lease');
+  return isGroup
+    ? { ...RECIPE_DEFAULTS, kind: 'group', holders: children.map((node) => toRecognizedParticipant(node)) }
+    : null;
 }

@@ -3,10 +3,10 @@
  * name, and custom JSON with an address and a port.
  */
 
-import { decodeUtf8 } from '../base/text.ts';
-import { parseRecipeNodeName } from './names.ts';
-import type { RecipeChildNode } from './node.ts';
-import { parseJsonObject } from './who.ts';
+import { decodeUtf8 } from '../base/utf8.ts';
+import { parseRecipeNodeName } from './node-names.ts';
+import type { RecipeChildNode } from './types.ts';
+import { parseJsonObject } from './participant-identity.ts';
 
 export interface DiscoveredServiceInstance {
   /** The library whose format the registration uses. Null for generic JSON. */
@@ -74,7 +74,8 @@ function parseGenericInstance(
   name: string,
   { address, host = address, port, ...payload }: Readonly<Record<string, unknown>>,
 ): DiscoveredServiceInstance | null {
-  if (typeof host !== 'string' || !Number.isInteger(port) || (parseRecipeNodeName(name)?.row ?? null) !== null) return null;
+  if (typeof host !== 'string' || !Number.isInteger(port) || (parseRecipeNodeName(name)?.row ?? null) !== null)
+    return null;
   // `jmx_port` identifies a Kafka broker. That is a cluster member and not a service, and its `version` field refers to
   // the JSON format.
   if ('jmx_port' in payload) return null;

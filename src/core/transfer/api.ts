@@ -85,7 +85,12 @@ export type JobSpec =
       readonly only: readonly NodeSelection[] | null;
     }
   /** Copies the subtree, verifies the copy, and then deletes the source znodes that have not changed since. */
-  | { readonly kind: 'move'; readonly from: LiveSubtreeRef; readonly to: LiveSubtreeRef; readonly policy: ConflictPolicy }
+  | {
+      readonly kind: 'move';
+      readonly from: LiveSubtreeRef;
+      readonly to: LiveSubtreeRef;
+      readonly policy: ConflictPolicy;
+    }
   | { readonly kind: 'delete'; readonly at: LiveSubtreeRef }
   | {
       readonly kind: 'setAcl';

@@ -117,7 +117,12 @@ export class AdaptiveConcurrencyLimiter {
   #recordLatency(kind: RequestLatencyClass, startMs: number): void {
     const nowMs = this.#clock.monotonicMs();
     const latencyMs = nowMs - startMs;
-    const times = (this.#latencies[kind] ??= { bestMs: latencyMs, formerBestMs: latencyMs, bestSinceMs: nowMs, usualMs: latencyMs });
+    const times = (this.#latencies[kind] ??= {
+      bestMs: latencyMs,
+      formerBestMs: latencyMs,
+      bestSinceMs: nowMs,
+      usualMs: latencyMs,
+    });
     if (nowMs - times.bestSinceMs > MIN_LATENCY_LIFETIME_MS) {
       times.formerBestMs = times.bestMs;
       times.bestMs = latencyMs;

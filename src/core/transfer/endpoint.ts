@@ -6,7 +6,7 @@
 import type { Clock } from '../base/clock.ts';
 import type { CancelSignal } from '../base/signal.ts';
 import type { ZooKeeper } from '../client/api.ts';
-import { znodeExists } from '../client/presence.ts';
+import { znodeExists } from '../client/znode-existence.ts';
 import type { SessionIdentities } from '../model/acl-rights.ts';
 import type { Id } from '../model/acl.ts';
 import { deriveCapabilities, type ServerCapabilities } from '../model/capabilities.ts';
@@ -19,7 +19,7 @@ import {
   ZooError,
 } from '../model/errors.ts';
 import { cancellableSleep, throwIfCancelled, withTimeout } from '../tasks/cancel.ts';
-import { AdaptiveConcurrencyLimiter, type RequestLatencyClass } from './pace.ts';
+import { AdaptiveConcurrencyLimiter, type RequestLatencyClass } from './concurrency-limiter.ts';
 
 /** Opens and closes the sessions of a job, and describes the ensemble behind them. */
 export interface JobSessionProvider {
@@ -132,7 +132,8 @@ export class TransferEndpoint {
         return await this.sendOnce(kind, request);
       } catch (error) {
         if (!isRetryableError(error) || attempt >= MAX_ATTEMPTS) throw error;
-        if (!isConnectionFailure(error) || attempt > 2) await cancellableSleep(this.clock, RETRY_DELAY_MS * attempt, this.signal);
+        if (!isConnectionFailure(error) || attempt > 2)
+          await cancellableSleep(this.clock, RETRY_DELAY_MS * attempt, this.signal);
       }
     }
   }

@@ -1,7 +1,7 @@
 /** Hashes data and ACLs, so that undo can check later whether a znode still has what a job wrote. */
 
 import type { Acl } from '../model/acl.ts';
-import { encodeUtf8 } from '../base/text.ts';
+import { encodeUtf8 } from '../base/utf8.ts';
 import type { TransferPlatformUtils } from './ports.ts';
 import { dedupeAclEntries } from './record.ts';
 

@@ -7,7 +7,7 @@
 import { UsageError } from '../model/errors.ts';
 import { formatHexId, parseHexId } from '../model/zxid.ts';
 import type { JobNodeResult, JobPhase } from './api.ts';
-import { compareInTraversalOrder } from './order.ts';
+import { compareInTraversalOrder } from './relative-path.ts';
 import type { AppendOnlyLog } from './ports.ts';
 import { isSameNodeData, type NodeRecord } from './record.ts';
 import { MAX_LOGGED_NODE_RESULTS, type JobReportState } from './job-report.ts';
@@ -140,7 +140,9 @@ export class JobResumeLog {
     if (current.acl === null || desired.acl === null) return false;
     // An interim ACL starts with the wanted entries (buildInterimAcl).
     const start = { ...current, acl: current.acl.slice(0, desired.acl.length) };
-    return matchesWrittenAcl(current, desired.acl) || (intent.interim === true && matchesWrittenAcl(start, desired.acl));
+    return (
+      matchesWrittenAcl(current, desired.acl) || (intent.interim === true && matchesWrittenAcl(start, desired.acl))
+    );
   }
 
   /**

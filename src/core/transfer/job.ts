@@ -73,7 +73,10 @@ class EngineJob implements JobHandle {
     const run = this.#run;
     await run.close(state);
     const resumable =
-      state !== 'done' && this.#usesLog && run.log.isEnabled && !(failure !== null && NON_RESUMABLE_CODES.has(failure.code));
+      state !== 'done' &&
+      this.#usesLog &&
+      run.log.isEnabled &&
+      !(failure !== null && NON_RESUMABLE_CODES.has(failure.code));
     return {
       state,
       resumable,

@@ -69,6 +69,7 @@ export class JobProgressMeter {
     const last = this.#samples[this.#samples.length - 1] as Sample;
     if (nowMs - last.atMs < SAMPLE_INTERVAL_MS) return;
     this.#samples.push({ atMs: nowMs, nodes: this.nodes });
-    while (this.#samples.length > 2 && nowMs - (this.#samples[0] as Sample).atMs > RATE_WINDOW_MS) this.#samples.shift();
+    while (this.#samples.length > 2 && nowMs - (this.#samples[0] as Sample).atMs > RATE_WINDOW_MS)
+      this.#samples.shift();
   }
 }

@@ -3,10 +3,10 @@
  * affected znode, or the first five for secrets.
  */
 
-import { decodeUtf8 } from '../base/text.ts';
+import { decodeUtf8 } from '../base/utf8.ts';
 import { nodeContainsSecret } from '../values/secrets.ts';
 import type { JobNotice } from './api.ts';
-import { toAbsolutePath, isInRelativeSubtree, getRelativeParent } from './order.ts';
+import { toAbsolutePath, isInRelativeSubtree, getRelativeParent } from './relative-path.ts';
 import type { NodeRecord } from './record.ts';
 
 /** Only the start of each value is scanned for secrets, so that the scan does not slow down an export. */

@@ -2,7 +2,7 @@
 
 import type { ZooKeeper } from '../client/api.ts';
 import { UsageError } from '../model/errors.ts';
-import { isInSubtree } from '../model/zpath.ts';
+import { isInSubtree } from '../model/znode-path.ts';
 
 export type SystemPathContext = Pick<ZooKeeper, 'chroot' | 'capabilities'>;
 

@@ -3,7 +3,7 @@
 import { CancelledError, UsageError } from '../model/errors.ts';
 import type { NodeSelection, FileSubtreeRef, LiveSubtreeRef, SubtreeRef } from './api.ts';
 import { validateExportFile } from './format/open.ts';
-import { compareInTraversalOrder, isInRelativeSubtree, toRelativePath } from './order.ts';
+import { compareInTraversalOrder, isInRelativeSubtree, toRelativePath } from './relative-path.ts';
 import { requireSubtreeRoot, type JobRunContext } from './run.ts';
 import { isSkippedEntry, type NodeRecordSource, type NodeStreamEntry } from './source.ts';
 import { LiveSubtreeWalker } from './walk/live-walk.ts';
@@ -31,11 +31,19 @@ export interface SubtreeReadOptions {
  *
  * @throws UsageError BadExport, FileFailed or NotInFile.
  */
-export function openSubtree(run: JobRunContext, subtree: SubtreeRef, options: SubtreeReadOptions): Promise<OpenedSubtree> {
+export function openSubtree(
+  run: JobRunContext,
+  subtree: SubtreeRef,
+  options: SubtreeReadOptions,
+): Promise<OpenedSubtree> {
   return subtree.kind === 'live' ? openLive(run, subtree, options) : openFile(run, subtree);
 }
 
-async function openLive(run: JobRunContext, subtree: LiveSubtreeRef, options: SubtreeReadOptions): Promise<OpenedSubtree> {
+async function openLive(
+  run: JobRunContext,
+  subtree: LiveSubtreeRef,
+  options: SubtreeReadOptions,
+): Promise<OpenedSubtree> {
   const endpoint = run.endpoint(subtree);
   await endpoint.prepare();
   const last = await endpoint.getSyncedZxid(subtree.path);
@@ -69,7 +77,11 @@ async function openFile(run: JobRunContext, subtree: FileSubtreeRef): Promise<Op
     if (run.control.cancelled) throw new CancelledError();
   });
   const { kinds, acls } = checked.facts;
-  const source: NodeRecordSource = { kinds, acls, read: (after) => extractSubtreeEntries(checked.records(), subtree.below, after) };
+  const source: NodeRecordSource = {
+    kinds,
+    acls,
+    read: (after) => extractSubtreeEntries(checked.records(), subtree.below, after),
+  };
   return { source, nodesTotal: subtree.below === '' ? checked.nodes : null };
 }
 
@@ -89,7 +101,8 @@ export async function* extractSubtreeEntries(
       if (!isInRelativeSubtree(entry.path, below)) continue;
       found = true;
       const path = below === '' ? entry.path : toRelativePath(below, entry.path);
-      if (after === null || compareInTraversalOrder(path, after) > 0) out.push(below === '' ? entry : { ...entry, path });
+      if (after === null || compareInTraversalOrder(path, after) > 0)
+        out.push(below === '' ? entry : { ...entry, path });
     }
     if (out.length > 0) yield out;
   }
@@ -110,14 +123,20 @@ export async function* filterSelectedEntries(
   const implied = new Set(selection.filter(({ ifMissing }) => ifMissing).map(({ path }) => path));
   for await (const batch of batches) {
     // Keep a skipped ancestor of selected znodes, so that those znodes are not mistaken for missing ones.
-    const out = batch.filter((entry) => isSelected(entry.path) || (isSkippedEntry(entry) && shouldVisit?.(entry.path) === true));
+    const out = batch.filter(
+      (entry) => isSelected(entry.path) || (isSkippedEntry(entry) && shouldVisit?.(entry.path) === true),
+    );
     if (out.length > 0)
-      yield out.map((entry) => (implied.has(entry.path) && !isSkippedEntry(entry) ? { ...entry, implied: true } : entry));
+      yield out.map((entry) =>
+        implied.has(entry.path) && !isSkippedEntry(entry) ? { ...entry, implied: true } : entry,
+      );
   }
 }
 
 /** Returns a predicate that accepts the selected znodes and their ancestors. Returns null if everything is selected. */
-export function createSelectionWalkFilter(selection: readonly NodeSelection[] | null): ((path: string) => boolean) | null {
+export function createSelectionWalkFilter(
+  selection: readonly NodeSelection[] | null,
+): ((path: string) => boolean) | null {
   if (selection === null) return null;
   const ancestors = new Set<string>();
   for (const { path } of selection)

@@ -79,7 +79,10 @@ export function isSameNodeData(a: Uint8Array | null, b: Uint8Array | null): bool
  * Whether both znodes have null or empty data, and at least one has children. Clients create parents with either value,
  * so the difference is meaningless. A znode without a stat is assumed to have children.
  */
-export function areBothEmptyParents(a: Pick<NodeRecord, 'data' | 'stat'>, b: Pick<NodeRecord, 'data' | 'stat'>): boolean {
+export function areBothEmptyParents(
+  a: Pick<NodeRecord, 'data' | 'stat'>,
+  b: Pick<NodeRecord, 'data' | 'stat'>,
+): boolean {
   const hasChildren = ({ stat }: Pick<NodeRecord, 'stat'>): boolean => stat === null || stat.numChildren > 0;
   return (a.data?.length ?? 0) === 0 && (b.data?.length ?? 0) === 0 && (hasChildren(a) || hasChildren(b));
 }

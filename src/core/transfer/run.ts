@@ -7,7 +7,7 @@ import { CancelledError, KeeperError } from '../model/errors.ts';
 import { ErrorCode } from '../model/error-code.ts';
 import { formatHexId } from '../model/zxid.ts';
 import type { JobDeps, JobNodeResult, JobOptions, JobPhase, JobProgress, JobState, LiveSubtreeRef } from './api.ts';
-import { JobNoticeCollector } from './cautions.ts';
+import { JobNoticeCollector } from './notices.ts';
 import { JobController } from './control.ts';
 import { TransferEndpoint, type JobSessionProvider } from './endpoint.ts';
 import { JobResumeLog, parseCheckpointZxid, type JobCheckpoint, type DeferredNodeAction } from './job-log.ts';
@@ -56,7 +56,8 @@ export class JobRunContext {
   get progress(): JobProgress {
     const { meter } = this;
     const endpoints = [...this.#endpoints.values()];
-    const sum = (of: (endpoint: TransferEndpoint) => number): number => endpoints.reduce((total, each) => total + of(each), 0);
+    const sum = (of: (endpoint: TransferEndpoint) => number): number =>
+      endpoints.reduce((total, each) => total + of(each), 0);
     const latencies = endpoints.map(({ pace }) => pace.latencyMs).filter((each) => each !== null);
     return {
       state: this.state,

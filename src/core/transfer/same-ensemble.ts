@@ -3,12 +3,12 @@
  * move that mistook its source for the copy would delete the data, so any doubt must result in "same ensemble".
  */
 
-import { getStatIfReadable } from '../client/presence.ts';
+import { getStatIfReadable } from '../client/znode-existence.ts';
 import type { Stat } from '../model/stat.ts';
-import { parentPath } from '../model/zpath.ts';
+import { parentPath } from '../model/znode-path.ts';
 import type { LiveSubtreeRef } from './api.ts';
 import { TransferEndpoint } from './endpoint.ts';
-import { getPathWithChroot, type SubtreeLocation } from './rules.ts';
+import { getPathWithChroot, type SubtreeLocation } from './path-guards.ts';
 
 /** A subtree together with its endpoint. */
 export interface ConnectedSubtree {
@@ -74,8 +74,14 @@ const isInsideChroot = ({ client: { chroot } }: SubtreeLocation, path: string): 
   path === chroot || path.startsWith(`${chroot}/`);
 
 /** @returns The stat, null if the znode does not exist, or undefined if the session may not see it. */
-function readStat({ endpoint }: ConnectedSubtree, { client: { chroot } }: SubtreeLocation, path: string): Promise<Stat | null | undefined> {
-  return endpoint.read('read', (client) => getStatIfReadable(client, path === chroot ? '/' : path.slice(chroot.length)));
+function readStat(
+  { endpoint }: ConnectedSubtree,
+  { client: { chroot } }: SubtreeLocation,
+  path: string,
+): Promise<Stat | null | undefined> {
+  return endpoint.read('read', (client) =>
+    getStatIfReadable(client, path === chroot ? '/' : path.slice(chroot.length)),
+  );
 }
 
 function isSameStat(a: Stat, b: Stat): boolean {

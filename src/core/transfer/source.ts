@@ -46,7 +46,9 @@ export async function* replaceNullData(
   batches: AsyncIterable<readonly NodeStreamEntry[]>,
 ): AsyncGenerator<readonly NodeStreamEntry[]> {
   for await (const batch of batches) {
-    yield batch.map((entry) => (isSkippedEntry(entry) || entry.data !== null ? entry : { ...entry, data: new Uint8Array(0) }));
+    yield batch.map((entry) =>
+      isSkippedEntry(entry) || entry.data !== null ? entry : { ...entry, data: new Uint8Array(0) },
+    );
   }
 }
 

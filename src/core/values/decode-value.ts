@@ -56,7 +56,12 @@ export function decodeValueLayers(
   return { layers, bytes, stopped: null };
 }
 
-function tryDecodeLayer(name: ValueLayerName, outer: Uint8Array, bytesMax: number, depth: number): DetectedValueLayer | ValueError {
+function tryDecodeLayer(
+  name: ValueLayerName,
+  outer: Uint8Array,
+  bytesMax: number,
+  depth: number,
+): DetectedValueLayer | ValueError {
   if (depth === MAX_VALUE_LAYERS) return new ValueError('tooDeep');
   const found = catchValueError(() => VALUE_LAYER_CODECS[name].unwrap(outer, bytesMax));
   return found instanceof ValueError ? found : { ...found, name, outer };
@@ -71,7 +76,9 @@ const toLayerError = (name: ValueLayerName, { fault }: ValueError, bytesMax: num
  */
 function detectLayers(bytes: Uint8Array, bytesMax: number, depth: number): DecodedValue {
   const undecoded = { layers: [], bytes, stopped: null };
-  const magicMatch = VALUE_LAYER_NAMES.find((name) => VALUE_LAYER_CODECS[name].magic !== undefined && hasMagicBytes(bytes, VALUE_LAYER_CODECS[name].magic));
+  const magicMatch = VALUE_LAYER_NAMES.find(
+    (name) => VALUE_LAYER_CODECS[name].magic !== undefined && hasMagicBytes(bytes, VALUE_LAYER_CODECS[name].magic),
+  );
   const isText = tryDecodePlainText(bytes) !== null;
   for (const name of magicMatch === undefined || isText
     ? VALUE_LAYER_NAMES.filter((other) => VALUE_LAYER_CODECS[other].mayMatch?.(bytes, isText))
@@ -98,14 +105,17 @@ function isRecognizable({ layers: [first], bytes, stopped }: DecodedValue): bool
   if (first !== undefined)
     return VALUE_LAYER_CODECS[first.name].kind === 'packing' || first.outer.length >= MIN_RECOGNIZED_ENCODED_BYTES;
   return (
-    stopped !== null || hasBinaryFormatMagic(bytes) || (bytes.length >= MIN_RECOGNIZED_TEXT_BYTES && tryDecodePlainText(bytes) !== null)
+    stopped !== null ||
+    hasBinaryFormatMagic(bytes) ||
+    (bytes.length >= MIN_RECOGNIZED_TEXT_BYTES && tryDecodePlainText(bytes) !== null)
   );
 }
 
 function detectEncoding(bytes: Uint8Array, bytesMax: number, depth: number): DetectedValueLayer | null {
-  const likely = VALUE_LAYER_NAMES.map((name) => ({ name, likeness: VALUE_LAYER_CODECS[name].scoreLikelihood?.(bytes) ?? 0 })).filter(
-    ({ likeness }) => likeness >= MIN_LIKELIHOOD,
-  );
+  const likely = VALUE_LAYER_NAMES.map((name) => ({
+    name,
+    likeness: VALUE_LAYER_CODECS[name].scoreLikelihood?.(bytes) ?? 0,
+  })).filter(({ likeness }) => likeness >= MIN_LIKELIHOOD);
   for (const { name } of likely.sort((a, b) => b.likeness - a.likeness)) {
     const layer = tryDecodeLayer(name, bytes, bytesMax, depth);
     if (!(layer instanceof ValueError) && tryDecodePlainText(layer.inner) !== null) return layer;
@@ -127,7 +137,10 @@ function encodeLayer(name: ValueLayerName, wrap: LayerEncodeFn, inner: Uint8Arra
  *
  * @throws ValueError if the character encoding cannot represent a character.
  */
-export function reencodeValueLayers({ layers }: Pick<DecodedValue, 'layers'>, content: Uint8Array | string): Uint8Array {
+export function reencodeValueLayers(
+  { layers }: Pick<DecodedValue, 'layers'>,
+  content: Uint8Array | string,
+): Uint8Array {
   return layers.reduceRight(
     (bytes, { name, inner, outer, wrap }) => (equalBytes(bytes, inner) ? outer : encodeLayer(name, wrap, bytes)),
     toBytes(content),

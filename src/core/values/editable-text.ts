@@ -6,7 +6,7 @@
 import { decodeTextFile, isPlausibleLatin1 } from '../base/text-file.ts';
 import { hasControlCharacters, tryDecodePlainText, tryDecodeText, tryDecodeUtf8 } from './charsets/unicode.ts';
 import { VALUE_LAYER_CODECS } from './layers.ts';
-import { reencodeValueLayers, decodeValueLayers, type DecodedValue } from './open-value.ts';
+import { reencodeValueLayers, decodeValueLayers, type DecodedValue } from './decode-value.ts';
 import { nullOnValueError } from './value-error.ts';
 import { formatLayerChain } from './value-text.ts';
 

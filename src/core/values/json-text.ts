@@ -143,12 +143,21 @@ function visitTokens(text: string, visit: (token: Token) => void): { fault: Json
   }
 }
 
-function checkEndOfInput(text: string, at: number, open: number, expect: Expected): { fault: JsonSyntaxErrorKind; at: number } | null {
+function checkEndOfInput(
+  text: string,
+  at: number,
+  open: number,
+  expect: Expected,
+): { fault: JsonSyntaxErrorKind; at: number } | null {
   if (open === 0 && expect === 'next') return null;
   return { fault: text.trim() === '' ? 'empty' : 'end', at };
 }
 
-function checkTokenAllowed(kind: Token['kind'], expect: Expected, inside: '{' | '[' | undefined): JsonSyntaxErrorKind | null {
+function checkTokenAllowed(
+  kind: Token['kind'],
+  expect: Expected,
+  inside: '{' | '[' | undefined,
+): JsonSyntaxErrorKind | null {
   switch (expect) {
     case 'colon':
       return kind === ':' ? null : 'colon';

@@ -7,11 +7,11 @@ import { big5Codec, gbkCodec, shiftJisCodec } from './charsets/double-byte.ts';
 import { latin1Codec, windows1252Codec } from './charsets/single-byte.ts';
 import { utf16beCodec, utf16leCodec } from './charsets/unicode.ts';
 import type { ValueLayerCodec } from './codec.ts';
-import { base64LayerCodec } from './packings/base64.ts';
-import { deflateCodec, deflateRawCodec, gzipCodec } from './packings/deflate.ts';
-import { lz4FrameCodec, lz4JavaCodec, lz4RawCodec, lz4SizePrefixedCodec } from './packings/lz4.ts';
-import { snappyRawCodec, snappyFramedCodec, snappyJavaCodec } from './packings/snappy.ts';
-import { zstdCodec } from './packings/zstd/frame.ts';
+import { base64LayerCodec } from './compression/base64.ts';
+import { deflateCodec, deflateRawCodec, gzipCodec } from './compression/deflate.ts';
+import { lz4FrameCodec, lz4JavaCodec, lz4RawCodec, lz4SizePrefixedCodec } from './compression/lz4.ts';
+import { snappyRawCodec, snappyFramedCodec, snappyJavaCodec } from './compression/snappy.ts';
+import { zstdCodec } from './compression/zstd/frame.ts';
 import { ValueError } from './value-error.ts';
 
 /** If two layers match equally well, the one listed first wins. */

@@ -87,7 +87,8 @@ const SECRET_HINT = /pass|pwd|secret|token|credential|key|密|@/i;
 
 /** Whether a znode appears to hold a secret, judging by its name or its value. */
 export const nodeContainsSecret = (name: string, text: string): boolean =>
-  (text !== '' && SECRET_HINT.test(name) && isSecretName(name)) || (SECRET_HINT.test(text) && findSecretSpans(text).length > 0);
+  (text !== '' && SECRET_HINT.test(name) && isSecretName(name)) ||
+  (SECRET_HINT.test(text) && findSecretSpans(text).length > 0);
 
 const ENCODED_PARAMETER = /(?<=%3F|%26)([\w.-]{1,200})%3D[^/]*?(?=%26|\/|$)/gi;
 const ENCODED_PASSWORD = /(%3A%2F%2F[\w.-]{0,200}%3A)(?:(?!%2F|%3F)[^/]){1,600}(?=%40)/gi;

@@ -1,6 +1,7 @@
 /** Defines the error for a value that cannot be decoded or encoded. */
 
-export type ValueErrorKind = 'malformed' | 'tooLarge' | 'tooDeep' | 'dictionary' | 'character' | 'notText' | 'unknownLayer';
+export type ValueErrorKind =
+  'malformed' | 'tooLarge' | 'tooDeep' | 'dictionary' | 'character' | 'notText' | 'unknownLayer';
 
 const MESSAGES: Readonly<Record<ValueErrorKind, (form: string, detail: string) => string>> = {
   malformed: (form) => `The value is no ${form}, or it is damaged or cut short.`,

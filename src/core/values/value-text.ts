@@ -2,7 +2,7 @@
 
 import { tryDecodePlainText } from './charsets/unicode.ts';
 import { VALUE_LAYER_CODECS } from './layers.ts';
-import { decodeValueLayers, type DecodedValue, type DecodeValueOptions } from './open-value.ts';
+import { decodeValueLayers, type DecodedValue, type DecodeValueOptions } from './decode-value.ts';
 import { BINARY_FORMAT_READERS, decodeBinaryValueAsJson, type BinaryFormatName } from './readers.ts';
 
 export interface DecodedValueText {

@@ -12,13 +12,29 @@ import { GET_ACL_OPERATION } from './operations/get-acl.ts';
 import { GET_CHILDREN_OPERATION, GET_CHILDREN2_OPERATION } from './operations/get-children.ts';
 import { GET_DATA_OPERATION } from './operations/get-data.ts';
 import { MULTI_OPERATION, MULTI_READ_OPERATION } from './operations/multi.ts';
-import { GET_ALL_CHILDREN_NUMBER_OPERATION, GET_EPHEMERALS_OPERATION, WHO_AM_I_OPERATION } from './operations/queries.ts';
+import {
+  GET_ALL_CHILDREN_NUMBER_OPERATION,
+  GET_EPHEMERALS_OPERATION,
+  WHO_AM_I_OPERATION,
+} from './operations/queries.ts';
 import { RECONFIG_OPERATION } from './operations/reconfig.ts';
-import { AUTH_OPERATION, CLOSE_SESSION_OPERATION, CREATE_SESSION_OPERATION, PING_OPERATION, SASL_OPERATION } from './operations/session.ts';
+import {
+  AUTH_OPERATION,
+  CLOSE_SESSION_OPERATION,
+  CREATE_SESSION_OPERATION,
+  PING_OPERATION,
+  SASL_OPERATION,
+} from './operations/session.ts';
 import { SET_ACL_OPERATION } from './operations/set-acl.ts';
 import { SET_DATA_OPERATION } from './operations/set-data.ts';
 import { SYNC_OPERATION } from './operations/sync.ts';
-import { ADD_WATCH_OPERATION, CHECK_WATCHES_OPERATION, REMOVE_WATCHES_OPERATION, SET_WATCHES_OPERATION, SET_WATCHES2_OPERATION } from './operations/watches.ts';
+import {
+  ADD_WATCH_OPERATION,
+  CHECK_WATCHES_OPERATION,
+  REMOVE_WATCHES_OPERATION,
+  SET_WATCHES_OPERATION,
+  SET_WATCHES2_OPERATION,
+} from './operations/watches.ts';
 
 /** Every operation that a client may send, plus the internal createSession. */
 const TABLE = {

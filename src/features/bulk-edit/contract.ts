@@ -6,7 +6,16 @@
 import * as v from 'valibot';
 import { defineCommand } from '../../app/contract/define.ts';
 import { NodeReadResult } from '../../app/contract/nodes.ts';
-import { AclSchema, CountSchema, NodeDataSchema, FailureSchema, Int64Schema, StatSchema, NodeVersionSchema, NodePathSchema } from '../../app/contract/shapes.ts';
+import {
+  AclSchema,
+  CountSchema,
+  NodeDataSchema,
+  FailureSchema,
+  Int64Schema,
+  StatSchema,
+  NodeVersionSchema,
+  NodePathSchema,
+} from '../../app/contract/shapes.ts';
 
 export const MAX_BULK_EDIT_NODES = 5_000;
 /** The maximum total size of the values that one bulk edit reads. */
@@ -82,7 +91,12 @@ export const manyCommands = {
       acl: v.pipe(v.array(AclSchema), v.minLength(1)),
       nodes: bulkListSchema(v.object({ path: NodePathSchema, aversion: NodeVersionSchema, czxid: Int64Schema })),
     }),
-    v.object({ written: CountSchema, path: NodePathSchema, changed: v.array(NodePathSchema), refused: v.array(FailureSchema) }),
+    v.object({
+      written: CountSchema,
+      path: NodePathSchema,
+      changed: v.array(NodePathSchema),
+      refused: v.array(FailureSchema),
+    }),
   ),
 };
 

@@ -101,7 +101,11 @@ export const comparisonCommands = {
    */
   'comparisons.protocol': defineCommand(
     'read',
-    v.object({ protocol: v.picklist(COMMIT_PROTOCOL_NAMES), fault: ProtocolLeaderFault, moment: v.nullable(CountSchema) }),
+    v.object({
+      protocol: v.picklist(COMMIT_PROTOCOL_NAMES),
+      fault: ProtocolLeaderFault,
+      moment: v.nullable(CountSchema),
+    }),
     ProtocolSimulationResult,
   ),
   /**

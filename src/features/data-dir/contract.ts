@@ -191,7 +191,11 @@ export const dataDirCommands = {
   /** Summarizes the logs. Any log that is not yet indexed is indexed first, which emits `dataDir.progress`. */
   'dataDir.summary': defineCommand('read', ConnectionRefSchema, TxnLogSummary),
   'dataDir.skipped': defineCommand('read', ConnectionRefSchema, v.array(SkippedFile)),
-  'dataDir.bars': defineCommand('read', v.object({ ...connectionRefFields, sinceMs: v.number(), untilMs: v.number() }), v.array(TxnHistogramBucket)),
+  'dataDir.bars': defineCommand(
+    'read',
+    v.object({ ...connectionRefFields, sinceMs: v.number(), untilMs: v.number() }),
+    v.array(TxnHistogramBucket),
+  ),
   /**
    * Moves to another point in time and emits `connections.changed`. Returns false if there is no further transaction to
    * step to.
@@ -218,10 +222,18 @@ export const dataDirCommands = {
     v.object({ before: v.nullable(TransferNode), after: v.nullable(TransferNode) }),
   ),
   'dataDir.session': defineCommand('read', v.object({ ...connectionRefFields, session: Int64Schema }), PastSessionInfo),
-  'dataDir.tally': defineCommand('read', v.object({ ...connectionRefFields, session: Int64Schema }), SessionChangeCounts),
+  'dataDir.tally': defineCommand(
+    'read',
+    v.object({ ...connectionRefFields, session: Int64Schema }),
+    SessionChangeCounts,
+  ),
   'dataDir.inspect': defineCommand('read', ConnectionRefSchema, DataDirInspection),
   /** Plans the job that restores the requested znodes to the ensemble of connection `targetId`. */
-  'dataDir.planPutBack': defineCommand('read', v.object({ ...connectionRefFields, targetId: v.string(), wish: RestoreRequest }), WriteJobSpecSchema),
+  'dataDir.planPutBack': defineCommand(
+    'read',
+    v.object({ ...connectionRefFields, targetId: v.string(), wish: RestoreRequest }),
+    WriteJobSpecSchema,
+  ),
   /** Writes the last consistent state to a new or empty folder. */
   'dataDir.repair': defineCommand('admin', v.object({ ...connectionRefFields, folder: v.string() }), v.null()),
   /** Starts a local server with the tree at the current point in time. */

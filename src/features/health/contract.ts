@@ -28,7 +28,11 @@ export const HealthAlert = v.object({
 });
 export type HealthAlert = v.InferOutput<typeof HealthAlert>;
 
-export const AlertTransition = v.object({ state: v.picklist(['firing', 'resolved']), atMs: v.number(), alarm: HealthAlert });
+export const AlertTransition = v.object({
+  state: v.picklist(['firing', 'resolved']),
+  atMs: v.number(),
+  alarm: HealthAlert,
+});
 export type AlertTransition = v.InferOutput<typeof AlertTransition>;
 
 /** Events stored by older releases have no confidence. Their evidence was not checked, so they load as `inferred`. */
@@ -122,7 +126,11 @@ export const HealthCheckResult = v.object({
 });
 export type HealthCheckResult = v.InferOutput<typeof HealthCheckResult>;
 
-export const HealthCheckReport = v.object({ atMs: v.number(), requests: CountSchema, points: v.array(HealthCheckResult) });
+export const HealthCheckReport = v.object({
+  atMs: v.number(),
+  requests: CountSchema,
+  points: v.array(HealthCheckResult),
+});
 export type HealthCheckReport = v.InferOutput<typeof HealthCheckReport>;
 
 const connectionId = v.string();

@@ -105,7 +105,12 @@ const LensReport = v.object({
 });
 export type LensReport = v.InferOutput<typeof LensReport>;
 
-const NodeExplanation = v.object({ product: DetectedProduct, text: LocalizedText, fields: FieldListSchema, secret: v.boolean() });
+const NodeExplanation = v.object({
+  product: DetectedProduct,
+  text: LocalizedText,
+  fields: FieldListSchema,
+  secret: v.boolean(),
+});
 export type NodeExplanation = v.InferOutput<typeof NodeExplanation>;
 
 const ProductSearchResult = v.object({
@@ -127,7 +132,11 @@ export const lensCommands = {
    * Searches for products at their usual paths, or breadth-first below `below` if it is set. Both searches have a
    * request budget.
    */
-  'lenses.find': defineCommand('read', v.object({ ...ConnectionRefSchema.entries, below: v.nullable(NodePathSchema) }), ProductSearchResult),
+  'lenses.find': defineCommand(
+    'read',
+    v.object({ ...ConnectionRefSchema.entries, below: v.nullable(NodePathSchema) }),
+    ProductSearchResult,
+  ),
   /**
    * Reads a product's report, or returns null if the product is not at `root`. `all` raises the request budget. Emits
    * `lenses.progress` and can be cancelled.
@@ -149,7 +158,12 @@ export const lensCommands = {
 };
 
 export const lensEvents = {
-  'lenses.progress': v.object({ ...ConnectionRefSchema.entries, lens: v.string(), root: NodePathSchema, requests: CountSchema }),
+  'lenses.progress': v.object({
+    ...ConnectionRefSchema.entries,
+    lens: v.string(),
+    root: NodePathSchema,
+    requests: CountSchema,
+  }),
 };
 
 declare module '../../app/contract/contract.ts' {

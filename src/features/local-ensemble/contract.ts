@@ -115,9 +115,17 @@ export const labCommands = {
    */
   'localEnsemble.create': defineCommand('admin', LocalEnsembleOptions, LocalEnsembleInfo),
   /** Searches for Java and Apache ZooKeeper. `zookeeper` is an installation folder that the user chose. */
-  'localEnsemble.findApache': defineCommand('read', v.object({ zookeeper: v.nullable(FolderSchema) }), ApacheInstallationInfo),
+  'localEnsemble.findApache': defineCommand(
+    'read',
+    v.object({ zookeeper: v.nullable(FolderSchema) }),
+    ApacheInstallationInfo,
+  ),
   /** Sets whether the servers keep running after the app exits. It also applies to servers that are already running. */
-  'localEnsemble.setStays': defineCommand('admin', v.object({ labId: v.string(), stays: v.boolean() }), LocalEnsembleInfo),
+  'localEnsemble.setStays': defineCommand(
+    'admin',
+    v.object({ labId: v.string(), stays: v.boolean() }),
+    LocalEnsembleInfo,
+  ),
   /** Switches the server implementation and keeps the data. It fails while any server is running. */
   'localEnsemble.setEngine': defineCommand(
     'admin',

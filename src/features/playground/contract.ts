@@ -6,7 +6,13 @@
 import * as v from 'valibot';
 import { defineCommand } from '../../app/contract/define.ts';
 import type { FailureTable } from '../../app/contract/failures.ts';
-import { ConnectionRefSchema, CountSchema, FailureSchema, Int64Schema, NodePathSchema } from '../../app/contract/shapes.ts';
+import {
+  ConnectionRefSchema,
+  CountSchema,
+  FailureSchema,
+  Int64Schema,
+  NodePathSchema,
+} from '../../app/contract/shapes.ts';
 
 export const PLAYGROUND_RECIPES = ['lock', 'election', 'queue', 'counter', 'service'] as const;
 export type PlaygroundRecipe = (typeof PLAYGROUND_RECIPES)[number];
@@ -24,7 +30,16 @@ export type PlaygroundClientId = (typeof PLAYGROUND_CLIENT_IDS)[number];
  * - `over`: its session has ended, and its znodes were deleted.
  * - `deleted`: another client deleted its znode.
  */
-export const PLAYGROUND_CLIENT_STATES = ['idle', 'connecting', 'waits', 'has', 'unsure', 'crashed', 'over', 'deleted'] as const;
+export const PLAYGROUND_CLIENT_STATES = [
+  'idle',
+  'connecting',
+  'waits',
+  'has',
+  'unsure',
+  'crashed',
+  'over',
+  'deleted',
+] as const;
 
 export const PlaygroundClientInfo = v.object({
   recipe: v.picklist(PLAYGROUND_RECIPES),

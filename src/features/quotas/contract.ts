@@ -8,7 +8,12 @@ import { CountSchema, Int64Schema, NodePathSchema } from '../../app/contract/sha
 const LimitSchema = v.nullable(v.pipe(CountSchema, v.maxValue(Number.MAX_SAFE_INTEGER)));
 
 /** The field names match Apache's StatsTrack. */
-export const QuotaLimits = v.object({ count: LimitSchema, bytes: LimitSchema, countHardLimit: LimitSchema, byteHardLimit: LimitSchema });
+export const QuotaLimits = v.object({
+  count: LimitSchema,
+  bytes: LimitSchema,
+  countHardLimit: LimitSchema,
+  byteHardLimit: LimitSchema,
+});
 export type QuotaLimits = v.InferOutput<typeof QuotaLimits>;
 
 export const Quota = v.object({

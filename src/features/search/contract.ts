@@ -19,7 +19,12 @@ export const SearchHit = v.object({
 export type SearchHit = v.InferOutput<typeof SearchHit>;
 
 /** The size of a znode and its descendants. `bytes` counts only values, as quotas do. */
-export const SubtreeSize = v.object({ path: NodePathSchema, bytes: CountSchema, nodes: CountSchema, ephemerals: CountSchema });
+export const SubtreeSize = v.object({
+  path: NodePathSchema,
+  bytes: CountSchema,
+  nodes: CountSchema,
+  ephemerals: CountSchema,
+});
 export type SubtreeSize = v.InferOutput<typeof SubtreeSize>;
 
 /** The size of something that must fit in a single reply: a znode's value, or the list of its children. */
@@ -52,12 +57,20 @@ export const searchCommands = {
     v.null(),
   ),
   /** Runs a search. All hits are emitted as events before the call resolves. The call can be cancelled. */
-  'search.run': defineCommand('read', v.object({ ...scanFields, filter: v.string(), zoneMinutes: v.number() }), ScanCounts),
+  'search.run': defineCommand(
+    'read',
+    v.object({ ...scanFields, filter: v.string(), zoneMinutes: v.number() }),
+    ScanCounts,
+  ),
   /**
    * Measures a subtree. With `sample`, only some znodes of an ensemble are read; a file is always read completely. The
    * call can be cancelled.
    */
-  'search.measure': defineCommand('read', v.object({ ...scanFields, path: NodePathSchema, sample: v.boolean() }), SpaceUsageReport),
+  'search.measure': defineCommand(
+    'read',
+    v.object({ ...scanFields, path: NodePathSchema, sample: v.boolean() }),
+    SpaceUsageReport,
+  ),
 };
 
 export const searchEvents = {
@@ -65,7 +78,12 @@ export const searchEvents = {
    * Reports a scan's progress. `hits` holds the hits since the previous event. `waiting` is true while the scan waits
    * for a connection.
    */
-  'search.progress': v.object({ walkId: v.string(), counts: ScanCounts, hits: v.array(SearchHit), waiting: v.boolean() }),
+  'search.progress': v.object({
+    walkId: v.string(),
+    counts: ScanCounts,
+    hits: v.array(SearchHit),
+    waiting: v.boolean(),
+  }),
 };
 
 declare module '../../app/contract/contract.ts' {

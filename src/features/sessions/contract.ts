@@ -5,7 +5,13 @@
 
 import * as v from 'valibot';
 import { defineCommand } from '../../app/contract/define.ts';
-import { ConnectionRefSchema, CountSchema, Int64Schema, StatSchema, NodePathSchema } from '../../app/contract/shapes.ts';
+import {
+  ConnectionRefSchema,
+  CountSchema,
+  Int64Schema,
+  StatSchema,
+  NodePathSchema,
+} from '../../app/contract/shapes.ts';
 
 /**
  * Why a session that no server lists may still be connected:
@@ -153,7 +159,11 @@ export const sessionCommands = {
    * Lists all watches on all servers, or returns null if no server allows it. This can slow the servers down, so call
    * it only on the user's request.
    */
-  'sessions.watches': defineCommand('read', ConnectionRefSchema, v.nullable(v.object({ atMs: v.number(), watches: CountSchema }))),
+  'sessions.watches': defineCommand(
+    'read',
+    ConnectionRefSchema,
+    v.nullable(v.object({ atMs: v.number(), watches: CountSchema })),
+  ),
   /** Returns up to 1,000 ephemeral znodes and 1,000 watched paths of a session, from the last poll. */
   'sessions.belongings': defineCommand(
     'read',
@@ -164,7 +174,11 @@ export const sessionCommands = {
     }),
   ),
   /** Returns where an ended session was last seen, or null if it was not seen in the past week. */
-  'sessions.remembered': defineCommand('read', v.object({ connectionId: v.string(), session: Int64Schema }), v.nullable(SessionLastSeen)),
+  'sessions.remembered': defineCommand(
+    'read',
+    v.object({ connectionId: v.string(), session: Int64Schema }),
+    v.nullable(SessionLastSeen),
+  ),
   /**
    * Finds the owner of a znode. With `watchers`, it also queries every server for the znode's watchers, which can slow
    * them down.

@@ -1,7 +1,7 @@
 /** Opens a URL in an app window of Chromium, Chrome or Edge, or otherwise in the system's default browser. */
 
 import { join } from 'node:path';
-import type { HostSystem } from '../../app/cli/machine.ts';
+import type { HostSystem } from '../../app/cli/host-system.ts';
 
 const LINUX_BROWSERS = [
   'chromium',
@@ -39,7 +39,9 @@ function listAppModeBrowsers({ platform, env }: HostSystem): readonly string[] {
   if (platform === 'darwin') return MAC_BROWSERS;
   if (platform !== 'win32') return LINUX_BROWSERS;
   const folders = [env['ProgramFiles'], env['ProgramFiles(x86)'], env['LOCALAPPDATA']];
-  return WINDOWS_BROWSERS.flatMap((file) => folders.flatMap((folder) => (folder === undefined ? [] : [join(folder, file)])));
+  return WINDOWS_BROWSERS.flatMap((file) =>
+    folders.flatMap((folder) => (folder === undefined ? [] : [join(folder, file)])),
+  );
 }
 
 function getSystemOpenCommand(platform: string): readonly [string, ...string[]] {

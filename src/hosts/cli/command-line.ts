@@ -2,7 +2,7 @@
 
 import { EXIT_USAGE } from '../../app/node/exit-codes.ts';
 import type { EnvironmentVariables } from '../../app/cli/access/passwords.ts';
-import { formatUnknownCommandError } from '../../app/cli/guidance.ts';
+import { formatUnknownCommandError } from '../../app/cli/usage-help.ts';
 import { maskUsageError } from '../../app/cli/mask-arguments.ts';
 import type { CliRegistration, CommandSyntax } from '../../app/cli/registration.ts';
 import { CLI_FEATURES } from './features.ts';
@@ -29,13 +29,22 @@ const COMMANDS: readonly CommandSyntax<CliCommand>[] = [openCli, serveCli, serve
  * @param argv The arguments, without the program name.
  * @param env The environment, which may contain credentials.
  */
-export function parseCliArguments(argv: readonly string[], version: string, env: EnvironmentVariables = {}): CliCommand {
+export function parseCliArguments(
+  argv: readonly string[],
+  version: string,
+  env: EnvironmentVariables = {},
+): CliCommand {
   if (argv[0] === 'help') return parseCliArguments([...argv.slice(1), '--help'], version, env);
   // The server parses its own arguments, because commander does not support Java's -Dname=value syntax.
   if (argv[0] === 'server') return { kind: 'server', argv: argv.slice(1) };
   const [commandName = 'open'] = argv;
   if (!commandName.startsWith('-') && !COMMANDS.some(({ names }) => names.includes(commandName))) {
-    return { kind: 'end', exitCode: EXIT_USAGE, out: '', err: maskUsageError(formatUnknownCommandError(commandName, COMMANDS), argv) };
+    return {
+      kind: 'end',
+      exitCode: EXIT_USAGE,
+      out: '',
+      err: maskUsageError(formatUnknownCommandError(commandName, COMMANDS), argv),
+    };
   }
   return parseArguments(COMMANDS, argv, version, env) ?? { kind: 'open' };
 }

@@ -9,7 +9,7 @@ import { pathToFileURL } from 'node:url';
 import { EXIT_DESKTOP_FAILED } from '../../app/node/exit-codes.ts';
 import type { AppFilePaths } from '../../app/node/app-files.ts';
 import { downloadElectron, type ElectronDownloadLimits } from './electron-download.ts';
-import { hasDisplay, type HostSystem } from '../../app/cli/machine.ts';
+import { hasDisplay, type HostSystem } from '../../app/cli/host-system.ts';
 
 export type DesktopLaunchResult =
   | { readonly kind: 'ended'; readonly exitCode: number }
@@ -44,7 +44,9 @@ export async function runDesktopApp(options: DesktopLaunchOptions): Promise<Desk
   const isPackaged = basename(files.root) === 'app.asar';
   if (!isPackaged && !existsSync(join(files.root, 'node_modules', 'electron')))
     return unavailable('the desktop app is not in this package (docs/install.md)');
-  const executable = isPackaged ? process.execPath : (findElectronBinary(files, machine.env) ?? (await fetchElectron(options)));
+  const executable = isPackaged
+    ? process.execPath
+    : (findElectronBinary(files, machine.env) ?? (await fetchElectron(options)));
   if (signal.aborted) return { kind: 'ended', exitCode: 0 };
   if (executable === null) return unavailable('Electron is not installed');
   // The file is passed as a URL, because the app accepts a plain path only if it has the extension of an export.
@@ -88,7 +90,13 @@ function findElectronBinary({ root }: AppFilePaths, env: HostSystem['env']): str
 }
 
 /** Returns the path of the downloaded executable, or null if the download failed or is disabled. */
-async function fetchElectron({ machine, files, print, signal, downloadLimits }: DesktopLaunchOptions): Promise<string | null> {
+async function fetchElectron({
+  machine,
+  files,
+  print,
+  signal,
+  downloadLimits,
+}: DesktopLaunchOptions): Promise<string | null> {
   const installer = join(files.root, 'node_modules', 'electron', 'install.js');
   const skipped = (machine.env['ELECTRON_SKIP_BINARY_DOWNLOAD'] ?? '') !== '';
   if (skipped || !existsSync(installer)) return null;

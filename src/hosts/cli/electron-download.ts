@@ -4,7 +4,7 @@ import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { getRunAsNodeEnv } from '../../platform/processes/run-as-node.ts';
-import type { HostSystem } from '../../app/cli/machine.ts';
+import type { HostSystem } from '../../app/cli/host-system.ts';
 
 export interface ElectronDownloadLimits {
   readonly progressIntervalMs: number;

@@ -5,9 +5,14 @@ import { resolve } from 'node:path';
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { UsageError } from '../../core/model/errors.ts';
 import { PROFILE_ENVIRONMENTS, type ProfileEnvironment } from '../../app/contract/connections.ts';
-import { createAccessOptions, parseAccessOptions, type RawAccessOptions, type AccessArguments } from '../../app/cli/access/access-options.ts';
+import {
+  createAccessOptions,
+  parseAccessOptions,
+  type RawAccessOptions,
+  type AccessArguments,
+} from '../../app/cli/access/access-options.ts';
 import { parseConnectArgument, parsePort } from '../../app/cli/arguments.ts';
-import { createHostSystem } from '../../app/cli/machine.ts';
+import { createHostSystem } from '../../app/cli/host-system.ts';
 import { HELP_GROUPS, type CliRegistration, type CommandSyntax } from '../../app/cli/registration.ts';
 import { endSignal } from '../../app/cli/run-context.ts';
 

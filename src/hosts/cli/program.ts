@@ -3,7 +3,7 @@
 import { Command, CommanderError } from 'commander';
 import { EXIT_USAGE } from '../../app/node/exit-codes.ts';
 import type { EnvironmentVariables } from '../../app/cli/access/passwords.ts';
-import { groupCommandsInHelp, formatUsageError } from '../../app/cli/guidance.ts';
+import { groupCommandsInHelp, formatUsageError } from '../../app/cli/usage-help.ts';
 import { maskUsageError } from '../../app/cli/mask-arguments.ts';
 import type { CommandSyntax, ParsedCommand } from '../../app/cli/registration.ts';
 

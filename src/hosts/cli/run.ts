@@ -1,8 +1,8 @@
 /** Parses the command line, runs the command and returns its exit code. */
 
 import { invariant } from '../../core/base/invariant.ts';
-import { isSystemError } from '../../core/base/thrown.ts';
-import { toSingleLine } from '../../core/model/visible-text.ts';
+import { isSystemError } from '../../core/base/error-info.ts';
+import { toSingleLine } from '../../core/model/display-escape.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import { locateAppFiles } from '../../app/node/app-files.ts';
 import { extractPasswordsFromEnv } from '../../app/cli/access/passwords.ts';

@@ -1,12 +1,12 @@
 /** Runs `zooscope serve`: composes the app, serves it with the web host, prints its address and shuts down cleanly. */
 
 import { join } from 'node:path';
-import { errorMessage, getSystemErrorCode } from '../../core/base/thrown.ts';
+import { errorMessage, getSystemErrorCode } from '../../core/base/error-info.ts';
 import { getRunAsNodeEnv } from '../../platform/processes/run-as-node.ts';
 import { whenAborted } from '../../core/tasks/cancel.ts';
-import { isLoopback } from '../web/access.ts';
+import { isLoopback } from '../web/access-control.ts';
 import { startWebHost, type WebHost } from '../web/web-host.ts';
-import { toAccessSettings } from '../../app/cli/access/open-access.ts';
+import { toAccessSettings } from '../../app/cli/access/resolve-access.ts';
 import { readPasswordsFromEnv, type EnvironmentVariables } from '../../app/cli/access/passwords.ts';
 import type { AccessArguments } from '../../app/cli/access/access-options.ts';
 import { publishServedAddress } from './served-address.ts';
@@ -82,7 +82,10 @@ export async function runServeCommand(options: ServeCommandOptions): Promise<num
       }
       // Stop waiting for the startup if a shutdown is requested first.
       await Promise.race([
-        app.selectStartupTarget(options.connect, { ...toStartupOptions(options), onFirstRun: () => options.stderr(FIRST_RUN_MESSAGE) }),
+        app.selectStartupTarget(options.connect, {
+          ...toStartupOptions(options),
+          onFirstRun: () => options.stderr(FIRST_RUN_MESSAGE),
+        }),
         whenAborted(signal),
       ]);
       if (!signal.aborted) {

@@ -2,11 +2,14 @@
 
 import { DEFAULT_APP_SETTINGS, type AppSettings } from '../../app/contract/app.ts';
 import type { TransferJob } from '../../app/contract/jobs.ts';
-import type { RendererDispatcher } from '../../app/node/view-session.ts';
-import type { JobsById } from './jobs.ts';
+import type { RendererDispatcher } from '../../app/node/renderer-session.ts';
+import type { JobsById } from './job-status.ts';
 
 /** Calls the listener with the current settings, and again whenever they change. */
-export async function subscribeToSettings(dispatcher: RendererDispatcher, listener: (settings: AppSettings) => void): Promise<void> {
+export async function subscribeToSettings(
+  dispatcher: RendererDispatcher,
+  listener: (settings: AppSettings) => void,
+): Promise<void> {
   dispatcher.onEvent((name, payload) => {
     if (name === 'settings.changed') listener(payload as AppSettings);
   });
@@ -21,7 +24,10 @@ export async function subscribeToSettings(dispatcher: RendererDispatcher, listen
  * @param listener Receives the current and the previous jobs after each change.
  * @returns A function that returns the current jobs.
  */
-export function subscribeToJobs(dispatcher: RendererDispatcher, listener: (current: JobsById, previous: JobsById) => void): () => JobsById {
+export function subscribeToJobs(
+  dispatcher: RendererDispatcher,
+  listener: (current: JobsById, previous: JobsById) => void,
+): () => JobsById {
   let jobs: JobsById = new Map();
   const update = (next: JobsById): void => {
     const previous = jobs;

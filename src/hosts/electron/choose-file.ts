@@ -8,7 +8,7 @@ import { writeFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { basename, dirname, extname, isAbsolute, join } from 'node:path';
 import { app, BrowserWindow, dialog, type FileFilter, type OpenDialogOptions } from 'electron';
-import { toFileError } from '../../platform/files/file-failure.ts';
+import { toFileError } from '../../platform/files/file-error.ts';
 import type { ExportFileSystem, HostWindow } from '../../app/service/ports.ts';
 import { readPortalVersion, systemConfirmsReplace, usesGtk4 } from './replace-prompt.ts';
 import type { MainProcessTexts } from './texts.ts';

@@ -6,7 +6,7 @@
 
 import type { EventEmitter } from 'node:events';
 import { dialog, type App, type BrowserWindow } from 'electron';
-import type { WindowBridge } from '../../app/service/shell/window-desk.ts';
+import type { WindowBridge } from '../../app/service/shell/window-bridge.ts';
 import type { MainProcessTexts } from './texts.ts';
 
 export interface CloseGuardOptions {
@@ -46,7 +46,9 @@ export function guardWindowClose(window: BrowserWindow, options: CloseGuardOptio
     const decision = await pendingDecision;
     const wouldLoseWork = decision === 'silent' && (desk.unsaved > 0 || jobs() > 0);
     if (wouldLoseWork) options.activate();
-    const shouldClose = wouldLoseWork ? await confirmCloseNatively(window, desk.unsaved, jobs(), options.texts()) : decision !== 'stay';
+    const shouldClose = wouldLoseWork
+      ? await confirmCloseNatively(window, desk.unsaved, jobs(), options.texts())
+      : decision !== 'stay';
     isConfirming = false;
     signalled = false;
     if (!shouldClose) return;

@@ -18,30 +18,30 @@ import {
   type BrowserWindow,
 } from 'electron';
 import type { Logger } from '../../core/base/logger.ts';
-import { errorMessage } from '../../core/base/thrown.ts';
+import { errorMessage } from '../../core/base/error-info.ts';
 import type { OpenRequest, NativeMenuDefinition } from '../../app/contract/window.ts';
-import { createJsonFileStore } from '../../platform/files/node-store.ts';
-import type { WindowBridge } from '../../app/service/shell/window-desk.ts';
+import { createJsonFileStore } from '../../platform/files/json-file-store.ts';
+import type { WindowBridge } from '../../app/service/shell/window-bridge.ts';
 import type { AppFilePaths } from '../../app/node/app-files.ts';
 import { openAppSecrets } from '../../app/node/app-secrets.ts';
 import { composeApp, type ComposedApp } from '../../app/node/compose.ts';
 import { EXIT_DESKTOP_FAILED } from '../../app/node/exit-codes.ts';
 import { listStaticFiles } from '../../app/node/static-files.ts';
-import type { RendererDispatcher } from '../../app/node/view-session.ts';
+import type { RendererDispatcher } from '../../app/node/renderer-session.ts';
 import { createWindowActivator } from './activation.ts';
 import { createAppSchemeHandler, isAppPageUrl, APP_SCHEME_NAME } from './app-scheme.ts';
-import { buildRelaunchArguments, parseOpenRequests } from './arrivals.ts';
+import { buildRelaunchArguments, parseOpenRequests } from './open-requests.ts';
 import { createFileDialogs } from './choose-file.ts';
-import { guardWindowClose } from './closing.ts';
+import { guardWindowClose } from './close-guard.ts';
 import { createHostWindow } from './host-window.ts';
-import { startIpcServer } from './ipc-door.ts';
-import { createJobIndicators } from './job-signs.ts';
-import { listActiveJobs } from './jobs.ts';
+import { startIpcServer } from './ipc-server.ts';
+import { createJobIndicators } from './job-indicators.ts';
+import { listActiveJobs } from './job-status.ts';
 import { lockDownPages, lockDownElectronSession } from './lock-down.ts';
 import { createAppMenuTemplate } from './menu.ts';
-import { subscribeToJobs, subscribeToSettings } from './own-view.ts';
-import { attachRendererRecovery } from './page-care.ts';
-import { openLegacyDesktopSecrets, createSafeStorageKeychain } from './secrets.ts';
+import { subscribeToJobs, subscribeToSettings } from './app-subscriptions.ts';
+import { attachRendererRecovery } from './renderer-recovery.ts';
+import { openLegacyDesktopSecrets, createSafeStorageKeychain } from './safe-storage.ts';
 import { getMainProcessTexts, type MainProcessTexts } from './texts.ts';
 import { offerUpdate } from './updates.ts';
 import { attachWindowMenus } from './window-menus.ts';
@@ -115,7 +115,12 @@ interface WindowDeps {
   readonly activate: () => void;
 }
 
-function attachWindowHandlers(window: BrowserWindow, composed: ComposedApp, dispatcher: RendererDispatcher, deps: WindowDeps): void {
+function attachWindowHandlers(
+  window: BrowserWindow,
+  composed: ComposedApp,
+  dispatcher: RendererDispatcher,
+  deps: WindowDeps,
+): void {
   const { texts, logger, activate } = deps;
   const bridge = composed.window;
   bridge.onActivate(activate);
@@ -159,7 +164,10 @@ function attachWindowHandlers(window: BrowserWindow, composed: ComposedApp, disp
   });
 }
 
-function compose({ files, dataDirectory, logger, logFile }: StartDesktopOptions, texts: () => MainProcessTexts): Promise<ComposedApp> {
+function compose(
+  { files, dataDirectory, logger, logFile }: StartDesktopOptions,
+  texts: () => MainProcessTexts,
+): Promise<ComposedApp> {
   const { platform } = process;
   const former = { safeStorage, platform, store: createJsonFileStore(join(dataDirectory, 'secrets.json')), logger };
   const secrets = openAppSecrets({
@@ -195,7 +203,10 @@ function compose({ files, dataDirectory, logger, logFile }: StartDesktopOptions,
  *
  * @returns A function that returns the current texts.
  */
-async function syncNativeUiWithSettings(dispatcher: RendererDispatcher, bridge: WindowBridge): Promise<() => MainProcessTexts> {
+async function syncNativeUiWithSettings(
+  dispatcher: RendererDispatcher,
+  bridge: WindowBridge,
+): Promise<() => MainProcessTexts> {
   let texts = getMainProcessTexts('system', app.getPreferredSystemLanguages());
   let menus: readonly NativeMenuDefinition[] = [];
   const showMenus = (): void =>

@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { release } from 'node:os';
 import { join } from 'node:path';
 import type { Shell } from 'electron';
-import { toFileError } from '../../platform/files/file-failure.ts';
+import { toFileError } from '../../platform/files/file-error.ts';
 import type { HostWindow } from '../../app/service/ports.ts';
 
 export interface HostWindowOptions {

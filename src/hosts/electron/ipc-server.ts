@@ -6,7 +6,7 @@
 
 import type { IpcMain, IpcMainEvent, WebContents } from 'electron';
 import type { Logger } from '../../core/base/logger.ts';
-import { serveRenderer, type DispatcherFactory, type RendererChannel } from '../../app/node/view-session.ts';
+import { serveRenderer, type DispatcherFactory, type RendererChannel } from '../../app/node/renderer-session.ts';
 import { IPC_CLOSED_CHANNEL, IPC_FRAME_CHANNEL, IPC_OPEN_CHANNEL } from './channels.ts';
 
 export interface IpcServerOptions {

@@ -4,7 +4,13 @@
  */
 
 import { Notification, powerSaveBlocker, type BrowserWindow } from 'electron';
-import { shouldPreventSleep, findFinishedLongJobs, formatJobPath, computeTaskbarProgress, type JobsById } from './jobs.ts';
+import {
+  shouldPreventSleep,
+  findFinishedLongJobs,
+  formatJobPath,
+  computeTaskbarProgress,
+  type JobsById,
+} from './job-status.ts';
 import type { MainProcessTexts } from './texts.ts';
 
 export interface JobIndicatorOptions {

@@ -1,6 +1,6 @@
 /** Derives the job information that the operating system shows: overall progress, and which jobs have finished. */
 
-import { escapeForDisplay } from '../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../core/model/display-escape.ts';
 import type { TransferJob } from '../../app/contract/jobs.ts';
 
 export type JobsById = ReadonlyMap<string, TransferJob>;
@@ -15,7 +15,8 @@ const isActive = ({ state, dryRun }: TransferJob): boolean =>
 export const listActiveJobs = (jobs: JobsById): readonly TransferJob[] => [...jobs.values()].filter(isActive);
 
 /** Whether the machine must stay awake. Paused jobs do not count, because sleep cannot interrupt them. */
-export const shouldPreventSleep = (jobs: JobsById): boolean => listActiveJobs(jobs).some(({ state }) => state !== 'paused');
+export const shouldPreventSleep = (jobs: JobsById): boolean =>
+  listActiveJobs(jobs).some(({ state }) => state !== 'paused');
 
 /**
  * Returns the combined progress of the active jobs for the taskbar, from 0 to 1. Returns -1 if there are no jobs, and 2
@@ -33,7 +34,9 @@ export function computeTaskbarProgress(jobs: JobsById): number {
 export const findFinishedLongJobs = (current: JobsById, previous: JobsById): readonly TransferJob[] =>
   listActiveJobs(previous).flatMap(({ jobId }) => {
     const job = current.get(jobId);
-    return job !== undefined && (job.state === 'done' || job.state === 'stopped') && job.elapsedMs >= MIN_DURATION_TO_NOTIFY_MS
+    return job !== undefined &&
+      (job.state === 'done' || job.state === 'stopped') &&
+      job.elapsedMs >= MIN_DURATION_TO_NOTIFY_MS
       ? [job]
       : [];
   });

@@ -11,7 +11,11 @@ import { isAppPageUrl } from './app-scheme.ts';
 const EXTERNAL_LINK_HOSTS: ReadonlySet<string> = new Set(['zookeeper.apache.org', 'github.com', 'issues.apache.org']);
 
 /** The permissions of the app's own page: copying, pasting into an editor, and showing alert notifications. */
-const ALLOWED_PERMISSIONS: ReadonlySet<string> = new Set(['clipboard-sanitized-write', 'clipboard-read', 'notifications']);
+const ALLOWED_PERMISSIONS: ReadonlySet<string> = new Set([
+  'clipboard-sanitized-write',
+  'clipboard-read',
+  'notifications',
+]);
 
 const LOCAL_SCHEMES: ReadonlySet<string> = new Set(['app:', 'blob:', 'data:', 'devtools:']);
 
@@ -45,7 +49,9 @@ function lockDownPage(contents: WebContents, shell: Shell, logger: Logger): void
 export function isAllowedExternalUrl(url: string): boolean {
   if (!URL.canParse(url)) return false;
   const { protocol, hostname, port, username, password } = new URL(url);
-  return protocol === 'https:' && EXTERNAL_LINK_HOSTS.has(hostname) && port === '' && username === '' && password === '';
+  return (
+    protocol === 'https:' && EXTERNAL_LINK_HOSTS.has(hostname) && port === '' && username === '' && password === ''
+  );
 }
 
 /** Restricts the permissions and network access of the Electron session that all windows share. */

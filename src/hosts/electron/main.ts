@@ -9,7 +9,7 @@ import { importLoginPath } from '../../platform/processes/login-path.ts';
 import { locateAppFiles } from '../../app/node/app-files.ts';
 import { parseLogLevel, createStreamLogger } from '../../app/node/stream-logger.ts';
 import { APP_SCHEME } from './app-scheme.ts';
-import { parseOpenRequests, collectOpenRequests } from './arrivals.ts';
+import { parseOpenRequests, collectOpenRequests } from './open-requests.ts';
 import { startDesktopApp } from './desktop.ts';
 import { applyGtkTheme } from './gtk-theme.ts';
 import { createLogFileWriter } from './log-file.ts';
@@ -45,7 +45,9 @@ if (app.requestSingleInstanceLock()) {
   const files = locateAppFiles(import.meta.dirname);
   const openRequests = collectOpenRequests(app, parseOpenRequests(process.argv.slice(1), process.cwd()));
   // Not awaited: the app becomes ready only after this module has been evaluated (electron/electron#40719).
-  void app.whenReady().then(() => startDesktopApp({ files, dataDirectory: directory, logger, logFile: file, arrivals: openRequests }));
+  void app
+    .whenReady()
+    .then(() => startDesktopApp({ files, dataDirectory: directory, logger, logFile: file, arrivals: openRequests }));
 } else {
   // Another instance is running. It comes to the front and receives this instance's arguments.
   app.quit();

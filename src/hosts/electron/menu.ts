@@ -107,8 +107,13 @@ function createZoomItems(texts: MainProcessTexts): MenuItemConstructorOptions[] 
   ];
 }
 
-function toMenuItems(menu: NativeMenuDefinition | undefined, choose: (command: string) => void): MenuItemConstructorOptions[] {
-  return (menu?.groups ?? []).map((group) => group.map((entry) => toMenuItem(entry, choose))).reduce(joinWithSeparator, []);
+function toMenuItems(
+  menu: NativeMenuDefinition | undefined,
+  choose: (command: string) => void,
+): MenuItemConstructorOptions[] {
+  return (menu?.groups ?? [])
+    .map((group) => group.map((entry) => toMenuItem(entry, choose)))
+    .reduce(joinWithSeparator, []);
 }
 
 /**

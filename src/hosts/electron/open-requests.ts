@@ -55,7 +55,10 @@ export function buildRelaunchArguments(currentArgs: readonly string[], requests:
  *
  * @returns A function that sets the receiver for the queued requests and all later ones.
  */
-export function collectOpenRequests(app: App, initial: readonly OpenRequest[]): (deliver: (request: OpenRequest) => void) => void {
+export function collectOpenRequests(
+  app: App,
+  initial: readonly OpenRequest[],
+): (deliver: (request: OpenRequest) => void) => void {
   const queued = [...initial];
   let deliver = (request: OpenRequest): void => void queued.push(request);
   app.on('second-instance', (_event, args, workingDirectory) => {

@@ -175,7 +175,10 @@ const zhCn: MainProcessTexts = {
  *
  * @param systemLanguages The system's languages in order of preference.
  */
-export function getMainProcessTexts(language: AppSettings['language'], systemLanguages: readonly string[]): MainProcessTexts {
+export function getMainProcessTexts(
+  language: AppSettings['language'],
+  systemLanguages: readonly string[],
+): MainProcessTexts {
   if (language !== 'system') return language === 'en' ? en : zhCn;
   return /^zh\b/i.test(systemLanguages[0] ?? '') ? zhCn : en;
 }

@@ -8,7 +8,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { dialog, type BrowserWindow } from 'electron';
 import type { Logger } from '../../core/base/logger.ts';
-import { errorMessage } from '../../core/base/thrown.ts';
+import { errorMessage } from '../../core/base/error-info.ts';
 import type { MainProcessTexts } from './texts.ts';
 
 /** The parts of electron-updater that the app uses. Only the desktop packages install that module. */

@@ -8,7 +8,12 @@ const VERSION = 1;
 const IntegerSchema = v.pipe(v.number(), v.integer());
 const WindowStateSchema = v.object({
   schema: v.literal(VERSION),
-  bounds: v.object({ x: IntegerSchema, y: IntegerSchema, width: v.pipe(IntegerSchema, v.minValue(1)), height: v.pipe(IntegerSchema, v.minValue(1)) }),
+  bounds: v.object({
+    x: IntegerSchema,
+    y: IntegerSchema,
+    width: v.pipe(IntegerSchema, v.minValue(1)),
+    height: v.pipe(IntegerSchema, v.minValue(1)),
+  }),
   maximized: v.boolean(),
 });
 
@@ -28,7 +33,10 @@ const MIN_VISIBLE_PIXELS = 100;
  *
  * @param screens The work areas of the current screens.
  */
-export async function loadWindowPlacement(store: DocumentStore, screens: readonly Rectangle[]): Promise<WindowPlacement> {
+export async function loadWindowPlacement(
+  store: DocumentStore,
+  screens: readonly Rectangle[],
+): Promise<WindowPlacement> {
   const stored = await store.load();
   const parsed = stored.kind === 'document' ? v.safeParse(WindowStateSchema, stored.value) : null;
   if (!parsed?.success) return { bounds: null, maximized: false };

@@ -13,13 +13,17 @@ import { CancelledError } from '../../core/model/errors.ts';
 import { nodeClock } from '../../platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../platform/runtime/node-random.ts';
 import { installNodeTextRoutines } from '../../platform/runtime/node-text.ts';
-import { createNodeRouteFactory } from '../../platform/routes/node-way.ts';
+import { createNodeRouteFactory } from '../../platform/routes/node-route.ts';
 import { addToCounter } from '../../core/recipes/client/counter.ts';
 import { joinElection, acquireLock, type ElectionCandidate } from '../../core/recipes/client/lock.ts';
-import type { Lock, LockOptions } from '../../core/recipes/client/place.ts';
+import type { Lock, LockOptions } from '../../core/recipes/client/lock-contender.ts';
 import { openQueue, type DistributedQueue } from '../../core/recipes/client/queue.ts';
-import { registerService, type ServiceInstanceOptions, type ServiceRegistration } from '../../core/recipes/client/registration.ts';
-import type { RecipeDeps } from '../../core/recipes/client/steady.ts';
+import {
+  registerService,
+  type ServiceInstanceOptions,
+  type ServiceRegistration,
+} from '../../core/recipes/client/registration.ts';
+import type { RecipeDeps } from '../../core/recipes/client/retry.ts';
 
 export type {
   AuthInfo,
@@ -37,8 +41,16 @@ export type {
   WithStat,
   ZooKeeper,
 } from '../../core/client/api.ts';
-export type { Acl, ElectionCandidate as Candidate, Lock as Held, ServiceInstanceOptions as Instance, LockOptions as PlaceOptions, DistributedQueue as Queue, ServiceRegistration as Registration };
-export type { LockState as Hold } from '../../core/recipes/client/place.ts';
+export type {
+  Acl,
+  ElectionCandidate as Candidate,
+  Lock as Held,
+  ServiceInstanceOptions as Instance,
+  LockOptions as PlaceOptions,
+  DistributedQueue as Queue,
+  ServiceRegistration as Registration,
+};
+export type { LockState as Hold } from '../../core/recipes/client/lock-contender.ts';
 export type { DistributedQueueEntry as QueueEntry } from '../../core/recipes/client/queue.ts';
 export { Op } from '../../core/client/op.ts';
 export { Perms } from '../../core/model/acl.ts';
@@ -106,8 +118,15 @@ export async function connect(
 ): Promise<ZooKeeper> {
   installNodeTextRoutines();
   const { trustFile = null, certificateFile = null, keyFile = null, passwords = {} } = tls ?? {};
-  const access = { ...createDirectAccess(), tls: tls === undefined ? null : { trustFile, certificateFile, keyFile, accepted: [] } };
-  const { transport } = createNodeRouteFactory({ random: nodeRandom })({ name: connectString, access, secrets: passwords });
+  const access = {
+    ...createDirectAccess(),
+    tls: tls === undefined ? null : { trustFile, certificateFile, keyFile, accepted: [] },
+  };
+  const { transport } = createNodeRouteFactory({ random: nodeRandom })({
+    name: connectString,
+    access,
+    secrets: passwords,
+  });
   const client = connectZooKeeper({
     connectString,
     transport,
@@ -138,7 +157,12 @@ export interface NodeOptions {
   readonly acl?: readonly Acl[];
 }
 
-const toRecipeDeps = (client: ZooKeeper, { acl }: NodeOptions): RecipeDeps => ({ client, random: nodeRandom, acl, logger });
+const toRecipeDeps = (client: ZooKeeper, { acl }: NodeOptions): RecipeDeps => ({
+  client,
+  random: nodeRandom,
+  acl,
+  logger,
+});
 
 const lock = (client: ZooKeeper, path: string, options: LockOptions & NodeOptions = {}): Promise<Lock> =>
   acquireLock(toRecipeDeps(client, options), path, options);

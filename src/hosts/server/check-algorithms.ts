@@ -5,7 +5,7 @@ import type { Logger } from '../../core/base/logger.ts';
 import { readClientPortSettings } from '../../server/config/client-port-settings.ts';
 import { ConfigError } from '../../server/config/config-error.ts';
 import type { QuorumTlsSettings } from '../../server/config/quorum-tls-settings.ts';
-import { readServerSettings } from '../../server/config/settings.ts';
+import { readServerSettings } from '../../server/config/server-settings.ts';
 import type { ZooCfg } from '../../server/config/zoo-cfg.ts';
 import { CRYPTO_RUNTIME_LABEL } from '../../platform/runtime/crypto-library.ts';
 import { nodeMessageDigests } from '../../platform/runtime/node-digests.ts';

@@ -9,8 +9,8 @@ import { closeSync, existsSync, fsyncSync, openSync, readFileSync, rmSync, statS
 import { resolve } from 'node:path';
 import type { Logger } from '../../core/base/logger.ts';
 import { decodeTextFile, encodeTextFile } from '../../core/base/text-file.ts';
-import type { DynamicConfigFiles } from '../../server/peer/configurations.ts';
-import { formatDynamicConfigFile } from '../../server/replication/quorum/agreed.ts';
+import type { DynamicConfigFiles } from '../../server/peer/quorum-config-tracker.ts';
+import { formatDynamicConfigFile } from '../../server/replication/quorum/lenient-membership.ts';
 import { formatMembership } from '../../server/replication/quorum/membership.ts';
 import type { QuorumServerSpec } from '../../server/replication/quorum/server-spec.ts';
 import { escapePathForProperties } from '../../features/local-ensemble/node/layout.ts';

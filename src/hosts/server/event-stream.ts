@@ -10,7 +10,7 @@ import type { Writable } from 'node:stream';
 import type { Logger } from '../../core/base/logger.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import { SERVER_EVENTS_VERSION, type ServerEventSink } from '../../core/model/server-events.ts';
-import { createHighResolutionWallClock } from '../../platform/runtime/fine-time.ts';
+import { createHighResolutionWallClock } from '../../platform/runtime/high-resolution-clock.ts';
 
 const MAX_BUFFERED_BYTES = 4 * 1024 * 1024;
 

@@ -6,11 +6,11 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { decodeTextFile } from '../../core/base/text-file.ts';
 import type { Logger } from '../../core/base/logger.ts';
-import { errorMessage } from '../../core/base/thrown.ts';
+import { errorMessage } from '../../core/base/error-info.ts';
 import { ConfigError } from '../../server/config/config-error.ts';
 import { validateJaasSyntax } from '../../server/config/jaas-file.ts';
 import { findBackslashProblems } from '../../server/config/path-backslashes.ts';
-import { parseJavaProperties } from '../../server/config/properties.ts';
+import { parseJavaProperties } from '../../server/config/java-properties.ts';
 import { findKeysWithTrailingComments, appendTrailingCommentHint } from '../../server/config/trailing-comments.ts';
 import { parseZooCfg, type ZooCfg } from '../../server/config/zoo-cfg.ts';
 import {
@@ -26,8 +26,8 @@ import type { EnsembleMembership } from '../../server/replication/quorum/members
 import { UsageError } from '../../core/model/errors.ts';
 import { readTextFile } from '../../platform/files/text-files.ts';
 import type { ServerCommandLine } from './command-line.ts';
-import { parseDynamicConfigVersion } from './config-files.ts';
-import { resolveNonAsciiDataDirs } from './data-places.ts';
+import { parseDynamicConfigVersion } from './dynamic-config-files.ts';
+import { resolveNonAsciiDataDirs } from './non-ascii-data-dirs.ts';
 
 export interface ServerStartupConfig {
   readonly file: string;
@@ -59,7 +59,8 @@ export async function readServerConfiguration(
       bytes,
       logger,
     );
-    const config = ensemble === null ? await applySingleServerLine(parsed, readMembershipFromConfig(text, dynamic)) : parsed;
+    const config =
+      ensemble === null ? await applySingleServerLine(parsed, readMembershipFromConfig(text, dynamic)) : parsed;
     if (ensemble === null) checkClientPorts(config);
     for (const key of findKeysWithTrailingComments(text)) {
       logger.log(

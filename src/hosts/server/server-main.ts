@@ -7,17 +7,17 @@ import { dirname, isAbsolute, resolve } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { setNativeCrc32 } from '../../core/base/checksum.ts';
 import type { Logger } from '../../core/base/logger.ts';
-import { errorMessage } from '../../core/base/thrown.ts';
-import { escapeControlCharacters, toSingleLine } from '../../core/model/visible-text.ts';
+import { errorMessage } from '../../core/base/error-info.ts';
+import { escapeControlCharacters, toSingleLine } from '../../core/model/display-escape.ts';
 import { ConfigError } from '../../server/config/config-error.ts';
-import { isAuditEnabled } from '../../server/config/settings.ts';
+import { isAuditEnabled } from '../../server/config/server-settings.ts';
 import { readQuorumTlsSettings } from '../../server/config/quorum-tls-settings.ts';
 import { appendTrailingCommentHint } from '../../server/config/trailing-comments.ts';
 import type { ZooCfg } from '../../server/config/zoo-cfg.ts';
 import { StorageError } from '../../server/log/storage-error.ts';
 import { QuorumPeer, type QuorumPeerEnvironment, type QuorumPeerOptions } from '../../server/peer/quorum-peer.ts';
 import type { EnsembleConfig } from '../../server/peer/ensemble-config.ts';
-import { StandaloneServer } from '../../server/server.ts';
+import { StandaloneServer } from '../../server/standalone-server.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import { openAuditFile, type AuditFile } from '../../platform/server/audit-file.ts';
 import { nodeClock } from '../../platform/runtime/node-clock.ts';
@@ -31,13 +31,18 @@ import { installNodeTextRoutines } from '../../platform/runtime/node-text.ts';
 import { QuorumTls } from '../../platform/tls/quorum-tls.ts';
 import { parseLogLevel, createStreamLogger } from '../../app/node/stream-logger.ts';
 import { checkDigestAlgorithm, warnAboutCipherSuites } from './check-algorithms.ts';
-import { createDynamicConfigFiles } from './config-files.ts';
-import { formatServingLine, formatWaitingForQuorumLine } from './announcements.ts';
+import { createDynamicConfigFiles } from './dynamic-config-files.ts';
+import { formatServingLine, formatWaitingForQuorumLine } from './status-lines.ts';
 import { SERVER_HELP_TEXT, parseServerCommandLine, type ServerCommandLine } from './command-line.ts';
 import { openDataDirectories, type ServerDataDirectories } from './data-directories.ts';
 import { openServerEventStream } from './event-stream.ts';
-import { nodeHostInfo } from './host-facts.ts';
-import { readServerConfiguration, readJaasConfig, readMemberIdentity, type ServerStartupConfig } from './read-configuration.ts';
+import { nodeHostInfo } from './host-info.ts';
+import {
+  readServerConfiguration,
+  readJaasConfig,
+  readMemberIdentity,
+  type ServerStartupConfig,
+} from './read-configuration.ts';
 
 const EXIT_OK = 0;
 const EXIT_FAILED = 1;
@@ -58,7 +63,10 @@ export async function serverMain(argv: readonly string[]): Promise<number> {
     }
     installNodeTextRoutines();
     setNativeCrc32(crc32);
-    const logger = createStreamLogger((text) => void process.stderr.write(text), parseLogLevel(process.env['ZOOSCOPE_LOG']));
+    const logger = createStreamLogger(
+      (text) => void process.stderr.write(text),
+      parseLogLevel(process.env['ZOOSCOPE_LOG']),
+    );
     return await runServer(commandLine, await readServerConfiguration(commandLine, logger), logger);
   } catch (error) {
     if (!isUserFacingError(error)) throw error;
@@ -72,7 +80,11 @@ function isUserFacingError(error: unknown): error is Error {
   return [UsageError, ConfigError, StorageError, ListenError].some((kind) => error instanceof kind);
 }
 
-async function runServer(commandLine: ServerCommandLine, configuration: ServerStartupConfig, logger: Logger): Promise<number> {
+async function runServer(
+  commandLine: ServerCommandLine,
+  configuration: ServerStartupConfig,
+  logger: Logger,
+): Promise<number> {
   const { config, ensemble } = configuration;
   checkDigestAlgorithm(config);
   const stopped = createDeferred<typeof STOP>();
@@ -97,7 +109,9 @@ async function runServer(commandLine: ServerCommandLine, configuration: ServerSt
     void served.promise.then(() => process.stdout.write(formatServingLine(server, directories.snapshotDirectory)));
     const stopReason = await Promise.race([stopped.promise, failed.promise]);
     if (stopReason !== STOP) {
-      process.stderr.write(escapeControlCharacters(`zooscope: the server stops: ${toSingleLine(errorMessage(stopReason))}\n`));
+      process.stderr.write(
+        escapeControlCharacters(`zooscope: the server stops: ${toSingleLine(errorMessage(stopReason))}\n`),
+      );
       return EXIT_FAILED;
     }
     await server.stop();
@@ -161,9 +175,13 @@ async function startServer(
   { directories, logger, audit, line: commandLine }: StartServerDeps,
   callbacks: ServerCallbacks,
 ): Promise<StandaloneServer | QuorumPeer> {
-  const ownId = async (): Promise<number> => (ensemble === null ? 1 : Number((await readMemberIdentity(config, ensemble)).sid));
+  const ownId = async (): Promise<number> =>
+    ensemble === null ? 1 : Number((await readMemberIdentity(config, ensemble)).sid);
   const environment = {
-    events: commandLine.events === undefined ? undefined : await openServerEventStream(commandLine.events, await ownId(), logger),
+    events:
+      commandLine.events === undefined
+        ? undefined
+        : await openServerEventStream(commandLine.events, await ownId(), logger),
     clock: nodeClock,
     random: nodeRandom,
     logger,
@@ -183,7 +201,10 @@ async function startServer(
     warnAboutCipherSuites(config, null, logger);
     return StandaloneServer.start(environment, { config, configText, onFailure: callbacks.onFailure, jaas });
   }
-  return startMember(environment, { config, configText, ...callbacks, jaas }, ensemble, { ...commandLine, configFile: file });
+  return startMember(environment, { config, configText, ...callbacks, jaas }, ensemble, {
+    ...commandLine,
+    configFile: file,
+  });
 }
 
 async function startMember(
@@ -197,8 +218,13 @@ async function startMember(
   if (proxyPort !== undefined && tls?.callsOverTls === true)
     throw new ConfigError('the lab’s proxy does not carry TLS between servers: switch sslQuorum off');
   warnAboutCipherSuites(config, tls, environment.logger);
-  const quorum = createNodeQuorumNetwork(tls === null ? null : await QuorumTls.open(tls, environment.logger), proxyPort);
-  const configFiles = config.reconfigEnabled ? { configFiles: createDynamicConfigFiles(configFile, sid, environment.logger) } : {};
+  const quorum = createNodeQuorumNetwork(
+    tls === null ? null : await QuorumTls.open(tls, environment.logger),
+    proxyPort,
+  );
+  const configFiles = config.reconfigEnabled
+    ? { configFiles: createDynamicConfigFiles(configFile, sid, environment.logger) }
+    : {};
   return QuorumPeer.start({ ...environment, quorum }, { ...options, ...ensemble, ...configFiles, config, sid });
 }
 

@@ -4,8 +4,8 @@
 
 import { QuorumPeer } from '../../server/peer/quorum-peer.ts';
 import type { EnsembleMembership } from '../../server/replication/quorum/membership.ts';
-import type { StandaloneServer } from '../../server/server.ts';
-import { escapeControlCharacters } from '../../core/model/visible-text.ts';
+import type { StandaloneServer } from '../../server/standalone-server.ts';
+import { escapeControlCharacters } from '../../core/model/display-escape.ts';
 
 type Server = StandaloneServer | QuorumPeer;
 

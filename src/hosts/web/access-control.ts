@@ -12,7 +12,14 @@
  */
 
 import type { IncomingMessage } from 'node:http';
-import { ENTRY_CODE_HASH_PREFIX, FILE_TRANSFER_URL_PATH, KEY_EXCHANGE_URL_PATH, SESSION_CHECK_URL_PATH, formatBearerHeader, parseWebSocketProtocolKey } from '../../app/contract/wire-api.ts';
+import {
+  ENTRY_CODE_HASH_PREFIX,
+  FILE_TRANSFER_URL_PATH,
+  KEY_EXCHANGE_URL_PATH,
+  SESSION_CHECK_URL_PATH,
+  formatBearerHeader,
+  parseWebSocketProtocolKey,
+} from '../../app/contract/wire-api.ts';
 import { generateSecret, secretsEqual } from './secret.ts';
 import { SingleUseTickets } from './tickets.ts';
 
@@ -81,8 +88,10 @@ export class WebAccessControl {
     const authorization = message.headers.authorization ?? '';
     if (url.pathname === KEY_EXCHANGE_URL_PATH) return this.#exchangeCodeForKey(authorization);
     // A download needs no key, because the browser cannot send one. Its single-use code is checked instead.
-    const needsKey = url.pathname === SESSION_CHECK_URL_PATH || (url.pathname === FILE_TRANSFER_URL_PATH && message.method === 'POST');
-    if (needsKey && !secretsEqual(authorization, formatBearerHeader(this.#key))) return refused(401, NOT_AUTHENTICATED_MESSAGE);
+    const needsKey =
+      url.pathname === SESSION_CHECK_URL_PATH || (url.pathname === FILE_TRANSFER_URL_PATH && message.method === 'POST');
+    if (needsKey && !secretsEqual(authorization, formatBearerHeader(this.#key)))
+      return refused(401, NOT_AUTHENTICATED_MESSAGE);
     return ALLOWED;
   }
 
@@ -98,7 +107,11 @@ export class WebAccessControl {
   }
 
   #enter(): WebAccessDecision {
-    return { kind: 'enter', cookie: this.#setCookie(), location: `/${ENTRY_CODE_HASH_PREFIX}${this.#codes.issue(true)}` };
+    return {
+      kind: 'enter',
+      cookie: this.#setCookie(),
+      location: `/${ENTRY_CODE_HASH_PREFIX}${this.#codes.issue(true)}`,
+    };
   }
 
   #exchangeCodeForKey(authorization: string): WebAccessDecision {

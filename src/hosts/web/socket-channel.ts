@@ -6,7 +6,7 @@
 
 import { WebSocket, type RawData } from 'ws';
 import { decodeMessagePackFrame, encodeMessagePackFrame } from '../../app/node/message-pack.ts';
-import type { RendererChannel } from '../../app/node/view-session.ts';
+import type { RendererChannel } from '../../app/node/renderer-session.ts';
 
 export interface SocketChannelLimits {
   /** Reading pauses while more than this many bytes are unsent. */
@@ -28,7 +28,10 @@ const POLICY_VIOLATION = 1008;
 const TRY_AGAIN_LATER = 1013;
 
 /** Creates a renderer channel on an open WebSocket. */
-export function createWebSocketChannel(socket: WebSocket, limits: SocketChannelLimits = DEFAULT_SOCKET_CHANNEL_LIMITS): RendererChannel {
+export function createWebSocketChannel(
+  socket: WebSocket,
+  limits: SocketChannelLimits = DEFAULT_SOCKET_CHANNEL_LIMITS,
+): RendererChannel {
   let unsent = 0;
   let unsentEvents = 0;
 

@@ -10,15 +10,20 @@ import type { Duplex } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { WebSocketServer, type WebSocket } from 'ws';
 import type { Logger } from '../../core/base/logger.ts';
-import { FILE_TRANSFER_URL_PATH, SESSION_CHECK_URL_PATH, WEBSOCKET_URL_PATH, MAX_RENDERER_FRAME_BYTES } from '../../app/contract/wire-api.ts';
+import {
+  FILE_TRANSFER_URL_PATH,
+  SESSION_CHECK_URL_PATH,
+  WEBSOCKET_URL_PATH,
+  MAX_RENDERER_FRAME_BYTES,
+} from '../../app/contract/wire-api.ts';
 import { SECURITY_HEADERS } from '../../app/node/security-headers.ts';
 import { listStaticFiles, type StaticFile, type StaticFileTable } from '../../app/node/static-files.ts';
-import { serveRenderer, type DispatcherFactory } from '../../app/node/view-session.ts';
+import { serveRenderer, type DispatcherFactory } from '../../app/node/renderer-session.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import { listenExclusively } from '../../platform/network/listen-exclusively.ts';
-import { WebAccessControl } from './access.ts';
-import { BrowserFileTransferHandler } from './file-desk.ts';
-import { renderErrorPage } from './refusal-page.ts';
+import { WebAccessControl } from './access-control.ts';
+import { BrowserFileTransferHandler } from './file-transfer-handler.ts';
+import { renderErrorPage } from './error-page.ts';
 import { toReachableHost } from './reachable-host.ts';
 import { DEFAULT_SOCKET_CHANNEL_LIMITS, createWebSocketChannel, type SocketChannelLimits } from './socket-channel.ts';
 
@@ -79,7 +84,11 @@ export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
     clientTracking: true,
   });
   const limits = { ...DEFAULT_SOCKET_CHANNEL_LIMITS, ...options.limits };
-  const site: Site = { access, files, fileTransfers: options.exports === undefined ? null : new BrowserFileTransferHandler(options.exports) };
+  const site: Site = {
+    access,
+    files,
+    fileTransfers: options.exports === undefined ? null : new BrowserFileTransferHandler(options.exports),
+  };
 
   server.on('request', (message: IncomingMessage, response: ServerResponse) => {
     void handleRequest(message, response, site, options.logger);
@@ -143,7 +152,12 @@ interface Site {
   readonly fileTransfers: BrowserFileTransferHandler | null;
 }
 
-async function handleRequest(message: IncomingMessage, response: ServerResponse, site: Site, logger: Logger): Promise<void> {
+async function handleRequest(
+  message: IncomingMessage,
+  response: ServerResponse,
+  site: Site,
+  logger: Logger,
+): Promise<void> {
   for (const [name, value] of Object.entries(SECURITY_HEADERS)) response.setHeader(name, value);
   response.setHeader('Cache-Control', 'no-store');
   try {
@@ -155,7 +169,11 @@ async function handleRequest(message: IncomingMessage, response: ServerResponse,
   }
 }
 
-async function route(message: IncomingMessage, response: ServerResponse, { access, files, fileTransfers }: Site): Promise<void> {
+async function route(
+  message: IncomingMessage,
+  response: ServerResponse,
+  { access, files, fileTransfers }: Site,
+): Promise<void> {
   const url = parseRequestTarget(message.url ?? '/');
   if (url === null) return sendPage(message, response, 400, 'Bad address', 'This address cannot be read.');
   const decision = access.checkRequest(message, url);
@@ -163,7 +181,11 @@ async function route(message: IncomingMessage, response: ServerResponse, { acces
     const title = decision.status === 401 ? 'Not let in' : 'Refused';
     return sendPage(message, response, decision.status, title, decision.reason);
   }
-  if (fileTransfers !== null && url.pathname === FILE_TRANSFER_URL_PATH && (message.method === 'POST' || url.searchParams.has('code'))) {
+  if (
+    fileTransfers !== null &&
+    url.pathname === FILE_TRANSFER_URL_PATH &&
+    (message.method === 'POST' || url.searchParams.has('code'))
+  ) {
     return handleFileTransfer(message, response, fileTransfers, url.searchParams);
   }
   if (message.method !== 'GET' && message.method !== 'HEAD') {
@@ -209,7 +231,11 @@ async function handleFileTransfer(
   const fileToDownload = query.get('take');
   response.setHeader('Content-Type', 'text/plain; charset=utf-8');
   try {
-    response.end(fileToDownload === null ? await fileTransfers.receiveUpload(message, query.get('name') ?? '') : await fileTransfers.issueDownloadCode(fileToDownload));
+    response.end(
+      fileToDownload === null
+        ? await fileTransfers.receiveUpload(message, query.get('name') ?? '')
+        : await fileTransfers.issueDownloadCode(fileToDownload),
+    );
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     // Close the connection to discard the rest of the upload.

@@ -60,7 +60,8 @@ export function detectFileType(path: string): DetectedFileType {
 }
 
 /** Returns whether a file is a snapshot, a transaction log, or an archive that may contain them. */
-export const isServerDataOrArchiveFile = (path: string): boolean => !['other', 'unreadable'].includes(detectFileType(path).kind);
+export const isServerDataOrArchiveFile = (path: string): boolean =>
+  !['other', 'unreadable'].includes(detectFileType(path).kind);
 
 /**
  * Converts a detected type to `FileContent`. Archives become `other`, because an archive inside a data directory is not

@@ -1,6 +1,6 @@
 /** Converts file system errors to messages for the user. */
 
-import { errorMessage, getSystemErrorCode } from '../../core/base/thrown.ts';
+import { errorMessage, getSystemErrorCode } from '../../core/base/error-info.ts';
 import { UsageError, type TranslatableMessage } from '../../core/model/errors.ts';
 
 const MESSAGES_BY_CODE: Readonly<Record<string, string>> = {

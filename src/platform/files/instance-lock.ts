@@ -103,7 +103,9 @@ function sendStopRequest(path: string): Promise<void> {
 async function acquireAt(path: string, onStop?: () => void): Promise<InstanceLock | null> {
   for (let attempts = 0; attempts < MAX_ATTEMPTS; attempts++) {
     const connections = new Set<Socket>();
-    const server = await withShortPath(path, (shortPath) => listen(shortPath, (socket) => handleConnection(socket, connections, onStop)));
+    const server = await withShortPath(path, (shortPath) =>
+      listen(shortPath, (socket) => handleConnection(socket, connections, onStop)),
+    );
     if (server !== null) return { release: () => close(server, path, connections) };
     if (await isHeld(path)) return null;
     // The socket file was left behind by a process that was killed.

@@ -6,7 +6,7 @@
 import { open, readFile, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { decodeTextFile } from '../../core/base/text-file.ts';
-import { errorMessage, getSystemErrorCode } from '../../core/base/thrown.ts';
+import { errorMessage, getSystemErrorCode } from '../../core/base/error-info.ts';
 import type { DocumentStore, DocumentLoadResult } from '../../app/service/ports.ts';
 import { syncDirectory } from './file-bytes.ts';
 import { makeDirectoryRecursive } from './make-directory.ts';

@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto';
 import type { Stats } from 'node:fs';
 import { open, rename, rm, stat, type FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { getSystemErrorCode } from '../../core/base/thrown.ts';
+import { getSystemErrorCode } from '../../core/base/error-info.ts';
 import { syncDirectory } from './file-bytes.ts';
 
 const OWNER_ONLY = 0o600;

@@ -5,7 +5,7 @@
 
 import { readFile } from 'node:fs/promises';
 import { decodeTextFile, encodeTextFile } from '../../core/base/text-file.ts';
-import { replaceFileAtomically } from './node-store.ts';
+import { replaceFileAtomically } from './json-file-store.ts';
 
 /**
  * Reads a whole text file and detects its encoding.

@@ -31,9 +31,15 @@ const createKerberosError = (message: string): UsageError => new UsageError('Ker
  *
  * @throws UsageError with code KerberosFailed if a file or the principal is invalid.
  */
-export async function prepareKerberosEnvironment({ principal, keytab, configFile }: KerberosAccess): Promise<KerberosLoginEnvironment> {
+export async function prepareKerberosEnvironment({
+  principal,
+  keytab,
+  configFile,
+}: KerberosAccess): Promise<KerberosLoginEnvironment> {
   if (process.platform === 'win32' && (principal ?? keytab ?? configFile) !== null) {
-    throw createKerberosError('on Windows the login is that of the Windows user: leave principal, keytab and krb5.conf empty');
+    throw createKerberosError(
+      'on Windows the login is that of the Windows user: leave principal, keytab and krb5.conf empty',
+    );
   }
   const env: NodeJS.ProcessEnv = { ...process.env, LC_ALL: 'C' };
   if (configFile !== null) {
@@ -41,11 +47,18 @@ export async function prepareKerberosEnvironment({ principal, keytab, configFile
     env['KRB5_CONFIG'] = nodeHomeFolder.expand(configFile);
   }
   if (keytab === null) return { env, principals: principal === null ? [] : [principal] };
-  const availablePrincipals = listKeytabPrincipals(await readKerberosFile(keytab, (cause) => `the keytab ${keytab} cannot be read: ${cause}`)) ?? [];
-  if (availablePrincipals.length === 0) throw createKerberosError(`${keytab} is no keytab, or is damaged: copy it again, as a binary file`);
-  const selected = availablePrincipals.find((each) => principal === null || each === principal || each.startsWith(`${principal}@`));
+  const availablePrincipals =
+    listKeytabPrincipals(await readKerberosFile(keytab, (cause) => `the keytab ${keytab} cannot be read: ${cause}`)) ??
+    [];
+  if (availablePrincipals.length === 0)
+    throw createKerberosError(`${keytab} is no keytab, or is damaged: copy it again, as a binary file`);
+  const selected = availablePrincipals.find(
+    (each) => principal === null || each === principal || each.startsWith(`${principal}@`),
+  );
   if (selected === undefined)
-    throw createKerberosError(`the keytab has no key for ${principal ?? ''}, only for ${availablePrincipals.slice(0, MAX_PRINCIPALS_IN_MESSAGE).join(', ')}`);
+    throw createKerberosError(
+      `the keytab has no key for ${principal ?? ''}, only for ${availablePrincipals.slice(0, MAX_PRINCIPALS_IN_MESSAGE).join(', ')}`,
+    );
   return {
     env: { ...env, KRB5_CLIENT_KTNAME: `FILE:${nodeHomeFolder.expand(keytab)}`, KRB5CCNAME: 'MEMORY:zooscope' },
     principals: [...new Set([selected, ...availablePrincipals])],

@@ -3,7 +3,7 @@
 import { toBase64 } from '../../core/base/base64.ts';
 import { decodeLatin1 } from '../../core/base/text-file.ts';
 import type { SaslExchange, SaslStep } from '../../core/client/sasl.ts';
-import { parseServerPrincipal } from '../../core/model/principal.ts';
+import { parseServerPrincipal } from '../../core/model/kerberos-principal.ts';
 import type { KerberosAccess } from '../../app/service/access-ports.ts';
 import { prepareKerberosEnvironment, pinKerberosHostName } from './gss-environment.ts';
 import { explainGssError, KDC_UNREACHABLE_MESSAGE, describeMissingKerberosLibrary } from './gss-failures.ts';
@@ -56,7 +56,9 @@ export class GssExchange implements SaslExchange {
     try {
       const { env, principals } = await prepareKerberosEnvironment(this.#options.access);
       if (!this.#closed) {
-        const pinned = this.#server.pinned ? pinKerberosHostName(env, this.#server.host, this.#server.realm) : undefined;
+        const pinned = this.#server.pinned
+          ? pinKerberosHostName(env, this.#server.host, this.#server.realm)
+          : undefined;
         this.#removeConfig = pinned?.remove;
         this.#principal = principals[0] ?? '';
         this.#process = new GssHelperProcess(this.#options.entry, pinned?.env ?? env);

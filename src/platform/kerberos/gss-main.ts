@@ -5,7 +5,7 @@
  */
 
 import type { Context } from 'kerberos';
-import { errorMessage } from '../../core/base/thrown.ts';
+import { errorMessage } from '../../core/base/error-info.ts';
 import type { GssReply, GssRequest } from './gss-process.ts';
 
 type KerberosLibrary = typeof import('kerberos');
@@ -38,7 +38,9 @@ process.once('disconnect', () => process.kill(process.pid, 'SIGKILL'));
 try {
   const library = await import('kerberos');
   process.on('message', (request: GssRequest) => {
-    handleRequest(library, request).then(reply, (error: unknown) => reply({ kind: 'failed', message: errorMessage(error) }));
+    handleRequest(library, request).then(reply, (error: unknown) =>
+      reply({ kind: 'failed', message: errorMessage(error) }),
+    );
   });
   reply({ kind: 'ready' });
 } catch (error) {

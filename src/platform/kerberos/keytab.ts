@@ -1,6 +1,6 @@
 /** Lists the principals in a keytab (MIT file format, version 2). The keys themselves are not read. */
 
-import { decodeUtf8 } from '../../core/base/text.ts';
+import { decodeUtf8 } from '../../core/base/utf8.ts';
 
 const MAGIC = 0x0502;
 

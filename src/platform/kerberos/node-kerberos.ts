@@ -5,7 +5,11 @@ import { UsageError } from '../../core/model/errors.ts';
 import type { KerberosPort, KerberosAccess, KerberosIdentity } from '../../app/service/access-ports.ts';
 import { prepareKerberosEnvironment } from './gss-environment.ts';
 import { GssExchange, type KerberosHelperPaths } from './gss-exchange.ts';
-import { describeMissingKerberosLibrary, NO_KERBEROS_TICKET_MESSAGE, KERBEROS_TICKET_EXPIRED_MESSAGE } from './gss-failures.ts';
+import {
+  describeMissingKerberosLibrary,
+  NO_KERBEROS_TICKET_MESSAGE,
+  KERBEROS_TICKET_EXPIRED_MESSAGE,
+} from './gss-failures.ts';
 import { GssHelperProcess, KDC_TIMEOUT_MS } from './gss-process.ts';
 import { readDefaultKerberosTicket } from './ticket-cache.ts';
 

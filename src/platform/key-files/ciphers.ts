@@ -32,7 +32,12 @@ export function findCipher(name: string): KeyEncryptionCipher | null {
 }
 
 /** Returns the decrypted bytes, or null if invalid padding shows that the key is wrong. */
-export function decryptWithCipher({ name }: KeyEncryptionCipher, key: Uint8Array, iv: Uint8Array, encrypted: Uint8Array): Uint8Array | null {
+export function decryptWithCipher(
+  { name }: KeyEncryptionCipher,
+  key: Uint8Array,
+  iv: Uint8Array,
+  encrypted: Uint8Array,
+): Uint8Array | null {
   if (name.startsWith('rc2')) return decryptRc2(key, iv, encrypted);
   if (name.startsWith('rc4')) return decryptRc4(key, encrypted);
   try {

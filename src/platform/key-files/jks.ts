@@ -28,7 +28,10 @@ const createTruncatedError = (): Unreadable => new Unreadable('it is cut off or 
  */
 export function readJks(file: Uint8Array, password: string | null): KeyFileContents {
   const contents = file.subarray(0, Math.max(0, file.length - DIGEST_BYTES));
-  if (password !== null && !equalBytes(computeDigest(password, INTEGRITY_SALT, contents), file.subarray(contents.length))) {
+  if (
+    password !== null &&
+    !equalBytes(computeDigest(password, INTEGRITY_SALT, contents), file.subarray(contents.length))
+  ) {
     throw new Unreadable(WRONG_PASSWORD_MESSAGE, { password: true });
   }
   const reader = new DataInputReader(contents);
@@ -61,7 +64,8 @@ export function readJks(file: Uint8Array, password: string | null): KeyFileConte
 function decryptKey(encryptedKey: Uint8Array, password: string | null): KeyObject {
   const [algorithm, octets] = readDerElements(readDerElement(encryptedKey)?.contents ?? encryptedKey) ?? [];
   const [oid] = readDerElements(algorithm?.contents ?? encryptedKey) ?? [];
-  if (octets === undefined || oid === undefined || decodeDerOid(oid.contents) !== KEY_PROTECTOR_OID) throw createTruncatedError();
+  if (octets === undefined || oid === undefined || decodeDerOid(oid.contents) !== KEY_PROTECTOR_OID)
+    throw createTruncatedError();
   const salt = octets.contents.subarray(0, DIGEST_BYTES);
   const text = octets.contents.subarray(DIGEST_BYTES, -DIGEST_BYTES);
   const key = new Uint8Array(text.length);

@@ -2,7 +2,7 @@
 
 import { hash } from 'node:crypto';
 import { concatBytes, EMPTY_BYTES } from '../../core/base/bytes.ts';
-import { encodeUtf8 } from '../../core/base/text.ts';
+import { encodeUtf8 } from '../../core/base/utf8.ts';
 import { encodePasswordUtf16Be } from './contents.ts';
 
 /** Derives a key with PBKDF1 (RFC 8018, section 5.1). */

@@ -12,7 +12,13 @@ import { decryptWithCipher } from './ciphers.ts';
 import { createWrongPasswordError, Unreadable, type KeyFileContents } from './contents.ts';
 import { derivePemKey } from './key-derivation.ts';
 import { requireCipher } from './password-encryption.ts';
-import { checkKeyTypeSupported, decryptPkcs8, decryptKeyWithRuntimeFallback, looksLikePrivateKeyDer, requireKeyPassword } from './private-key.ts';
+import {
+  checkKeyTypeSupported,
+  decryptPkcs8,
+  decryptKeyWithRuntimeFallback,
+  looksLikePrivateKeyDer,
+  requireKeyPassword,
+} from './private-key.ts';
 
 interface PemBlock {
   readonly label: string;

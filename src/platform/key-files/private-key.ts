@@ -83,7 +83,12 @@ export function decryptPkcs8(bytes: Uint8Array, password: string): KeyObject {
     if (!looksLikePrivateKeyDer(plain)) throw createWrongPasswordError();
     return parsePrivateKey(plain);
   };
-  return decryptKeyWithRuntimeFallback(decryptKey, { key: bytes as Buffer, format: 'der', type: 'pkcs8', passphrase: password });
+  return decryptKeyWithRuntimeFallback(decryptKey, {
+    key: bytes as Buffer,
+    format: 'der',
+    type: 'pkcs8',
+    passphrase: password,
+  });
 }
 
 /**

@@ -65,7 +65,8 @@ function decryptBlock(words: readonly number[], block: Uint8Array): Uint8Array {
     for (let i = 3; i >= 0; i--) {
       const rotation = ROTATIONS[i] as number;
       const rotated = ((word(i) >> rotation) | (word(i) << (16 - rotation))) & 0xffff;
-      r[i] = (rotated - (words[next--] as number) - (word(i - 1) & word(i - 2)) - (~word(i - 1) & word(i - 3))) & 0xffff;
+      r[i] =
+        (rotated - (words[next--] as number) - (word(i - 1) & word(i - 2)) - (~word(i - 1) & word(i - 3))) & 0xffff;
     }
     if (!MASH_AFTER_ROUNDS.includes(round)) continue;
     for (let i = 3; i >= 0; i--) r[i] = (word(i) - (words[word(i - 1) & 63] as number)) & 0xffff;

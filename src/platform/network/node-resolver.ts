@@ -1,7 +1,7 @@
 /** Resolves host names to addresses with the operating system's resolver. */
 
 import { lookup } from 'node:dns/promises';
-import { errorMessage } from '../../core/base/thrown.ts';
+import { errorMessage } from '../../core/base/error-info.ts';
 import type { DnsLookupResult, DnsResolver } from '../../app/service/ports.ts';
 
 /** The operating system has its own timeout, but that is too long for an interactive user. */

@@ -25,7 +25,9 @@ export function describeSocketError(error: Error): string {
   const { code } = error as Error & { readonly code?: unknown };
   const causes = error instanceof AggregateError ? (error.errors as readonly unknown[]) : [];
   if (causes.length > 0) {
-    const reasons = new Set(causes.map((cause) => (cause instanceof Error ? describeSocketError(cause) : String(cause))));
+    const reasons = new Set(
+      causes.map((cause) => (cause instanceof Error ? describeSocketError(cause) : String(cause))),
+    );
     return [...reasons].join('; ');
   }
   if (typeof code === 'string' && Object.hasOwn(MESSAGES_BY_CODE, code)) return MESSAGES_BY_CODE[code] as string;

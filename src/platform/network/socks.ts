@@ -4,7 +4,7 @@
  */
 
 import type { Socket } from 'node:net';
-import { encodeUtf8 } from '../../core/base/text.ts';
+import { encodeUtf8 } from '../../core/base/utf8.ts';
 import { ConnectionLostError, WireError } from '../../core/model/errors.ts';
 
 const VERSION = 5;
@@ -46,7 +46,8 @@ export async function connectThroughSocks(socket: Socket, host: string, port: nu
   socket.write(Uint8Array.of(VERSION, 1, NO_AUTHENTICATION));
   await readExactly(socket, 2);
   socket.write(Uint8Array.of(VERSION, CONNECT, 0, DOMAIN_NAME, name.length, ...name, port >> 8, port & 0xff));
-  if ((await readExactly(socket, REPLY_BYTES))[1] !== SUCCEEDED) throw new ConnectionLostError('connection refused', false);
+  if ((await readExactly(socket, REPLY_BYTES))[1] !== SUCCEEDED)
+    throw new ConnectionLostError('connection refused', false);
 }
 
 /**

@@ -6,7 +6,7 @@
 import { spawn } from 'node:child_process';
 import { basename } from 'node:path';
 import type { Logger } from '../../core/base/logger.ts';
-import { errorMessage } from '../../core/base/thrown.ts';
+import { errorMessage } from '../../core/base/error-info.ts';
 
 export interface LoginPathOptions {
   readonly platform: string;

@@ -5,7 +5,7 @@
 
 import { execFile } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
-import { getSystemErrorCode } from '../../core/base/thrown.ts';
+import { getSystemErrorCode } from '../../core/base/error-info.ts';
 import { locateWindowsSystemProgram } from './windows-command.ts';
 
 export interface ProcessInfo {
@@ -98,7 +98,12 @@ export const createPowerShellProcessQuery = (pid: number): string =>
 
 async function queryPowerShell(pid: number): Promise<ProcessInfo | null> {
   const program = locateWindowsSystemProgram('WindowsPowerShell\\v1.0\\powershell.exe', process.env);
-  const output = await readOutput(program, ['-NoProfile', '-NonInteractive', '-Command', createPowerShellProcessQuery(pid)]);
+  const output = await readOutput(program, [
+    '-NoProfile',
+    '-NonInteractive',
+    '-Command',
+    createPowerShellProcessQuery(pid),
+  ]);
   const [, started, units] = /^(\d+)\r?\n([\d,]*)\s*$/.exec(output.replace(/^\uFEFF/, '')) ?? [];
   if (started === undefined) return confirmEnded(pid, 'PowerShell');
   const command = (units?.match(/\d+/g) ?? []).map((unit) => String.fromCharCode(Number(unit))).join('');

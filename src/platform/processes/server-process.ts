@@ -111,14 +111,21 @@ export async function startServerProcess(
  *
  * @param onExit Called once when the process exits, including after `stop()` and if spawning fails.
  */
-export function spawnServerProcess(server: ServerSpawnOptions, onExit: (exit: ServerProcessExit) => void): SpawnedServerProcess {
+export function spawnServerProcess(
+  server: ServerSpawnOptions,
+  onExit: (exit: ServerProcessExit) => void,
+): SpawnedServerProcess {
   const child = launch(server);
   let exitInfo: ServerProcessExit | null = null;
   const exited = new Promise<void>((resolve) => {
     const recordExit = (code: number | null, signal: string | null, note = ''): void => {
       if (exitInfo !== null) return;
       children.delete(child);
-      exitInfo = { code, signal, logTail: [readLogTail(server.logFile), note].filter((part) => part !== '').join('\n') };
+      exitInfo = {
+        code,
+        signal,
+        logTail: [readLogTail(server.logFile), note].filter((part) => part !== '').join('\n'),
+      };
       onExit(exitInfo);
       resolve();
     };
@@ -151,7 +158,10 @@ export function spawnServerProcess(server: ServerSpawnOptions, onExit: (exit: Se
         throw createProcessError(`it ended with ${exit.signal ?? `exit code ${exit.code ?? '?'}`}`, exit.logTail, exit);
       if (performance.now() > deadline) {
         await stop();
-        throw createProcessError(`port ${server.port} did not accept connections within ${timeoutMs} ms`, readLogTail(server.logFile));
+        throw createProcessError(
+          `port ${server.port} did not accept connections within ${timeoutMs} ms`,
+          readLogTail(server.logFile),
+        );
       }
       await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
     }

@@ -80,7 +80,9 @@ function findProgram(command: string, { cwd, env, isFile = isExistingFile }: Spa
         .map((folder) => folder.replaceAll('"', ''))
         .filter((folder) => win32.isAbsolute(folder));
   const extensions = EXTENSIONS.includes(win32.extname(command).toLowerCase()) ? [''] : EXTENSIONS;
-  return folders.flatMap((folder) => extensions.map((extension) => win32.resolve(folder, command + extension))).find(isFile);
+  return folders
+    .flatMap((folder) => extensions.map((extension) => win32.resolve(folder, command + extension)))
+    .find(isFile);
 }
 
 /**

@@ -8,13 +8,24 @@ import type { Random } from '../../core/base/random.ts';
 import type { Transport } from '../../core/client/transport.ts';
 import type { ConnectionRoute, RouteSettings } from '../../app/service/ports.ts';
 import { DialError, type StreamDialer, type ClosableDialer } from './dial.ts';
-import { createDiagnosingTransport, isHttpResponse, isTlsRecord, ProtocolProber, HTTP_PORT_DIAGNOSIS, type ConnectionDiagnosis } from './first-words.ts';
+import {
+  createDiagnosingTransport,
+  isHttpResponse,
+  isTlsRecord,
+  ProtocolProber,
+  HTTP_PORT_DIAGNOSIS,
+  type ConnectionDiagnosis,
+} from './protocol-probe.ts';
 import { createKubectlRoute } from './kubernetes/kubectl-route.ts';
 import { withAddressOverrides } from './mapped-dial.ts';
 import { createTcpDialer } from './tcp-dial.ts';
-import { DeferredStream } from './late-stream.ts';
+import { DeferredStream } from './deferred-stream.ts';
 import { createTlsDialer } from './tls/tls-dial.ts';
-import { CLIENT_CERTIFICATE_REQUIRED_DIAGNOSIS, CLIENT_CERTIFICATE_REFUSED_DIAGNOSIS, TLS_ONLY_PORT_DIAGNOSIS } from './tls/tls-failures.ts';
+import {
+  CLIENT_CERTIFICATE_REQUIRED_DIAGNOSIS,
+  CLIENT_CERTIFICATE_REFUSED_DIAGNOSIS,
+  TLS_ONLY_PORT_DIAGNOSIS,
+} from './tls/tls-failures.ts';
 import { TlsCredentialsLoader, type TlsAccess } from './tls/tls-files.ts';
 
 export interface NodeRouteOptions {
@@ -51,7 +62,8 @@ function withStreamTracking(route: ClosableDialer): ClosableDialer {
   let closed = false;
   return {
     dial(server, onStep, onChunk) {
-      if (closed) return createFailedStream(new DialError('the connection was closed here', { layer: 'socket', code: 'Closed' }));
+      if (closed)
+        return createFailedStream(new DialError('the connection was closed here', { layer: 'socket', code: 'Closed' }));
       const stream = route.dial(server, onStep, onChunk);
       streams.add(stream);
       stream.once('close', () => streams.delete(stream));
@@ -71,7 +83,8 @@ const createFailedStream = (error: DialError): Duplex => new DeferredStream().de
 const rejectingDialer: StreamDialer = () =>
   createFailedStream(new DialError('this app cannot open SSH tunnels', { layer: 'tunnel', code: 'NoTunnel' }));
 
-const detectHttp = (chunk: Uint8Array): ConnectionDiagnosis | null => (isHttpResponse(chunk) ? HTTP_PORT_DIAGNOSIS : null);
+const detectHttp = (chunk: Uint8Array): ConnectionDiagnosis | null =>
+  isHttpResponse(chunk) ? HTTP_PORT_DIAGNOSIS : null;
 
 function createPlaintextTransport(dial: StreamDialer): Transport {
   const prober = new ProtocolProber();
@@ -97,7 +110,9 @@ function createTlsTransport(dial: StreamDialer, settings: TlsAccess, secrets: Ro
     async diagnose(server) {
       const probeResult = await prober.sendRuok('secured', tlsDialer, server);
       if (probeResult !== 'end') return probeResult === 'http' ? HTTP_PORT_DIAGNOSIS : null;
-      return settings.certificateFile === null ? CLIENT_CERTIFICATE_REQUIRED_DIAGNOSIS : CLIENT_CERTIFICATE_REFUSED_DIAGNOSIS;
+      return settings.certificateFile === null
+        ? CLIENT_CERTIFICATE_REQUIRED_DIAGNOSIS
+        : CLIENT_CERTIFICATE_REFUSED_DIAGNOSIS;
     },
     checkFirstChunk: detectHttp,
     silentMs: null,

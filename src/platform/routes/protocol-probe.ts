@@ -5,7 +5,7 @@
  */
 
 import { fromHex } from '../../core/base/bytes.ts';
-import { encodeUtf8 } from '../../core/base/text.ts';
+import { encodeUtf8 } from '../../core/base/utf8.ts';
 import type { ServerAddress, Transport, RouteFailure } from '../../core/client/transport.ts';
 import { nodeClock } from '../runtime/node-clock.ts';
 import type { StreamDialer } from './dial.ts';
@@ -44,7 +44,8 @@ const HTTP_RESPONSE_PATTERN = /^(HTTP\/\d|<!DOCTYPE HTML|<html)/i;
 const HTTP_PREFIX_BYTES = 16;
 
 /** Returns whether the bytes start a web server's response. No ZooKeeper response starts that way. */
-export const isHttpResponse = (bytes: Uint8Array): boolean => HTTP_RESPONSE_PATTERN.test(String.fromCharCode(...bytes.subarray(0, HTTP_PREFIX_BYTES)));
+export const isHttpResponse = (bytes: Uint8Array): boolean =>
+  HTTP_RESPONSE_PATTERN.test(String.fromCharCode(...bytes.subarray(0, HTTP_PREFIX_BYTES)));
 
 /** Probes which protocol a server's port speaks, and caches the results for a limited time. */
 export class ProtocolProber {
@@ -80,7 +81,12 @@ export class ProtocolProber {
     return this.#probe(name, dial, server, RUOK_PROBE);
   }
 
-  #probe(name: string, dial: StreamDialer, { host, port }: ServerAddress, bytes: Uint8Array): Promise<ProtocolProbeResult> {
+  #probe(
+    name: string,
+    dial: StreamDialer,
+    { host, port }: ServerAddress,
+    bytes: Uint8Array,
+  ): Promise<ProtocolProbeResult> {
     const key = `${name} ${host} ${port}`;
     const nowMs = nodeClock.monotonicMs();
     const cached = this.#cache.get(key);
@@ -142,7 +148,10 @@ export interface ConnectionDiagnosticHooks {
  * Creates a transport that reports the likely cause when a server closes the connection or stays silent without having
  * sent anything.
  */
-export function createDiagnosingTransport(dial: StreamDialer, { diagnose, silentMs, checkFirstChunk }: ConnectionDiagnosticHooks): Transport {
+export function createDiagnosingTransport(
+  dial: StreamDialer,
+  { diagnose, silentMs, checkFirstChunk }: ConnectionDiagnosticHooks,
+): Transport {
   const transport = createStreamTransport(dial);
   return {
     connect(server, events) {

@@ -3,8 +3,14 @@
  * `close()`, and `onClose` is called at most once.
  */
 
-import type { Connection, ConnectionEvents, ServerAddress, Transport, RouteFailure } from '../../core/client/transport.ts';
-import { describeSocketError } from '../network/socket-reason.ts';
+import type {
+  Connection,
+  ConnectionEvents,
+  ServerAddress,
+  Transport,
+  RouteFailure,
+} from '../../core/client/transport.ts';
+import { describeSocketError } from '../network/socket-error.ts';
 import { DialError, type StreamDialer } from './dial.ts';
 
 /** Creates a transport whose connections are the streams that `dial` opens. */

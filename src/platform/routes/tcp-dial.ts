@@ -28,7 +28,11 @@ const KEEP_ALIVE_MS = 30_000;
 const READ_BUFFER_BYTES = 64 * 1024;
 
 /** Creates a dialer that opens plain TCP connections. */
-export function createTcpDialer({ random, addressTimeoutMs = ADDRESS_TIMEOUT_MS, lookup = systemLookup }: TcpDialOptions): StreamDialer {
+export function createTcpDialer({
+  random,
+  addressTimeoutMs = ADDRESS_TIMEOUT_MS,
+  lookup = systemLookup,
+}: TcpDialOptions): StreamDialer {
   return ({ host, port }, onStep, onChunk) => {
     const socket = connect({
       host,

@@ -3,7 +3,7 @@
  * implementations.
  */
 
-import { setNativeUtf8Codec, type Utf8Codec } from '../../core/base/text.ts';
+import { setNativeUtf8Codec, type Utf8Codec } from '../../core/base/utf8.ts';
 
 /** Keep a byte order mark as an ordinary character, as Java does. */
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });

@@ -60,14 +60,27 @@ export function decryptSecret(key: Buffer, name: string, sealed: string): Buffer
 }
 
 /** Encrypts a master key with a passphrase and a new random salt. */
-export async function encryptKeyWithPassphrase(key: Buffer, passphrase: string, cost: ScryptCost): Promise<PassphraseEncryptedKey> {
+export async function encryptKeyWithPassphrase(
+  key: Buffer,
+  passphrase: string,
+  cost: ScryptCost,
+): Promise<PassphraseEncryptedKey> {
   const salt = randomBytes(SALT_BYTES);
   const { n, r, p } = cost;
-  return { n, r, p, salt: salt.toString('base64'), sealed: encryptSecret(await deriveKey(passphrase, salt, cost), KEY_NAME, key) };
+  return {
+    n,
+    r,
+    p,
+    salt: salt.toString('base64'),
+    sealed: encryptSecret(await deriveKey(passphrase, salt, cost), KEY_NAME, key),
+  };
 }
 
 /** Decrypts a master key. Returns null if the passphrase is wrong. */
-export async function decryptKeyWithPassphrase(lock: PassphraseEncryptedKey, passphrase: string): Promise<Buffer | null> {
+export async function decryptKeyWithPassphrase(
+  lock: PassphraseEncryptedKey,
+  passphrase: string,
+): Promise<Buffer | null> {
   return decryptSecret(await deriveKey(passphrase, Buffer.from(lock.salt, 'base64'), lock), KEY_NAME, lock.sealed);
 }
 

@@ -4,7 +4,7 @@
  */
 
 import { randomBytes } from 'node:crypto';
-import { errorMessage } from '../../core/base/thrown.ts';
+import { errorMessage } from '../../core/base/error-info.ts';
 import { UsageError } from '../../core/model/errors.ts';
 
 export interface Keychain {

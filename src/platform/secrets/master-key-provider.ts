@@ -6,10 +6,16 @@
 
 import { Buffer } from 'node:buffer';
 import type { Logger } from '../../core/base/logger.ts';
-import { errorMessage } from '../../core/base/thrown.ts';
+import { errorMessage } from '../../core/base/error-info.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import type { Keychain } from './keychain.ts';
-import { encryptKeyWithPassphrase, generateMasterKey, decryptKeyWithPassphrase, type PassphraseEncryptedKey, type ScryptCost } from './sealing.ts';
+import {
+  encryptKeyWithPassphrase,
+  generateMasterKey,
+  decryptKeyWithPassphrase,
+  type PassphraseEncryptedKey,
+  type ScryptCost,
+} from './encryption.ts';
 import type { MasterKeyLocation } from './secrets-file.ts';
 
 export interface MasterKeyProviderOptions {
@@ -102,7 +108,10 @@ export class MasterKeyProvider {
   /** Generates a master key and encrypts it with a passphrase. */
   async createWithPassphrase(passphrase: string): Promise<{ readonly place: MasterKeyLocation; readonly key: Buffer }> {
     const key = generateMasterKey();
-    return { place: { by: 'passphrase', lock: await encryptKeyWithPassphrase(key, passphrase, this.#options.cost) }, key };
+    return {
+      place: { by: 'passphrase', lock: await encryptKeyWithPassphrase(key, passphrase, this.#options.cost) },
+      key,
+    };
   }
 
   /** Returns the first usable keychain, if any, and the problem of the first unusable one. */
@@ -165,7 +174,11 @@ export class MasterKeyProvider {
 
 /** Returns a string that identifies a master key. The string is not secret. */
 export const getMasterKeyId = (location: MasterKeyLocation): string =>
-  location.by === 'memory' ? '' : location.by === 'passphrase' ? location.lock.sealed : `${location.by} ${location.held}`;
+  location.by === 'memory'
+    ? ''
+    : location.by === 'passphrase'
+      ? location.lock.sealed
+      : `${location.by} ${location.held}`;
 
 async function withKeychainErrors<T>({ by }: Keychain, work: () => Promise<T>): Promise<T> {
   try {

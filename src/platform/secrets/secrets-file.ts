@@ -7,12 +7,12 @@
 import { randomBytes } from 'node:crypto';
 import { copyFile, link, readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { errorMessage, getSystemErrorCode } from '../../core/base/thrown.ts';
+import { errorMessage, getSystemErrorCode } from '../../core/base/error-info.ts';
 import { UsageError } from '../../core/model/errors.ts';
-import { replaceFileAtomically } from '../files/node-store.ts';
+import { replaceFileAtomically } from '../files/json-file-store.ts';
 import { renameWithRetry } from '../files/rename.ts';
 import { syncDirectory } from '../files/file-bytes.ts';
-import type { PassphraseEncryptedKey } from './sealing.ts';
+import type { PassphraseEncryptedKey } from './encryption.ts';
 
 const SCHEMA_VERSION = 1;
 const MAX_ATTEMPTS = 1_000;
@@ -150,7 +150,10 @@ async function writeNextVersion(folder: string, before: FileVersion, document: S
   const temporaryFile = `${file}.${changeId}`;
   const changes = [...before.changes, changeId].slice(-MAX_CHANGE_IDS);
   try {
-    await replaceFileAtomically(temporaryFile, `${JSON.stringify({ schema: SCHEMA_VERSION, ...document, changes }, null, 2)}\n`);
+    await replaceFileAtomically(
+      temporaryFile,
+      `${JSON.stringify({ schema: SCHEMA_VERSION, ...document, changes }, null, 2)}\n`,
+    );
     if (!(await publishIfAbsent(temporaryFile, file))) return false;
   } catch (error) {
     // Another process wrote this version first and removed our temporary file during its cleanup.

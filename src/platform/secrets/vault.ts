@@ -7,10 +7,15 @@
 import { Emitter } from '../../core/base/emitter.ts';
 import type { Logger } from '../../core/base/logger.ts';
 import { UsageError } from '../../core/model/errors.ts';
-import type { SecretStorageControl, SecretStorageState, SecretStore, SecretStorageRequest } from '../../app/service/ports.ts';
+import type {
+  SecretStorageControl,
+  SecretStorageState,
+  SecretStore,
+  SecretStorageRequest,
+} from '../../app/service/ports.ts';
 import type { Keychain } from './keychain.ts';
-import { getMasterKeyId, MasterKeyProvider } from './keys.ts';
-import { DEFAULT_SCRYPT_COST, encryptSecret, decryptSecret, type ScryptCost } from './sealing.ts';
+import { getMasterKeyId, MasterKeyProvider } from './master-key-provider.ts';
+import { DEFAULT_SCRYPT_COST, encryptSecret, decryptSecret, type ScryptCost } from './encryption.ts';
 import { openSecretsFile, type MasterKeyLocation, type SecretsDocument, type SecretsFile } from './secrets-file.ts';
 
 /** The secret store of an earlier release, whose secrets are migrated to the vault. */
@@ -150,13 +155,20 @@ class EncryptedVault implements SecretVault, SecretStorageControl {
    *
    * @param created The new key, or null to keep the secrets in memory only.
    */
-  async #moveAll({ anew: discardExisting = false, current }: SecretStorageRequest, created: CreatedMasterKey | null): Promise<void> {
+  async #moveAll(
+    { anew: discardExisting = false, current }: SecretStorageRequest,
+    created: CreatedMasterKey | null,
+  ): Promise<void> {
     const legacy = (await this.#legacy?.load()) ?? new Map<string, string>();
     let before: MasterKeyLocation = { by: 'memory' };
     let secretsByName = new Map<string, string>();
     await this.#file.change(async (now) => {
       before = now?.key ?? before;
-      secretsByName = new Map([...legacy, ...(now === null || discardExisting ? [] : await this.#decryptAll(now, current)), ...this.#memory]);
+      secretsByName = new Map([
+        ...legacy,
+        ...(now === null || discardExisting ? [] : await this.#decryptAll(now, current)),
+        ...this.#memory,
+      ]);
       return created === null
         ? { key: { by: 'memory' }, secrets: {} }
         : { key: created.place, secrets: encryptAll(created.key, secretsByName) };
@@ -243,7 +255,10 @@ class EncryptedVault implements SecretVault, SecretStorageControl {
 
   async #createFirstKey(): Promise<CreatedMasterKey | null> {
     const readPassphrase = await this.#options.readPassphrase();
-    const created = readPassphrase === null ? await this.#keys.createInKeychain() : await this.#keys.createWithPassphrase(readPassphrase);
+    const created =
+      readPassphrase === null
+        ? await this.#keys.createInKeychain()
+        : await this.#keys.createWithPassphrase(readPassphrase);
     if (created !== null) this.#keys.cacheKey(created.place, created.key);
     return created;
   }

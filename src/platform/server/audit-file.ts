@@ -6,7 +6,7 @@
 import { closeSync, existsSync, fstatSync, openSync, renameSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Logger } from '../../core/base/logger.ts';
-import type { AuditSink } from '../../server/audit-trail.ts';
+import type { AuditSink } from '../../server/audit-logger.ts';
 
 const FILE_NAME = 'zookeeper_audit.log';
 const MAX_FILE_BYTES = 10 * 1024 * 1024;
@@ -81,7 +81,11 @@ export function openAuditFile({ directory, logger, fileBytesMax = MAX_FILE_BYTES
   };
   return {
     write(line, failed) {
-      if (pendingLines.push(`${formatTimestamp(new Date())} ${failed ? 'ERROR' : 'INFO'} audit.Slf4jAuditLogger: ${line}\n`) === 1)
+      if (
+        pendingLines.push(
+          `${formatTimestamp(new Date())} ${failed ? 'ERROR' : 'INFO'} audit.Slf4jAuditLogger: ${line}\n`,
+        ) === 1
+      )
         setImmediate(flush);
     },
     close() {

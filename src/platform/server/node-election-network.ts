@@ -10,7 +10,7 @@ import { listenExclusively } from '../network/listen-exclusively.ts';
 import { ListenError } from './node-listener.ts';
 import { connectToPeer } from './peer-socket.ts';
 import type { QuorumTls } from '../tls/quorum-tls.ts';
-import type { TlsAcceptor } from '../tls/tls-door.ts';
+import type { TlsAcceptor } from '../tls/tls-acceptor.ts';
 
 /** After a graceful close has started, the socket is destroyed if the peer has not closed its side within this time. */
 const LINGER_MS = 1_000;

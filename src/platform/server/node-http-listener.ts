@@ -7,7 +7,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from 'node:net';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import type { HttpHandler, HttpRequest, HttpResponse, ListenHttp } from '../../server/admin/http/http-exchange.ts';
+import type { HttpHandler, HttpRequest, HttpResponse, ListenHttp } from '../../server/admin/http/http-types.ts';
 import { listenExclusively } from '../network/listen-exclusively.ts';
 import { ListenError } from './node-listener.ts';
 

@@ -4,7 +4,7 @@
  */
 
 import { createServer, type AddressInfo, type Socket } from 'node:net';
-import { errorMessage } from '../../core/base/thrown.ts';
+import { errorMessage } from '../../core/base/error-info.ts';
 import type {
   ClientSocket,
   ListenOnPort,
@@ -18,8 +18,8 @@ import { listenExclusively } from '../network/listen-exclusively.ts';
 import { stripIpv4MappedPrefix } from '../network/socket-address.ts';
 import { watchKeyStoreFiles } from '../tls/store-watch.ts';
 import { loadSecureContextOptions } from '../tls/stores.ts';
-import { createTlsAcceptor, type TlsAcceptor } from '../tls/tls-door.ts';
-import { SocketWriteBatcher } from './outgoing-bytes.ts';
+import { createTlsAcceptor, type TlsAcceptor } from '../tls/tls-acceptor.ts';
+import { SocketWriteBatcher } from './socket-write-batcher.ts';
 
 /** After a graceful close has started, the socket is destroyed if the peer has not closed its side within this time. */
 const LINGER_MS = 1_000;
@@ -43,8 +43,13 @@ export class ListenError extends Error {
  */
 export const listenTcpWithNode: ListenOnPort = async (options, accept) => {
   const { tls } = options;
-  const acceptor = tls === undefined ? null : await openTlsAcceptor(tls, (socket, peer) => attachSocketHandler(socket, accept, peer));
-  return listenForSockets(options, acceptor === null ? (socket) => attachSocketHandler(socket, accept) : acceptor.accept, () => acceptor?.close());
+  const acceptor =
+    tls === undefined ? null : await openTlsAcceptor(tls, (socket, peer) => attachSocketHandler(socket, accept, peer));
+  return listenForSockets(
+    options,
+    acceptor === null ? (socket) => attachSocketHandler(socket, accept) : acceptor.accept,
+    () => acceptor?.close(),
+  );
 };
 
 /**
@@ -79,7 +84,10 @@ export async function listenForSockets(
 }
 
 /** Creates a TLS acceptor. If reloading is enabled, it reloads its keys and certificates when their files change. */
-async function openTlsAcceptor(tls: TlsListenOptions, admit: (socket: Socket, peer: TlsPeer | null) => void): Promise<TlsAcceptor> {
+async function openTlsAcceptor(
+  tls: TlsListenOptions,
+  admit: (socket: Socket, peer: TlsPeer | null) => void,
+): Promise<TlsAcceptor> {
   const { settings, handshakes } = tls;
   const acceptor = createTlsAcceptor(tls, await loadSecureContextOptions(settings), admit);
   if (!settings.reload) return acceptor;

@@ -24,7 +24,11 @@ export function createNodeQuorumNetwork(tls: QuorumTls | null, proxyPort?: numbe
       return listenForSockets({ host, port, backlog: BACKLOG }, acceptor?.accept ?? admit, () => acceptor?.close());
     },
     connect({ to, timeoutMs }, onOpen, onFail) {
-      connectToPeer({ to, timeoutMs, tls: outgoingTls, proxyPort }, (socket) => attachSocketHandler(socket, onOpen), onFail);
+      connectToPeer(
+        { to, timeoutMs, tls: outgoingTls, proxyPort },
+        (socket) => attachSocketHandler(socket, onOpen),
+        onFail,
+      );
     },
   };
 }

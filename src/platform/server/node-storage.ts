@@ -213,7 +213,8 @@ class NodeFile implements StorageFile {
 }
 
 function writeFullySync(handle: FileHandle, bytes: Uint8Array, position: number): void {
-  for (let offset = 0; offset < bytes.length;) offset += writeSync(handle.fd, bytes, offset, bytes.length - offset, position + offset);
+  for (let offset = 0; offset < bytes.length;)
+    offset += writeSync(handle.fd, bytes, offset, bytes.length - offset, position + offset);
 }
 
 /** Returns whether the error means that the file system cannot sync directories. */

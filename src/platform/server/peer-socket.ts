@@ -3,7 +3,7 @@
 import { connect, type Socket } from 'node:net';
 import type { HostPort } from '../../server/replication/quorum/server-spec.ts';
 import { connectThroughSocks } from '../network/socks.ts';
-import { describeSocketError } from '../network/socket-reason.ts';
+import { describeSocketError } from '../network/socket-error.ts';
 import type { QuorumTls } from '../tls/quorum-tls.ts';
 
 export interface PeerConnectOptions {

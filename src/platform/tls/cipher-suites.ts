@@ -51,7 +51,8 @@ export function planCipherSuites({ ciphers, javaSuiteNames, versions, keyStore }
   }
   // Java disables a protocol version that has no listed suite. Node would enable its default suites for TLS 1.3.
   const usableVersions = versions.filter((version) => usable.some((suite) => getVersion(suite) === version));
-  const warnings = missing.length > 0 ? [`${key}: ${unsupportedMessage}. The server uses the other listed suites.`] : [];
+  const warnings =
+    missing.length > 0 ? [`${key}: ${unsupportedMessage}. The server uses the other listed suites.`] : [];
   const unlisted = TLS_13_SUITES.filter((suite) => !usable.includes(suite));
   if (USES_BORINGSSL && usableVersions.includes('TLSv1.3') && unlisted.length > 0) {
     warnings.push(

@@ -7,20 +7,21 @@
 import type { Socket } from 'node:net';
 import { connect, type SecureContextOptions, type TLSSocket } from 'node:tls';
 import type { Logger } from '../../core/base/logger.ts';
-import { errorMessage } from '../../core/base/thrown.ts';
+import { errorMessage } from '../../core/base/error-info.ts';
 import type { QuorumTlsSettings } from '../../server/config/quorum-tls-settings.ts';
 import type { HostPort } from '../../server/replication/quorum/server-spec.ts';
 import { getTlsErrorReason } from '../runtime/crypto-library.ts';
 import { nodeClock } from '../runtime/node-clock.ts';
-import { describeSocketError } from '../network/socket-reason.ts';
+import { describeSocketError } from '../network/socket-error.ts';
 import { verifyPeerHostname } from './host-check.ts';
-import { DeduplicatingLogger } from '../../core/base/repeated-lines.ts';
+import { DeduplicatingLogger } from '../../core/base/deduplicating-logger.ts';
 import { watchKeyStoreFiles } from './store-watch.ts';
 import { loadSecureContextOptions } from './stores.ts';
-import { createTlsAcceptor, type TlsAcceptor } from './tls-door.ts';
+import { createTlsAcceptor, type TlsAcceptor } from './tls-acceptor.ts';
 import { findPeerTrustProblem } from './trust.ts';
 
-const PLAINTEXT_REJECTED_MESSAGE = 'it speaks in the clear, and this server takes TLS alone (sslQuorum without portUnification)';
+const PLAINTEXT_REJECTED_MESSAGE =
+  'it speaks in the clear, and this server takes TLS alone (sslQuorum without portUnification)';
 
 /** The callbacks for an outgoing TLS connection. Exactly one of them is called, once. */
 export interface TlsConnectCallbacks {
@@ -142,19 +143,24 @@ export class QuorumTls {
         fail(`the server's certificate is not trusted (${trustError})`);
         return;
       }
-      void (checksCalled ? this.#verifyHostname(socket, host, reverseLookup) : Promise.resolve(null)).then((problem) => {
-        if (problem !== null) fail(problem);
-        if (settled) return;
-        settled = true;
-        onOpen(socket);
-      });
+      void (checksCalled ? this.#verifyHostname(socket, host, reverseLookup) : Promise.resolve(null)).then(
+        (problem) => {
+          if (problem !== null) fail(problem);
+          if (settled) return;
+          settled = true;
+          onOpen(socket);
+        },
+      );
     });
     return socket;
   }
 
   /** Logs a failed outgoing connection. Repeats are throttled, because the connection is retried continuously. */
   reportConnectFailure(peerAddress: string, reason: string): void {
-    this.#throttledLog.warn(`call ${peerAddress}`, 'a server cannot be called over TLS', { server: peerAddress, reason });
+    this.#throttledLog.warn(`call ${peerAddress}`, 'a server cannot be called over TLS', {
+      server: peerAddress,
+      reason,
+    });
   }
 
   reportConnected(peerAddress: string): void {
@@ -168,7 +174,9 @@ export class QuorumTls {
 
   async #verifyHostname(socket: TLSSocket, host: string | null, reverseLookup: boolean): Promise<string | null> {
     const certificate = socket.getPeerX509Certificate();
-    return certificate === undefined ? null : verifyPeerHostname(certificate, socket.remoteAddress, host, reverseLookup);
+    return certificate === undefined
+      ? null
+      : verifyPeerHostname(certificate, socket.remoteAddress, host, reverseLookup);
   }
 
   async #reload(): Promise<void> {

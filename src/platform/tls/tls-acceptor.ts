@@ -7,7 +7,7 @@ import type { Socket } from 'node:net';
 import { createServer, type SecureContextOptions, type TLSSocket } from 'node:tls';
 import type { TlsListenOptions, TlsPeer } from '../../server/clients/listener.ts';
 import { stripIpv4MappedPrefix } from '../network/socket-address.ts';
-import { describeSocketError } from '../network/socket-reason.ts';
+import { describeSocketError } from '../network/socket-error.ts';
 import { getTlsErrorReason } from '../runtime/crypto-library.ts';
 import { findPeerTrustProblem } from './trust.ts';
 
@@ -118,7 +118,11 @@ export function createTlsAcceptor(
 }
 
 /** Reports the first byte without consuming it, and leaves the socket paused. Closes the socket if nothing arrives. */
-function peekFirstByte(pending: PendingConnection, timeoutMs: number, onByte: (byte: number | undefined) => void): void {
+function peekFirstByte(
+  pending: PendingConnection,
+  timeoutMs: number,
+  onByte: (byte: number | undefined) => void,
+): void {
   const { socket } = pending;
   const timer = setTimeout(() => {
     pending.reason ??= 'nothing came in time';
@@ -151,7 +155,11 @@ function verifyPeer(
   else decide(refusal);
 }
 
-function trackPendingConnection(socket: Socket, handshakeMs: number, onSettled: (failure: string | null, closedByPeer: boolean) => void): PendingConnection {
+function trackPendingConnection(
+  socket: Socket,
+  handshakeMs: number,
+  onSettled: (failure: string | null, closedByPeer: boolean) => void,
+): PendingConnection {
   let settled = false;
   const pending: PendingConnection = {
     socket,

@@ -20,7 +20,8 @@ export function findPeerTrustProblem(socket: TLSSocket, { ca }: Pick<SecureConte
   if (socket.authorized) return null;
   const reason = String(socket.authorizationError);
   const peerCertificate = socket.getPeerX509Certificate();
-  if (reason !== SELF_SIGNED || peerCertificate === undefined || peerCertificate.verify(peerCertificate.publicKey)) return reason;
+  if (reason !== SELF_SIGNED || peerCertificate === undefined || peerCertificate.verify(peerCertificate.publicKey))
+    return reason;
   const authorities = [ca ?? []].flat().map((text) => new X509Certificate(text));
   const now = Date.now();
   if (!authorities.some((authority) => hasSigned(authority, peerCertificate, now)))
@@ -36,7 +37,12 @@ export function findPeerTrustProblem(socket: TLSSocket, { ca }: Pick<SecureConte
 function hasSigned(authority: X509Certificate, peerCertificate: X509Certificate, now: number): boolean {
   // As in OpenSSL, a version 1 certificate counts as a CA only if it is self-signed.
   const maySign = authority.ca || (isVersion1(authority) && authority.verify(authority.publicKey));
-  return maySign && isValidAt(authority, now) && peerCertificate.checkIssued(authority) && peerCertificate.verify(authority.publicKey);
+  return (
+    maySign &&
+    isValidAt(authority, now) &&
+    peerCertificate.checkIssued(authority) &&
+    peerCertificate.verify(authority.publicKey)
+  );
 }
 
 function isValidAt({ validFrom, validTo }: X509Certificate, now: number): boolean {

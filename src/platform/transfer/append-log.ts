@@ -5,12 +5,12 @@
 
 import { open, type FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { getSystemErrorCode } from '../../core/base/thrown.ts';
+import { getSystemErrorCode } from '../../core/base/error-info.ts';
 import type { AppendOnlyLog } from '../../core/transfer/ports.ts';
 import { makeDirectoryRecursive } from '../files/make-directory.ts';
-import { replaceFileAtomically } from '../files/node-store.ts';
+import { replaceFileAtomically } from '../files/json-file-store.ts';
 import { readFileHandleChunks, readFullyAt, syncDirectory, writeFullyAt } from '../files/file-bytes.ts';
-import { toFileError } from '../files/file-failure.ts';
+import { toFileError } from '../files/file-error.ts';
 
 const LINE_FEED = 0x0a;
 const TAIL_BYTES = 64 * 1024;

@@ -48,7 +48,10 @@ export async function compressMember(format: CompressedMemberFormat, bytes: Uint
 }
 
 /** Yields the complete members of a file in order. Only their headers are read. */
-export async function* listCompressedMembers(format: CompressedMemberFormat, handle: FileHandle): AsyncGenerator<CompressedMemberInfo> {
+export async function* listCompressedMembers(
+  format: CompressedMemberFormat,
+  handle: FileHandle,
+): AsyncGenerator<CompressedMemberInfo> {
   const { size } = await handle.stat();
   const length = getMemberHeaderBytes(format);
   for (let offset = 0; offset + length <= size;) {

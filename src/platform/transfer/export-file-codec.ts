@@ -5,7 +5,12 @@ import { concatBytes } from '../../core/base/bytes.ts';
 import type { ExportCompression } from '../../core/transfer/ports.ts';
 import { readFileHandleChunks, readFullyAt } from '../files/file-bytes.ts';
 import { gzipMemberFormat } from './gzip-members.ts';
-import { listCompressedMembers, compressMember, decompressMember, type CompressedMemberFormat } from './packed-members.ts';
+import {
+  listCompressedMembers,
+  compressMember,
+  decompressMember,
+  type CompressedMemberFormat,
+} from './compressed-members.ts';
 import { requireNodeZstd, zstdMemberFormat } from './zstd-members.ts';
 
 export interface ExportFileCodec {
@@ -17,7 +22,10 @@ export interface ExportFileCodec {
    *
    * @returns Null if the file holds fewer bytes.
    */
-  findResumePoint(handle: FileHandle, bytes: number): Promise<{ readonly fileBytes: number; readonly bytesToRewrite: Uint8Array } | null>;
+  findResumePoint(
+    handle: FileHandle,
+    bytes: number,
+  ): Promise<{ readonly fileBytes: number; readonly bytesToRewrite: Uint8Array } | null>;
   /** Encodes lines in the form in which they are stored in the file. */
   encode(parts: readonly Uint8Array[]): Promise<Uint8Array>;
 }
@@ -38,7 +46,11 @@ const plainCodec: ExportFileCodec = {
   async *readExisting(handle) {
     const first = await readFullyAt(handle, 0, 4);
     // An earlier run wrote this file with compression, so an uncompressed run cannot reuse it.
-    if ([gzipMemberFormat, zstdMemberFormat].some(({ start }) => first.length > 1 && first.every((byte, i) => byte === start[i])))
+    if (
+      [gzipMemberFormat, zstdMemberFormat].some(
+        ({ start }) => first.length > 1 && first.every((byte, i) => byte === start[i]),
+      )
+    )
       return;
     yield* readFileHandleChunks(handle);
   },
@@ -64,7 +76,9 @@ function createMemberCodec(format: CompressedMemberFormat): ExportFileCodec {
       for await (const member of listCompressedMembers(format, handle)) {
         if (plainOffset + member.uncompressedBytes > bytes) {
           const memberContent = await decompressMember(format, handle, member);
-          return memberContent === null ? null : { fileBytes: member.offset, bytesToRewrite: memberContent.slice(0, bytes - plainOffset) };
+          return memberContent === null
+            ? null
+            : { fileBytes: member.offset, bytesToRewrite: memberContent.slice(0, bytes - plainOffset) };
         }
         plainOffset += member.uncompressedBytes;
         fileBytes = member.offset + member.compressedBytes;

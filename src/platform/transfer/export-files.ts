@@ -2,11 +2,11 @@
 
 import { readdir, stat } from 'node:fs/promises';
 import { isAbsolute, join } from 'node:path';
-import { getSystemErrorCode } from '../../core/base/thrown.ts';
+import { getSystemErrorCode } from '../../core/base/error-info.ts';
 import type { ExportFileSystem } from '../../app/service/ports.ts';
 import { createFileExportInput } from './export-input.ts';
 import { createFileExportOutput } from './export-output.ts';
-import { toFileError } from '../files/file-failure.ts';
+import { toFileError } from '../files/file-error.ts';
 
 /** Matches the names of export files. An unfinished export has a different extension. */
 const EXPORT_NAME_PATTERN = /\.(jsonl?|txt)(\.gz|\.zst)?$/i;

@@ -4,13 +4,13 @@ import type { FileHandle } from 'node:fs/promises';
 import { Readable, type Transform } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { skipLeadingBytes } from '../../core/base/bytes.ts';
-import { getSystemErrorCode } from '../../core/base/thrown.ts';
+import { getSystemErrorCode } from '../../core/base/error-info.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import type { ExportInput } from '../../core/transfer/ports.ts';
 import { FILE_READ_CHUNK_BYTES, readFileHandleChunks, readFullyAt } from '../files/file-bytes.ts';
-import { toFileError } from '../files/file-failure.ts';
+import { toFileError } from '../files/file-error.ts';
 import { gzipMemberFormat } from './gzip-members.ts';
-import { listCompressedMembers, decompressMember, type CompressedMemberFormat } from './packed-members.ts';
+import { listCompressedMembers, decompressMember, type CompressedMemberFormat } from './compressed-members.ts';
 import { openRegularFile } from './regular-file.ts';
 import { requireNodeZstd, zstdMemberFormat } from './zstd-members.ts';
 
@@ -51,7 +51,12 @@ export async function* readDecompressedChunks(
     } else if (startsWith(first, ZSTD_MAGIC)) {
       yield* skipLeadingBytes(
         from,
-        decompressStream(handle, requireNodeZstd('read').createDecompress({ chunkSize: FILE_READ_CHUNK_BYTES }), 'zstd', 0),
+        decompressStream(
+          handle,
+          requireNodeZstd('read').createDecompress({ chunkSize: FILE_READ_CHUNK_BYTES }),
+          'zstd',
+          0,
+        ),
       );
     } else if (startsWith(zstdMemberFormat.start, first)) {
       yield* skipLeadingBytes(from, readZstdMembers(handle));

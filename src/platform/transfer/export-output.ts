@@ -6,14 +6,14 @@
 
 import { link, open, rm, stat, type FileHandle } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
-import { getSystemErrorCode } from '../../core/base/thrown.ts';
+import { getSystemErrorCode } from '../../core/base/error-info.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import type { ExportCompression, ExportOutput } from '../../core/transfer/ports.ts';
 import { makeDirectoryRecursive } from '../files/make-directory.ts';
 import { renameWithRetry } from '../files/rename.ts';
-import { getExportFileCodec, type ExportFileCodec } from './bodies.ts';
+import { getExportFileCodec, type ExportFileCodec } from './export-file-codec.ts';
 import { syncDirectory, writeFullyAt } from '../files/file-bytes.ts';
-import { toFileError } from '../files/file-failure.ts';
+import { toFileError } from '../files/file-error.ts';
 import { openRegularFile, resolveWriteTarget } from './regular-file.ts';
 
 /** Lines are batched up to this size and then written. With compression, each batch becomes one member. */
@@ -190,7 +190,8 @@ class FileExportOutput implements ExportOutput {
 
   /** Throws if the partial file has been replaced by that of another export. */
   async #rejectConcurrentExport(): Promise<void> {
-    if (!(await this.#ownsPartialFile())) throw new UsageError('FileFailed', `${this.name}: another export writes to it, too`);
+    if (!(await this.#ownsPartialFile()))
+      throw new UsageError('FileFailed', `${this.name}: another export writes to it, too`);
   }
 
   async #ownsPartialFile(): Promise<boolean> {

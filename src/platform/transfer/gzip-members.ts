@@ -5,7 +5,7 @@
 
 import { promisify } from 'node:util';
 import { gunzip, gzip } from 'node:zlib';
-import type { CompressedMemberFormat } from './packed-members.ts';
+import type { CompressedMemberFormat } from './compressed-members.ts';
 
 const gzipBytes = promisify(gzip);
 const gunzipBytes = promisify(gunzip);

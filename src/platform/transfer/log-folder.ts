@@ -2,11 +2,11 @@
 
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { getSystemErrorCode } from '../../core/base/thrown.ts';
+import { getSystemErrorCode } from '../../core/base/error-info.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import type { LogFolder } from '../../app/service/ports.ts';
 import { createFileAppendLog } from './append-log.ts';
-import { toFileError } from '../files/file-failure.ts';
+import { toFileError } from '../files/file-error.ts';
 
 const LOG_NAME_PATTERN = /^[A-Za-z0-9][A-Za-z0-9.-]*$/;
 

@@ -7,7 +7,7 @@
 import { open, readFile, readlink, realpath, stat, type FileHandle } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import type { Stats } from 'node:fs';
-import { getSystemErrorCode } from '../../core/base/thrown.ts';
+import { getSystemErrorCode } from '../../core/base/error-info.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import { findWindowsNameProblem } from '../files/windows-names.ts';
 
@@ -75,7 +75,13 @@ function nullIfMissing(error: unknown): null {
 function assertRegularFile(file: string, stats: Stats): void {
   if (stats.isFile()) return;
   const fileType = stats.isDirectory() ? 'folder' : 'device';
-  throw new UsageError('FileFailed', `${file}: ${MESSAGES_BY_FILE_TYPE[fileType]}`, { key: `reason.file.${fileType}`, params: { file } });
+  throw new UsageError('FileFailed', `${file}: ${MESSAGES_BY_FILE_TYPE[fileType]}`, {
+    key: `reason.file.${fileType}`,
+    params: { file },
+  });
 }
 
-const MESSAGES_BY_FILE_TYPE = { folder: 'it is a folder (EISDIR)', device: 'it is a pipe or a device, not a file' } as const;
+const MESSAGES_BY_FILE_TYPE = {
+  folder: 'it is a folder (EISDIR)',
+  device: 'it is a pipe or a device, not a file',
+} as const;

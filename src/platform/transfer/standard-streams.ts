@@ -8,9 +8,9 @@ import { Readable, type Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { UsageError } from '../../core/model/errors.ts';
 import type { ExportCompression, ExportInput, ExportOutput } from '../../core/transfer/ports.ts';
-import { getExportFileCodec } from './bodies.ts';
+import { getExportFileCodec } from './export-file-codec.ts';
 import { readDecompressedChunks } from './export-input.ts';
-import { toFileError } from '../files/file-failure.ts';
+import { toFileError } from '../files/file-error.ts';
 
 /** The file argument that means standard input or standard output. */
 export const STANDARD_STREAM_ARGUMENT = '-';

@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 import * as zlib from 'node:zlib';
 import type { Transform } from 'node:stream';
 import { UsageError } from '../../core/model/errors.ts';
-import { getMemberHeaderBytes, type CompressedMemberFormat } from './packed-members.ts';
+import { getMemberHeaderBytes, type CompressedMemberFormat } from './compressed-members.ts';
 
 interface NodeZstd {
   readonly compress: (bytes: Uint8Array, options: { params: Record<number, number> }) => Promise<Uint8Array>;
@@ -25,7 +25,9 @@ export const zstdMemberFormat: CompressedMemberFormat = {
   start: SKIPPABLE_FRAME_HEADER,
   compress: (bytes) => requireNodeZstd('write').compress(bytes, { params: WITH_CHECKSUM }),
   decompress: (member, plainBytes) =>
-    requireNodeZstd('read').decompress(member.subarray(getMemberHeaderBytes(zstdMemberFormat)), { maxOutputLength: plainBytes + 1 }),
+    requireNodeZstd('read').decompress(member.subarray(getMemberHeaderBytes(zstdMemberFormat)), {
+      maxOutputLength: plainBytes + 1,
+    }),
 };
 
 /** Whether this version of Node can read and write zstd. */

@@ -1,12 +1,12 @@
 /** The view of a server that admin commands use. It is read-only, except that counters can be reset. */
 
 import type { EnsembleAdminView } from './ensemble-view.ts';
-import type { ConnectionStats, ServerStats } from '../processors/stats.ts';
+import type { ConnectionStats, ServerStats } from '../processors/server-stats.ts';
 import type { SessionExpiryBucket } from '../processors/sessions.ts';
 import type { AccessControl } from '../processors/auth/access-control.ts';
 import type { TreeReader } from '../tree/tree-reader.ts';
 import type { ZxidDigest } from '../txn/snapshot-content.ts';
-import type { ConnectionKey, ServerWatchRegistry } from '../watches/watch-managers.ts';
+import type { ConnectionKey, ServerWatchRegistry } from '../watches/server-watches.ts';
 
 export interface AdminConnectionView {
   readonly key: ConnectionKey;

@@ -2,7 +2,7 @@
 
 import type { SessionExpiryBucket } from '../processors/sessions.ts';
 import type { AdminView, AdminConnectionView } from './admin-view.ts';
-import { toUnsignedHex, joinTerminatedLines } from './java-text.ts';
+import { toUnsignedHex, joinTerminatedLines } from './java-format.ts';
 
 /** The value of Java's SelectionKey.OP_READ. */
 const OP_READ = 1;
@@ -28,7 +28,10 @@ export function listConnectionsOnPort(view: AdminView, onSecurePort: boolean): r
 }
 
 export function runConsCommand(view: AdminView, onSecurePort: boolean): string {
-  return joinTerminatedLines([...listConnectionsOnPort(view, onSecurePort).map((connection) => formatConnectionLine(connection, false)), '']);
+  return joinTerminatedLines([
+    ...listConnectionsOnPort(view, onSecurePort).map((connection) => formatConnectionLine(connection, false)),
+    '',
+  ]);
 }
 
 export function runCrstCommand(view: AdminView, onSecurePort: boolean): string {
@@ -52,11 +55,14 @@ export function runDumpCommand(view: AdminView): string {
   const out = ['SessionTracker dump:'];
   if (local !== null) out.push(...formatExpiryBuckets(view, 'Local ', local));
   const prefix = local === null ? '' : 'Global ';
-  out.push(...(known === null ? formatExpiryBuckets(view, prefix, view.sessionBuckets()) : formatGlobalSessions(known)));
+  out.push(
+    ...(known === null ? formatExpiryBuckets(view, prefix, view.sessionBuckets()) : formatGlobalSessions(known)),
+  );
   out.push('ephemeral nodes dump:');
   const owners = view.tree.sessionsWithEphemerals();
   out.push(`Sessions with Ephemerals (${owners.length}):`);
-  for (const id of owners) out.push(`0x${toUnsignedHex(id)}:`, ...view.tree.ephemeralsOf(id).map((path) => `\t${path}`));
+  for (const id of owners)
+    out.push(`0x${toUnsignedHex(id)}:`, ...view.tree.ephemeralsOf(id).map((path) => `\t${path}`));
   const connections = view.connectionBuckets();
   out.push('Connections dump:', `Connections ${formatBucketCounts(connections.map((bucket) => bucket.connections))}`);
   for (const { deadlineMs, connections: all } of connections) {
@@ -79,7 +85,10 @@ function formatExpiryBuckets(view: AdminView, prefix: string, buckets: readonly 
 /** Formats the global sessions as a learner reports them (LearnerSessionTracker.dumpSessions). */
 function formatGlobalSessions(known: ReadonlyMap<bigint, number>): string[] {
   const inOrder = [...known].sort(([a], [b]) => (a < b ? -1 : 1));
-  return [`Global Sessions(${known.size}):`, ...inOrder.map(([id, timeoutMs]) => `0x${toUnsignedHex(id)}\t${timeoutMs}ms`)];
+  return [
+    `Global Sessions(${known.size}):`,
+    ...inOrder.map(([id, timeoutMs]) => `0x${toUnsignedHex(id)}\t${timeoutMs}ms`),
+  ];
 }
 
 function formatBucketCounts(buckets: readonly (readonly unknown[])[]): string {

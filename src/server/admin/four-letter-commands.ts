@@ -2,13 +2,20 @@
 
 import { EMPTY_BYTES } from '../../core/base/bytes.ts';
 import { JuteReader } from '../../core/wire/jute/jute-reader.ts';
-import type { FourLetterRequest } from '../processors/admission.ts';
+import type { FourLetterRequest } from '../processors/client-input-decoder.ts';
 import type { AdminView } from './admin-view.ts';
-import { runConsCommand, runCrstCommand, runDumpCommand, runSrstCommand } from './connection-words.ts';
+import { runConsCommand, runCrstCommand, runDumpCommand, runSrstCommand } from './connection-commands.ts';
 import { READ_ONLY_MODE } from './ensemble-view.ts';
 import { runMntrCommand } from './mntr.ts';
-import { runConfCommand, runDirsCommand, runEnviCommand, runHashCommand, runSrvrCommand, runStatCommand } from './server-words.ts';
-import { runWchcCommand, runWchpCommand, runWchsCommand } from './watch-words.ts';
+import {
+  runConfCommand,
+  runDirsCommand,
+  runEnviCommand,
+  runHashCommand,
+  runSrvrCommand,
+  runStatCommand,
+} from './server-commands.ts';
+import { runWchcCommand, runWchpCommand, runWchsCommand } from './watch-commands.ts';
 
 type CommandHandler = (view: AdminView, onSecurePort: boolean, rest: Uint8Array) => string | Promise<string>;
 

@@ -3,10 +3,10 @@
  * Only metrics that apply to this server are reported.
  */
 
-import type { AvgMinMaxCounter } from '../processors/stats.ts';
+import type { AvgMinMaxCounter } from '../processors/server-stats.ts';
 import type { AdminView } from './admin-view.ts';
 import { listEnsembleMetrics, getActiveEnsembleView } from './ensemble-view.ts';
-import { formatJavaDouble } from './java-text.ts';
+import { formatJavaDouble } from './java-format.ts';
 import { SERVER_VERSION } from './version.ts';
 
 type Metric = readonly [string, string | number];
@@ -19,7 +19,12 @@ export interface SummaryMetric {
 
 /** Returns all metrics as key-value pairs, without the `zk_` prefix. */
 export function listServerMetrics(view: AdminView): Metric[] {
-  return [...listStateMetrics(view), ...listServerGauges(view), ...listServerCounters(view), ...listServerSummaries(view).flatMap(expandSummary)];
+  return [
+    ...listStateMetrics(view),
+    ...listServerGauges(view),
+    ...listServerCounters(view),
+    ...listServerSummaries(view).flatMap(expandSummary),
+  ];
 }
 
 export function runMntrCommand(view: AdminView): string {

@@ -1,9 +1,14 @@
 /** Implements the four-letter commands srvr, stat, conf, envi, dirs and hash (StatCommand, ConfCommand, EnvCommand). */
 
 import type { AdminView } from './admin-view.ts';
-import { formatConnectionLine, listConnectionsOnPort } from './connection-words.ts';
-import { listEnsembleConfigEntries, formatProposalSizes, getActiveEnsembleView, READ_ONLY_MODE } from './ensemble-view.ts';
-import { toUnsignedHex, formatJavaDouble, joinTerminatedLines } from './java-text.ts';
+import { formatConnectionLine, listConnectionsOnPort } from './connection-commands.ts';
+import {
+  listEnsembleConfigEntries,
+  formatProposalSizes,
+  getActiveEnsembleView,
+  READ_ONLY_MODE,
+} from './ensemble-view.ts';
+import { toUnsignedHex, formatJavaDouble, joinTerminatedLines } from './java-format.ts';
 import { SERVER_VERSION } from './version.ts';
 
 function formatStatsLines(view: AdminView): string[] {

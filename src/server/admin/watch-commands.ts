@@ -4,7 +4,7 @@
  */
 
 import type { AdminView } from './admin-view.ts';
-import { toUnsignedHex, joinTerminatedLines } from './java-text.ts';
+import { toUnsignedHex, joinTerminatedLines } from './java-format.ts';
 
 export function runWchsCommand(view: AdminView): string {
   const { connections, paths, watches } = view.watches.summary();

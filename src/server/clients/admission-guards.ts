@@ -8,7 +8,7 @@ import type { Id } from '../../core/model/acl.ts';
 import type { SecuritySettings } from '../config/security-settings.ts';
 import type { ThrottleSettings } from '../config/throttle-settings.ts';
 import { ConnectionThrottle } from '../processors/throttle/connection-throttle.ts';
-import { LargeRequestLimiter } from '../processors/throttle/large-requests.ts';
+import { LargeRequestLimiter } from '../processors/throttle/large-request-limiter.ts';
 
 export class AdmissionGuards {
   readonly largeRequests: LargeRequestLimiter;

@@ -6,11 +6,11 @@
 
 import type { Id } from '../../core/model/acl.ts';
 import type { ClientSocket, SocketHandler } from './listener.ts';
-import { ClientInputDecoder, type ClientInput } from '../processors/admission.ts';
-import { ConnectionStats } from '../processors/stats.ts';
+import { ClientInputDecoder, type ClientInput } from '../processors/client-input-decoder.ts';
+import { ConnectionStats } from '../processors/server-stats.ts';
 import { readCertificateSubject } from '../processors/auth/x509/principal-name.ts';
 import type { DigestMd5ServerExchange } from '../../core/wire/sasl/digest-md5-server.ts';
-import type { ConnectionKey } from '../watches/watch-managers.ts';
+import type { ConnectionKey } from '../watches/server-watches.ts';
 
 /** The connection stops reading requests while it has more unsent bytes than this. */
 const OUTPUT_HIGH_WATER_BYTES = 1024 * 1024;

@@ -9,7 +9,7 @@ import { getWatchEventName, type EventType } from '../../core/model/watch.ts';
 import { formatHexId } from '../../core/model/zxid.ts';
 import { JuteReader } from '../../core/wire/jute/jute-reader.ts';
 import { OpCode, getOperationName } from '../../core/wire/operations.ts';
-import { needsCommit, type ServerRequest } from '../processors/request.ts';
+import { needsCommit, type ServerRequest } from '../processors/server-request.ts';
 
 function readRequestPath(body: Uint8Array): { readonly path?: string } {
   try {
@@ -21,9 +21,17 @@ function readRequestPath(body: Uint8Array): { readonly path?: string } {
   }
 }
 
-function describeRequest(request: ServerRequest): OperationSummary & { readonly session: string; readonly write: boolean } {
+function describeRequest(
+  request: ServerRequest,
+): OperationSummary & { readonly session: string; readonly write: boolean } {
   const { sessionId, cxid, type, body } = request;
-  return { session: formatHexId(sessionId), cxid, op: getOperationName(type), write: needsCommit(request), ...readRequestPath(body) };
+  return {
+    session: formatHexId(sessionId),
+    cxid,
+    op: getOperationName(type),
+    write: needsCommit(request),
+    ...readRequestPath(body),
+  };
 }
 
 export class ClientEventTap {
@@ -34,7 +42,8 @@ export class ClientEventTap {
   }
 
   request(request: ServerRequest): void {
-    if (request.type !== OpCode.ping && request.connection !== null) this.#emit({ kind: 'request', ...describeRequest(request) });
+    if (request.type !== OpCode.ping && request.connection !== null)
+      this.#emit({ kind: 'request', ...describeRequest(request) });
   }
 
   reply(request: ServerRequest, { zxid, err }: { readonly zxid: bigint; readonly err: number }, nowMs: number): void {

@@ -4,10 +4,10 @@ import type { Clock } from '../../core/base/clock.ts';
 import type { Logger } from '../../core/base/logger.ts';
 import { readClientPortSettings, type ClientPortSettings } from '../config/client-port-settings.ts';
 import type { ZooCfg } from '../config/zoo-cfg.ts';
-import type { ClientConnectionRegistry } from './client-connections.ts';
-import { TlsHandshakeLimiter } from './handshakes.ts';
+import type { ClientConnectionRegistry } from './connection-registry.ts';
+import { TlsHandshakeLimiter } from './tls-handshake-limiter.ts';
 import type { ClientSocket, ListenOnPort, SocketListener, SocketHandler, TlsListenOptions } from './listener.ts';
-import type { ServerStats } from '../processors/stats.ts';
+import type { ServerStats } from '../processors/server-stats.ts';
 
 export interface ClientPortDeps {
   readonly listen: ListenOnPort;
@@ -99,7 +99,9 @@ export class ClientPorts {
   #listen(host: string | null, port: number, onSecurePort: boolean): Promise<SocketListener> {
     const { listen, accept } = this.#deps;
     const { clientPortListenBacklog: backlog } = this.#config;
-    return listen({ port, host, backlog, ...this.#createTlsOptions(onSecurePort) }, (socket) => accept(socket, onSecurePort));
+    return listen({ port, host, backlog, ...this.#createTlsOptions(onSecurePort) }, (socket) =>
+      accept(socket, onSecurePort),
+    );
   }
 
   #createTlsOptions(onSecurePort: boolean): { tls?: TlsListenOptions } {

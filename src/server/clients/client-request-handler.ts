@@ -3,7 +3,7 @@
  * requests for processing, and sends each reply to the connection that made the request.
  */
 
-import { encodeUtf8 } from '../../core/base/text.ts';
+import { encodeUtf8 } from '../../core/base/utf8.ts';
 import type { Clock } from '../../core/base/clock.ts';
 import type { Logger } from '../../core/base/logger.ts';
 import { ErrorCode } from '../../core/model/error-code.ts';
@@ -16,18 +16,18 @@ import { ConnectResponse, type ConnectRequest } from '../../core/wire/records/co
 import { ReplyHeader, type AuthPacket } from '../../core/wire/records/headers.ts';
 import { getOperationLabel } from '../../core/wire/operations.ts';
 import type { ClientConnection } from './client-connection.ts';
-import type { ClientConnectionRegistry } from './client-connections.ts';
-import type { ClientEventTap } from './client-tap.ts';
-import type { AdmissionGuards } from './guards.ts';
-import type { ClientInput, FourLetterRequest } from '../processors/admission.ts';
-import { buildConnectResponse, decideConnectRequest, type ConnectContext } from '../processors/attach.ts';
+import type { ClientConnectionRegistry } from './connection-registry.ts';
+import type { ClientEventTap } from './client-event-tap.ts';
+import type { AdmissionGuards } from './admission-guards.ts';
+import type { ClientInput, FourLetterRequest } from '../processors/client-input-decoder.ts';
+import { buildConnectResponse, decideConnectRequest, type ConnectContext } from '../processors/connect-decision.ts';
 import type { AccessControl } from '../processors/auth/access-control.ts';
 import type { SaslServer } from '../processors/auth/sasl/sasl-server.ts';
 import { encodeReplyFrame } from '../processors/reply/reply-frames.ts';
 import type { EncodedReply, FinalRequestProcessor } from '../processors/reply/final-request-processor.ts';
-import { OpCode, needsCommit, type ServerRequest } from '../processors/request.ts';
+import { OpCode, needsCommit, type ServerRequest } from '../processors/server-request.ts';
 import type { ServerSessionStore } from '../processors/sessions.ts';
-import type { ServerStats } from '../processors/stats.ts';
+import type { ServerStats } from '../processors/server-stats.ts';
 import type { TxnApplyResult } from '../tree/tree-reader.ts';
 import type { Transaction } from '../txn/transaction.ts';
 
@@ -284,7 +284,9 @@ export class ClientRequestHandler {
   }
 
   #connectFrame({ withReadOnly }: ClientConnection, session: Parameters<typeof buildConnectResponse>[0]): Uint8Array {
-    return encodeFrame(framePart(ConnectResponse, buildConnectResponse(session, withReadOnly, this.#deps.readOnly !== null)));
+    return encodeFrame(
+      framePart(ConnectResponse, buildConnectResponse(session, withReadOnly, this.#deps.readOnly !== null)),
+    );
   }
 
   /** Removes an ended session and closes its connection, if it still has one. */

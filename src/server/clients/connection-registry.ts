@@ -1,7 +1,7 @@
 /** Indexes a server's client connections by key, by session and by remote address. */
 
 import type { ClientConnection } from './client-connection.ts';
-import type { ConnectionKey } from '../watches/watch-managers.ts';
+import type { ConnectionKey } from '../watches/server-watches.ts';
 
 export interface ConnectionLimits {
   /** The maximum number of connections from one address, or 0 for no limit. */
@@ -62,7 +62,10 @@ export class ClientConnectionRegistry {
    *
    * @param pending The connections that are still being established: from the same address, and in total.
    */
-  mayAccept(origin: ConnectionOrigin, pending: { readonly ofAddress: number; readonly all: number } = NONE_PENDING): boolean {
+  mayAccept(
+    origin: ConnectionOrigin,
+    pending: { readonly ofAddress: number; readonly all: number } = NONE_PENDING,
+  ): boolean {
     const { perAddress, all } = this.#limits;
     if (all > 0 && this.#byKey.size + pending.all >= all) return false;
     return perAddress === 0 || (this.#perAddress.get(toLimitKey(origin)) ?? 0) + pending.ofAddress < perAddress;

@@ -6,10 +6,10 @@
 
 import type { Clock } from '../../core/base/clock.ts';
 import type { Logger } from '../../core/base/logger.ts';
-import { DeduplicatingLogger } from '../../core/base/repeated-lines.ts';
-import type { ClientConnectionRegistry } from './client-connections.ts';
+import { DeduplicatingLogger } from '../../core/base/deduplicating-logger.ts';
+import type { ClientConnectionRegistry } from './connection-registry.ts';
 import type { TlsHandshakeGate } from './listener.ts';
-import type { ServerStats } from '../processors/stats.ts';
+import type { ServerStats } from '../processors/server-stats.ts';
 
 export interface TlsHandshakeLimiterDeps {
   readonly connections: ClientConnectionRegistry;

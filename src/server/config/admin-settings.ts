@@ -2,7 +2,7 @@
 
 import { ConfigError } from './config-error.ts';
 import { ConfigKeyReader } from './keys/key-reader.ts';
-import { parseConfigBoolean } from './values.ts';
+import { parseConfigBoolean } from './value-parsers.ts';
 import type { JavaProperties } from './zoo-cfg.ts';
 
 export interface HttpListenSettings {
@@ -63,7 +63,11 @@ export function readAdminSettings(properties: JavaProperties): AdminSettings {
         stateCommands: readSnapshotCommandSettings(keys),
       };
   const provider = text('metricsProvider.className');
-  if (provider !== null && !provider.endsWith(PROMETHEUS_CLASS_SUFFIX) && !provider.endsWith('.DefaultMetricsProvider')) {
+  if (
+    provider !== null &&
+    !provider.endsWith(PROMETHEUS_CLASS_SUFFIX) &&
+    !provider.endsWith('.DefaultMetricsProvider')
+  ) {
     throw new ConfigError(
       `metricsProvider.className=${provider}: not supported; there are DefaultMetricsProvider and PrometheusMetricsProvider`,
     );

@@ -40,7 +40,8 @@ export function readJaasUsers(
   const users = new Map<string, string>();
   for (const { name, options } of modules) {
     assertSupportedModule(section, name);
-    for (const [key, value] of options) if (key.startsWith(USER_PREFIX)) users.set(key.slice(USER_PREFIX.length), value);
+    for (const [key, value] of options)
+      if (key.startsWith(USER_PREFIX)) users.set(key.slice(USER_PREFIX.length), value);
   }
   if (superPassword !== null && users.has('super')) users.set('super', superPassword);
   return users;
@@ -52,7 +53,10 @@ export function readJaasUsers(
  * @returns The login, or null if the section does not exist.
  * @throws ConfigError if the file is malformed, either option is missing, or the section names an unsupported module.
  */
-export function readJaasLogin(text: string, section: string): { readonly user: string; readonly password: string } | null {
+export function readJaasLogin(
+  text: string,
+  section: string,
+): { readonly user: string; readonly password: string } | null {
   const modules = parseJaas(text).get(section);
   if (modules === undefined) return null;
   for (const { name } of modules) assertSupportedModule(section, name);

@@ -82,7 +82,8 @@ export function readMemberSettings(properties: JavaProperties): MemberSettings {
     readOnlyMode: keys.flag('readonlymode.enabled'),
     leaderServes: keys.flag('leaderServes'),
     checksAclsEarly: keys.flag('enableEagerACLCheck'),
-    observerMasterPort: keys.rawValue('observerMasterPort') === null ? null : nullIfBelow(readNumber('observerMasterPort'), 1),
+    observerMasterPort:
+      keys.rawValue('observerMasterPort') === null ? null : nullIfBelow(readNumber('observerMasterPort'), 1),
     election: {
       connectTimeoutMs: readNumber('cnxTimeout'),
       greetingTimeoutMs: nullIfBelow(readNumber('quorumCnxnTimeoutMs'), 1),

@@ -3,7 +3,7 @@
  * an escape, so `dataDir=D:\zk\data` means `D:zkdata`, in Apache's server too.
  */
 
-import { listRawProperties, parseJavaProperties } from './properties.ts';
+import { listRawProperties, parseJavaProperties } from './java-properties.ts';
 
 const PATH_KEY = /(?:^data(?:Log)?Dir|^dynamicConfigFile|\.location|Path|\.login\.config|\.dir)$/;
 /** The escapes that java.util.Properties writes itself. */

@@ -6,10 +6,10 @@
 import type { Logger } from '../../core/base/logger.ts';
 import { readAdminSettings, type AdminSettings } from './admin-settings.ts';
 import { readClientPortSettings, type ClientPortSettings } from './client-port-settings.ts';
-import { findIgnoredSettings, rejectUnsupportedProperties, findUnknownProperties } from './known-keys.ts';
+import { findIgnoredSettings, rejectUnsupportedProperties, findUnknownProperties } from './unsupported-keys.ts';
 import { readMemberSettings, type MemberSettings } from './member-settings.ts';
 import { readQuorumSaslSettings, type QuorumSaslSettings } from './quorum-sasl-settings.ts';
-import { readServerSettings, type ServerSettings } from './settings.ts';
+import { readServerSettings, type ServerSettings } from './server-settings.ts';
 import type { ZooCfg } from './zoo-cfg.ts';
 
 /** The configuration that every server uses. */

@@ -7,7 +7,7 @@ import { ConfigError } from './config-error.ts';
 import { parseCipherSuites, parseTlsVersions, TLS_VERSIONS, type TlsVersion } from './tls-names.ts';
 import { ConfigKeyReader } from './keys/key-reader.ts';
 import { X509_PROVIDER_CLASS } from './provider-classes.ts';
-import { parseConfigBoolean } from './values.ts';
+import { parseConfigBoolean } from './value-parsers.ts';
 import type { JavaProperties } from './zoo-cfg.ts';
 
 /** The location and password of a key store or trust store. */

@@ -3,7 +3,7 @@
  * value, which the author rarely intends.
  */
 
-import { parseJavaProperties } from './properties.ts';
+import { parseJavaProperties } from './java-properties.ts';
 
 const TRAILING_COMMENT = /\s#/;
 /** Passwords are exempt from the check, because they may contain any character. */
@@ -11,7 +11,9 @@ const PASSWORD_KEY = /password$/i;
 
 /** Returns the keys whose values end in text that looks like a comment. */
 export function findKeysWithTrailingComments(text: string): string[] {
-  return [...parseJavaProperties(text)].flatMap(([key, value]) => (TRAILING_COMMENT.test(value) && !PASSWORD_KEY.test(key) ? [key] : []));
+  return [...parseJavaProperties(text)].flatMap(([key, value]) =>
+    TRAILING_COMMENT.test(value) && !PASSWORD_KEY.test(key) ? [key] : [],
+  );
 }
 
 /** Appends a hint to an error message if the invalid value seems to include a trailing comment. */

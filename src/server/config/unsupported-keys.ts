@@ -1,9 +1,9 @@
 /** Finds configuration entries that this server does not apply: unsupported keys, ignored keys and typos. */
 
 import { ConfigError } from './config-error.ts';
-import type { ConfigKeyDefinition } from './keys/key-row.ts';
-import { isKnownSystemProperty, CONFIG_KEY_GROUPS } from './keys/keys.ts';
-import { parseConfigBoolean } from './values.ts';
+import type { ConfigKeyDefinition } from './keys/key-definition.ts';
+import { isKnownSystemProperty, CONFIG_KEY_GROUPS } from './keys/key-registry.ts';
+import { parseConfigBoolean } from './value-parsers.ts';
 import { AUTH_PROVIDER_KEY_PATTERN, SUPPORTED_AUTH_PROVIDER_CLASSES } from './provider-classes.ts';
 import type { JavaProperties } from './zoo-cfg.ts';
 
@@ -59,6 +59,7 @@ export function findIgnoredSettings(properties: JavaProperties): IgnoredSetting[
  * Returns the `zookeeper.` properties that are unknown, which are usually typos. Other Java properties are not checked.
  */
 export function findUnknownProperties(properties: JavaProperties): string[] {
-  const isKnown = (key: string): boolean => isKnownSystemProperty(key) || KNOWN_KEY_PATTERNS.some((pattern) => pattern.test(key));
+  const isKnown = (key: string): boolean =>
+    isKnownSystemProperty(key) || KNOWN_KEY_PATTERNS.some((pattern) => pattern.test(key));
   return [...properties.keys()].filter((name) => name.startsWith(PREFIX) && !isKnown(name.slice(PREFIX.length)));
 }

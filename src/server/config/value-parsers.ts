@@ -52,7 +52,9 @@ export function parseConfigDurationMs(key: string, text: string, unit: keyof typ
   const [, number = '', suffix = ''] = /^\s*([+-]?\d{1,10})(ms|[smhd])?\s*$/i.exec(text) ?? [];
   if (number === '')
     throw new ConfigError(`${key}=${text}: a whole number is needed, with or without a unit: ms, s, m, h or d`);
-  return parseConfigInteger(key, number) * UNIT_MS[(suffix === '' ? unit : suffix.toLowerCase()) as keyof typeof UNIT_MS];
+  return (
+    parseConfigInteger(key, number) * UNIT_MS[(suffix === '' ? unit : suffix.toLowerCase()) as keyof typeof UNIT_MS]
+  );
 }
 
 /**

@@ -4,9 +4,9 @@
  */
 
 import { ConfigError } from './config-error.ts';
-import { parseJavaProperties } from './properties.ts';
-import { getKeyDefinition } from './keys/keys.ts';
-import { parseConfigBoolean, parseConfigDurationMs, parseConfigInteger } from './values.ts';
+import { parseJavaProperties } from './java-properties.ts';
+import { getKeyDefinition } from './keys/key-registry.ts';
+import { parseConfigBoolean, parseConfigDurationMs, parseConfigInteger } from './value-parsers.ts';
 
 /** System properties by their Java names, such as `zookeeper.snapCount` and `jute.maxbuffer`. */
 export type JavaProperties = ReadonlyMap<string, string>;

@@ -4,7 +4,7 @@
  */
 
 import { InvariantError } from '../../core/base/invariant.ts';
-import { errorMessage } from '../../core/base/thrown.ts';
+import { errorMessage } from '../../core/base/error-info.ts';
 import { WireError, ZooError } from '../../core/model/errors.ts';
 import { getCompressionExtension } from './file-names.ts';
 import { compressSnappyStream, decompressSnappyStream } from './snappy-stream.ts';

@@ -13,7 +13,11 @@ import type { DataDirStorage } from './storage.ts';
 const STAGED_SNAPSHOT_PATTERN = /^received-(snapshot\.([0-9a-f]{1,16}))$/;
 
 /** Writes the snapshot, removes any newer history, and releases the source. */
-export async function installSnapshot(snapshots: DataDirStorage, logs: DataDirStorage, source: SnapshotSource): Promise<void> {
+export async function installSnapshot(
+  snapshots: DataDirStorage,
+  logs: DataDirStorage,
+  source: SnapshotSource,
+): Promise<void> {
   const { zxid } = source;
   await snapshots.writeAtomically(`received-${formatSnapshotFileName(zxid)}`, serializeSnapshotFile(source));
   await finishSnapshotInstall(snapshots, logs);

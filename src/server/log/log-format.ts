@@ -112,7 +112,11 @@ export interface LogParseStop {
  * @param base The file offset of that section.
  * @param fileBytes The size of the whole file.
  */
-export function* parseLogEntries(bytes: Uint8Array, base: number, fileBytes: number): Generator<TxnLogEntry, LogParseStop, undefined> {
+export function* parseLogEntries(
+  bytes: Uint8Array,
+  base: number,
+  fileBytes: number,
+): Generator<TxnLogEntry, LogParseStop, undefined> {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   let at = 0;
   let need = LOG_ENTRY_OVERHEAD_BYTES;
@@ -143,7 +147,12 @@ export function* parseLogEntries(bytes: Uint8Array, base: number, fileBytes: num
  * @param base The file offset of `rest`.
  * @returns The corruption, or null for a clean end.
  */
-export function classifyLogEnd(file: string, { at, what, unknown }: LogParseStop, rest: Uint8Array, base: number): LogCorruption | null {
+export function classifyLogEnd(
+  file: string,
+  { at, what, unknown }: LogParseStop,
+  rest: Uint8Array,
+  base: number,
+): LogCorruption | null {
   const location = { file, offset: at, what: what ?? 'an entry is cut short' };
   if (unknown) return { ...location, torn: false, entriesAfter: 0 };
   const tail = diagnoseLogTail(rest, at - base);
@@ -156,7 +165,10 @@ export function classifyLogEnd(file: string, { at, what, unknown }: LogParseStop
  *
  * @throws StorageError (LogCorrupt) if the bytes are not a transaction log.
  */
-export function* parseLogBytes(name: string, bytes: Uint8Array): Generator<TxnLogEntry, LogCorruption | null, undefined> {
+export function* parseLogBytes(
+  name: string,
+  bytes: Uint8Array,
+): Generator<TxnLogEntry, LogCorruption | null, undefined> {
   if (hasLogHeader(bytes) !== true)
     return bytes.length < LOG_HEADER_BYTES || bytes.every((byte) => byte === 0) ? null : throwInvalidLogHeader(name);
   const stop = yield* parseLogEntries(bytes.subarray(LOG_HEADER_BYTES), LOG_HEADER_BYTES, bytes.length);

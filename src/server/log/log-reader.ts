@@ -84,7 +84,11 @@ const TAIL_TOO_LARGE = new Uint8Array(0);
 /**
  * Reads the file from the given offset, omitting trailing chunks of zeros. Returns ALL_ZEROS if there is no other data.
  */
-async function readTail(storage: Pick<DataDirStorage, 'size' | 'stream'>, name: string, from: number): Promise<Uint8Array> {
+async function readTail(
+  storage: Pick<DataDirStorage, 'size' | 'stream'>,
+  name: string,
+  from: number,
+): Promise<Uint8Array> {
   const parts: Uint8Array[] = [];
   let zeros = 0;
   let bytes = 0;

@@ -2,7 +2,13 @@
 
 import { formatHexId } from '../../core/model/zxid.ts';
 import type { SnapshotTarget } from '../txn/snapshot-content.ts';
-import { createLogCorruptError, isConsecutiveZxid, createLogGapError, type LogCorruption, type TxnLogEntry } from './log-format.ts';
+import {
+  createLogCorruptError,
+  isConsecutiveZxid,
+  createLogGapError,
+  type LogCorruption,
+  type TxnLogEntry,
+} from './log-format.ts';
 import { MAX_TXNS_PER_SYNC } from './log-tail.ts';
 import { StorageError } from './storage-error.ts';
 
@@ -60,7 +66,9 @@ export class TxnLogReplayer {
     // Skip transactions that the snapshot or an earlier log already contained.
     if (zxid <= this.zxid) return;
     if (this.#requiresContinuity && !isConsecutiveZxid(this.zxid, zxid))
-      throw this.#corruption === null ? createLogGapError(name, this.zxid, zxid) : createLogCorruptError(this.#corruption);
+      throw this.#corruption === null
+        ? createLogGapError(name, this.zxid, zxid)
+        : createLogCorruptError(this.#corruption);
     this.#corruption = null;
     this.#target.replay(txn);
     this.zxid = zxid;

@@ -5,7 +5,13 @@
 
 import { UsageError } from '../../core/model/errors.ts';
 import type { DataDirStorage } from './storage.ts';
-import { getCompressionExtension, selectLogsFromZxid, filterLogFiles, filterSnapshotFiles, type ZxidFile } from './file-names.ts';
+import {
+  getCompressionExtension,
+  selectLogsFromZxid,
+  filterLogFiles,
+  filterSnapshotFiles,
+  type ZxidFile,
+} from './file-names.ts';
 import { hasSnapshotEndMarker, MIN_SNAPSHOT_BYTES } from './snapshot-format.ts';
 
 /** The minimum value of autopurge.snapRetainCount. */
@@ -20,9 +26,16 @@ export const MIN_SNAP_RETAIN_COUNT = 3;
  * @returns The names of the removed files.
  * @throws UsageError if `retainCount` is less than 3.
  */
-export async function purgeOldDataFiles(storage: DataDirStorage, retainCount: number, logs: DataDirStorage = storage): Promise<readonly string[]> {
+export async function purgeOldDataFiles(
+  storage: DataDirStorage,
+  retainCount: number,
+  logs: DataDirStorage = storage,
+): Promise<readonly string[]> {
   if (!Number.isInteger(retainCount) || retainCount < MIN_SNAP_RETAIN_COUNT) {
-    throw new UsageError('BadRetainCount', `at least ${MIN_SNAP_RETAIN_COUNT} snapshots must be kept, not ${retainCount}`);
+    throw new UsageError(
+      'BadRetainCount',
+      `at least ${MIN_SNAP_RETAIN_COUNT} snapshots must be kept, not ${retainCount}`,
+    );
   }
   const snapshots = filterSnapshotFiles(await storage.list());
   const oldestRetained = await findOldestRetained(storage, snapshots, retainCount);

@@ -12,7 +12,11 @@ import type { DataDirStorage } from './storage.ts';
  * Returns the logged transactions in order, starting with the newest one at or before `from`. The result is empty if
  * the logs do not go back that far, or if it would exceed `maxBytes`, in which case a snapshot is cheaper.
  */
-export async function readLoggedTransactions(logs: DataDirStorage, from: bigint, maxBytes: number): Promise<readonly Transaction[]> {
+export async function readLoggedTransactions(
+  logs: DataDirStorage,
+  from: bigint,
+  maxBytes: number,
+): Promise<readonly Transaction[]> {
   let transactions: Transaction[] = [];
   let bytes = 0;
   let reachesStart = false;

@@ -8,11 +8,17 @@ import { silentLogger, type Logger } from '../../core/base/logger.ts';
 import { formatHexId } from '../../core/model/zxid.ts';
 import type { DataDirStorage } from './storage.ts';
 import type { SnapshotTarget } from '../txn/snapshot-content.ts';
-import { getCompressionExtension, selectLogsFromZxid, filterLogFiles, filterSnapshotFiles, type ZxidFile } from './file-names.ts';
+import {
+  getCompressionExtension,
+  selectLogsFromZxid,
+  filterLogFiles,
+  filterSnapshotFiles,
+  type ZxidFile,
+} from './file-names.ts';
 import type { SnapshotCodecs } from './compression.ts';
 import type { LogCorruption } from './log-format.ts';
 import { readLogFile } from './log-reader.ts';
-import { TxnLogReplayer } from './replay.ts';
+import { TxnLogReplayer } from './log-replayer.ts';
 import { hasSnapshotEndMarker, MIN_SNAPSHOT_BYTES } from './snapshot-format.ts';
 import { readSnapshot } from './snapshot-reader.ts';
 import { readFileChunks, wrapStorageRead, wrapStorageRepair } from './storage-access.ts';
@@ -148,7 +154,10 @@ function checkFileLocations(names: readonly string[], logNames: readonly string[
 async function truncateTornWrite(storage: DataDirStorage, corruption: LogCorruption, logger: Logger): Promise<void> {
   const { file, offset, what, entriesAfter } = corruption;
   if (entriesAfter > 0) {
-    await wrapStorageRepair(file, storage.writeAtomically(`torn-end-of-${file}-at-${offset}`, readFileChunks(storage, file, offset)));
+    await wrapStorageRepair(
+      file,
+      storage.writeAtomically(`torn-end-of-${file}-at-${offset}`, readFileChunks(storage, file, offset)),
+    );
   }
   logger.log('warn', 'the unfinished end of a log is cut off: it was never acknowledged', {
     file,

@@ -28,7 +28,8 @@ export async function* compressSnappyStream(chunks: ByteChunks): AsyncIterableIt
   for await (const chunk of chunks) {
     buffered = buffered.length === 0 ? chunk : concatBytes([buffered, chunk]);
     let at = 0;
-    for (; at + BLOCK_BYTES <= buffered.length; at += BLOCK_BYTES) yield encodeBlock(buffered.subarray(at, at + BLOCK_BYTES));
+    for (; at + BLOCK_BYTES <= buffered.length; at += BLOCK_BYTES)
+      yield encodeBlock(buffered.subarray(at, at + BLOCK_BYTES));
     buffered = buffered.subarray(at);
   }
   if (buffered.length > 0) yield encodeBlock(buffered);

@@ -18,7 +18,7 @@ import type {
 } from '../txn/snapshot-content.ts';
 import type { ByteChunks } from './stream-codec.ts';
 import { SNAPSHOT_DIGEST_BYTES, LAST_ZXID_BYTES, SNAPSHOT_SEAL_BYTES, SNAPSHOT_MAGIC } from './snapshot-format.ts';
-import { NEED_MORE_DATA, SnapshotStreamReader } from './snapshot-feed.ts';
+import { NEED_MORE_DATA, SnapshotStreamReader } from './snapshot-stream-reader.ts';
 import { StorageError } from './storage-error.ts';
 
 const SLASH = 0x2f;
@@ -36,7 +36,12 @@ const aclList = defineVectorCodec(AclRecord);
  * @param zxid The zxid in the file name.
  * @throws StorageError (SnapshotCorrupt) if the data is invalid. Other errors from the stream are passed on.
  */
-export async function readSnapshot(name: string, zxid: bigint, chunks: ByteChunks, target: SnapshotTarget): Promise<void> {
+export async function readSnapshot(
+  name: string,
+  zxid: bigint,
+  chunks: ByteChunks,
+  target: SnapshotTarget,
+): Promise<void> {
   const input = new SnapshotStreamReader(chunks);
   try {
     const magic = await input.next((reader) => reader.int());
@@ -178,11 +183,16 @@ async function readTrailer(
   let digest: ZxidDigest | null = null;
   let lastZxid: bigint | null = null;
   if (input.remaining >= SNAPSHOT_DIGEST_BYTES + SNAPSHOT_SEAL_BYTES) {
-    digest = await input.next((reader) => ({ zxid: reader.long(), digestVersion: reader.int(), digest: reader.long() }));
+    digest = await input.next((reader) => ({
+      zxid: reader.long(),
+      digestVersion: reader.int(),
+      digest: reader.long(),
+    }));
     await checkSeal(input);
   }
   if (input.remaining > 0) {
-    if (input.remaining !== LAST_ZXID_BYTES + SNAPSHOT_SEAL_BYTES) throw new WireError(`${input.remaining} bytes too many`);
+    if (input.remaining !== LAST_ZXID_BYTES + SNAPSHOT_SEAL_BYTES)
+      throw new WireError(`${input.remaining} bytes too many`);
     lastZxid = await input.next((reader) => reader.long());
     await checkSeal(input);
   }

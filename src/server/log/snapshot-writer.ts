@@ -146,7 +146,10 @@ export async function writeSnapshot(
 ): Promise<string> {
   const name = formatSnapshotFileName(source.zxid, codecs.getExtension(compression));
   try {
-    await storage.writeAtomically(name, codecs.compress(compression, yieldBetweenChunks(serializeSnapshotFile(source, withLastZxid), yieldToEventLoop)));
+    await storage.writeAtomically(
+      name,
+      codecs.compress(compression, yieldBetweenChunks(serializeSnapshotFile(source, withLastZxid), yieldToEventLoop)),
+    );
   } catch (error) {
     if (error instanceof InvariantError) throw error;
     throw new StorageError('WriteFailed', `${name} cannot be written: ${String(error)}`, name);

@@ -32,7 +32,8 @@ export async function truncateHistoryAfter(
   const newest = candidates.at(-1);
   // A fuzzy snapshot may contain transactions after the zxid in its name. Older snapshots were complete before it was
   // started, so they contain nothing beyond that zxid.
-  const overreaching = newest !== undefined && ((await readMaxSnapshotZxid(snapshots, newest, codecs)) ?? zxid) > zxid ? newest : null;
+  const overreaching =
+    newest !== undefined && ((await readMaxSnapshotZxid(snapshots, newest, codecs)) ?? zxid) > zxid ? newest : null;
   const base = overreaching === null ? newest : candidates.at(-2);
   if (base === undefined || (await readMaxSnapshotZxid(snapshots, base, codecs)) === null) return false;
   if (!(await isLogCompleteUpTo(logs, base.zxid, zxid))) return false;
@@ -63,7 +64,11 @@ async function isLogCompleteUpTo(logs: DataDirStorage, from: bigint, zxid: bigin
 }
 
 /** Returns the highest zxid that the snapshot may contain, or null if the snapshot is corrupt. */
-async function readMaxSnapshotZxid(snapshots: DataDirStorage, { name, zxid }: ZxidFile, codecs: SnapshotCodecs): Promise<bigint | null> {
+async function readMaxSnapshotZxid(
+  snapshots: DataDirStorage,
+  { name, zxid }: ZxidFile,
+  codecs: SnapshotCodecs,
+): Promise<bigint | null> {
   let maxZxid = zxid;
   const noop = (): void => undefined;
   const target: SnapshotTarget = {

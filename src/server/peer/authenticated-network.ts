@@ -5,10 +5,15 @@
 
 import type { CancelTimer, Clock } from '../../core/base/clock.ts';
 import type { Logger } from '../../core/base/logger.ts';
-import { DeduplicatingLogger } from '../../core/base/repeated-lines.ts';
+import { DeduplicatingLogger } from '../../core/base/deduplicating-logger.ts';
 import type { ClientSocket, SocketHandler } from '../clients/listener.ts';
 import type { QuorumNetwork } from './quorum-network.ts';
-import type { PeerAuthResult, PeerAuthExchange, PeerAuthProgress, PeerAuthenticator } from '../replication/quorum/peer-auth.ts';
+import type {
+  PeerAuthResult,
+  PeerAuthExchange,
+  PeerAuthProgress,
+  PeerAuthenticator,
+} from '../replication/quorum/peer-auth.ts';
 
 export interface QuorumAuthDeps {
   readonly clock: Clock;

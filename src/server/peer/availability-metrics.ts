@@ -4,7 +4,7 @@
  */
 
 import type { Clock } from '../../core/base/clock.ts';
-import type { ServerStats } from '../processors/stats.ts';
+import type { ServerStats } from '../processors/server-stats.ts';
 
 export class AvailabilityMetrics {
   readonly #stats: ServerStats;

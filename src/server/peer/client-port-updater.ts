@@ -23,12 +23,15 @@ export class ClientPortUpdater {
   constructor(ports: ClientPorts, spec: QuorumServerSpec | undefined, logger: Logger) {
     this.#ports = ports;
     this.#logger = logger;
-    this.#portsFromSpec = new Set(PORT_KINDS.map(([kind]) => kind).filter((kind) => spec !== undefined && spec[kind] !== null));
+    this.#portsFromSpec = new Set(
+      PORT_KINDS.map(([kind]) => kind).filter((kind) => spec !== undefined && spec[kind] !== null),
+    );
   }
 
   /** Applies updates in sequence. Nothing changes if this server is no longer a member or cannot parse its line. */
   update(spec: QuorumServerSpec | undefined): Promise<void> {
-    if (spec !== undefined && spec.unreadClients === null) this.#pendingUpdate = this.#pendingUpdate.then(() => this.#apply(spec));
+    if (spec !== undefined && spec.unreadClients === null)
+      this.#pendingUpdate = this.#pendingUpdate.then(() => this.#apply(spec));
     return this.#pendingUpdate;
   }
 

@@ -1,7 +1,7 @@
 /** Creates the leader state machine for one epoch from the server's settings and stored state. */
 
 import { LeaderStateMachine } from '../replication/leader/leader.ts';
-import { designateLeader } from './configurations.ts';
+import { designateLeader } from './quorum-config-tracker.ts';
 import type { PeerEpochDeps } from './peer-epoch.ts';
 
 /** @param configText Returns the configuration to send with NEWLEADER in the given epoch. */

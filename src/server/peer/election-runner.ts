@@ -3,7 +3,7 @@
 import type { CancelTimer } from '../../core/base/clock.ts';
 import type { PeerConfig } from '../config/server-config.ts';
 import type { ElectionOutcome } from '../replication/election/election-effects.ts';
-import { ElectionStateMachine, type ElectionInput } from '../replication/election/election-peer.ts';
+import { ElectionStateMachine, type ElectionInput } from '../replication/election/election-state-machine.ts';
 import { ELECTION_DEFAULTS, type LocalHistoryState } from '../replication/election/fast-leader-election.ts';
 import type { ActiveAndPendingConfigs } from '../replication/election/memberships.ts';
 import type { EnsembleMembership } from '../replication/quorum/membership.ts';

@@ -1,12 +1,17 @@
 /** Reads the parts of zoo.cfg and myid that make a server a member of an ensemble (QuorumPeerConfig). */
 
 import { ConfigError } from '../config/config-error.ts';
-import { parseJavaProperties } from '../config/properties.ts';
-import { parseConfigBoolean, parseConfigInteger } from '../config/values.ts';
+import { parseJavaProperties } from '../config/java-properties.ts';
+import { parseConfigBoolean, parseConfigInteger } from '../config/value-parsers.ts';
 import type { ZooCfg } from '../config/zoo-cfg.ts';
 import type { HostPort } from '../replication/quorum/server-spec.ts';
-import { parsePartialDynamicConfigFile } from '../replication/quorum/agreed.ts';
-import { isMembershipKey, parseMembership, withMembershipVersion, type EnsembleMembership } from '../replication/quorum/membership.ts';
+import { parsePartialDynamicConfigFile } from '../replication/quorum/lenient-membership.ts';
+import {
+  isMembershipKey,
+  parseMembership,
+  withMembershipVersion,
+  type EnsembleMembership,
+} from '../replication/quorum/membership.ts';
 
 export interface EnsembleConfig {
   readonly membership: EnsembleMembership;
@@ -86,7 +91,10 @@ export function readMembershipFromConfig(text: string, dynamic: DynamicConfigFil
  * As in Apache's server, a dynamic file must contain all membership keys and no other keys
  * (QuorumPeerConfig.parseProperties, parseDynamicConfig).
  */
-function readMembers(entries: ReadonlyMap<string, string>, dynamic: DynamicConfigFile | null): EnsembleMembership | null {
+function readMembers(
+  entries: ReadonlyMap<string, string>,
+  dynamic: DynamicConfigFile | null,
+): EnsembleMembership | null {
   const committed = dynamic === null ? null : parsePartialDynamicConfigFile(dynamic.text, dynamic.version);
   if (committed !== null) return committed;
   const memberEntries = dynamic === null ? entries : parseJavaProperties(dynamic.text);
@@ -95,7 +103,9 @@ function readMembers(entries: ReadonlyMap<string, string>, dynamic: DynamicConfi
     if (here !== undefined) throw new ConfigError(`${here}: with dynamicConfigFile it belongs into that file`);
     const unexpectedKey = [...memberEntries.keys()].find((key) => !isMembershipKey(key));
     if (unexpectedKey !== undefined)
-      throw new ConfigError(`${unexpectedKey}: stands in the dynamic file, where only server, group, weight and version may`);
+      throw new ConfigError(
+        `${unexpectedKey}: stands in the dynamic file, where only server, group, weight and version may`,
+      );
   }
   if (![...memberEntries.keys()].some(isMembershipKey)) return null;
   const options = {
@@ -144,7 +154,9 @@ export async function applyServerLineClientPorts(
   const check = async (key: string, endpoint: HostPort, port: number, address: string | null): Promise<void> => {
     if (port < 0) return;
     const sameHost =
-      address === null || WILDCARD_HOSTS.has(address) || (await resolveHost(address)) === (await resolveHost(endpoint.host));
+      address === null ||
+      WILDCARD_HOSTS.has(address) ||
+      (await resolveHost(address)) === (await resolveHost(endpoint.host));
     if (port === endpoint.port && sameHost) return;
     const here = address === null ? '' : ` and ${key}Address=${address}`;
     throw new ConfigError(

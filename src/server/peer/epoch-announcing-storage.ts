@@ -8,7 +8,10 @@ import { filterLogFiles } from '../log/file-names.ts';
 import type { DataDirStorage } from '../log/storage.ts';
 
 /** @param announce Records the epoch on disk. See `EpochFiles.announce`. */
-export function withEpochAnnouncement(storage: DataDirStorage, announce: (epoch: number) => Promise<void>): DataDirStorage {
+export function withEpochAnnouncement(
+  storage: DataDirStorage,
+  announce: (epoch: number) => Promise<void>,
+): DataDirStorage {
   return {
     list: () => storage.list(),
     read: (name) => storage.read(name),

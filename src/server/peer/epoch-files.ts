@@ -4,7 +4,7 @@
  * number without a newline and is written atomically.
  */
 
-import { decodeUtf8, encodeUtf8 } from '../../core/base/text.ts';
+import { decodeUtf8, encodeUtf8 } from '../../core/base/utf8.ts';
 import { getZxidEpoch } from '../../core/model/zxid.ts';
 import { StorageError } from '../log/storage-error.ts';
 import type { DataDirStorage } from '../log/storage.ts';
@@ -41,7 +41,9 @@ export class EpochFiles {
     const names = new Set(await storage.list());
     const logged = getZxidEpoch(lastZxid);
     const current = names.has(CURRENT_EPOCH_FILE) ? await readEpoch(storage, CURRENT_EPOCH_FILE) : logged;
-    const accepted = names.has(ACCEPTED_EPOCH_FILE) ? await readEpoch(storage, ACCEPTED_EPOCH_FILE) : Math.max(current, logged);
+    const accepted = names.has(ACCEPTED_EPOCH_FILE)
+      ? await readEpoch(storage, ACCEPTED_EPOCH_FILE)
+      : Math.max(current, logged);
     if (accepted < current) {
       throw new StorageError(
         'LogCorrupt',
@@ -79,7 +81,11 @@ async function readEpoch(storage: DataDirStorage, name: string): Promise<number>
   const text = decodeUtf8(await storage.read(name)).trim();
   const epoch = /^\d{1,10}$/.test(text) ? Number(text) : Number.NaN;
   if (Number.isNaN(epoch))
-    throw new StorageError('LogCorrupt', `${name} holds ${JSON.stringify(text)}, which is no epoch. ${RESYNC_ADVICE}`, name);
+    throw new StorageError(
+      'LogCorrupt',
+      `${name} holds ${JSON.stringify(text)}, which is no epoch. ${RESYNC_ADVICE}`,
+      name,
+    );
   return epoch;
 }
 

@@ -7,7 +7,7 @@ import { WireError } from '../../core/model/errors.ts';
 import { QuorumPacketDecoder, type QuorumPacket } from '../../core/wire/quorum/quorum-packet.ts';
 import { SNAPSHOT_SIGNATURE } from '../../core/wire/quorum/packet-types.ts';
 import type { ClientSocket, SocketHandler } from '../clients/listener.ts';
-import { SnapshotStreamReader } from '../log/snapshot-feed.ts';
+import { SnapshotStreamReader } from '../log/snapshot-stream-reader.ts';
 import { readSnapshotContent } from '../log/snapshot-reader.ts';
 import type { LeaderMessage, LearnerMessage } from '../replication/messages.ts';
 import type { ZkDatabase } from '../tree/zk-database.ts';
@@ -36,7 +36,12 @@ export class LeaderConnection implements SocketHandler {
   readonly #pauseReasons = { disk: false, tree: false };
 
   /** @param maxBufferBytes The maximum size of a buffer field in a packet. */
-  constructor(socket: ClientSocket, newDatabase: () => ZkDatabase, maxBufferBytes: number, events: LeaderConnectionEvents) {
+  constructor(
+    socket: ClientSocket,
+    newDatabase: () => ZkDatabase,
+    maxBufferBytes: number,
+    events: LeaderConnectionEvents,
+  ) {
     this.#socket = socket;
     this.#newDatabase = newDatabase;
     this.#maxBufferBytes = maxBufferBytes;

@@ -4,7 +4,7 @@
  */
 
 import type { ClientSocket, SocketHandler } from '../clients/listener.ts';
-import type { ObserverMasterAddress } from './observer-masters.ts';
+import type { ObserverMasterAddress } from './observer-master-selector.ts';
 import type { PeerEpochDeps } from './peer-epoch.ts';
 
 /** A newly elected leader starts listening a few milliseconds later, so the first retries come quickly. */

@@ -6,12 +6,12 @@
 import { ErrorCode } from '../../core/model/error-code.ts';
 import { makeZxid } from '../../core/model/zxid.ts';
 import type { CancelTimer } from '../../core/base/clock.ts';
-import { decodeUtf8 } from '../../core/base/text.ts';
+import { decodeUtf8 } from '../../core/base/utf8.ts';
 import { OpCode } from '../../core/wire/operations.ts';
 import { LeaderRole } from '../roles/leader-role.ts';
 import type { SocketListener } from '../clients/listener.ts';
-import { LeaderSessionTracker } from '../processors/leader-sessions.ts';
-import { LocalSessionTracker } from '../processors/local-sessions.ts';
+import { LeaderSessionTracker } from '../processors/leader-session-tracker.ts';
+import { LocalSessionTracker } from '../processors/local-session-tracker.ts';
 import { computeFirstSessionId, SessionTracker } from '../processors/session-tracker.ts';
 import type { LeaderEffects, LeaderEvent, ReplicationDiskTask } from '../replication/effects.ts';
 import { LeaderEventTap } from '../replication/event-taps.ts';
@@ -25,7 +25,7 @@ import { encodeTransaction } from '../txn/transaction-codec.ts';
 import type { Transaction } from '../txn/transaction.ts';
 import { createLeader } from './create-leader.ts';
 import { LeaderMetrics } from './leader-metrics.ts';
-import { LearnerAcceptor } from './learner-handlers.ts';
+import { LearnerAcceptor } from './learner-acceptor.ts';
 import { LearnerSyncStats } from './learner-sync-stats.ts';
 import type { DesignatedLeader, PeerEpoch, PeerEpochDeps } from './peer-epoch.ts';
 
@@ -190,7 +190,8 @@ export class LeaderEpoch implements PeerEpoch {
     if (this.#performing) return;
     this.#performing = true;
     try {
-      for (let effects = this.#effectQueue.shift(); effects !== undefined; effects = this.#effectQueue.shift()) this.#perform(effects);
+      for (let effects = this.#effectQueue.shift(); effects !== undefined; effects = this.#effectQueue.shift())
+        this.#perform(effects);
     } finally {
       this.#performing = false;
     }
@@ -251,7 +252,8 @@ export class LeaderEpoch implements PeerEpoch {
   #initConfigVersion(epoch: number): void {
     const { configurations } = this.#deps;
     const { lastSeen } = configurations;
-    if (lastSeen.version === 0n && epoch > 0) configurations.setLastSeen(withMembershipVersion(lastSeen, makeZxid(epoch, 0)));
+    if (lastSeen.version === 0n && epoch > 0)
+      configurations.setLastSeen(withMembershipVersion(lastSeen, makeZxid(epoch, 0)));
   }
 
   #configText(epoch: number): string {

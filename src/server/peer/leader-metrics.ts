@@ -4,7 +4,7 @@ import type { Clock } from '../../core/base/clock.ts';
 import type { LeaderAdminView, ObserverConnectionView, ProposalSizes } from '../admin/ensemble-view.ts';
 import type { LeaderStateMachine } from '../replication/leader/leader.ts';
 import type { LearnerLinkId, QuorumRule } from '../replication/messages.ts';
-import type { LearnerAcceptor } from './learner-handlers.ts';
+import type { LearnerAcceptor } from './learner-acceptor.ts';
 
 const NO_SIZES: ProposalSizes = { last: -1, min: -1, max: -1 };
 

@@ -4,14 +4,14 @@
  */
 
 import type { CancelTimer } from '../../core/base/clock.ts';
-import { decodeUtf8 } from '../../core/base/text.ts';
-import { CONFIG_NODE_PATH } from '../../core/model/zpath.ts';
+import { decodeUtf8 } from '../../core/base/utf8.ts';
+import { CONFIG_NODE_PATH } from '../../core/model/znode-path.ts';
 import { OpCode } from '../../core/wire/operations.ts';
 import type { LearnerAdminView } from '../admin/ensemble-view.ts';
 import { LearnerRole } from '../roles/learner-role.ts';
 import type { ClientSocket, SocketHandler } from '../clients/listener.ts';
-import { LearnerSessionTracker } from '../processors/learner-sessions.ts';
-import { LocalSessionTracker } from '../processors/local-sessions.ts';
+import { LearnerSessionTracker } from '../processors/learner-session-tracker.ts';
+import { LocalSessionTracker } from '../processors/local-session-tracker.ts';
 import { computeFirstSessionId } from '../processors/session-tracker.ts';
 import type { LearnerEffects, LearnerEvent, LearnerStep, ReplicationDiskTask } from '../replication/effects.ts';
 import { emitLearnerStepEvents } from '../replication/event-taps.ts';

@@ -44,7 +44,12 @@ export interface LearnerConnectionStats {
   lastZxid: bigint;
 }
 
-const createEmptyStats = (): LearnerConnectionStats => ({ packetsReceived: 0, packetsSent: 0, requests: 0, lastZxid: -1n });
+const createEmptyStats = (): LearnerConnectionStats => ({
+  packetsReceived: 0,
+  packetsSent: 0,
+  requests: 0,
+  lastZxid: -1n,
+});
 
 export interface LearnerHandlerOptions {
   /** The maximum size in bytes of a buffer field in a packet. */
@@ -184,7 +189,11 @@ export class LearnerHandler implements SocketHandler {
 
   #pump(): void {
     let bytes = 0;
-    while (this.#snapshotChunks !== null && !this.#closed && (bytes < BATCH_BYTES || this.#socket.bufferedBytes < BATCH_BYTES)) {
+    while (
+      this.#snapshotChunks !== null &&
+      !this.#closed &&
+      (bytes < BATCH_BYTES || this.#socket.bufferedBytes < BATCH_BYTES)
+    ) {
       const { done, value } = this.#snapshotChunks.next();
       if (done === true) {
         this.#finishSnapshot();

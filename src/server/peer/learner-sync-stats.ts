@@ -3,7 +3,7 @@
  * leader and an observer master each keep one instance per epoch.
  */
 
-import type { ServerStats } from '../processors/stats.ts';
+import type { ServerStats } from '../processors/server-stats.ts';
 
 /** `snap` sends a full snapshot. `diff` sends the missing transactions, with or without a preceding TRUNC. */
 export type LearnerSyncMode = 'snap' | 'diff';

@@ -4,7 +4,7 @@ import { UsageError } from '../../core/model/errors.ts';
 import type { AdminControl } from '../admin/admin-control.ts';
 import type { AdminView } from '../admin/admin-view.ts';
 import type { ServerEnvironment } from '../environment.ts';
-import type { MemberDatabase } from './stored-database.ts';
+import type { MemberDatabase } from './member-database.ts';
 
 /** @param view Returns the server's current view, or null while it is not serving. */
 export function createMemberAdminControl(

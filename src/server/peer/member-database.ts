@@ -4,7 +4,7 @@
  */
 
 import { DEFAULT_LEARNER_SYNC_SETTINGS, type LearnerSyncSettings } from '../config/member-settings.ts';
-import type { ServerSettings } from '../config/settings.ts';
+import type { ServerSettings } from '../config/server-settings.ts';
 import type { ServerEnvironment } from '../environment.ts';
 import { openSyncProcessor, type SyncRequestProcessor } from '../sync-request-processor.ts';
 import { SnapshotCodecs } from '../log/compression.ts';
@@ -14,11 +14,11 @@ import { recoverFromDataDir } from '../log/recovery.ts';
 import { filterSnapshotFiles } from '../log/file-names.ts';
 import { truncateHistoryAfter } from '../log/truncate-log.ts';
 import { getZxidEpoch } from '../../core/model/zxid.ts';
-import type { ServerStats } from '../processors/stats.ts';
+import type { ServerStats } from '../processors/server-stats.ts';
 import { CommittedLog } from '../replication/leader/committed-log.ts';
 import { ZkDatabase } from '../tree/zk-database.ts';
 import type { Transaction } from '../txn/transaction.ts';
-import { withEpochAnnouncement } from './announcing-storage.ts';
+import { withEpochAnnouncement } from './epoch-announcing-storage.ts';
 import { EpochFiles } from './epoch-files.ts';
 
 export interface MemberDatabaseEvents {

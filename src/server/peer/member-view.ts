@@ -48,7 +48,10 @@ export function buildEnsembleAdminView({
   };
 }
 
-function toMemberView({ sid, role, addresses, client }: QuorumServerSpec, fallbackClientAddress: string): MemberAdminView {
+function toMemberView(
+  { sid, role, addresses, client }: QuorumServerSpec,
+  fallbackClientAddress: string,
+): MemberAdminView {
   return {
     sid,
     role,

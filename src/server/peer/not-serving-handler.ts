@@ -3,9 +3,9 @@
  * a "not serving" response, and all other connections are closed.
  */
 
-import { encodeUtf8 } from '../../core/base/text.ts';
+import { encodeUtf8 } from '../../core/base/utf8.ts';
 import type { ClientSocket, SocketHandler } from '../clients/listener.ts';
-import { FOUR_LETTER_COMMANDS } from '../processors/admission.ts';
+import { FOUR_LETTER_COMMANDS } from '../processors/client-input-decoder.ts';
 
 /** This message is the same as AbstractFourLetterCommand.ZK_NOT_SERVING. */
 const NOT_SERVING = 'This ZooKeeper instance is not currently serving requests\n';

@@ -10,7 +10,7 @@ import type { ForwardedRequest, LearnerLinkId } from '../replication/messages.ts
 import { ObserverMaster, type ObserverMasterInput } from '../replication/observer-master/observer-master.ts';
 import { formatMembership } from '../replication/quorum/membership.ts';
 import type { Transaction } from '../txn/transaction.ts';
-import { LearnerAcceptor } from './learner-handlers.ts';
+import { LearnerAcceptor } from './learner-acceptor.ts';
 import { LearnerSyncStats } from './learner-sync-stats.ts';
 import type { PeerEpochDeps } from './peer-epoch.ts';
 

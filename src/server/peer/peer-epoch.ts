@@ -5,12 +5,12 @@ import type { ServerEventSink } from '../../core/model/server-events.ts';
 import type { Clock } from '../../core/base/clock.ts';
 import type { MemberSettings } from '../config/member-settings.ts';
 import type { LeaderAdminView, LearnerAdminView } from '../admin/ensemble-view.ts';
-import type { ServerStats } from '../processors/stats.ts';
+import type { ServerStats } from '../processors/server-stats.ts';
 import type { QuorumNetwork } from './quorum-network.ts';
-import type { QuorumConfigTracker } from './configurations.ts';
-import type { ObserverMasterSelector } from './observer-masters.ts';
+import type { QuorumConfigTracker } from './quorum-config-tracker.ts';
+import type { ObserverMasterSelector } from './observer-master-selector.ts';
 import type { ZooKeeperServer, ZooKeeperServerDeps } from '../zookeeper-server.ts';
-import type { MemberDatabase } from './stored-database.ts';
+import type { MemberDatabase } from './member-database.ts';
 
 /** The time limits from zoo.cfg. `initLimit` and `syncLimit` are measured in ticks. */
 export interface PeerEpochLimits {

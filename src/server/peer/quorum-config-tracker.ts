@@ -6,11 +6,11 @@
 import type { Logger } from '../../core/base/logger.ts';
 import { ErrorCode } from '../../core/model/error-code.ts';
 import { KeeperError } from '../../core/model/errors.ts';
-import { decodeUtf8, encodeUtf8 } from '../../core/base/text.ts';
+import { decodeUtf8, encodeUtf8 } from '../../core/base/utf8.ts';
 import { ConfigError } from '../config/config-error.ts';
 import type { ReconfigHandler } from '../processors/prepare/prepare-context.ts';
 import type { ActiveAndPendingConfigs } from '../replication/election/memberships.ts';
-import { parseMembershipLeniently } from '../replication/quorum/agreed.ts';
+import { parseMembershipLeniently } from '../replication/quorum/lenient-membership.ts';
 import { formatMembership, isSameMembership, type EnsembleMembership } from '../replication/quorum/membership.ts';
 import { applyMembershipChange } from '../replication/quorum/reconfigure.ts';
 import { formatServerSpec, omitClientAddresses, type MemberRole } from '../replication/quorum/server-spec.ts';
@@ -50,7 +50,11 @@ export interface ConfigActivation {
  * @param next The contents of the `.dynamic.next` file.
  * @param lastZxid The last logged zxid. An unlogged configuration with a version at or below it was never committed.
  */
-export function findLastSeenConfig(logged: string | null, next: string | null, lastZxid: bigint): EnsembleMembership | null {
+export function findLastSeenConfig(
+  logged: string | null,
+  next: string | null,
+  lastZxid: bigint,
+): EnsembleMembership | null {
   const [fromLog = null, fromFile = null] = [logged, next].map((text) => {
     const parsed = text === null ? '' : parseMembershipLeniently(text);
     return typeof parsed === 'string' ? null : parsed;

@@ -1,7 +1,12 @@
 /** Encodes and decodes the messages that the leader and its learners exchange (QuorumPacket). */
 
 import { JuteWriter } from '../../core/wire/jute/jute-writer.ts';
-import { createLeaderInfoPacket, buildLeaderQuorumPacket, readLeaderPacket, type LeaderPacket } from '../../core/wire/quorum/leader-packets.ts';
+import {
+  createLeaderInfoPacket,
+  buildLeaderQuorumPacket,
+  readLeaderPacket,
+  type LeaderPacket,
+} from '../../core/wire/quorum/leader-packets.ts';
 import { buildLearnerQuorumPacket, readLearnerPacket } from '../../core/wire/quorum/learner-packets.ts';
 import { LEARNER_PROTOCOL_VERSION, SNAPSHOT_SIGNATURE } from '../../core/wire/quorum/packet-types.ts';
 import { encodeQuorumPacketNoCopy, type QuorumPacket } from '../../core/wire/quorum/quorum-packet.ts';
@@ -22,10 +27,14 @@ export function encodeLeaderMessage(message: LeaderMessage): Uint8Array {
 export function encodeLearnerMessage(message: LearnerMessage): Uint8Array {
   switch (message.kind) {
     case 'info':
-      return encodeQuorumPacketNoCopy(buildLearnerQuorumPacket({ ...message, protocolVersion: LEARNER_PROTOCOL_VERSION }));
+      return encodeQuorumPacketNoCopy(
+        buildLearnerQuorumPacket({ ...message, protocolVersion: LEARNER_PROTOCOL_VERSION }),
+      );
     case 'request': {
       const { sessionId, cxid, type, body, identities } = message.request;
-      return encodeQuorumPacketNoCopy(buildLearnerQuorumPacket({ kind: 'request', sessionId, cxid, type, body, identities }));
+      return encodeQuorumPacketNoCopy(
+        buildLearnerQuorumPacket({ kind: 'request', sessionId, cxid, type, body, identities }),
+      );
     }
     default:
       return encodeQuorumPacketNoCopy(buildLearnerQuorumPacket(message));

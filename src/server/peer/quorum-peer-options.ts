@@ -4,7 +4,7 @@ import type { PeerConfig } from '../config/server-config.ts';
 import type { ZooCfg } from '../config/zoo-cfg.ts';
 import type { ServerEnvironment } from '../environment.ts';
 import type { EnsembleMembership } from '../replication/quorum/membership.ts';
-import type { DynamicConfigFiles } from './configurations.ts';
+import type { DynamicConfigFiles } from './quorum-config-tracker.ts';
 import type { PeerEpochDeps } from './peer-epoch.ts';
 import type { QuorumNetwork } from './quorum-network.ts';
 

@@ -5,35 +5,35 @@
 
 import { ClientPorts } from '../clients/client-ports.ts';
 import { readPeerConfig, type PeerConfig } from '../config/server-config.ts';
-import type { HttpListener } from '../admin/http/http-exchange.ts';
+import type { HttpListener } from '../admin/http/http-types.ts';
 import { openAdminPorts } from '../admin-ports.ts';
 import type { EnsembleAdminView } from '../admin/ensemble-view.ts';
 import { randomIntBelow } from '../../core/base/random.ts';
-import { decodeUtf8, encodeUtf8 } from '../../core/base/text.ts';
-import { CONFIG_NODE_PATH } from '../../core/model/zpath.ts';
-import { ClientConnectionRegistry } from '../clients/client-connections.ts';
-import { ServerStats } from '../processors/stats.ts';
+import { decodeUtf8, encodeUtf8 } from '../../core/base/utf8.ts';
+import { CONFIG_NODE_PATH } from '../../core/model/znode-path.ts';
+import { ClientConnectionRegistry } from '../clients/connection-registry.ts';
+import { ServerStats } from '../processors/server-stats.ts';
 import type { ElectionOutcome } from '../replication/election/election-effects.ts';
 import { isObserver, areConfigsFullyParsed } from '../replication/election/memberships.ts';
 import type { PeerAuthenticator } from '../replication/quorum/peer-auth.ts';
 import { formatMembership } from '../replication/quorum/membership.ts';
 import type { ZooKeeperServer, ZooKeeperServerDeps } from '../zookeeper-server.ts';
 import { PEER_STATE } from '../../core/wire/quorum/notification.ts';
-import { AvailabilityMetrics } from './availability.ts';
+import { AvailabilityMetrics } from './availability-metrics.ts';
 import { ElectionRunner } from './election-runner.ts';
-import { ClientPortUpdater } from './reconfigured-ports.ts';
-import { createMemberAdminControl } from './member-control.ts';
+import { ClientPortUpdater } from './client-port-updater.ts';
+import { createMemberAdminControl } from './member-admin-control.ts';
 import { buildEnsembleAdminView } from './member-view.ts';
 import { LeaderEpoch } from './leader-epoch.ts';
 import { LearnerEpoch } from './learner-epoch.ts';
-import { ObserverMasterSelector } from './observer-masters.ts';
+import { ObserverMasterSelector } from './observer-master-selector.ts';
 import { resolveEpochSettings, type QuorumPeerEnvironment, type QuorumPeerOptions } from './quorum-peer-options.ts';
 import { ReadOnlyServer } from './read-only-server.ts';
 import { createSecuredQuorumNetwork } from './secured-network.ts';
-import { MemberDatabase } from './stored-database.ts';
-import { QuorumConfigTracker, findLastSeenConfig } from './configurations.ts';
+import { MemberDatabase } from './member-database.ts';
+import { QuorumConfigTracker, findLastSeenConfig } from './quorum-config-tracker.ts';
 import type { DesignatedLeader, EpochAdminView, PeerEpoch, PeerEpochDeps } from './peer-epoch.ts';
-import { createNotServingHandler } from './turned-away.ts';
+import { createNotServingHandler } from './not-serving-handler.ts';
 
 export type { QuorumPeerEnvironment, QuorumPeerOptions };
 
@@ -328,7 +328,8 @@ export class QuorumPeer {
       this.#startElection();
       return;
     }
-    const state = leader === this.#options.sid ? PEER_STATE.leading : this.#observes ? PEER_STATE.observing : PEER_STATE.following;
+    const state =
+      leader === this.#options.sid ? PEER_STATE.leading : this.#observes ? PEER_STATE.observing : PEER_STATE.following;
     this.#election.assumeRole(state, leader, zxid);
     this.#beginEpoch(state, leader);
   }

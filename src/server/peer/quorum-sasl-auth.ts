@@ -12,7 +12,12 @@ import { WireError } from '../../core/model/errors.ts';
 import { DigestMd5ClientExchange } from '../../core/wire/sasl/digest-md5-client.ts';
 import { DigestMd5ServerExchange } from '../../core/wire/sasl/digest-md5-server.ts';
 import { QUORUM_SASL_SERVICE } from '../../core/wire/sasl/digest-proof.ts';
-import type { PeerAuthResult, PeerAuthExchange, PeerAuthProgress, PeerAuthenticator } from '../replication/quorum/peer-auth.ts';
+import type {
+  PeerAuthResult,
+  PeerAuthExchange,
+  PeerAuthProgress,
+  PeerAuthenticator,
+} from '../replication/quorum/peer-auth.ts';
 import {
   QUORUM_AUTH_STATUS,
   QuorumAuthPacketReader,
@@ -48,7 +53,9 @@ export function createQuorumSaslAuth(
     throw new ConfigError('SASL DIGEST-MD5 needs MD5, which this machine refuses');
   const saslOptions = { random, digests, service: QUORUM_SASL_SERVICE };
   return {
-    createOutgoingExchange: callerProves ? () => new InitiatorExchange(new DigestMd5ClientExchange({ ...saslOptions, user, password })) : null,
+    createOutgoingExchange: callerProves
+      ? () => new InitiatorExchange(new DigestMd5ClientExchange({ ...saslOptions, user, password }))
+      : null,
     createIncomingExchange: () =>
       new AcceptorExchange(new DigestMd5ServerExchange({ ...saslOptions, users }), isRequired, (reason) => {
         logger.log(

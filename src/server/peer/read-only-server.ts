@@ -5,8 +5,8 @@
 
 import type { CancelTimer, Clock } from '../../core/base/clock.ts';
 import type { Logger } from '../../core/base/logger.ts';
-import { LearnerSessionTracker } from '../processors/learner-sessions.ts';
-import { LocalSessionTracker } from '../processors/local-sessions.ts';
+import { LearnerSessionTracker } from '../processors/learner-session-tracker.ts';
+import { LocalSessionTracker } from '../processors/local-session-tracker.ts';
 import { computeFirstSessionId } from '../processors/session-tracker.ts';
 import { ReadOnlyRole } from '../roles/read-only-role.ts';
 import { ZooKeeperServer, type ZooKeeperServerDeps } from '../zookeeper-server.ts';

@@ -7,7 +7,7 @@ import type { ServerEnvironment } from '../environment.ts';
 import type { QuorumNetwork } from './quorum-network.ts';
 import type { PeerAuthenticator } from '../replication/quorum/peer-auth.ts';
 import { withQuorumAuthentication } from './authenticated-network.ts';
-import { createQuorumSaslAuth } from './sasl-peers.ts';
+import { createQuorumSaslAuth } from './quorum-sasl-auth.ts';
 
 export interface SecuredQuorumNetwork {
   /** The network for the quorum and observer master ports, on which every connection starts with authentication. */

@@ -4,7 +4,7 @@
  */
 
 import { InvariantError } from '../../core/base/invariant.ts';
-import type { ServerRequest } from './request.ts';
+import type { ServerRequest } from './server-request.ts';
 
 /** A waiting read, or null as a placeholder for a write that has not been committed yet. */
 type QueueEntry = ServerRequest | null;

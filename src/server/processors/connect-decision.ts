@@ -24,7 +24,10 @@ export function decideConnectRequest(request: ConnectRequest, context: ConnectCo
   if (readOnly !== null && request.readOnly !== true)
     return { kind: 'close', reason: 'the client may not read only, and this server is read-only' };
   if (request.lastZxidSeen > context.lastZxid) {
-    return { kind: 'close', reason: `the client has seen zxid ${request.lastZxidSeen}, this server ${context.lastZxid}` };
+    return {
+      kind: 'close',
+      reason: `the client has seen zxid ${request.lastZxidSeen}, this server ${context.lastZxid}`,
+    };
   }
   const timeoutMs = Math.min(Math.max(request.timeoutMs, context.minTimeoutMs), context.maxTimeoutMs);
   if (request.sessionId === 0n) return { kind: 'create', timeoutMs };

@@ -17,7 +17,11 @@ export interface ContainerExpiryRules {
  *
  * @param wallMs The current wall-clock time, which is compared with each znode's mtime.
  */
-export function findExpiredContainersAndTtlNodes(tree: TreeReader, wallMs: number, rules: ContainerExpiryRules): string[] {
+export function findExpiredContainersAndTtlNodes(
+  tree: TreeReader,
+  wallMs: number,
+  rules: ContainerExpiryRules,
+): string[] {
   const out: string[] = [];
   const age = (node: NodeWithData): number => wallMs - Number(node.mtime);
   for (const path of tree.containers()) {

@@ -17,7 +17,7 @@ import { SET_DATA_OPERATION } from '../../core/wire/operations/set-data.ts';
 import type { TreeReader } from '../tree/tree-reader.ts';
 import type { AccessControl } from './auth/access-control.ts';
 import { decodeRequestBody, isSpecialPath, getUncheckedParentPath } from './prepare/prepare-context.ts';
-import type { ServerRequest } from './request.ts';
+import type { ServerRequest } from './server-request.ts';
 
 /**
  * As in Apache's server, only these operations are checked. Their required permissions come from the operation table.
@@ -47,7 +47,8 @@ export function isRejectedByEagerAclCheck({ refusal }: ServerRequest): boolean {
 export function checkAclEagerly(request: ServerRequest, tree: TreeReader, access: AccessControl): ErrorCode | null {
   const required = getRequiredAccess(request);
   if (required === null) return null;
-  if (required.acl !== undefined && access.fixup(required.acl, request.identities) === null) return ErrorCode.InvalidAcl;
+  if (required.acl !== undefined && access.fixup(required.acl, request.identities) === null)
+    return ErrorCode.InvalidAcl;
   const node = tree.node(required.path);
   if (node === undefined || access.allows(node.acl, required.perms, request.identities)) return null;
   return ErrorCode.NoAuth;

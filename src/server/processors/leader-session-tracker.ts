@@ -4,7 +4,7 @@
  */
 
 import { ErrorCode } from '../../core/model/error-code.ts';
-import type { LocalSessionTracker } from './local-sessions.ts';
+import type { LocalSessionTracker } from './local-session-tracker.ts';
 import type { SessionTracker } from './session-tracker.ts';
 import type { SessionValidator, SessionExpiryBucket, ServerSessionStore } from './sessions.ts';
 
@@ -121,6 +121,7 @@ export class LeaderSessionTracker implements ServerSessionStore, SessionValidato
   #rememberClosed(id: bigint): void {
     this.#recentlyClosed.add(id);
     const [oldest] = this.#recentlyClosed;
-    if (this.#recentlyClosed.size > MAX_REMEMBERED_CLOSED_SESSIONS && oldest !== undefined) this.#recentlyClosed.delete(oldest);
+    if (this.#recentlyClosed.size > MAX_REMEMBERED_CLOSED_SESSIONS && oldest !== undefined)
+      this.#recentlyClosed.delete(oldest);
   }
 }

@@ -3,7 +3,7 @@
  * only records which ones were active, for the next ping. The learner expires its own local sessions.
  */
 
-import type { LocalSessionTracker } from './local-sessions.ts';
+import type { LocalSessionTracker } from './local-session-tracker.ts';
 import type { SessionExpiryBucket, ServerSessionStore } from './sessions.ts';
 
 export class LearnerSessionTracker implements ServerSessionStore {

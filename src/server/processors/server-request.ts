@@ -3,7 +3,7 @@
 import type { Id } from '../../core/model/acl.ts';
 import type { ErrorCode } from '../../core/model/error-code.ts';
 import { OpCode, OPERATIONS_BY_CODE } from '../../core/wire/operations.ts';
-import type { ConnectionKey } from '../watches/watch-managers.ts';
+import type { ConnectionKey } from '../watches/server-watches.ts';
 
 export { OpCode };
 

@@ -152,7 +152,9 @@ export class ServerStats {
   readonly restores = new AvgMinMaxCounter();
   readonly replySizes = new ReplySizeStats();
   readonly #counters = new Map<ServerCounterName, number>(SERVER_COUNTER_NAMES.map((name) => [name, 0]));
-  readonly #summaries = new Map<ServerSummaryName, AvgMinMaxCounter>(SERVER_SUMMARY_NAMES.map((name) => [name, new AvgMinMaxCounter()]));
+  readonly #summaries = new Map<ServerSummaryName, AvgMinMaxCounter>(
+    SERVER_SUMMARY_NAMES.map((name) => [name, new AvgMinMaxCounter()]),
+  );
   readonly #keepMetricsOnReset: boolean;
 
   /** @param keepMetricsOnReset Whether `reset` preserves counters and distributions, as Prometheus requires. */

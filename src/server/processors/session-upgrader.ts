@@ -12,7 +12,7 @@ import { MultiRequest } from '../../core/wire/operations/multi.ts';
 import { isCreateMode, isEphemeralMode } from '../../core/model/create-mode.ts';
 import { ErrorCode } from '../../core/model/error-code.ts';
 import { WireError } from '../../core/model/errors.ts';
-import { OpCode, type ServerRequest } from './request.ts';
+import { OpCode, type ServerRequest } from './server-request.ts';
 import type { ServerSessionStore } from './sessions.ts';
 
 export class LocalSessionUpgrader {
@@ -30,7 +30,8 @@ export class LocalSessionUpgrader {
     if (request.refusal !== undefined) return [request];
     const { local } = this.#sessions;
     if (local === null || !local.has(request.sessionId)) return [request];
-    if (request.type === OpCode.createSession || request.type === OpCode.closeSession) return [{ ...request, local: true }];
+    if (request.type === OpCode.createSession || request.type === OpCode.closeSession)
+      return [{ ...request, local: true }];
     return wantsEphemeral(request) ? this.#withUpgrade(request) : [request];
   }
 

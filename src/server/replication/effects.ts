@@ -33,7 +33,12 @@ export type LeaderEvent =
   /** A learner has reported activity on these sessions. */
   | { readonly kind: 'touched'; readonly sessions: readonly { readonly id: bigint; readonly timeoutMs: number }[] }
   /** A learner asks whether a session is alive. The host must respond with a `revalidated` input. */
-  | { readonly kind: 'revalidate'; readonly link: LearnerLinkId; readonly sessionId: bigint; readonly timeoutMs: number }
+  | {
+      readonly kind: 'revalidate';
+      readonly link: LearnerLinkId;
+      readonly sessionId: bigint;
+      readonly timeoutMs: number;
+    }
   /** A reconfiguration has been committed. */
   | { readonly kind: 'activate'; readonly txn: Transaction; readonly designatedLeader: bigint }
   /** The oldest `count` sync requests from this server's own clients can now be answered. */

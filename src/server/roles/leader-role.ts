@@ -3,10 +3,16 @@
  * here and then proposed. Commits are matched to the local requests that are waiting for them.
  */
 
-import { NO_ROLE_EFFECTS, type CommittedWrite, type RoleEffects, type ServerRole, type RoleInput } from './role.ts';
+import {
+  NO_ROLE_EFFECTS,
+  type CommittedWrite,
+  type RoleEffects,
+  type ServerRole,
+  type RoleInput,
+} from './server-role.ts';
 import { CommitProcessor } from '../processors/commit-processor.ts';
 import type { PrepRequestProcessor } from '../processors/prepare/prep-request-processor.ts';
-import { needsCommit, OpCode, type ServerRequest } from '../processors/request.ts';
+import { needsCommit, OpCode, type ServerRequest } from '../processors/server-request.ts';
 import type { Transaction } from '../txn/transaction.ts';
 
 export class LeaderRole implements ServerRole {

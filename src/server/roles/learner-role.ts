@@ -4,9 +4,15 @@
  * waiting for them.
  */
 
-import { NO_ROLE_EFFECTS, type CommittedWrite, type RoleEffects, type ServerRole, type RoleInput } from './role.ts';
+import {
+  NO_ROLE_EFFECTS,
+  type CommittedWrite,
+  type RoleEffects,
+  type ServerRole,
+  type RoleInput,
+} from './server-role.ts';
 import { CommitProcessor } from '../processors/commit-processor.ts';
-import { needsCommit, OpCode, type ServerRequest } from '../processors/request.ts';
+import { needsCommit, OpCode, type ServerRequest } from '../processors/server-request.ts';
 import type { Transaction } from '../txn/transaction.ts';
 
 export class LearnerRole implements ServerRole {

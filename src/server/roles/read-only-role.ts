@@ -4,8 +4,8 @@
  */
 
 import { ErrorCode } from '../../core/model/error-code.ts';
-import { NO_ROLE_EFFECTS, type RoleEffects, type ServerRole, type RoleInput } from './role.ts';
-import { isWriteOpcode, OpCode } from '../processors/request.ts';
+import { NO_ROLE_EFFECTS, type RoleEffects, type ServerRole, type RoleInput } from './server-role.ts';
+import { isWriteOpcode, OpCode } from '../processors/server-request.ts';
 
 /** These operations need no transaction here, because all sessions are local. */
 const SESSION_OPS: ReadonlySet<number> = new Set([OpCode.createSession, OpCode.closeSession]);

@@ -3,7 +3,7 @@
  * answer.
  */
 
-import type { ServerRequest } from '../processors/request.ts';
+import type { ServerRequest } from '../processors/server-request.ts';
 import type { Transaction } from '../txn/transaction.ts';
 
 /** A committed transaction that is ready to be applied. */

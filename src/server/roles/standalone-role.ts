@@ -3,10 +3,16 @@
  * and then answered. A read may overtake pending writes, except those of its own session.
  */
 
-import { NO_ROLE_EFFECTS, type CommittedWrite, type RoleEffects, type ServerRole, type RoleInput } from './role.ts';
+import {
+  NO_ROLE_EFFECTS,
+  type CommittedWrite,
+  type RoleEffects,
+  type ServerRole,
+  type RoleInput,
+} from './server-role.ts';
 import { CommitProcessor } from '../processors/commit-processor.ts';
 import type { PrepRequestProcessor } from '../processors/prepare/prep-request-processor.ts';
-import { isWriteOpcode, type ServerRequest } from '../processors/request.ts';
+import { isWriteOpcode, type ServerRequest } from '../processors/server-request.ts';
 import type { Transaction } from '../txn/transaction.ts';
 
 interface InFlight {

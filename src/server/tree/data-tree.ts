@@ -7,10 +7,17 @@ import { invariant } from '../../core/base/invariant.ts';
 import { CONTAINER_EPHEMERAL_OWNER, encodeTtlOwner } from '../../core/model/create-mode.ts';
 import { ErrorCode } from '../../core/model/error-code.ts';
 import type { Stat } from '../../core/model/stat.ts';
-import { CONFIG_NODE_PATH } from '../../core/model/zpath.ts';
+import { CONFIG_NODE_PATH } from '../../core/model/znode-path.ts';
 import type { Transaction, TxnBody, TxnHeader } from '../txn/transaction.ts';
-import type { AppliedTxn, TxnApplyResult, NodeSummary, NodeWithData, NodeForReply, MutableTree } from './tree-reader.ts';
-import type { TreeChange } from './changes.ts';
+import type {
+  AppliedTxn,
+  TxnApplyResult,
+  NodeSummary,
+  NodeWithData,
+  NodeForReply,
+  MutableTree,
+} from './tree-reader.ts';
+import type { TreeChange } from './tree-change.ts';
 import { NodeField, NO_NODE, ROOT_NODE, type NodeRecordId } from './node-records.ts';
 import { TreeState, type TreeChangeContext } from './tree-state.ts';
 
@@ -244,7 +251,13 @@ export class DataTree implements MutableTree {
     return { type: body.type, err: 0, path, stat: this.#stat(id) };
   }
 
-  #toUpdateResult(type: 5 | 16 | 7, path: string, id: number, data: Uint8Array | null, context: TreeChangeContext): TxnApplyResult {
+  #toUpdateResult(
+    type: 5 | 16 | 7,
+    path: string,
+    id: number,
+    data: Uint8Array | null,
+    context: TreeChangeContext,
+  ): TxnApplyResult {
     if (id < 0) return { type: -1, err: id };
     if (context.changes === null) return REPLAY_RESULT;
     return { type, err: 0, path, stat: this.#stat(id), data };

@@ -6,7 +6,7 @@
 
 import { crc32 } from '../../core/base/checksum.ts';
 import { invariant } from '../../core/base/invariant.ts';
-import { decodeUtf8 } from '../../core/base/text.ts';
+import { decodeUtf8 } from '../../core/base/utf8.ts';
 import { JuteWriter } from '../../core/wire/jute/jute-writer.ts';
 import { ByteHeap } from './byte-heap.ts';
 import { ChildrenCache } from './children-cache.ts';

@@ -1,6 +1,6 @@
 /** Holds a UTF-8 path in a reusable buffer, so that looking up a znode allocates nothing. */
 
-import { encodeUtf8 } from '../../core/base/text.ts';
+import { encodeUtf8 } from '../../core/base/utf8.ts';
 
 const SLASH = 0x2f;
 const INITIAL_BYTES = 256;

@@ -1,6 +1,6 @@
 /** Finds the quota that a znode counts toward (Apache's PathTrie). */
 
-import { parentPath } from '../../core/model/zpath.ts';
+import { parentPath } from '../../core/model/znode-path.ts';
 
 /** The set of paths that have a quota limits znode. */
 export class QuotaPaths {

@@ -5,7 +5,14 @@
  */
 
 import { NO_NODE, type NodeRecordId, type NodeRecords } from './node-records.ts';
-import { parseQuotaStatsPath, parseQuotaLimitsPath, adjustQuotaStats, QUOTA_ROOT, encodeQuotaStats, getQuotaStatsPath } from '../../core/model/quota-nodes.ts';
+import {
+  parseQuotaStatsPath,
+  parseQuotaLimitsPath,
+  adjustQuotaStats,
+  QUOTA_ROOT,
+  encodeQuotaStats,
+  getQuotaStatsPath,
+} from '../../core/model/quota-nodes.ts';
 import { QuotaPaths } from './quota-paths.ts';
 
 export interface QuotaNodeSource {

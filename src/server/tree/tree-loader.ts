@@ -70,8 +70,10 @@ export class TreeLoader {
     const { path, store } = this.#state;
     const slash = path.lastSlash();
     const parent = slash < 0 || !this.#hasRoot ? NO_NODE : this.#state.locate(slash);
-    if (parent === NO_NODE || slash === path.length - 1) throw new WireError('a node whose parent did not come before it');
-    if (store.find(parent, path.bytes, slash + 1, path.length) !== NO_NODE) throw new WireError('a node that comes twice');
+    if (parent === NO_NODE || slash === path.length - 1)
+      throw new WireError('a node whose parent did not come before it');
+    if (store.find(parent, path.bytes, slash + 1, path.length) !== NO_NODE)
+      throw new WireError('a node that comes twice');
     return store.add(parent, path.bytes, slash + 1, path.length);
   }
 }

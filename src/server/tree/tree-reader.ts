@@ -3,7 +3,7 @@
 import type { Acl } from '../../core/model/acl.ts';
 import type { Stat } from '../../core/model/stat.ts';
 import type { Transaction } from '../txn/transaction.ts';
-import type { TreeChange } from './changes.ts';
+import type { TreeChange } from './tree-change.ts';
 
 /** The stored fields of a znode: its StatPersisted and its ACL (DataNode). */
 export interface PersistedNodeFields {

@@ -7,7 +7,7 @@
 import { invariant } from '../../core/base/invariant.ts';
 import type { SnapshotAcl, SnapshotNode } from '../txn/snapshot-content.ts';
 import { NodeField, NO_NODE, ROOT_NODE, type NodeRecordId } from './node-records.ts';
-import { Utf8PathBuffer } from './path-bytes.ts';
+import { Utf8PathBuffer } from './path-buffer.ts';
 import type { TreeState } from './tree-state.ts';
 
 interface Level {

@@ -7,14 +7,14 @@
 import { crc32 } from '../../core/base/checksum.ts';
 import { READ_ACL, type Acl } from '../../core/model/acl.ts';
 import { ErrorCode } from '../../core/model/error-code.ts';
-import { CONFIG_NODE_PATH } from '../../core/model/zpath.ts';
+import { CONFIG_NODE_PATH } from '../../core/model/znode-path.ts';
 import { AclCache, OPEN_ACL_SLOT } from './acl-cache.ts';
-import type { TreeChange } from './changes.ts';
+import type { TreeChange } from './tree-change.ts';
 import { TreeDigestSum } from './digest-sum.ts';
 import { NodeField, NodeRecords, NO_NODE, ROOT_NODE, type NodeRecordId } from './node-records.ts';
 import { EphemeralOwnerIndex } from './owner-index.ts';
-import { Utf8PathBuffer } from './path-bytes.ts';
-import { QuotaTracker } from './quota-keeper.ts';
+import { Utf8PathBuffer } from './path-buffer.ts';
+import { QuotaTracker } from './quota-tracker.ts';
 
 export interface TreeStateOptions {
   readonly extendedTypes: boolean;
@@ -255,7 +255,13 @@ export class TreeState {
   }
 
   /** Inserts the znode whose path is in `this.path` under the given parent. */
-  #insertNode(parent: NodeRecordId, slash: number, slot: number, creation: NodeCreation, context: TreeChangeContext): NodeRecordId {
+  #insertNode(
+    parent: NodeRecordId,
+    slash: number,
+    slot: number,
+    creation: NodeCreation,
+    context: TreeChangeContext,
+  ): NodeRecordId {
     const store = this.#store;
     const id = store.add(parent, this.path.bytes, slash + 1, this.path.length);
     // mzxid, pzxid and mtime default to these values.
@@ -296,7 +302,13 @@ export class TreeState {
     if (before !== UNDIGESTED) this.digest.replace(before, this.#store.digest(id));
   }
 
-  #recordChange(context: TreeChangeContext, kind: TreeChange['kind'], path: string, acl: readonly Acl[], parent: NodeRecordId): void {
+  #recordChange(
+    context: TreeChangeContext,
+    kind: TreeChange['kind'],
+    path: string,
+    acl: readonly Acl[],
+    parent: NodeRecordId,
+  ): void {
     context.changes?.push({ kind, path, zxid: context.zxid, acl, parentAcl: this.acl(parent) });
   }
 }

@@ -229,6 +229,7 @@ function readCreate(reader: JuteReader, type: 1 | 15 | 19 | 21): TxnPart {
 function readClosedPaths(bytes: Uint8Array, reader: JuteReader): readonly string[] | null {
   if (reader.remaining === 0) return null;
   // The digest version (2) looks like a list length, but 8 bytes could hold only two empty paths, so this is a digest.
-  const digestOnly = reader.remaining === DIGEST_BYTES && new JuteReader(bytes, reader.offset).int() === TREE_DIGEST_VERSION;
+  const digestOnly =
+    reader.remaining === DIGEST_BYTES && new JuteReader(bytes, reader.offset).int() === TREE_DIGEST_VERSION;
   return digestOnly ? null : pathList.read(reader);
 }

@@ -5,7 +5,7 @@
 
 import type { Acl } from '../../core/model/acl.ts';
 import { EventType, WatcherType } from '../../core/model/watch.ts';
-import type { TreeChange } from '../tree/changes.ts';
+import type { TreeChange } from '../tree/tree-change.ts';
 import { WatcherMode, WatchManager, type ConnectionKey } from './watch-manager.ts';
 
 export type { ConnectionKey };
@@ -152,7 +152,12 @@ export class ServerWatchRegistry {
    *
    * @param relativeZxid the last transaction the client knows of
    */
-  setWatches(connection: ConnectionKey, relativeZxid: bigint, lists: SetWatchesLists, nodes: NodeStatSource): WatchNotification[] {
+  setWatches(
+    connection: ConnectionKey,
+    relativeZxid: bigint,
+    lists: SetWatchesLists,
+    nodes: NodeStatSource,
+  ): WatchNotification[] {
     const out: WatchNotification[] = [];
     const emit = (type: EventType, path: string, acl: readonly Acl[] | null): void => {
       out.push({ connection, type, path, zxid: NO_ZXID, acl });

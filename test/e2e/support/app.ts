@@ -9,7 +9,7 @@ import { createWebSocketLink } from '../../../src/app/view/api/websocket-link.ts
 import { canListen, freePort } from '../../support/ports.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
 import { logInToWebHost, createWebSocketLinkOptions } from '../../support/web-page.ts';
-import { parsePrintedUrl, spawnCli } from '../hosts-support.ts';
+import { parsePrintedUrl, spawnCli } from '../cli-process.ts';
 
 export interface WebAppProcess {
   /** The URL that opens the app in any browser. It includes the login token. */

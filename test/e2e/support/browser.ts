@@ -73,7 +73,11 @@ export interface AppPage {
 
 /** Starts a separate browser for a test that manages contexts itself. The caller closes it. */
 export function launchBrowser(): Promise<Browser> {
-  return chromium.launch({ executablePath: requirePrerequisites('chromium').chromium.executable, args: CHROMIUM_ARGS, env: ENV });
+  return chromium.launch({
+    executablePath: requirePrerequisites('chromium').chromium.executable,
+    args: CHROMIUM_ARGS,
+    env: ENV,
+  });
 }
 
 let sharedBrowser: Browser | undefined;

@@ -82,7 +82,8 @@ export function getChildrenPlaceholderRow(page: Page, path: string): Locator {
 
 export async function expandTreeRow(page: Page, path: string): Promise<void> {
   await getTreeRow(page, path).click();
-  if ((await getTreeRow(page, path).getAttribute('aria-expanded')) !== 'true') await getTreeWidget(page).press('ArrowRight');
+  if ((await getTreeRow(page, path).getAttribute('aria-expanded')) !== 'true')
+    await getTreeWidget(page).press('ArrowRight');
   await page.locator(`[data-key="${path}"][aria-expanded="true"]`).waitFor();
 }
 
@@ -131,7 +132,12 @@ export async function readEditorText(page: Page, path: string): Promise<string> 
     .join('\n');
 }
 
-export async function waitForEditorText(page: Page, path: string, text: string | RegExp, timeout?: number): Promise<void> {
+export async function waitForEditorText(
+  page: Page,
+  path: string,
+  text: string | RegExp,
+  timeout?: number,
+): Promise<void> {
   const field = getNodeView(page, path).getByRole('textbox', { name: `Data of ${path}` });
   await eventually(async () => {
     // A znode with children and no value opens on its Children tab.
@@ -169,7 +175,8 @@ export async function saveNodeValue(page: Page, path: string): Promise<void> {
 }
 
 /** Locates the "Edited" label, which marks unsaved changes. */
-export const getEditedBadge = (page: Page, path: string): Locator => getNodeView(page, path).getByText('Edited', { exact: true });
+export const getEditedBadge = (page: Page, path: string): Locator =>
+  getNodeView(page, path).getByText('Edited', { exact: true });
 
 export const getToast = (page: Page, text: string): Locator =>
   page.getByRole('list', { name: 'Notifications' }).getByText(text);
@@ -179,7 +186,8 @@ export const getToast = (page: Page, text: string): Locator =>
 /** Opens one of the panels at the bottom of the window, and returns its locator. */
 export async function openBottomPanel(page: Page, name: 'Feed' | 'Cluster' | 'Requests'): Promise<Locator> {
   const panelRegion = page.getByRole('region', { name: 'Panel' });
-  if (!(await panelRegion.isVisible())) await getStatusLine(page).getByRole('button', { name: 'Show or hide the panel' }).click();
+  if (!(await panelRegion.isVisible()))
+    await getStatusLine(page).getByRole('button', { name: 'Show or hide the panel' }).click();
   await panelRegion.getByRole('tab', { name }).click();
   return panelRegion;
 }

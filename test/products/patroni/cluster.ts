@@ -113,7 +113,9 @@ export class PatroniCluster {
 
   /** Runs SQL on one member, or by default on whichever member accepts writes. */
   async sql(statement: string, name?: PatroniMemberName, timeoutMs = 60_000): Promise<string> {
-    const ports = (name === undefined ? PATRONI_MEMBERS : [name]).map((each) => this.#ports[PATRONI_MEMBERS.indexOf(each)]);
+    const ports = (name === undefined ? PATRONI_MEMBERS : [name]).map(
+      (each) => this.#ports[PATRONI_MEMBERS.indexOf(each)],
+    );
     const hosts = ports.map((port) => `127.0.0.1:${port}`).join(',');
     const url = `postgresql://postgres@${hosts}/postgres?target_session_attrs=${name ? 'any' : 'read-write'}`;
     const options = { ...this.#options, timeout: timeoutMs };

@@ -18,7 +18,8 @@ export async function waitForNoFindings(recorder: ProductRecorder): Promise<void
   });
 }
 
-export const listSuggestedCommands = ({ steps }: LensFinding): string[] => steps.flatMap(({ command }) => command ?? []);
+export const listSuggestedCommands = ({ steps }: LensFinding): string[] =>
+  steps.flatMap(({ command }) => command ?? []);
 
 /** Waits until a finding suggests a command that contains `text`, and returns that command. */
 export function waitForSuggestedCommand(recorder: ProductRecorder, code: string, text = ''): Promise<string> {

@@ -4,7 +4,7 @@ import type { LensFinding, LensReport } from '../../../src/features/lenses/contr
 import type { ZooKeeper } from '../../../src/hosts/library/client.ts';
 import type { Lens } from '../../../src/features/lenses/core/kit/lens.ts';
 import { LENS_READ_BUDGETS, LensReader, type LensSource } from '../../../src/features/lenses/core/kit/reader.ts';
-import { readLensReport } from '../../../src/features/lenses/core/read.ts';
+import { readLensReport } from '../../../src/features/lenses/core/read-report.ts';
 import { createCancelSource } from '../../../src/core/tasks/cancel.ts';
 
 export interface ReadLensOptions {

@@ -7,9 +7,9 @@ import type { LensReport } from '../../../src/features/lenses/contract.ts';
 import { connect, type ZooKeeper } from '../../../src/hosts/library/client.ts';
 import { BUILT_IN_LENSES } from '../../../src/features/lenses/core/built-in.ts';
 import { LENS_READ_BUDGETS, LensReader, type LensSource } from '../../../src/features/lenses/core/kit/reader.ts';
-import { readLensReport } from '../../../src/features/lenses/core/read.ts';
+import { readLensReport } from '../../../src/features/lenses/core/read-report.ts';
 import { isKeeperError } from '../../../src/core/model/errors.ts';
-import { joinPath } from '../../../src/core/model/zpath.ts';
+import { joinPath } from '../../../src/core/model/znode-path.ts';
 import { createCancelSource } from '../../../src/core/tasks/cancel.ts';
 import { listProblems } from '../../support/products/problems.ts';
 import {
@@ -18,7 +18,7 @@ import {
   toTreeFixture,
   type RecordedZnode,
   type RecordingHeader,
-} from '../../support/products/scene.ts';
+} from '../../support/products/tree-fixture.ts';
 
 const POLL_INTERVAL_MS = 500;
 

@@ -20,7 +20,8 @@ function runObservedElection(seed: number) {
     seed,
     witness: (sid) => ({
       event: (event) => void events.push({ ...event, server: Number(sid), at: events.length, seq: events.length }),
-      onCandidacy: ({ lastZxid, currentEpoch }) => void candidates.add([sid, currentEpoch, formatHexId(lastZxid)].join()),
+      onCandidacy: ({ lastZxid, currentEpoch }) =>
+        void candidates.add([sid, currentEpoch, formatHexId(lastZxid)].join()),
       onWrite(bytes) {
         // An initial message starts with a negative protocol version, and a notification starts with its length.
         if (bytes[0] !== 0) return;
@@ -81,7 +82,10 @@ test('every vote on the wire has an event, and every vote event names a state th
       ).toEqual([]);
     expect(
       votes.filter(
-        (vote) => !voters.has(vote.server) || !candidates.has(toCandidateKey(vote)) || !candidates.has(toCandidateKey(vote.over ?? vote)),
+        (vote) =>
+          !voters.has(vote.server) ||
+          !candidates.has(toCandidateKey(vote)) ||
+          !candidates.has(toCandidateKey(vote.over ?? vote)),
       ),
       seed,
     ).toEqual([]);

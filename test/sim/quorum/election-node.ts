@@ -5,7 +5,10 @@
  */
 
 import { silentLogger } from '../../../src/core/base/logger.ts';
-import { ElectionStateMachine, type ElectionInput } from '../../../src/server/replication/election/election-peer.ts';
+import {
+  ElectionStateMachine,
+  type ElectionInput,
+} from '../../../src/server/replication/election/election-state-machine.ts';
 import type { ElectionOutcome } from '../../../src/server/replication/election/election-effects.ts';
 import type { LocalHistoryState } from '../../../src/server/replication/election/fast-leader-election.ts';
 import type { ActiveAndPendingConfigs } from '../../../src/server/replication/election/memberships.ts';

@@ -79,7 +79,8 @@ export class ElectionSimulation {
 
   /** Injects faults for a fixed period. After that, all servers must agree on a leader that serves. */
   run(): void {
-    for (const member of this.members) this.scheduler.after(randomIntBelow(this.#random, 2_000), () => this.#start(member));
+    for (const member of this.members)
+      this.scheduler.after(randomIntBelow(this.#random, 2_000), () => this.#start(member));
     this.#planFaults();
     this.scheduler.after(PROPOSE_MS, () => this.#write());
     this.scheduler.run(FAULT_PERIOD_MS);

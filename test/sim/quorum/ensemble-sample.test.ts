@@ -1,7 +1,7 @@
 /** A few seeds of the ensemble simulator for `npm test`. ensemble.test.ts runs many others. */
 
 import { expect, test, vi } from 'vitest';
-import { runSimulator } from './sim-program.ts';
+import { runSimulator } from './run-simulator.ts';
 
 // The number of seeds decides how long a simulation takes. This limit only ends one that hangs.
 vi.setConfig({ testTimeout: 3_600_000 });

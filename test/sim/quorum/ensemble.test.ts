@@ -6,7 +6,7 @@
 import { expect, test } from 'vitest';
 import { pickForSuite } from '../../support/soak.ts';
 import { OLD_MEMBER_PATCHES } from './planted.ts';
-import { runSimulator } from './sim-program.ts';
+import { runSimulator } from './run-simulator.ts';
 
 const defaultSeeds = pickForSuite({ regular: 100, soak: 700 });
 const seeds = process.env['SIM_SEED'] === undefined ? Number(process.env['SIM_SEEDS'] ?? defaultSeeds) : 1;

@@ -43,7 +43,9 @@ async function startEnsemble(seed: number): Promise<{ readonly elapsedMs: number
   const servers = [1n, 2n, 3n].map((sid) => new SimMember(sid, false, config, deps));
   for (const server of servers) {
     // Server 3 starts at about the time when the other two decide.
-    scheduler.after(server.sid === 3n ? 200 + randomIntBelow(random, 250) : randomIntBelow(random, 50), () => server.start());
+    scheduler.after(server.sid === 3n ? 200 + randomIntBelow(random, 250) : randomIntBelow(random, 50), () =>
+      server.start(),
+    );
   }
   const allServe = (): boolean => servers.every(({ mode }) => mode === 'leader' || mode === 'follower');
   while (!allServe() && scheduler.runOne(2 * INIT_LIMIT * TICK_MS)) await yieldToEventLoop();

@@ -144,11 +144,16 @@ export class MiniLeader {
       case 'ackEpoch':
         // If a learner has a more recent state than the leader, the election chose the wrong leader.
         if (message.currentEpoch > this.#disk.currentEpoch && !this.#serving) return this.#end();
-        if (message.currentEpoch === this.#disk.currentEpoch && message.lastZxid > this.#disk.lastZxid && !this.#serving)
+        if (
+          message.currentEpoch === this.#disk.currentEpoch &&
+          message.lastZxid > this.#disk.lastZxid &&
+          !this.#serving
+        )
           return this.#end();
         learner.step = 'agreed';
         if (this.#serving) this.#sync(learner);
-        else if (this.#hasQuorumAtStep('agreed')) for (const one of this.#learners) if (one.step === 'agreed') this.#sync(one);
+        else if (this.#hasQuorumAtStep('agreed'))
+          for (const one of this.#learners) if (one.step === 'agreed') this.#sync(one);
         return;
       case 'synced':
         learner.step = 'synced';
@@ -233,7 +238,14 @@ export class MiniLearner {
   #isEnded = false;
   #serving = false;
 
-  constructor(scheduler: SimScheduler, network: SimNetwork, sid: bigint, leader: bigint, disk: MiniZabDisk, events: MiniZabEvents) {
+  constructor(
+    scheduler: SimScheduler,
+    network: SimNetwork,
+    sid: bigint,
+    leader: bigint,
+    disk: MiniZabDisk,
+    events: MiniZabEvents,
+  ) {
     this.#scheduler = scheduler;
     this.#network = network;
     this.#sid = sid;

@@ -5,7 +5,7 @@
 
 import { expect, test } from 'vitest';
 import { PLANTED_BUGS } from './planted.ts';
-import { runSimulator } from './sim-program.ts';
+import { runSimulator } from './run-simulator.ts';
 
 test.each(PLANTED_BUGS.map((planted) => [planted.name, planted] as const))(
   '%s',

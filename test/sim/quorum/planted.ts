@@ -19,17 +19,16 @@ export interface PlantedBug {
   readonly firstSeed?: number;
 }
 
-
 /** These patches are not a bug. They let one server act as an older release than the others. */
 export const OLD_MEMBER_PATCHES: readonly SourcePatch[] = [
   {
-    file: 'src/server/replication/quorum/agreed.ts',
+    file: 'src/server/replication/quorum/lenient-membership.ts',
     find: "import { ConfigError } from '../../config/config-error.ts';",
     replace:
       "import { ConfigError } from '../../config/config-error.ts';\nimport { refuseForOld } from '../../../../test/sim/quorum/ensemble/old-member.ts';",
   },
   {
-    file: 'src/server/replication/quorum/agreed.ts',
+    file: 'src/server/replication/quorum/lenient-membership.ts',
     find: '() => parseMembershipText(text, ALL_ALLOWED)',
     replace: '() => (refuseForOld(text), parseMembershipText(text, ALL_ALLOWED))',
   },
@@ -46,7 +45,11 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
         find: 'if (isMoreRecent(end, this.#own)) return false;',
         replace: '',
       },
-      { file: 'src/server/replication/election/vote.ts', find: 'if (a.zxid !== b.zxid) return a.zxid > b.zxid;', replace: '' },
+      {
+        file: 'src/server/replication/election/vote.ts',
+        find: 'if (a.zxid !== b.zxid) return a.zxid > b.zxid;',
+        replace: '',
+      },
     ],
     finds: /without the committed|is lost|not part of the history|began at/,
     seeds: 150,
@@ -202,7 +205,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     name: 'a client that has seen more is let in',
     changes: [
       {
-        file: 'src/server/processors/attach.ts',
+        file: 'src/server/processors/connect-decision.ts',
         find: 'request.lastZxidSeen > facts.lastZxid',
         replace: 'request.lastZxidSeen < 0n',
       },
@@ -242,7 +245,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     name: 'a read-only server lets in whoever may not read only',
     changes: [
       {
-        file: 'src/server/processors/attach.ts',
+        file: 'src/server/processors/connect-decision.ts',
         find: 'readOnly !== null && request.readOnly !== true',
         replace: 'readOnly !== null && request.lastZxidSeen < 0n',
       },
@@ -262,7 +265,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     name: 'a learner waits for more than the rest of a tree',
     changes: [
       {
-        file: 'src/server/log/snapshot-feed.ts',
+        file: 'src/server/log/snapshot-stream-reader.ts',
         find: 'this.#atLeast(this.#missing)',
         replace: 'this.#atLeast(unread.length + 1)',
       },

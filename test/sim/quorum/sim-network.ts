@@ -175,7 +175,9 @@ export class SimNetwork {
   /** Splits a write into chunks, because one TCP write can arrive as several reads. */
   #splitIntoChunks(bytes: Uint8Array): Uint8Array[] {
     const first =
-      bytes.length > 1 && randomIntBelow(this.#chunkRandom, SPLIT_ONE_IN) === 0 ? 1 + randomIntBelow(this.#chunkRandom, bytes.length - 1) : bytes.length;
+      bytes.length > 1 && randomIntBelow(this.#chunkRandom, SPLIT_ONE_IN) === 0
+        ? 1 + randomIntBelow(this.#chunkRandom, bytes.length - 1)
+        : bytes.length;
     const pieces: Uint8Array[] = [];
     for (const part of [bytes.subarray(0, first), bytes.subarray(first)]) {
       for (let at = 0; at < part.length; at += MAX_CHUNK_BYTES) pieces.push(part.subarray(at, at + MAX_CHUNK_BYTES));

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { randomIntBelow, createSeededRandom, type Random } from '../../../src/core/base/random.ts';
 import { parseAcl, type Acl } from '../../../src/core/model/acl.ts';
-import { joinPath } from '../../../src/core/model/zpath.ts';
+import { joinPath } from '../../../src/core/model/znode-path.ts';
 import type { TreeState } from './world.ts';
 
 const digestOf = (user: string): string =>
@@ -13,7 +13,12 @@ export const BOB_DIGEST_ID = digestOf('bob');
 export const OPEN_ACL_TEXT = 'world:anyone:cdrwa';
 
 /** ACLs that give the app every permission. */
-const PERMISSIVE_ACLS = [OPEN_ACL_TEXT, OPEN_ACL_TEXT, `${ALICE_DIGEST_ID}:cdrwa,${BOB_DIGEST_ID}:cdrwa`, `${ALICE_DIGEST_ID}:cdrwa,world:anyone:cdrw`];
+const PERMISSIVE_ACLS = [
+  OPEN_ACL_TEXT,
+  OPEN_ACL_TEXT,
+  `${ALICE_DIGEST_ID}:cdrwa,${BOB_DIGEST_ID}:cdrwa`,
+  `${ALICE_DIGEST_ID}:cdrwa,world:anyone:cdrw`,
+];
 /** For the app, these ACLs make a znode masked, unreadable, readable only with ADMIN, and read-only, in that order. */
 const RESTRICTIVE_ACLS = [
   `world:anyone:cdrw,${BOB_DIGEST_ID}:a`,

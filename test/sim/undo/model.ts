@@ -3,7 +3,7 @@
  * it derives what an operation did, and what its undo may do, from the log of the simulated network.
  */
 
-import { isInSubtree, parentPath } from '../../../src/core/model/zpath.ts';
+import { isInSubtree, parentPath } from '../../../src/core/model/znode-path.ts';
 import { ALICE_DIGEST_ID, OPEN_ACL_TEXT } from './choices.ts';
 import type { ExpectedZnodes } from './operations.ts';
 import type { ZnodeChange, TreeState, ZnodeState } from './world.ts';
@@ -95,7 +95,10 @@ export class UndoModel {
       const originals = effect.deleted === undefined ? lostDeletes.map((each) => each.before) : [effect.deleted];
       const original = originals[0];
       check(original !== undefined && !original.ephemeral, `${problem}, which the operation did not delete`);
-      check(effect.deleted === undefined || hasSameContent(after, original), `${problem}, not ${formatZnode(original)}`);
+      check(
+        effect.deleted === undefined || hasSameContent(after, original),
+        `${problem}, not ${formatZnode(original)}`,
+      );
       this.#origins.set(`${after.czxid} ${path}`, this.#identify(path, original) as bigint);
     } else if (before !== undefined && after === undefined) {
       const isOwn = this.#identify(path, before) === this.#identify(path, effect.created);

@@ -4,13 +4,16 @@
  */
 
 import type { TransferJobSpec } from '../../../src/app/contract/jobs.ts';
-import { isInSubtree, joinPath, parentPath } from '../../../src/core/model/zpath.ts';
-import { toBytes } from '../../unit/services/harness.ts';
+import { isInSubtree, joinPath, parentPath } from '../../../src/core/model/znode-path.ts';
+import { toBytes } from '../../unit/app/service/service-harness.ts';
 import { ALICE_DIGEST_ID, toAcl, type RandomChoices } from './choices.ts';
 import type { TreeState, UndoSimulation, ZnodeState } from './world.ts';
 
 /** The expected fields of each znode, or null for one that must not exist. */
-export type ExpectedZnodes = readonly (readonly [path: string, znode: Partial<Pick<ZnodeState, 'data' | 'acl'>> | null])[];
+export type ExpectedZnodes = readonly (readonly [
+  path: string,
+  znode: Partial<Pick<ZnodeState, 'data' | 'acl'>> | null,
+])[];
 
 export interface WriteOperation {
   readonly title: string;
@@ -24,8 +27,10 @@ export const EXPORT_FILE = '/exports/t.jsonl';
 const JOB_OPTIONS = { ephemerals: false, acl: true };
 
 const expandAuth = (acl: string): string => acl.replace('auth:', ALICE_DIGEST_ID);
-const subtree = (tree: TreeState, root: string): [string, ZnodeState][] => [...tree].filter(([path]) => isInSubtree(path, root));
-const expectDeleted = (tree: TreeState, root: string): ExpectedZnodes => subtree(tree, root).map(([path]) => [path, null]);
+const subtree = (tree: TreeState, root: string): [string, ZnodeState][] =>
+  [...tree].filter(([path]) => isInSubtree(path, root));
+const expectDeleted = (tree: TreeState, root: string): ExpectedZnodes =>
+  subtree(tree, root).map(([path]) => [path, null]);
 const withAcl = (paths: readonly string[], acl: string): ExpectedZnodes =>
   paths.map((path) => [path, { acl: expandAuth(acl) }]);
 const persistentPaths = (tree: TreeState, root: string): string[] =>
@@ -48,7 +53,12 @@ function createConsoleOperation(world: UndoSimulation, title: string, promised: 
   return { title, promised, run };
 }
 
-function createJobOperation(world: UndoSimulation, title: string, promised: ExpectedZnodes, work: TransferJobSpec): WriteOperation {
+function createJobOperation(
+  world: UndoSimulation,
+  title: string,
+  promised: ExpectedZnodes,
+  work: TransferJobSpec,
+): WriteOperation {
   return createUiOperation(`${title} (job)`, promised, async () => {
     const params = { connectionId: world.connectionId, work, previewId: null, nodesPerSecondMax: null };
     const { state, counts } = await world.awaitJob(await world.call('jobs.write', params));
@@ -179,14 +189,19 @@ const JOB_OPERATIONS: Record<string, OperationFactory> = {
     const { connectionId, tree } = world;
     const from = choices.path(tree);
     const path = choices.childPath(tree);
-    return createJobOperation(world, `move ${from} ${path}`, [...expectCopied(tree, from, path), ...expectDeleted(tree, from)], {
-      kind: 'move',
-      from: { kind: 'live', connectionId, path: from },
-      connectionId,
-      path,
-      policy: 'overwrite',
-      ...JOB_OPTIONS,
-    });
+    return createJobOperation(
+      world,
+      `move ${from} ${path}`,
+      [...expectCopied(tree, from, path), ...expectDeleted(tree, from)],
+      {
+        kind: 'move',
+        from: { kind: 'live', connectionId, path: from },
+        connectionId,
+        path,
+        policy: 'overwrite',
+        ...JOB_OPTIONS,
+      },
+    );
   },
   deleteJob(world, choices) {
     const path = choices.path(world.tree);
@@ -221,7 +236,11 @@ const CONSOLE_OPERATIONS: Record<string, OperationFactory> = {
   },
   consoleDelete(world, choices) {
     const path = choices.path(world.tree);
-    return createConsoleOperation(world, `${choices.pick(['delete', 'deleteall'])} ${path}`, expectDeleted(world.tree, path));
+    return createConsoleOperation(
+      world,
+      `${choices.pick(['delete', 'deleteall'])} ${path}`,
+      expectDeleted(world.tree, path),
+    );
   },
   consoleSetAcl(world, choices) {
     const path = choices.path(world.tree);
@@ -249,7 +268,11 @@ const CONSOLE_OPERATIONS: Record<string, OperationFactory> = {
     return createConsoleOperation(world, command, [[first, { data }]]);
   },
   consoleQuota(world, choices) {
-    return createConsoleOperation(world, `${choices.pick(['setquota -n 700', 'delquota'])} ${choices.pick(['/t/a', '/t/b'])}`, []);
+    return createConsoleOperation(
+      world,
+      `${choices.pick(['setquota -n 700', 'delquota'])} ${choices.pick(['/t/a', '/t/b'])}`,
+      [],
+    );
   },
 };
 

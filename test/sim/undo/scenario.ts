@@ -1,10 +1,10 @@
 /** One seeded run: random operations with lost replies and a second client, each followed by its undo. */
 
-import { encodeUtf8 } from '../../../src/core/base/text.ts';
+import { encodeUtf8 } from '../../../src/core/base/utf8.ts';
 import type { HistoryOperation } from '../../../src/app/contract/history.ts';
 import { CreateMode } from '../../../src/core/model/create-mode.ts';
 import { KeeperError } from '../../../src/core/model/errors.ts';
-import { joinPath } from '../../../src/core/model/zpath.ts';
+import { joinPath } from '../../../src/core/model/znode-path.ts';
 import { formatConsoleText, isConsoleTextKey } from '../../../src/features/console/service/texts/texts.ts';
 import { RandomChoices, OPEN_ACL_TEXT, toAcl } from './choices.ts';
 import { formatZnode, UndoModel, type OperationLog } from './model.ts';
@@ -206,7 +206,8 @@ class Scenario {
     if (kind === 'createChild') await this.#asOther(other.create(joinPath(path, choices.pick(['a', 'x'])), data));
     if (kind === 'delete' || kind === 'recreate') await this.#asOther(other.delete(path, -1));
     // The same content under a new czxid is the hardest case to tell from the app's own znode.
-    const { data: former = choices.value(), acl = OPEN_ACL_TEXT } = (choices.chance(50) ? tree.get(path) : undefined) ?? {};
+    const { data: former = choices.value(), acl = OPEN_ACL_TEXT } =
+      (choices.chance(50) ? tree.get(path) : undefined) ?? {};
     if (kind === 'recreate') {
       await this.#asOther(other.create(path, former === null ? null : encodeUtf8(former), { acl: toAcl(acl) }));
     }

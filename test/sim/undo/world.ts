@@ -2,7 +2,7 @@
 
 import { silentLogger } from '../../../src/core/base/logger.ts';
 import { createSeededRandom } from '../../../src/core/base/random.ts';
-import { decodeUtf8, encodeUtf8 } from '../../../src/core/base/text.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../src/core/base/utf8.ts';
 import type { ZooKeeper } from '../../../src/core/client/api.ts';
 import { connectZooKeeper } from '../../../src/core/client/connect-zookeeper.ts';
 import type { ConsoleLine } from '../../../src/features/console/contract.ts';
@@ -10,15 +10,15 @@ import type { CommandName, EventPayload, CommandParams, CommandResult } from '..
 import type { Failure } from '../../../src/app/contract/shapes.ts';
 import type { TransferJob } from '../../../src/app/contract/jobs.ts';
 import { parseZooCfg } from '../../../src/server/config/zoo-cfg.ts';
-import { StandaloneServer } from '../../../src/server/server.ts';
+import { StandaloneServer } from '../../../src/server/standalone-server.ts';
 import { createCallDispatcher, type CallDispatcher } from '../../../src/app/node/dispatcher.ts';
 import { formatAcl } from '../../../src/core/model/acl.ts';
-import { joinPath } from '../../../src/core/model/zpath.ts';
+import { joinPath } from '../../../src/core/model/znode-path.ts';
 import { nodeMessageDigests } from '../../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../../src/platform/runtime/node-gzip.ts';
-import { FakeClock, flushPromises } from '../../unit/client/fake-clock.ts';
-import { createServiceHarness, createProfileDraft } from '../../unit/services/harness.ts';
-import { createMemoryTransferPorts } from '../../unit/services/memory-logs.ts';
+import { FakeClock, flushPromises } from '../../unit/core/client/fake-clock.ts';
+import { createServiceHarness, createProfileDraft } from '../../unit/app/service/service-harness.ts';
+import { createMemoryTransferPorts } from '../../unit/app/service/memory-logs.ts';
 import { SimDisk } from '../sim-disk.ts';
 import { InMemoryNetwork, type WriteAuthor, type InMemoryLink, type WriteRequest } from './network.ts';
 import { createTestServices, type TestPorts } from '../../support/features.ts';

@@ -1,14 +1,14 @@
 /** Runs the health check-up in this process against running servers, without building the app. */
 
-import { decodeUtf8 } from '../../../src/core/base/text.ts';
+import { decodeUtf8 } from '../../../src/core/base/utf8.ts';
 import { parseConnectString } from '../../../src/core/client/connect-string.ts';
 import { connect } from '../../../src/hosts/library/client.ts';
 import { ConnectionLostError } from '../../../src/core/model/errors.ts';
 import { DEFAULT_ALERT_RULES } from '../../../src/features/health/core/rules/rules.ts';
 import { nodeClock } from '../../../src/platform/runtime/node-clock.ts';
-import { pollAllServers, createClusterPollState } from '../../../src/app/service/cluster/cluster-round.ts';
-import { runHealthCheck } from '../../../src/features/health/service/run-checkup.ts';
-import type { ServerQueryContext } from '../../../src/app/service/server-queries/asking.ts';
+import { pollAllServers, createClusterPollState } from '../../../src/app/service/cluster/cluster-poll.ts';
+import { runHealthCheck } from '../../../src/features/health/service/run-health-check.ts';
+import type { ServerQueryContext } from '../../../src/app/service/server-queries/server-queries.ts';
 import { createCancelSource, ignoreZooErrorUnlessCancelled } from '../../../src/core/tasks/cancel.ts';
 import { DEFAULT_JUTE_MAX_BUFFER } from '../../../src/core/wire/framing.ts';
 import { sendFourLetterCommand } from '../raw-client.ts';
@@ -26,7 +26,8 @@ export async function runLiveCheckup(connectString: string): Promise<Record<stri
         throw new ConnectionLostError(String(error).replace('ECONNREFUSED', 'connection refused'), false);
       }),
     askAdmin: unused,
-    config: async () => decodeUtf8((await client.getConfig().catch(ignoreZooErrorUnlessCancelled))?.data ?? new Uint8Array()),
+    config: async () =>
+      decodeUtf8((await client.getConfig().catch(ignoreZooErrorUnlessCancelled))?.data ?? new Uint8Array()),
   };
   const target = {
     name: '',

@@ -32,7 +32,10 @@ for (let day = 1; day <= DAYS; day++) {
     }
     // The month ends with a leader whose disk becomes slow, followed by an election.
     if (remainingMs < 2 * MS_PER_HOUR)
-      Object.assign(servers.at(5), { fsyncMs: (2 * MS_PER_HOUR - remainingMs) / 25_000, latencyMs: (2 * MS_PER_HOUR - remainingMs) / 40_000 });
+      Object.assign(servers.at(5), {
+        fsyncMs: (2 * MS_PER_HOUR - remainingMs) / 25_000,
+        latencyMs: (2 * MS_PER_HOUR - remainingMs) / 40_000,
+      });
     if (remainingMs < MS_PER_HOUR / 2 && servers.leader === 5) servers.elect(2);
     // Only the polling rate of the last day determines the memory use, so that day is polled as often as with the
     // Health view open.

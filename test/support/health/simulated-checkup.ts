@@ -8,10 +8,10 @@ import { deriveCapabilities, type ServerProduct } from '../../../src/core/model/
 import { ErrorCode } from '../../../src/core/model/error-code.ts';
 import { KeeperError } from '../../../src/core/model/errors.ts';
 import { DEFAULT_ALERT_RULES } from '../../../src/features/health/core/rules/rules.ts';
-import { formatHealthCheckReport } from '../../../src/features/health/core/messages/wording.ts';
-import { pollAllServers, createClusterPollState } from '../../../src/app/service/cluster/cluster-round.ts';
-import { runHealthCheck } from '../../../src/features/health/service/run-checkup.ts';
-import type { ServerQueryContext } from '../../../src/app/service/server-queries/asking.ts';
+import { formatHealthCheckReport } from '../../../src/features/health/core/messages/format-findings.ts';
+import { pollAllServers, createClusterPollState } from '../../../src/app/service/cluster/cluster-poll.ts';
+import { runHealthCheck } from '../../../src/features/health/service/run-health-check.ts';
+import type { ServerQueryContext } from '../../../src/app/service/server-queries/server-queries.ts';
 import { createCancelSource } from '../../../src/core/tasks/cancel.ts';
 import { createSimulatedMonitor, type SimulatedServers } from './simulated-servers.ts';
 

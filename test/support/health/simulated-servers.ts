@@ -8,9 +8,9 @@ import { silentLogger } from '../../../src/core/base/logger.ts';
 import type { ZooKeeper } from '../../../src/core/client/api.ts';
 import { ConnectionLostError } from '../../../src/core/model/errors.ts';
 import { DEFAULT_ALERT_RULES } from '../../../src/features/health/core/rules/rules.ts';
-import { pollAllServers, createClusterPollState } from '../../../src/app/service/cluster/cluster-round.ts';
-import { HealthMonitor, type HealthPollResult } from '../../../src/features/health/service/monitor.ts';
-import type { MonitorTarget } from '../../../src/features/health/service/target.ts';
+import { pollAllServers, createClusterPollState } from '../../../src/app/service/cluster/cluster-poll.ts';
+import { HealthMonitor, type HealthPollResult } from '../../../src/features/health/service/health-monitor.ts';
+import type { MonitorTarget } from '../../../src/features/health/service/monitor-target.ts';
 import { createCancelSource } from '../../../src/core/tasks/cancel.ts';
 
 export class SimulatedServer {
@@ -79,7 +79,8 @@ export class SimulatedServers {
     if (state === 'down') throw new ConnectionLostError(`zk-${id}: connection refused`, false);
     if (state === 'timesOut' || state === 'hangs')
       throw new ConnectionLostError(`zk-${id}: no answer`, state === 'hangs');
-    if (this.allowed?.includes(command) === false) return `${command} is not executed because it is not in the whitelist.\n`;
+    if (this.allowed?.includes(command) === false)
+      return `${command} is not executed because it is not in the whitelist.\n`;
     if (state === 'looking') return 'This ZooKeeper instance is not currently serving requests\n';
     if (answers[command] !== undefined) return answers[command];
     switch (command) {
@@ -134,7 +135,11 @@ export class SimulatedServers {
  * Runs the real polling code and health monitor on simulated servers, without a session. Time advances only when `read`
  * is called.
  */
-export function createSimulatedMonitor(servers: SimulatedServers, rules = DEFAULT_ALERT_RULES, startMs = Date.UTC(2026, 0, 1)) {
+export function createSimulatedMonitor(
+  servers: SimulatedServers,
+  rules = DEFAULT_ALERT_RULES,
+  startMs = Date.UTC(2026, 0, 1),
+) {
   let nowMs = 0;
   const timers = new Set<{ readonly atMs: number; readonly fn: () => void }>();
   const clock: Clock = {

@@ -19,7 +19,12 @@ export type RegisterAction =
    * A write. `value` must differ from that of every other write. `expects` is the expected version, or null for any
    * version.
    */
-  | { readonly kind: 'write'; readonly value: string; readonly expects: number | null; readonly outcome: RegisterWriteOutcome }
+  | {
+      readonly kind: 'write';
+      readonly value: string;
+      readonly expects: number | null;
+      readonly outcome: RegisterWriteOutcome;
+    }
   /** A completed read. Reads without a reply are omitted, because they give no information. */
   | { readonly kind: 'read'; readonly saw: RegisterState };
 
@@ -42,7 +47,10 @@ export interface RegisterOperation {
  *
  * @returns Null if an order exists. Otherwise, a message that names the operations that cannot be placed.
  */
-export function findLinearizabilityViolation(initial: RegisterState, operations: readonly RegisterOperation[]): string | null {
+export function findLinearizabilityViolation(
+  initial: RegisterState,
+  operations: readonly RegisterOperation[],
+): string | null {
   return new Linearizer(initial, operations).findViolation();
 }
 
@@ -107,7 +115,8 @@ class Linearizer {
 
   /** Places one candidate. Operations that change nothing go first, because they might no longer fit after a write. */
   #placeCompleted(candidates: readonly RegisterOperation[]): boolean {
-    const isWrite = ({ action }: RegisterOperation): boolean => action.kind === 'write' && action.outcome.kind === 'written';
+    const isWrite = ({ action }: RegisterOperation): boolean =>
+      action.kind === 'write' && action.outcome.kind === 'written';
     for (const operation of [...candidates.filter((each) => !isWrite(each)), ...candidates.filter(isWrite)]) {
       const next = apply(this.#state, operation.action);
       if (next === null) continue;

@@ -20,7 +20,11 @@ export interface CompletedRequest {
 
 /** Returns a message for each violation of the ordering guarantees, or an empty list if there is none. */
 export function findOrderViolations(requests: readonly CompletedRequest[]): string[] {
-  return [...findRealTimeViolations(requests), ...findDuplicateWrites(requests), ...findMonotonicityViolations(requests)];
+  return [
+    ...findRealTimeViolations(requests),
+    ...findDuplicateWrites(requests),
+    ...findMonotonicityViolations(requests),
+  ];
 }
 
 /** Checks that a write or synced read is ordered after every write that was acknowledged before it was sent. */

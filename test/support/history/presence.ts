@@ -21,13 +21,17 @@ export interface ChildListingRecord {
 }
 
 /** @param listings The listings of one reader, in chronological order. */
-export function findEphemeralViolations(ephemerals: readonly EphemeralNodeRecord[], listings: readonly ChildListingRecord[]): string[] {
+export function findEphemeralViolations(
+  ephemerals: readonly EphemeralNodeRecord[],
+  listings: readonly ChildListingRecord[],
+): string[] {
   const violations: string[] = [];
   for (const { name, createdMs, aliveMs } of ephemerals) {
     let was: 'not yet' | 'there' | 'gone' = 'not yet';
     for (const { calledMs, answeredMs, names } of listings) {
       const isListed = names.has(name);
-      if (isListed && was === 'gone') violations.push(`${name} was gone and is there again at ${calledMs.toFixed(1)} ms`);
+      if (isListed && was === 'gone')
+        violations.push(`${name} was gone and is there again at ${calledMs.toFixed(1)} ms`);
       if (!isListed && createdMs < calledMs && answeredMs < aliveMs)
         violations.push(`${name} is not there at ${calledMs.toFixed(1)} ms, and its session lives`);
       if (isListed) was = 'there';

@@ -28,7 +28,8 @@ const formatPairs = (pairs: Record<string, unknown>, separator: string, prefix =
   Object.entries(pairs)
     .map(([key, value]) => `${prefix}${key}${separator}${String(value)}\n`)
     .join('');
-const formatVersion = ({ release }: KeeperMemberState): string => `v${release.version}-stable-${'0123456789'.repeat(4)}`;
+const formatVersion = ({ release }: KeeperMemberState): string =>
+  `v${release.version}-stable-${'0123456789'.repeat(4)}`;
 const countPackets = ({ ownSessions }: KeeperMemberState): number =>
   ownSessions.reduce((sum, each) => sum + each.received, 0);
 const countWatches = ({ ownSessions }: KeeperMemberState): number =>
@@ -132,6 +133,7 @@ const COMMANDS: Readonly<Record<string, (member: KeeperMemberState) => string>> 
 export function answerFourLetterCommand(command: string, member: KeeperMemberState): string {
   const answer = COMMANDS[command];
   if (answer === undefined) return '';
-  if (!member.hasLeader && !COMMANDS_WITHOUT_LEADER.includes(command)) return 'This instance is not currently serving requests';
+  if (!member.hasLeader && !COMMANDS_WITHOUT_LEADER.includes(command))
+    return 'This instance is not currently serving requests';
   return answer(member);
 }

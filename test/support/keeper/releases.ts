@@ -18,7 +18,17 @@ export interface KeeperRelease {
 }
 
 const COMMON_OPERATIONS = [
-  ...[OpCode.create, OpCode.delete, OpCode.exists, OpCode.getData, OpCode.setData, OpCode.getAcl, OpCode.setAcl, OpCode.getChildren, OpCode.getChildren2],
+  ...[
+    OpCode.create,
+    OpCode.delete,
+    OpCode.exists,
+    OpCode.getData,
+    OpCode.setData,
+    OpCode.getAcl,
+    OpCode.setAcl,
+    OpCode.getChildren,
+    OpCode.getChildren2,
+  ],
   ...[OpCode.sync, OpCode.ping, OpCode.check, OpCode.multi, OpCode.multiRead, OpCode.auth, OpCode.closeSession],
 ];
 
@@ -33,7 +43,13 @@ export const KEEPER_RELEASES = {
   new: {
     version: '26.2.4.23',
     flags: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10],
-    operations: new Set([...COMMON_OPERATIONS, OpCode.create2, OpCode.addWatch, OpCode.checkWatches, OpCode.removeWatches]),
+    operations: new Set([
+      ...COMMON_OPERATIONS,
+      OpCode.create2,
+      OpCode.addWatch,
+      OpCode.checkWatches,
+      OpCode.removeWatches,
+    ]),
     hexZxid: true,
     storesRestrictedWorld: true,
   },

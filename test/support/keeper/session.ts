@@ -6,7 +6,7 @@ import { Perms, type Acl, type Id } from '../../../src/core/model/acl.ts';
 import { ErrorCode } from '../../../src/core/model/error-code.ts';
 import { KeeperError } from '../../../src/core/model/errors.ts';
 import { AddWatchMode, EventType, KeeperState, WatcherType } from '../../../src/core/model/watch.ts';
-import { listPathsFromRoot } from '../../../src/core/model/zpath.ts';
+import { listPathsFromRoot } from '../../../src/core/model/znode-path.ts';
 import { encodeFrame, framePart, type FramePart } from '../../../src/core/wire/framing.ts';
 import { JuteReader } from '../../../src/core/wire/jute/jute-reader.ts';
 import { OpCode, OPERATIONS_BY_CODE } from '../../../src/core/wire/operations.ts';
@@ -45,7 +45,15 @@ const KINDS_BY_TYPE: Readonly<Record<number, readonly WatchKind[]>> = {
   [WatcherType.Persistent]: ['persistent'],
   [WatcherType.PersistentRecursive]: ['recursive'],
 };
-const WRITES: readonly number[] = [OpCode.create, OpCode.create2, OpCode.delete, OpCode.setData, OpCode.setAcl, OpCode.check, OpCode.sync];
+const WRITES: readonly number[] = [
+  OpCode.create,
+  OpCode.create2,
+  OpCode.delete,
+  OpCode.setData,
+  OpCode.setAcl,
+  OpCode.check,
+  OpCode.sync,
+];
 const MULTI_END = framePart(MultiHeader, { type: -1, done: true, err: -1 });
 
 export interface KeeperSessionContext {

@@ -5,7 +5,7 @@ import { ErrorCode } from '../../../src/core/model/error-code.ts';
 import { KeeperError } from '../../../src/core/model/errors.ts';
 import type { Stat } from '../../../src/core/model/stat.ts';
 import { EventType } from '../../../src/core/model/watch.ts';
-import { formatSequenceSuffix, isInSubtree, nodeName, parentPath } from '../../../src/core/model/zpath.ts';
+import { formatSequenceSuffix, isInSubtree, nodeName, parentPath } from '../../../src/core/model/znode-path.ts';
 import { encodeKeeperFeatureFlags, type KeeperRelease } from './releases.ts';
 
 export interface KeeperZnode {

@@ -45,7 +45,7 @@ export const MANUAL_EXPECTATIONS: Readonly<Record<string, CommandExpectation | S
   'podman ': { why: 'the tests have no container engine, as the page says' },
   'docker exec zoonavigator': {
     why: 'the tests have no container engine',
-    by: 'test/unit/services/connection-files.test.ts',
+    by: 'test/unit/app/service/connection-files.test.ts',
   },
   'kinit anna': KERBEROS,
   'zooscope du zk1.example.com': KERBEROS,
@@ -91,7 +91,10 @@ export const MANUAL_EXPECTATIONS: Readonly<Record<string, CommandExpectation | S
   'zooscope sh zk1:2181': { plus: '<<< "ls /app"', says: /\[config\]/ },
   'zooscope sh zk1:2181 get': { check: 'cat config.json', says: /^\{"port": 8080\}$/ },
   'zooscope sh zk1:2181 -c': { check: 'zooscope sh zk1 get -s /app/config', says: /8080.*dataVersion = 1/s },
-  'zooscope sh --connection orders-prod': { given: `${IMPORT_CONNECTIONS_COMMAND}; echo create /set-up > setup.zk`, says: /\/set-up/ },
+  'zooscope sh --connection orders-prod': {
+    given: `${IMPORT_CONNECTIONS_COMMAND}; echo create /set-up > setup.zk`,
+    says: /\/set-up/,
+  },
   'zooscope sh zk1:2181 --json ls': { says: /^worker$/m },
   'zooscope find zk1:2181 /config': { says: /^\/config\/db\.properties$/m },
   "zooscope find zk1:2181 / 'size": { says: /"path":"\/large"/ },
@@ -127,7 +130,10 @@ export const MANUAL_EXPECTATIONS: Readonly<Record<string, CommandExpectation | S
   'zooscope log ./data --path': { says: /delete +\/app\/old/ },
   'zooscope log ./data --node': { says: /8080/ },
 
-  'zooscope diff /backup/app.jsonl': { given: `${IMPORT_CONNECTIONS_COMMAND}; ${EXPORT_COMMAND}`, says: /same|equal|no diff/i },
+  'zooscope diff /backup/app.jsonl': {
+    given: `${IMPORT_CONNECTIONS_COMMAND}; ${EXPORT_COMMAND}`,
+    says: /same|equal|no diff/i,
+  },
   'zooscope diff /app /app-new': { exitCode: 1, says: /only in B +\/log/ },
   'zooscope diff zk1': { exitCode: 1 },
   'zooscope copy zk1': {},

@@ -88,7 +88,8 @@ export async function startManualFixtures(): Promise<ManualFixtures> {
       ZOOSCOPE_SASL_PASSWORD: PASSWORD,
       ZOOSCOPE_CERT_PASSWORD: PASSWORD,
     },
-    substitute: (text) => replacements.reduce((swapped, [name, replacement]) => swapped.replace(name, replacement), text),
+    substitute: (text) =>
+      replacements.reduce((swapped, [name, replacement]) => swapped.replace(name, replacement), text),
     async stop() {
       await Promise.all(clients.map((client) => client.close()));
       for (const listener of [chat, events]) listener.close();
@@ -105,8 +106,7 @@ export async function startManualFixtures(): Promise<ManualFixtures> {
  */
 function writeKeys(ca: TestCertificateAuthority): Record<string, string> {
   const server = ca.issue({ subject: '/CN=server', names: 'DNS:localhost,IP:127.0.0.1' });
-  for (const name of ['authority.pem', 'chain.crt', 'members-trust.pem'])
-    ca.file(name, ca.own.certificate);
+  for (const name of ['authority.pem', 'chain.crt', 'members-trust.pem']) ca.file(name, ca.own.certificate);
   for (const name of ['server.pem', 'member.pem']) ca.file(name, server.key + server.certificate);
   ca.file('server.key', server.key);
   ca.file('server.crt', server.certificate);

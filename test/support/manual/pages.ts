@@ -25,7 +25,8 @@ export function readMarkdownTokens<Type extends MarkedToken['type']>(
 }
 
 /** Returns the text of all inline code spans in a page. */
-export const listCodeSpans = (page: string): string[] => readMarkdownTokens(page, 'codespan').map(({ raw }) => raw.slice(1, -1));
+export const listCodeSpans = (page: string): string[] =>
+  readMarkdownTokens(page, 'codespan').map(({ raw }) => raw.slice(1, -1));
 
 /** Returns the inline code spans in the table columns that have this heading. */
 export const listCodeSpansInColumn = (page: string, heading: string): string[] =>
@@ -48,7 +49,8 @@ export const MANUAL_CODE_BLOCKS: readonly ManualCodeBlock[] = MANUAL_PAGES.flatM
 );
 
 /** Returns the text of the first code block in this language. */
-export const findFirstCodeBlock = (language: string): string => MANUAL_CODE_BLOCKS.find((block) => block.language === language)?.text ?? '';
+export const findFirstCodeBlock = (language: string): string =>
+  MANUAL_CODE_BLOCKS.find((block) => block.language === language)?.text ?? '';
 
 export interface DocumentedCommand {
   readonly line: string;

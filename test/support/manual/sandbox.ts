@@ -11,7 +11,7 @@ import { expect, onTestFinished } from 'vitest';
 import { guardProcess, removeTemporaryDirectory, createTemporaryDirectory } from '../process-guard.ts';
 import type { CommandExpectation } from './expected.ts';
 import { findFirstCodeBlock, REPOSITORY_ROOT } from './pages.ts';
-import type { ManualFixtures } from './stand-ins.ts';
+import type { ManualFixtures } from './fixtures.ts';
 
 const COMMAND_TIMEOUT_MS = 120_000;
 

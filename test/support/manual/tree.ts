@@ -1,8 +1,8 @@
 /** Creates the znodes and client sessions that the manual's examples refer to. */
 
 import { connect, CreateMode, type ZooKeeper } from '../../../src/hosts/library/client.ts';
-import { listPathsFromRoot } from '../../../src/core/model/zpath.ts';
-import { ephemeralZnode, createSequentialZnodes, persistentZnode, type TreeFixture } from '../products/scene.ts';
+import { listPathsFromRoot } from '../../../src/core/model/znode-path.ts';
+import { ephemeralZnode, createSequentialZnodes, persistentZnode, type TreeFixture } from '../products/tree-fixture.ts';
 import { CANAL_TREE, HEALTHY_TREES } from '../products/trees.ts';
 import { connectRaw, jute } from '../raw-client.ts';
 import type { ServerHandle } from '../server-process.ts';
@@ -11,7 +11,11 @@ export const MANUAL_SESSION_TIMEOUT_MS = 1_800_000;
 const CREATE = 1;
 const EPHEMERAL = 1;
 
-const DELETED: TreeFixture = { ...createSequentialZnodes('/catalogue/item-1', 20), '/catalogue': persistentZnode(), '/app/old': persistentZnode() };
+const DELETED: TreeFixture = {
+  ...createSequentialZnodes('/catalogue/item-1', 20),
+  '/catalogue': persistentZnode(),
+  '/app/old': persistentZnode(),
+};
 
 /** The znodes that each client creates, with one entry per client. */
 const SCENES: readonly TreeFixture[] = [
@@ -31,7 +35,10 @@ const SCENES: readonly TreeFixture[] = [
     '/monitoring': persistentZnode(),
     '/services/payment': persistentZnode(),
   },
-  { '/locks/invoices/lock-0000000412': ephemeralZnode('worker-3'), '/services/worker/worker-3': ephemeralZnode('worker-3') },
+  {
+    '/locks/invoices/lock-0000000412': ephemeralZnode('worker-3'),
+    '/services/worker/worker-3': ephemeralZnode('worker-3'),
+  },
   {
     '/election/scheduler/n_0000000001': ephemeralZnode('scheduler-a'),
     '/locks/nightly-report/lock-0000000002': ephemeralZnode('worker-4'),

@@ -8,7 +8,7 @@ import type { LensSource, SessionOwnerInfo } from '../../../src/features/lenses/
 import { ErrorCode } from '../../../src/core/model/error-code.ts';
 import { KeeperError } from '../../../src/core/model/errors.ts';
 import type { Stat } from '../../../src/core/model/stat.ts';
-import { isInSubtree, nodeName, parentPath, listPathsFromRoot } from '../../../src/core/model/zpath.ts';
+import { isInSubtree, nodeName, parentPath, listPathsFromRoot } from '../../../src/core/model/znode-path.ts';
 import type { KazooClient } from '../kazoo.ts';
 
 export interface ZnodeFixture {
@@ -41,7 +41,9 @@ export const omitSubtrees = (tree: TreeFixture, ...paths: string[]): TreeFixture
   Object.fromEntries(Object.entries(tree).filter(([path]) => !paths.some((removed) => isInSubtree(path, removed))));
 /** Returns `count` empty znodes whose paths are `prefix` followed by a sequence number. */
 export const createSequentialZnodes = (prefix: string, count: number): TreeFixture =>
-  Object.fromEntries(Array.from({ length: count }, (_, at) => [prefix + String(at).padStart(10, '0'), persistentZnode()]));
+  Object.fromEntries(
+    Array.from({ length: count }, (_, at) => [prefix + String(at).padStart(10, '0'), persistentZnode()]),
+  );
 
 /** The first line of a file in test/vectors/products. */
 export interface RecordingHeader<Says> {
@@ -98,12 +100,17 @@ export function loadRecording<Says = readonly Record<string, string | number>[]>
   return { ...header, scene: toTreeFixture(znodes, header.atMs) };
 }
 
-export interface FixtureSourceOptions extends Partial<Pick<LensSource, 'hasEphemerals' | 'isPartial' | 'atMs' | 'signal'>> {
+export interface FixtureSourceOptions extends Partial<
+  Pick<LensSource, 'hasEphemerals' | 'isPartial' | 'atMs' | 'signal'>
+> {
   readonly denied?: (path: string) => boolean;
   readonly owners?: ReadonlyMap<bigint, SessionOwnerInfo>;
 }
 
-export function createFixtureLensSource(tree: TreeFixture, { denied, owners = new Map(), ...rest }: FixtureSourceOptions = {}): LensSource {
+export function createFixtureLensSource(
+  tree: TreeFixture,
+  { denied, owners = new Map(), ...rest }: FixtureSourceOptions = {},
+): LensSource {
   const children = new Map<string, string[]>();
   for (const path of new Set(['/', ...Object.keys(tree).flatMap(listPathsFromRoot)])) {
     if (rest.hasEphemerals === false && tree[path]?.session) continue;

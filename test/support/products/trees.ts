@@ -3,7 +3,15 @@
  * based on its source code.
  */
 
-import { ephemeralZnode, createSequentialZnodes, persistentZnode, loadRecording, prefixPaths, omitSubtrees, type TreeFixture } from './scene.ts';
+import {
+  ephemeralZnode,
+  createSequentialZnodes,
+  persistentZnode,
+  loadRecording,
+  prefixPaths,
+  omitSubtrees,
+  type TreeFixture,
+} from './tree-fixture.ts';
 
 export const kafkaBrokerRegistration = (id: number) => ({
   listener_security_protocol_map: { SSL: 'SSL' },
@@ -49,7 +57,10 @@ const kafka: TreeFixture = {
     '/brokers/ids/1': ephemeralZnode(kafkaBrokerRegistration(1)),
     '/brokers/ids/2': ephemeralZnode(kafkaBrokerRegistration(2), 2n),
     '/brokers/ids/3': ephemeralZnode(kafkaBrokerRegistration(3), 3n),
-    '/config/topics/orders': persistentZnode({ version: 1, config: { 'min.insync.replicas': '2', 'retention.ms': '604800000' } }),
+    '/config/topics/orders': persistentZnode({
+      version: 1,
+      config: { 'min.insync.replicas': '2', 'retention.ms': '604800000' },
+    }),
     '/config/users/billing': persistentZnode({
       version: 1,
       config: { 'SCRAM-SHA-512': 'salt=not-for-all-eyes,stored_key=a,server_key=b,iterations=4096' },
@@ -75,7 +86,8 @@ const dubbo: TreeFixture = {
     '10.0.3.17:20880',
     'application=orders&timestamp=1799000000000&token=not-for-all-eyes&version=1.0.0',
   )]: ephemeralZnode('10.0.3.17'),
-  [buildDubboUrlPath('OrderService', 'consumers', '10.0.3.40', 'application=web&version=1.0.0')]: ephemeralZnode('10.0.3.40'),
+  [buildDubboUrlPath('OrderService', 'consumers', '10.0.3.40', 'application=web&version=1.0.0')]:
+    ephemeralZnode('10.0.3.40'),
   '/dubbo/com.shop.OrderService/configurators': persistentZnode(),
   [buildDubboUrlPath('CartService', 'consumers', '10.0.3.40', 'application=web')]: ephemeralZnode('10.0.3.40'),
   '/dubbo/mapping/com.shop.CartService': persistentZnode('carts'),
@@ -87,7 +99,9 @@ const dubbo: TreeFixture = {
     serviceType: 'DYNAMIC',
     payload: { metadata: { 'dubbo.metadata.revision': 'r1' } },
   }),
-  '/dubbo/metadata/carts/r1': persistentZnode({ services: { cart: { name: 'com.shop.CartService', protocol: 'tri' } } }),
+  '/dubbo/metadata/carts/r1': persistentZnode({
+    services: { cart: { name: 'com.shop.CartService', protocol: 'tri' } },
+  }),
 };
 
 /**
@@ -175,7 +189,10 @@ const yarn: TreeFixture = {
 };
 
 export const createQuotaTree = (path: string, limits: string, stats: string): TreeFixture =>
-  prefixPaths(`/zookeeper/quota${path}`, { '/zookeeper_limits': persistentZnode(limits), '/zookeeper_stats': persistentZnode(stats) });
+  prefixPaths(`/zookeeper/quota${path}`, {
+    '/zookeeper_limits': persistentZnode(limits),
+    '/zookeeper_stats': persistentZnode(stats),
+  });
 export const createEnsembleConfigTree = (...lines: string[]): TreeFixture => ({
   '/zookeeper/quota': persistentZnode(),
   '/zookeeper/config': persistentZnode(
@@ -298,7 +315,11 @@ export const LOOKALIKE_TREE: TreeFixture = {
   '/hadoop-ha/notes/ActiveBreadCrumb': persistentZnode('ask Ann'),
   '/yarn-leader-election/wool/leader': persistentZnode('red'),
   '/rmstore/shelf': persistentZnode(),
-  ...prefixPaths('/hbase', { '/hbaseid': persistentZnode('north'), '/rs/a': ephemeralZnode(), '/master': ephemeralZnode('a') }),
+  ...prefixPaths('/hbase', {
+    '/hbaseid': persistentZnode('north'),
+    '/rs/a': ephemeralZnode(),
+    '/master': ephemeralZnode('a'),
+  }),
   ...prefixPaths('/service/club', {
     '/members/ann': ephemeralZnode({ role: 'master' }),
     '/leader': ephemeralZnode('ann'),

@@ -5,7 +5,7 @@ import { vi } from 'vitest';
 import { parseCliArguments } from '../../../src/hosts/cli/command-line.ts';
 import * as library from '../../../src/hosts/library/client.ts';
 import { parseUsage } from '../../../src/features/console/service/arguments.ts';
-import { ALL_CONSOLE_COMMANDS } from '../../../src/features/console/service/commands/table.ts';
+import { ALL_CONSOLE_COMMANDS } from '../../../src/features/console/service/commands/registry.ts';
 
 /**
  * Lists the CLI's commands and options. Hidden options and aliases are included, because a renamed flag remains as a

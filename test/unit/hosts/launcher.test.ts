@@ -64,12 +64,15 @@ test('the launcher builds a missing app with one line of output, then runs the c
   expect(countBuilds()).toBe(1);
 });
 
-test.each(['src/hosts/x.ts', 'package.json', 'electron.vite.config.ts'])('the launcher rebuilds when %s is newer', (file) => {
-  run();
-  touchLater(file);
-  expect(run().status).toBe(5);
-  expect(countBuilds()).toBe(2);
-});
+test.each(['src/hosts/x.ts', 'package.json', 'electron.vite.config.ts'])(
+  'the launcher rebuilds when %s is newer',
+  (file) => {
+    run();
+    touchLater(file);
+    expect(run().status).toBe(5);
+    expect(countBuilds()).toBe(2);
+  },
+);
 
 test('the launcher rebuilds when a build output is missing', () => {
   run();
@@ -78,7 +81,7 @@ test('the launcher rebuilds when a build output is missing', () => {
   expect(countBuilds()).toBe(2);
 });
 
-test('the launcher shows the builder\'s output when the build fails', () => {
+test("the launcher shows the builder's output when the build fails", () => {
   const { status, stdout, stderr } = run({ BUILD_FAILS: '1' });
   expect(status).toBe(1);
   expect(stdout).toBe('');

@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { createJsonFileStore } from '../../../src/platform/files/node-store.ts';
+import { createJsonFileStore } from '../../../src/platform/files/json-file-store.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
 
 let folder: string;
@@ -65,7 +65,10 @@ test.each([
 
 test('reports an unreadable file as damaged', async () => {
   mkdirSync(file, { recursive: true });
-  expect(await createJsonFileStore(file).load()).toMatchObject({ kind: 'damaged', reason: expect.stringContaining('EISDIR') });
+  expect(await createJsonFileStore(file).load()).toMatchObject({
+    kind: 'damaged',
+    reason: expect.stringContaining('EISDIR'),
+  });
 });
 
 test('moves a damaged file aside, each time under a new name', async () => {

@@ -26,7 +26,7 @@ test('accepts an existing directory unchanged, a symbolic link in the path, and 
   expect(statSync(join(home, 'x', 'y', 'z')).isDirectory()).toBe(true);
 });
 
-test('fails with the system\'s error if a file or a dangling link is in the way', async () => {
+test("fails with the system's error if a file or a dangling link is in the way", async () => {
   writeFileSync(join(home, 'file'), '');
   symlinkSync(join(home, 'nowhere'), join(home, 'dangling'));
   await expect(makeDirectoryRecursive(join(home, 'file'))).rejects.toMatchObject({ code: 'EEXIST' });
@@ -34,8 +34,11 @@ test('fails with the system\'s error if a file or a dangling link is in the way'
   await expect(makeDirectoryRecursive(join(home, 'dangling'))).rejects.toMatchObject({ code: 'EEXIST' });
 });
 
-test.runIf(process.platform === 'linux')('fails instead of retrying forever where no directory can be created', async () => {
-  await expect(makeDirectoryRecursive('/proc/none/below')).rejects.toMatchObject({
-    code: expect.stringMatching(/^(ENOENT|EACCES|EPERM)$/),
-  });
-});
+test.runIf(process.platform === 'linux')(
+  'fails instead of retrying forever where no directory can be created',
+  async () => {
+    await expect(makeDirectoryRecursive('/proc/none/below')).rejects.toMatchObject({
+      code: expect.stringMatching(/^(ENOENT|EACCES|EPERM)$/),
+    });
+  },
+);

@@ -1,7 +1,7 @@
 import { Writable } from 'node:stream';
 import { expect, test } from 'vitest';
 import { randomIntBelow, createSeededRandom } from '../../../src/core/base/random.ts';
-import { SocketWriteBatcher } from '../../../src/platform/server/outgoing-bytes.ts';
+import { SocketWriteBatcher } from '../../../src/platform/server/socket-write-batcher.ts';
 
 /**
  * Creates a fake connection. Like the operating system, it reads a written buffer only when it processes that write.
@@ -21,28 +21,25 @@ function createConnection(acceptsImmediately: () => boolean) {
   return { outgoing: new SocketWriteBatcher(socket), sent: [] as Buffer[], arrived, waiting: pendingWrites };
 }
 
-test.each([1, 2, 3, 4])(
-  'fast and slow clients share blocks, and each gets its own bytes in order: seed %i',
-  (seed) => {
-    const random = createSeededRandom(seed);
-    const connections = [0, 1, 2, 3].map((speed) => createConnection(() => randomIntBelow(random, 3) < speed));
-    for (let step = 0; step < 300; step++) {
-      for (const { outgoing, sent, waiting: pendingWrites } of connections) {
-        const bytes = Buffer.alloc(randomIntBelow(random, 2 ** randomIntBelow(random, 18)), randomIntBelow(random, 256));
-        sent.push(Buffer.from(bytes));
-        outgoing.add(bytes);
-        bytes.fill(0);
-        if (randomIntBelow(random, 3) === 0) outgoing.flush();
-        if (randomIntBelow(random, 3) === 0) pendingWrites.shift()?.();
-      }
+test.each([1, 2, 3, 4])('fast and slow clients share blocks, and each gets its own bytes in order: seed %i', (seed) => {
+  const random = createSeededRandom(seed);
+  const connections = [0, 1, 2, 3].map((speed) => createConnection(() => randomIntBelow(random, 3) < speed));
+  for (let step = 0; step < 300; step++) {
+    for (const { outgoing, sent, waiting: pendingWrites } of connections) {
+      const bytes = Buffer.alloc(randomIntBelow(random, 2 ** randomIntBelow(random, 18)), randomIntBelow(random, 256));
+      sent.push(Buffer.from(bytes));
+      outgoing.add(bytes);
+      bytes.fill(0);
+      if (randomIntBelow(random, 3) === 0) outgoing.flush();
+      if (randomIntBelow(random, 3) === 0) pendingWrites.shift()?.();
     }
-    for (const { outgoing, sent, arrived, waiting: pendingWrites } of connections) {
-      outgoing.flush();
-      while (pendingWrites.length > 0) pendingWrites.shift()?.();
-      expect(Buffer.concat(arrived).equals(Buffer.concat(sent))).toBe(true);
-    }
-  },
-);
+  }
+  for (const { outgoing, sent, arrived, waiting: pendingWrites } of connections) {
+    outgoing.flush();
+    while (pendingWrites.length > 0) pendingWrites.shift()?.();
+    expect(Buffer.concat(arrived).equals(Buffer.concat(sent))).toBe(true);
+  }
+});
 
 test('all bytes added between two flushes are sent in one write', () => {
   const { outgoing, arrived } = createConnection(() => true);

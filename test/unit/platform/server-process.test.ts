@@ -8,7 +8,7 @@ import {
   findFreeLoopbackPort,
   startServerProcess,
   type ServerProcessExit,
-} from '../../../src/platform/processes/node-processes.ts';
+} from '../../../src/platform/processes/server-process.ts';
 import { guardProcess, removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
 
 let folder: string;
@@ -75,7 +75,9 @@ test('fails with ENOENT when the program does not exist', async () => {
 
 test('reports the exit when a running server is killed', async () => {
   const exits: ServerProcessExit[] = [];
-  const server = await startServerProcess(buildCommand(LISTENER_SCRIPT, await findFreeLoopbackPort(0)), (exit) => exits.push(exit));
+  const server = await startServerProcess(buildCommand(LISTENER_SCRIPT, await findFreeLoopbackPort(0)), (exit) =>
+    exits.push(exit),
+  );
   process.kill(server.pid, 'SIGKILL');
   await vi.waitFor(() => expect(exits).toMatchObject([{ code: null, signal: 'SIGKILL' }]));
 });
@@ -87,7 +89,7 @@ describe('a child process never outlives its parent', () => {
     ['is killed', 'process.kill(process.pid, "SIGKILL")'],
   ])('when the parent %s', async (_description, ending) => {
     const port = await findFreeLoopbackPort(0);
-    const module = new URL('../../../src/platform/processes/node-processes.ts', import.meta.url).href;
+    const module = new URL('../../../src/platform/processes/server-process.ts', import.meta.url).href;
     const parent = join(folder, 'parent.mts');
     const pidFile = join(folder, 'pid');
     writeFileSync(

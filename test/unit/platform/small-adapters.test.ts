@@ -111,7 +111,10 @@ describe('the resolver', () => {
 
   test('times out if a lookup never finishes', async () => {
     const resolve = (): Promise<never> => new Promise(() => undefined);
-    expect(await createNodeResolver({ resolve, giveUpMs: 5 }).lookup('x')).toMatchObject({ ok: false, code: 'ETIMEOUT' });
+    expect(await createNodeResolver({ resolve, giveUpMs: 5 }).lookup('x')).toMatchObject({
+      ok: false,
+      code: 'ETIMEOUT',
+    });
   });
 
   test('removes duplicate addresses', async () => {

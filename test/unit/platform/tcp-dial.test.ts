@@ -97,7 +97,10 @@ test('the next attempt finds a server that has moved to another address', async 
 test('all addresses of a name are used, and one that is down fails no connection', async () => {
   const port = await listen('127.0.0.2');
   for (const host of ['127.0.0.3', '127.0.0.4']) await listen(host, port);
-  const dial = createDialer(new Map([['zk.example', toLookupAddresses('127.0.0.2', '127.0.0.3', '127.0.0.4', '127.0.0.5')]]), port);
+  const dial = createDialer(
+    new Map([['zk.example', toLookupAddresses('127.0.0.2', '127.0.0.3', '127.0.0.4', '127.0.0.5')]]),
+    port,
+  );
   const reached = new Set<string>();
   for (let i = 0; i < 40; i++) reached.add(await dial());
   expect([...reached].sort()).toEqual(['127.0.0.2', '127.0.0.3', '127.0.0.4']);

@@ -36,7 +36,11 @@ describe('planSpawn', () => {
     ['missing', 'win32'],
     ['npm', 'linux'],
   ])('leaves %s on %s to Node', (command, platform) => {
-    expect(prepareSpawnArguments(command, ['a b'], { ...context, platform })).toEqual({ command, args: ['a b'], options: { env } });
+    expect(prepareSpawnArguments(command, ['a b'], { ...context, platform })).toEqual({
+      command,
+      args: ['a b'],
+      options: { env },
+    });
   });
 
   test.each([

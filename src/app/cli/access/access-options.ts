@@ -6,8 +6,8 @@
 import { resolve } from 'node:path';
 import { InvalidArgumentError, Option } from 'commander';
 import type { AccessSettings } from '../../contract/access.ts';
-import { DNS_LABEL_PATTERN } from '../../../core/model/cluster-names.ts';
-import { SERVER_PRINCIPAL_PATTERN } from '../../../core/model/principal.ts';
+import { DNS_LABEL_PATTERN } from '../../../core/model/kubernetes-names.ts';
+import { SERVER_PRINCIPAL_PATTERN } from '../../../core/model/kerberos-principal.ts';
 import { validateSshDestination } from '../../../platform/routes/ssh/ssh-command.ts';
 
 /** The parsed access options for one ensemble. File paths are absolute. This type never contains passwords. */
@@ -25,7 +25,17 @@ export type AccessArguments =
 
 const KERBEROS_OPTION_NAMES = ['kerberos', 'principal', 'keytab', 'serverPrincipal', 'krb5Conf'] as const;
 const KUBERNETES_OPTION_NAMES = ['kubernetes', 'kubeContext', 'kubeNamespace', 'kubeconfig'] as const;
-const OPTION_NAMES = ['tls', 'ca', 'cert', 'key', 'sasl', 'ssh', ...KERBEROS_OPTION_NAMES, ...KUBERNETES_OPTION_NAMES, 'connection'] as const;
+const OPTION_NAMES = [
+  'tls',
+  'ca',
+  'cert',
+  'key',
+  'sasl',
+  'ssh',
+  ...KERBEROS_OPTION_NAMES,
+  ...KUBERNETES_OPTION_NAMES,
+  'connection',
+] as const;
 type OptionName = (typeof OPTION_NAMES)[number];
 export type AccessOptionSuffix = '' | 'From' | 'To';
 /** The access options as commander collects them, before validation. */
@@ -62,7 +72,9 @@ export const PASSWORD_OPTION_ADVICE =
  * @param hasTwoEnsembles Whether to add hidden -from and -to variants of each option.
  */
 export function createAccessOptions(hasTwoEnsembles: boolean): Option[] {
-  const all = OPTION_DEFINITIONS.map(([flags, description]) => new Option(flags, description).helpGroup('How the ensemble is reached:'));
+  const all = OPTION_DEFINITIONS.map(([flags, description]) =>
+    new Option(flags, description).helpGroup('How the ensemble is reached:'),
+  );
   if (!hasTwoEnsembles) return all;
   const own = ['from', 'to'].flatMap((side) =>
     OPTION_DEFINITIONS.map(([flags, description]) =>
@@ -117,7 +129,8 @@ export function parseAccessOptions(options: RawAccessOptions, suffix: AccessOpti
 }
 
 const toStringOrNull = (value: string | true | undefined): string | null => (typeof value === 'string' ? value : null);
-const toAbsolutePathOrNull = (value: string | true | undefined): string | null => (typeof value === 'string' ? resolve(value) : null);
+const toAbsolutePathOrNull = (value: string | true | undefined): string | null =>
+  typeof value === 'string' ? resolve(value) : null;
 
 /**
  * Whether any of the named options was given. Empty values are rejected, so that an unset variable in a script cannot
@@ -163,7 +176,13 @@ function parseKubernetesOptions(merged: SideOptions): Pick<AccessSettings, 'kube
   const namespace = toStringOrNull(merged.kubeNamespace);
   if (namespace !== null && !DNS_LABEL_PATTERN.test(namespace))
     throw new InvalidArgumentError('--kube-namespace has small letters, digits and hyphens only.');
-  return { kubernetes: { context: toStringOrNull(merged.kubeContext), namespace, kubeconfig: toAbsolutePathOrNull(merged.kubeconfig) } };
+  return {
+    kubernetes: {
+      context: toStringOrNull(merged.kubeContext),
+      namespace,
+      kubeconfig: toAbsolutePathOrNull(merged.kubeconfig),
+    },
+  };
 }
 
 /**

@@ -7,5 +7,8 @@ import { getConnectTimeoutMs } from '../../../core/client/session-timing.ts';
  * this limit it could use up the whole wait. The limit is never longer than the client's default.
  */
 export function computeAttemptTimeoutMs(servers: readonly unknown[], waitMs: number, sessionTimeoutMs: number): number {
-  return getConnectTimeoutMs({ connectTimeoutMs: null, sessionTimeoutMs: Math.min(waitMs, sessionTimeoutMs), servers }, 0);
+  return getConnectTimeoutMs(
+    { connectTimeoutMs: null, sessionTimeoutMs: Math.min(waitMs, sessionTimeoutMs), servers },
+    0,
+  );
 }

@@ -37,7 +37,9 @@ export function createConnectionFailureTracker(): ConnectionFailureTracker {
       const servers = new Map<string, string[]>();
       for (const [server, { reason, named: includesAddress }] of reasons)
         servers.set(reason, [...(servers.get(reason) ?? []), ...(includesAddress ? [] : [server])]);
-      const parts = [...servers].map(([reason, addresses]) => (addresses.length === 0 ? reason : `${addresses.join(', ')}: ${reason}`));
+      const parts = [...servers].map(([reason, addresses]) =>
+        addresses.length === 0 ? reason : `${addresses.join(', ')}: ${reason}`,
+      );
       return parts.length === 0 ? null : parts.join('; ');
     },
   };
@@ -48,7 +50,11 @@ export function createConnectionFailureTracker(): ConnectionFailureTracker {
  *
  * @param hasTwoEnsembles If true, the text says which ensemble each failure belongs to.
  */
-export function combineEnsembleFailures(first: string | null, second: string | null, hasTwoEnsembles: boolean): string | null {
+export function combineEnsembleFailures(
+  first: string | null,
+  second: string | null,
+  hasTwoEnsembles: boolean,
+): string | null {
   if (!hasTwoEnsembles) return first ?? second;
   if (first !== null && first === second) return `both ensembles: ${first}`;
   const parts = [

@@ -49,7 +49,8 @@ export interface MissingPassword {
   readonly what: string;
 }
 
-const variableFor = (name: MissingPassword['name']): string => (name === null ? 'ZOOSCOPE_AUTH' : PASSWORD_VARIABLES[name]);
+const variableFor = (name: MissingPassword['name']): string =>
+  name === null ? 'ZOOSCOPE_AUTH' : PASSWORD_VARIABLES[name];
 
 /**
  * Creates an error that lists every missing password with its environment variable, so that the user can set them all
@@ -74,7 +75,10 @@ export function createMissingPasswordsError(missing: readonly MissingPassword[])
  * Returns a function that gives the password provider for each ensemble of a command. Variables that end in `_FROM` or
  * `_TO` override the shared ones. A password that both ensembles need is read or prompted for only once.
  */
-export function createPasswordProviders(env: EnvironmentVariables, terminal: Terminal): (side: TransferSideName) => PasswordProvider {
+export function createPasswordProviders(
+  env: EnvironmentVariables,
+  terminal: Terminal,
+): (side: TransferSideName) => PasswordProvider {
   // Cache the first line of each file, because the file may be a pipe that can be read only once.
   const lines = new Map<string, string>();
   const answers = new Map<string, string>();

@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { createDirectAccess, type AccessSettings } from '../../contract/access.ts';
 import type { ConnectionProfile } from '../../contract/connections.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { toSingleLine } from '../../../core/model/visible-text.ts';
-import { createJsonFileStore } from '../../../platform/files/node-store.ts';
+import { toSingleLine } from '../../../core/model/display-escape.ts';
+import { createJsonFileStore } from '../../../platform/files/json-file-store.ts';
 import { findProductionProfile } from '../../service/profiles/production-match.ts';
 import { readProfiles } from '../../service/profiles/profiles-service.ts';
 

@@ -3,7 +3,7 @@
  * Nothing is saved. The result includes the saved connection, so that callers can refuse writes if it is read-only.
  */
 
-import { decodeUtf8 } from '../../../core/base/text.ts';
+import { decodeUtf8 } from '../../../core/base/utf8.ts';
 import { createDirectAccess, type AccessSettings, type AccessSecretName } from '../../contract/access.ts';
 import type { RequiredSecret, ConnectionProfile } from '../../contract/connections.ts';
 import { UsageError } from '../../../core/model/errors.ts';
@@ -14,11 +14,16 @@ import { rethrowDialErrorAsUsageError, resolveKubernetesContext } from '../../..
 import { TlsFileError, TlsCredentialsLoader } from '../../../platform/routes/tls/tls-files.ts';
 import type { AccessSecrets, SecretStore, DocumentStore, RouteSettings } from '../../service/ports.ts';
 import { toAuthInfo } from '../../service/profiles/credentials.ts';
-import { getProfileByName } from '../../service/profiles/by-name.ts';
-import { createRequiredSecretsService } from '../../service/profiles/needs.ts';
+import { getProfileByName } from '../../service/profiles/find-profile.ts';
+import { createRequiredSecretsService } from '../../service/profiles/required-secrets.ts';
 import { readProfiles } from '../../service/profiles/profiles-service.ts';
 import type { AuthArgument } from '../arguments.ts';
-import { createMissingPasswordsError, getPasswordVariableName, type PasswordProvider, type MissingPassword } from './passwords.ts';
+import {
+  createMissingPasswordsError,
+  getPasswordVariableName,
+  type PasswordProvider,
+  type MissingPassword,
+} from './passwords.ts';
 import type { AccessArguments } from './access-options.ts';
 
 /** The settings and credentials with which a command connects to one ensemble. */
@@ -47,7 +52,11 @@ export interface ResolveAccessDeps {
  * @throws UsageError with the code UnknownProfile, AmbiguousProfile, SecretsMissing, FileFailed, TlsFile, NoKubectl or
  *   KubeConfig.
  */
-export async function resolveEnsembleAccess(args: AccessArguments, connect: string, parts: ResolveAccessDeps): Promise<ResolvedEnsembleAccess> {
+export async function resolveEnsembleAccess(
+  args: AccessArguments,
+  connect: string,
+  parts: ResolveAccessDeps,
+): Promise<ResolvedEnsembleAccess> {
   if (args.connection !== null) return resolveSavedConnection(args.connection, parts);
   const access = await pinKubernetesContext(toAccessSettings(args));
   const { passwords } = parts;
@@ -58,7 +67,11 @@ export async function resolveEnsembleAccess(args: AccessArguments, connect: stri
         : [{ name: 'sasl' as const, what: describeSaslPassword(access.sasl.user) }];
     rejectIfSeveralMissing([...login, ...(await findMissingFilePasswords(access, [], passwords))]);
   }
-  return { profile: null, auth: [], route: { name: connect, access, secrets: await completeSecrets(access, {}, passwords) } };
+  return {
+    profile: null,
+    auth: [],
+    route: { name: connect, access, secrets: await completeSecrets(access, {}, passwords) },
+  };
 }
 
 /**
@@ -69,7 +82,9 @@ async function pinKubernetesContext(access: AccessSettings): Promise<AccessSetti
   if (access.kubernetes === undefined) return access;
   return {
     ...access,
-    kubernetes: await resolveKubernetesContext(access.kubernetes, new AbortController().signal).catch(rethrowDialErrorAsUsageError),
+    kubernetes: await resolveKubernetesContext(access.kubernetes, new AbortController().signal).catch(
+      rethrowDialErrorAsUsageError,
+    ),
   };
 }
 
@@ -101,7 +116,9 @@ async function resolveSavedConnection(name: string, parts: ResolveAccessDeps): P
   const answers: { id: string; secret: string | null }[] = [];
   const missing = await needs.missing(profile);
   if (!passwords.canAsk && !(await isSecretStoreLocked(secrets, missing))) {
-    const unresolved = missing.filter(({ kind }) => (kind === 'auth' ? !hasAuth : passwords.readFromEnv(kind) === null));
+    const unresolved = missing.filter(({ kind }) =>
+      kind === 'auth' ? !hasAuth : passwords.readFromEnv(kind) === null,
+    );
     rejectIfSeveralMissing([
       ...unresolved.map((need) => toMissingPassword(need, profile)),
       ...(await findMissingFilePasswords(profile.access, profile.keptSecrets, passwords)),
@@ -133,7 +150,11 @@ async function resolveSavedConnection(name: string, parts: ResolveAccessDeps): P
  * @throws UsageError SecretsMissing if neither is possible, or SecretsLocked if the secret may be stored but the
  *   passphrase is missing.
  */
-async function obtainSecret(need: RequiredSecret, profile: ConnectionProfile, { secrets, passwords }: ResolveAccessDeps): Promise<string> {
+async function obtainSecret(
+  need: RequiredSecret,
+  profile: ConnectionProfile,
+  { secrets, passwords }: ResolveAccessDeps,
+): Promise<string> {
   const given = need.kind === 'auth' ? null : passwords.readFromEnv(need.kind);
   if (given !== null) return given;
   if (!passwords.canAsk && (await isSecretStoreLocked(secrets, [need]))) {

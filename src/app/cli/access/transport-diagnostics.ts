@@ -4,11 +4,17 @@
  */
 
 import { formatServer } from '../../../core/client/connect-string.ts';
-import type { Connection, ConnectionEvents, ServerAddress, Transport, RouteFailure } from '../../../core/client/transport.ts';
+import type {
+  Connection,
+  ConnectionEvents,
+  ServerAddress,
+  Transport,
+  RouteFailure,
+} from '../../../core/client/transport.ts';
 import type { FailureCode } from '../../../core/model/failure-codes.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
-import { watchForPermanentFailures, requiresUserAction } from '../../service/connections/way.ts';
-import { createConnectionFailureTracker, type ConnectionFailureTracker } from './trouble.ts';
+import { watchForPermanentFailures, requiresUserAction } from '../../service/connections/route.ts';
+import { createConnectionFailureTracker, type ConnectionFailureTracker } from './connection-failures.ts';
 
 /**
  * A server that has sent nothing after this time is reported as unresponsive. Only an overloaded server takes longer.
@@ -36,7 +42,12 @@ const ADVICE_BY_FAILURE_CODE: Readonly<Partial<Record<FailureCode, string>>> = {
  * Describes a failure that retrying cannot fix. If the user passed options instead of a saved connection, the text also
  * names the option that helps. Returns null for a transient failure.
  */
-function describePermanentFailure(failure: RouteFailure, reason: string, server: ServerAddress, usesOptions: boolean): string | null {
+function describePermanentFailure(
+  failure: RouteFailure,
+  reason: string,
+  server: ServerAddress,
+  usesOptions: boolean,
+): string | null {
   if (failure.layer === 'tunnel') return requiresUserAction(failure) ? reason : null;
   const advice = ADVICE_BY_FAILURE_CODE[failure.code];
   return advice === undefined ? null : `${formatServer(server)}: ${reason}${usesOptions ? ` (${advice})` : ''}`;
@@ -68,9 +79,15 @@ export interface TransportDiagnostics {
  * @param serverCount The number of servers in the ensemble.
  * @param usesOptions Whether the access settings come from options, not from a saved connection.
  */
-export function createTransportDiagnostics(transport: Transport, serverCount: number, usesOptions: boolean): TransportDiagnostics {
+export function createTransportDiagnostics(
+  transport: Transport,
+  serverCount: number,
+  usesOptions: boolean,
+): TransportDiagnostics {
   const failures = createConnectionFailureTracker();
-  const tracker = watchForPermanentFailures(transport, serverCount, (failure, reason, server) => describePermanentFailure(failure, reason, server, usesOptions));
+  const tracker = watchForPermanentFailures(transport, serverCount, (failure, reason, server) =>
+    describePermanentFailure(failure, reason, server, usesOptions),
+  );
   let resolvePromptsDone: () => void = () => undefined;
   const promptsDone = new Promise<void>((resolve) => (resolvePromptsDone = resolve));
   return {
@@ -99,12 +116,21 @@ export function createTransportDiagnostics(transport: Transport, serverCount: nu
 }
 
 /** Connects to a server and records any failure of the connection in `failures`. */
-function connectAndTrack(transport: Transport, failures: ConnectionFailureTracker, server: ServerAddress, events: ConnectionEvents): Connection {
+function connectAndTrack(
+  transport: Transport,
+  failures: ConnectionFailureTracker,
+  server: ServerAddress,
+  events: ConnectionEvents,
+): Connection {
   let hasReceivedData = false;
   let opened = false;
   const startTimer = (): (() => void) =>
     nodeClock.after(NO_RESPONSE_AFTER_MS, () =>
-      failures.recordFailure(formatServer(server), opened ? 'connected, and no answer yet' : 'no connection yet', false),
+      failures.recordFailure(
+        formatServer(server),
+        opened ? 'connected, and no answer yet' : 'no connection yet',
+        false,
+      ),
     );
   let cancelTimer = startTimer();
   const end = (): void => {
@@ -137,7 +163,11 @@ function connectAndTrack(transport: Transport, failures: ConnectionFailureTracke
       const isFailure = reason !== null || !hasReceivedData;
       end();
       if (isFailure)
-        failures.recordFailure(formatServer(server), reason ?? 'the server closed the connection', failure?.layer === 'tunnel');
+        failures.recordFailure(
+          formatServer(server),
+          reason ?? 'the server closed the connection',
+          failure?.layer === 'tunnel',
+        );
       events.onClose(reason, failure);
     },
   });

@@ -36,7 +36,8 @@ export function startWaitReporter(
     }
     const isConnected = client.state === 'connected' || client.state === 'connectedReadOnly';
     if (isConnected && wasConnected && reportedReasons.size > 0) print('connected again, with the same session');
-    if (client.state === 'expired' && wasConnected) print('the session has expired, and its ephemerals and watches with it');
+    if (client.state === 'expired' && wasConnected)
+      print('the session has expired, and its ephemerals and watches with it');
     if (isConnected) reportedReasons.clear();
     if (client.state !== 'connecting') wasConnected = isConnected;
     silentPolls = client.load.inFlight > 0 ? silentPolls + 1 : 0;

@@ -10,19 +10,19 @@ import { summarizeConnectionAccess } from '../../contract/access-summary.ts';
 import { MAX_CONNECTION_FILE_BYTES } from '../../contract/connection-files.ts';
 import type { ConnectionProfile, ProfileDraft } from '../../contract/connections.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { toSingleLine } from '../../../core/model/visible-text.ts';
+import { toSingleLine } from '../../../core/model/display-escape.ts';
 import { nodeHomeFolder } from '../../../platform/files/home-folder.ts';
 import { acquireInstanceLock } from '../../../platform/files/instance-lock.ts';
 import { nodeRandom } from '../../../platform/runtime/node-random.ts';
-import { createJsonFileStore } from '../../../platform/files/node-store.ts';
+import { createJsonFileStore } from '../../../platform/files/json-file-store.ts';
 import type { SecretVault } from '../../../platform/secrets/vault.ts';
-import { getProfileByName } from '../../service/profiles/by-name.ts';
+import { getProfileByName } from '../../service/profiles/find-profile.ts';
 import { selectDraftsToSave, planConnectionImport } from '../../service/profiles/files/import-plan.ts';
 import { findInstalledConnectionFiles } from '../../service/profiles/files/installed.ts';
 import { formatTeamConnectionFile } from '../../service/profiles/files/team-file.ts';
 import { createProfilesService, readProfiles, type ProfilesService } from '../../service/profiles/profiles-service.ts';
 import { openAppSecrets } from '../../node/app-secrets.ts';
-import { withPassphrasePrompt } from '../access/saved-passwords.ts';
+import { withPassphrasePrompt } from '../access/passphrase-prompt.ts';
 import { jsonLine } from '../json.ts';
 import type { Terminal } from '../terminal.ts';
 import { checkPipedInput } from '../windows-pipes.ts';
@@ -64,7 +64,13 @@ export async function runConnectionsCommand(options: RunConnectionsOptions): Pro
   const setAside = (): Promise<never> => Promise.reject(new UsageError('StoreFailed', `${file} is damaged`));
   const store = { ...createJsonFileStore(file), setAside };
   const saved = await readProfiles(store);
-  const profiles = createProfilesService(store, vault, nodeRandom, { add: () => undefined, list: () => [] }, () => undefined);
+  const profiles = createProfilesService(
+    store,
+    vault,
+    nodeRandom,
+    { add: () => undefined, list: () => [] },
+    () => undefined,
+  );
   if (task.verb === 'import') return runImport(task, { ...options, profiles, vault });
   if (task.verb === 'export')
     await runExport(
@@ -75,7 +81,9 @@ export async function runConnectionsCommand(options: RunConnectionsOptions): Pro
   else if (saved.length === 0) stderr('zooscope: no connection is saved here\n');
   else
     stdout(
-      task.json ? saved.map(toJsonLine).join('') : table(['NAME', 'SERVERS', 'ENVIRONMENT', 'ACCESS'], saved.map(toTableCells)),
+      task.json
+        ? saved.map(toJsonLine).join('')
+        : table(['NAME', 'SERVERS', 'ENVIRONMENT', 'ACCESS'], saved.map(toTableCells)),
     );
   return 0;
 }
@@ -138,13 +146,16 @@ async function importFile(
   { profiles, vault, stdout, stderr }: ImportDeps,
 ): Promise<number> {
   const { tool, entries } = planConnectionImport(bytes, await profiles.list(), nodeHomeFolder);
-  const hasPasswordsToImport = !dryRun && passwords && entries.some((entry) => entry.state === 'new' && entry.passwords > 0);
+  const hasPasswordsToImport =
+    !dryRun && passwords && entries.some((entry) => entry.state === 'new' && entry.passwords > 0);
   const storesPasswords = hasPasswordsToImport && (await vault.keeping.state()).kind !== 'memory';
   if (!dryRun) await profiles.addAll(selectDraftsToSave(entries, storesPasswords));
   const stateLabels = { new: dryRun ? 'would add' : 'added', saved: 'skipped', unusable: 'unusable' };
   stdout(`${toSingleLine(file)} (${tool})\n`);
   for (const { state, name, draft, notes } of entries) {
-    stdout(`${stateLabels[state].padEnd(10)}${draft === null ? toSingleLine(name) : toTableCells(draft).join('  ').trimEnd()}\n`);
+    stdout(
+      `${stateLabels[state].padEnd(10)}${draft === null ? toSingleLine(name) : toTableCells(draft).join('  ').trimEnd()}\n`,
+    );
     for (const note of notes) stdout(`${' '.repeat(12)}${toSingleLine(note)}\n`);
   }
   if (storesPasswords) stderr('zooscope: their passwords are kept with the other saved ones\n');

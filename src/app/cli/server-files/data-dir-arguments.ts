@@ -6,7 +6,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
 import { InvalidArgumentError, Option } from 'commander';
-import { parseTimeInput } from '../../../core/filter/read-time.ts';
+import { parseTimeInput } from '../../../core/filter/parse-time.ts';
 import { parseHexId } from '../../../core/model/zxid.ts';
 import { isServerDataOrArchiveFile } from '../../../platform/files/file-content.ts';
 import { getUtcOffsetMinutes } from '../../../platform/runtime/local-time.ts';
@@ -22,9 +22,12 @@ const SERVER_FILE_PATTERN =
  * not treated as a path just because a directory with that name exists.
  */
 export function looksLikeDataDirPath(argument: string): boolean {
-  if (EXPLICIT_PATH_PATTERN.test(argument) || (/[./]/.test(argument) && isServerDataOrArchiveFile(argument))) return true;
+  if (EXPLICIT_PATH_PATTERN.test(argument) || (/[./]/.test(argument) && isServerDataOrArchiveFile(argument)))
+    return true;
   if (isAbsolute(argument)) return SERVER_FILE_PATTERN.test(argument) || (argument !== '/' && isFolder(argument));
-  return SERVER_FILE_PATTERN.test(argument) ? existsSync(argument) : argument.includes('/') && isFolder(join(argument, 'version-2'));
+  return SERVER_FILE_PATTERN.test(argument)
+    ? existsSync(argument)
+    : argument.includes('/') && isFolder(join(argument, 'version-2'));
 }
 
 const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();

@@ -3,7 +3,12 @@
  * the raw replies, so that they cannot disagree.
  */
 
-import { assessEnsembleHealth, type ServerProbeOutcome, type EnsembleHealth, type EnsemblePollResult } from '../../../core/model/ensemble-health.ts';
+import {
+  assessEnsembleHealth,
+  type ServerProbeOutcome,
+  type EnsembleHealth,
+  type EnsemblePollResult,
+} from '../../../core/model/ensemble-health.ts';
 
 const STATE_BY_PROBE_OUTCOME = {
   serves: 'up',

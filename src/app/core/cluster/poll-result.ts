@@ -1,7 +1,12 @@
 /** Converts a cluster status, or the state of a local ensemble, to the input for assessing an ensemble's health. */
 
 import type { ClusterStatus, ServerStatus } from '../../contract/cluster.ts';
-import type { ServerProbeOutcome, ConfiguredMemberInfo, EnsemblePollResult, ServerProbeResult } from '../../../core/model/ensemble-health.ts';
+import type {
+  ServerProbeOutcome,
+  ConfiguredMemberInfo,
+  EnsemblePollResult,
+  ServerProbeResult,
+} from '../../../core/model/ensemble-health.ts';
 import type { QuorumGroupConfig } from '../../../core/model/quorum.ts';
 
 /** A server that this app runs. It knows the state of the process without asking the server. */
@@ -42,7 +47,8 @@ export function toEnsemblePollResult(
       const localOutcome = getLocalOutcome(status.server);
       const isObserver =
         status.observes || (members?.some((member) => !member.votes && member.server === status.server) ?? false);
-      if (localOutcome !== null) return { server: status.server, answer: localOutcome, role: null, isObserver, inSync: null };
+      if (localOutcome !== null)
+        return { server: status.server, answer: localOutcome, role: null, isObserver, inSync: null };
       const { syncedFollowers, role } = status;
       // The leader's count is ignored for a local ensemble, because it still includes a follower that was just paused.
       const hasReliableCount = role === 'leader' && syncedFollowers !== null && localEnsemble === undefined;
@@ -94,7 +100,10 @@ function classifyLocalServer({ state, role }: LocalServerInfo): ServerProbeOutco
   return role === null ? 'leaderless' : 'serves';
 }
 
-function classifyServerStatus({ reach, failure, refused, silence }: ServerStatus, rejectsByClosing: boolean): ServerProbeOutcome {
+function classifyServerStatus(
+  { reach, failure, refused, silence }: ServerStatus,
+  rejectsByClosing: boolean,
+): ServerProbeOutcome {
   switch (reach) {
     case 'up':
       return 'serves';

@@ -6,10 +6,10 @@ import { UsageError } from '../../../core/model/errors.ts';
 import { createCancelSource, type CancelSource } from '../../../core/tasks/cancel.ts';
 import { createThrottle } from '../../../core/tasks/throttle.ts';
 import { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
-import { throwIfSystemPath } from '../../../core/transfer/rules.ts';
+import { throwIfSystemPath } from '../../../core/transfer/path-guards.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { HandlersOf, EmitEvent } from '../context.ts';
-import { openLiveScanSource } from '../scan/ground.ts';
+import { openLiveScanSource } from '../scan/scan-source.ts';
 import { createJobEndpointSource, type JobSessionDeps } from '../jobs/job-sessions.ts';
 import { getSessionIdentities, type IdentityDeps } from './identities.ts';
 import { groupZnodesByAcl } from './scan-acls.ts';
@@ -62,7 +62,10 @@ export function createAclEditorHandlers(deps: AclEditorDeps): HandlersOf<'acl.sc
     async 'acl.scan'(params, { signal }) {
       const running = [...connectionIdByScan.keys()].filter((scan) => !scan.signal.aborted);
       if (running.length >= MAX_CONCURRENT_ACL_SCANS) {
-        throw new UsageError('TooManyJobs', `${MAX_CONCURRENT_ACL_SCANS} ACL scans are already running; cancel one first`);
+        throw new UsageError(
+          'TooManyJobs',
+          `${MAX_CONCURRENT_ACL_SCANS} ACL scans are already running; cancel one first`,
+        );
       }
       const scan = createCancelSource(signal);
       connectionIdByScan.set(scan, params.connectionId);

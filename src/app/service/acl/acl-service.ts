@@ -6,7 +6,7 @@ import type { CommandParams, CommandResult } from '../../contract/contract.ts';
 import { resolveAuthEntries } from '../../../core/model/acl-change.ts';
 import { getEffectivePermissions } from '../../../core/model/acl-rights.ts';
 import { hasMaskedDigest, type Acl } from '../../../core/model/acl.ts';
-import { consoleCommandFormatters } from '../../../core/model/as-command.ts';
+import { consoleCommandFormatters } from '../../../core/model/console-equivalent.ts';
 import { UsageError, isKeeperError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import type { ReplyInfo } from '../../../core/client/api.ts';
@@ -14,7 +14,7 @@ import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import { toReadInfo } from '../connections/read-info.ts';
 import type { HandlersOf } from '../context.ts';
-import type { JournaledWriter } from '../history/keep.ts';
+import type { JournaledWriter } from '../history/write-recorder.ts';
 import { isWriteConflict } from '../nodes/read-write.ts';
 import { computeDigestId } from './digest.ts';
 import { getSessionIdentities, type IdentityDeps } from './identities.ts';
@@ -89,7 +89,13 @@ async function writeAcl(
     const { stat, reply } = await recorder.recordAndWrite(connection, path, change, signal, () =>
       setAclOnce(client, deps.clock, request, signal),
     );
-    connection.feed.addWrite('setACL', path, reply, `aversion ${stat.aversion}`, consoleCommandFormatters.setAcl(path, acl));
+    connection.feed.addWrite(
+      'setACL',
+      path,
+      reply,
+      `aversion ${stat.aversion}`,
+      consoleCommandFormatters.setAcl(path, acl),
+    );
     connection.notes.locks.delete(path);
     return { kind: 'written', value: await readBack(deps, connection, path, acl, stat, reply) };
   } catch (error) {

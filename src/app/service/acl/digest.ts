@@ -1,6 +1,6 @@
 /** Computes digest ids as `user:base64(sha1(user:password))`, like DigestAuthenticationProvider.generateDigest. */
 
-import { encodeUtf8 } from '../../../core/base/text.ts';
+import { encodeUtf8 } from '../../../core/base/utf8.ts';
 import type { Sha1Hasher } from '../ports.ts';
 import { toBase64 } from '../../../core/base/base64.ts';
 

@@ -4,7 +4,7 @@
  */
 
 import type { Id } from '../../../core/model/acl.ts';
-import type { CachedSessionIdentities } from '../connections/notes.ts';
+import type { CachedSessionIdentities } from '../connections/connection-cache.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import type { Logger } from '../../../core/base/logger.ts';
 import type { Sha1Hasher } from '../ports.ts';

@@ -1,11 +1,16 @@
 /** Groups the znodes of a subtree by their ACL. Memory use depends on the number of groups, not of znodes. */
 
-import { MAX_ACL_SCAN_GROUPS, MAX_ACL_SCAN_NODES, type AclScanResult, type PathSample } from '../../contract/acl-editor.ts';
+import {
+  MAX_ACL_SCAN_GROUPS,
+  MAX_ACL_SCAN_NODES,
+  type AclScanResult,
+  type PathSample,
+} from '../../contract/acl-editor.ts';
 import { toCanonicalAclKey } from '../../../core/model/acl-change.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import { findExclusions } from '../../../core/model/path-exclusions.ts';
-import { toAbsolutePath } from '../../../core/transfer/order.ts';
+import { toAbsolutePath } from '../../../core/transfer/relative-path.ts';
 import { isSkippedEntry, type NodeStreamEntry } from '../../../core/transfer/source.ts';
 
 export const MAX_PATHS_PER_ACL_GROUP = 200;

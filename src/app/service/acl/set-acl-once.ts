@@ -84,9 +84,13 @@ function matchesRequest(observed: readonly Acl[] | null, { acl, identities }: Se
     if (read === true || admin === true) return false;
     return read === false && admin === false ? true : null;
   }
-  if (toCanonicalAclKey(observed) === toCanonicalAclKey(hasMaskedDigest(observed) ? expected.map(maskDigest) : expected)) return true;
+  if (
+    toCanonicalAclKey(observed) === toCanonicalAclKey(hasMaskedDigest(observed) ? expected.map(maskDigest) : expected)
+  )
+    return true;
   // A server with another digest algorithm expands `auth` to the same users with different hashes.
-  const differsOnlyInHashes = toCanonicalAclKey(observed.map(maskDigest)) === toCanonicalAclKey(expected.map(maskDigest));
+  const differsOnlyInHashes =
+    toCanonicalAclKey(observed.map(maskDigest)) === toCanonicalAclKey(expected.map(maskDigest));
   return differsOnlyInHashes && acl.some(({ id }) => id.scheme === 'auth') ? null : false;
 }
 

@@ -10,8 +10,13 @@ import { ignoreZooErrorUnlessCancelled, withTimeout, type CancelSource } from '.
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import { parseEnsembleConfig } from './parse-config.ts';
 import { matchByServerId, needsServerId, parseServerId } from './server-ids.ts';
-import { queryServerStatus, SERVER_QUERY_TIMEOUT_MS, addSyncedFollowerCount, type ServerQueryDeps } from './server-round.ts';
-import { addLagAndRecentLatency, mayHaveRestarted } from './two-readings.ts';
+import {
+  queryServerStatus,
+  SERVER_QUERY_TIMEOUT_MS,
+  addSyncedFollowerCount,
+  type ServerQueryDeps,
+} from './server-status.ts';
+import { addLagAndRecentLatency, mayHaveRestarted } from './compare-polls.ts';
 
 const MAX_CONCURRENT_SERVERS = 16;
 
@@ -152,7 +157,10 @@ function mayHaveUnseenMembers(servers: readonly ServerStatus[], members: Cluster
  *
  * @returns true if they differ from the previous poll.
  */
-export function updateAvailabilitySummary(pollState: ClusterPollState, { servers, takesWrites }: ClusterStatus): boolean {
+export function updateAvailabilitySummary(
+  pollState: ClusterPollState,
+  { servers, takesWrites }: ClusterStatus,
+): boolean {
   const summary = [takesWrites, ...servers.map(({ reach, role, failure }) => `${reach} ${role} ${failure?.code}`)].join(
     ', ',
   );
@@ -166,7 +174,13 @@ export function updateAvailabilitySummary(pollState: ClusterPollState, { servers
  * the configuration. The members are retained if the session is lost.
  */
 async function readMembers(connection: ClusterPollTarget, pollState: ClusterPollState, clock: Clock): Promise<void> {
-  const config = await withTimeout(clock, SERVER_QUERY_TIMEOUT_MS, pollState.cancel.signal, () => connection.config(), null);
+  const config = await withTimeout(
+    clock,
+    SERVER_QUERY_TIMEOUT_MS,
+    pollState.cancel.signal,
+    () => connection.config(),
+    null,
+  );
   const { connectString } = connection.profile;
   if (connectString !== pollState.connectString) {
     pollState.connectString = connectString;
@@ -182,7 +196,11 @@ async function readMembers(connection: ClusterPollTarget, pollState: ClusterPoll
  * Wraps `ask` so that each four-letter command is recorded in the connection's request log, which must list every
  * request that the app sends.
  */
-export function withRequestLogging(ask: ServerCommandSender, connection: OpenConnection, clock: Clock): ServerCommandSender {
+export function withRequestLogging(
+  ask: ServerCommandSender,
+  connection: OpenConnection,
+  clock: Clock,
+): ServerCommandSender {
   return async (server, command, options) => {
     const base = {
       xid: 0,

@@ -13,9 +13,15 @@ import type { Caller, HandlersOf, EmitEvent } from '../context.ts';
 import type { ServerCommandSender, PlatformPorts } from '../ports.ts';
 import type { SettingsService } from '../shell/app-service.ts';
 import { createCancelSource } from '../../../core/tasks/cancel.ts';
-import type { HostAddressOverride } from '../../../core/model/server-names.ts';
-import { pollAllServers, updateAvailabilitySummary, withRequestLogging, createClusterPollState, type ClusterPollState } from './cluster-round.ts';
-import { findMemberAddresses } from './places.ts';
+import type { HostAddressOverride } from '../../../core/model/server-address.ts';
+import {
+  pollAllServers,
+  updateAvailabilitySummary,
+  withRequestLogging,
+  createClusterPollState,
+  type ClusterPollState,
+} from './cluster-poll.ts';
+import { findMemberAddresses } from './member-addresses.ts';
 
 /** The delay before the next poll if one was requested while the previous poll was running. */
 const REPOLL_DELAY_MS = 50;
@@ -236,7 +242,9 @@ class ClusterPoller implements ClusterService {
     if (connection === undefined) return;
     const entry = this.#getOrCreateEntry(connectionId);
     entry.timer?.();
-    const needsMetrics = entry.reader !== null && (entry.needsRepoll || getConsumerDelayMs(entry, ports.clock.monotonicMs()) <= FOLLOW_UP_POLL_MS);
+    const needsMetrics =
+      entry.reader !== null &&
+      (entry.needsRepoll || getConsumerDelayMs(entry, ports.clock.monotonicMs()) <= FOLLOW_UP_POLL_MS);
     entry.needsRepoll = false;
     try {
       emit('cluster.changed', await this.#joinOrStartPoll(connection, needsMetrics || getPollRate(entry) === 'often'));
@@ -290,7 +298,9 @@ function getPollRate({ callers }: PolledConnection): PollRate | null {
 /** @param pollMs The poll interval from the settings. 0 means manual refresh only. */
 function getPollDelayMs(entry: PolledConnection, pollMs: number): number {
   if (pollMs === 0 || getPollRate(entry) === 'often') return pollMs;
-  return entry.callers.size === 0 ? Infinity : Math.max(pollMs, entry.hasChanged ? FOLLOW_UP_POLL_MS : SLOW_POLL_INTERVAL_MS);
+  return entry.callers.size === 0
+    ? Infinity
+    : Math.max(pollMs, entry.hasChanged ? FOLLOW_UP_POLL_MS : SLOW_POLL_INTERVAL_MS);
 }
 
 const hasSubscribers = ({ callers, reader }: PolledConnection): boolean => callers.size > 0 || reader !== null;

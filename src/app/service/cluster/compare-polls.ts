@@ -18,12 +18,17 @@ const LATENCY_PRECISION_MS = 0.0001;
  *
  * @param previous The statuses from the previous poll. Empty for the first poll.
  */
-export function addLagAndRecentLatency(current: readonly ServerStatus[], previous: readonly ServerStatus[]): ServerStatus[] {
+export function addLagAndRecentLatency(
+  current: readonly ServerStatus[],
+  previous: readonly ServerStatus[],
+): ServerStatus[] {
   const last = new Map(previous.map((status) => [status.server, status]));
   const referenceZxid = getReferenceZxid(current, previous);
   // A follower's lag is unknown if no other server reported a zxid. Compared only with itself, it would always be 0.
   const hasPeer = ({ server, role }: ServerStatus): boolean =>
-    role === 'leader' || role === 'standalone' || current.some((other) => other.server !== server && other.zxid !== null);
+    role === 'leader' ||
+    role === 'standalone' ||
+    current.some((other) => other.server !== server && other.zxid !== null);
   return current.map((status) => ({
     ...status,
     lag: status.product === 'keeper' ? status.lag : hasPeer(status) ? computeLag(status, referenceZxid) : null,
@@ -34,7 +39,10 @@ export function addLagAndRecentLatency(current: readonly ServerStatus[], previou
 /**
  * Whether a server may have restarted since the previous poll. If so, it may now allow commands that it refused before.
  */
-export function mayHaveRestarted({ server, reach, received }: ServerStatus, previous: readonly ServerStatus[]): boolean {
+export function mayHaveRestarted(
+  { server, reach, received }: ServerStatus,
+  previous: readonly ServerStatus[],
+): boolean {
   const last = previous.find((status) => status.server === server);
   return reach === 'up' && last !== undefined && (last.reach !== 'up' || (received ?? 0) < (last.received ?? 0));
 }
@@ -46,7 +54,9 @@ export function mayHaveRestarted({ server, reach, received }: ServerStatus, prev
 function getReferenceZxid(current: readonly ServerStatus[], previous: readonly ServerStatus[]): bigint | null {
   const highest = findHighestZxid(current);
   const previousHighest = findHighestZxid(previous);
-  return highest !== null && previousHighest !== null && getZxidEpoch(previousHighest) === getZxidEpoch(highest) ? previousHighest : highest;
+  return highest !== null && previousHighest !== null && getZxidEpoch(previousHighest) === getZxidEpoch(highest)
+    ? previousHighest
+    : highest;
 }
 
 const findHighestZxid = (servers: readonly ServerStatus[]): bigint | null =>

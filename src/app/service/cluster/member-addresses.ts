@@ -6,16 +6,16 @@
 import type { Clock } from '../../../core/base/clock.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
-import type { HostAddressOverride } from '../../../core/model/server-names.ts';
+import type { HostAddressOverride } from '../../../core/model/server-address.ts';
 import { ZooError } from '../../../core/model/errors.ts';
 import { parseConfigMembers } from '../connections/ensemble-servers.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import type { ServerCommandSender } from '../ports.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
-import { withRequestLogging } from './cluster-round.ts';
+import { withRequestLogging } from './cluster-poll.ts';
 import { parseEnsembleConfig } from './parse-config.ts';
 import { parseServerId } from './server-ids.ts';
-import { SERVER_QUERY_TIMEOUT_MS } from './server-round.ts';
+import { SERVER_QUERY_TIMEOUT_MS } from './server-status.ts';
 
 const MAX_CONCURRENT_SERVERS = 16;
 
@@ -25,21 +25,33 @@ const MAX_CONCURRENT_SERVERS = 16;
  *
  * @returns One entry for each name. `address` is empty if the member could not be identified.
  */
-export async function findMemberAddresses(connection: OpenConnection, askServer: ServerCommandSender, clock: Clock): Promise<HostAddressOverride[]> {
+export async function findMemberAddresses(
+  connection: OpenConnection,
+  askServer: ServerCommandSender,
+  clock: Clock,
+): Promise<HostAddressOverride[]> {
   const { servers } = connection;
   const { unknownNames } = connection.state().ensemble;
   if (unknownNames.length === 0) return [];
   const config = await connection.config();
   const ask = withRequestLogging(askServer, connection, clock);
-  const ids = await mapWithConcurrency(servers, MAX_CONCURRENT_SERVERS, undefined, (server) => queryServerId(server, ask));
+  const ids = await mapWithConcurrency(servers, MAX_CONCURRENT_SERVERS, undefined, (server) =>
+    queryServerId(server, ask),
+  );
   const configured = parseEnsembleConfig(config, servers) ?? [];
   const members = parseConfigMembers(config);
   return unknownNames.map((name) => {
     const matches = members.flatMap(({ id, client, hosts }) => {
       if (client?.host !== name && !hosts.includes(name)) return [];
       const serversWithId = servers.filter((_server, index) => ids[index] === id);
-      const byPort = servers.find((server) => formatServer(server) === configured.find((each) => each.id === id)?.server);
-      const place = ids.every((each) => each === null) ? byPort : serversWithId.length === 1 ? serversWithId[0] : undefined;
+      const byPort = servers.find(
+        (server) => formatServer(server) === configured.find((each) => each.id === id)?.server,
+      );
+      const place = ids.every((each) => each === null)
+        ? byPort
+        : serversWithId.length === 1
+          ? serversWithId[0]
+          : undefined;
       return place === undefined ? [] : { place, port: client?.port ?? place.port };
     });
     const [only] = matches;

@@ -12,7 +12,7 @@ import {
   parseMemberConfigLine,
   type EnsembleMember,
   type HostPort,
-} from '../../../core/model/server-names.ts';
+} from '../../../core/model/server-address.ts';
 import { parseClickHouseKeeperMember } from './parse-keeper.ts';
 
 const GROUP_PATTERN = /^group\.(\d{1,19})=([\d:]+)$/;
@@ -41,7 +41,9 @@ export function parseEnsembleConfig(text: string, servers: readonly ServerAddres
   const lines = splitLines(text);
   const members = parseMemberList(text);
   if (members.length === 0) return null;
-  const weights = new Map(lines.flatMap((line) => toEntries(WEIGHT_PATTERN.exec(line), (id, weight) => [[id, BigInt(weight)]])));
+  const weights = new Map(
+    lines.flatMap((line) => toEntries(WEIGHT_PATTERN.exec(line), (id, weight) => [[id, BigInt(weight)]])),
+  );
   const groups = new Map(
     lines.flatMap((line) =>
       toEntries(GROUP_PATTERN.exec(line), (group, ids) =>
@@ -100,7 +102,9 @@ function isMemberAtAddress(
   const serverHost = normalizeHost(host);
   if (clients.length === 0) {
     const sameHost = members.filter((one) =>
-      listClientAddresses(one).length === 0 ? one.hosts.includes(serverHost) : listClientAddresses(one).some((client) => servesClientsAt(one, client, serverHost)),
+      listClientAddresses(one).length === 0
+        ? one.hosts.includes(serverHost)
+        : listClientAddresses(one).some((client) => servesClientsAt(one, client, serverHost)),
     );
     return (
       hosts.includes(serverHost) &&

@@ -40,7 +40,8 @@ export function parseSrvr(text: string): SrvrReport | null {
   const mode = /^Mode: (\S+)/m.exec(text)?.[1];
   const zxid = /^Zxid: (\S+)/m.exec(text)?.[1];
   // Old Keeper releases print `Sent : 2`.
-  const count = (label: string): number | null => parseReportNumber(new RegExp(`^${label} ?: (\\d+)`, 'm').exec(text)?.[1]);
+  const count = (label: string): number | null =>
+    parseReportNumber(new RegExp(`^${label} ?: (\\d+)`, 'm').exec(text)?.[1]);
   return {
     product: isKeeper ? 'keeper' : 'zookeeper',
     version: isKeeper ? `v${version}` : version,

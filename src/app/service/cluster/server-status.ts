@@ -16,7 +16,14 @@ import { createFailure, toFailure } from '../failure.ts';
 import type { ServerCommandSender } from '../ports.ts';
 import { cancellableSleep, ignoreZooErrorUnlessCancelled } from '../../../core/tasks/cancel.ts';
 import { parseClickHouseKeeperLag } from './parse-keeper.ts';
-import { isWhitelistRefusal, parseReportNumber, parseMntr, parseProposalSizes, parseSrvr, type SrvrReport } from './parse-srvr.ts';
+import {
+  isWhitelistRefusal,
+  parseReportNumber,
+  parseMntr,
+  parseProposalSizes,
+  parseSrvr,
+  type SrvrReport,
+} from './parse-srvr.ts';
 
 /** The timeout for each four-letter command that is sent to a server. */
 export const SERVER_QUERY_TIMEOUT_MS = 3_000;
@@ -103,7 +110,9 @@ async function queryKeeperDetails(
 ): Promise<Partial<ServerStatus>> {
   const query = async (command: 'mntr' | 'lgif'): Promise<string> => {
     if (!parts.figures || parts.refused.has(command)) return '';
-    const text = await sendCommand(server, command, parts).catch((error: unknown) => ignoreZooErrorUnlessCancelled(error));
+    const text = await sendCommand(server, command, parts).catch((error: unknown) =>
+      ignoreZooErrorUnlessCancelled(error),
+    );
     // Keeper closes the connection without a reply if a command is disabled or unknown.
     if (text === '') parts.refused.add(command);
     return text ?? '';
@@ -126,7 +135,9 @@ function describeError(error: unknown): Partial<ServerStatus> {
 /** Returns the reply to `mntr`, or an empty string if the command fails or has been refused. */
 async function queryMntr(server: ServerAddress, parts: ServerQueryDeps): Promise<string> {
   if (parts.refused.has('mntr')) return '';
-  return (await sendCommand(server, 'mntr', parts).catch((error: unknown) => ignoreZooErrorUnlessCancelled(error))) ?? '';
+  return (
+    (await sendCommand(server, 'mntr', parts).catch((error: unknown) => ignoreZooErrorUnlessCancelled(error))) ?? ''
+  );
 }
 
 /**

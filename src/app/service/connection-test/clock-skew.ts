@@ -30,7 +30,8 @@ export async function explainLoginFailure(
   signal: CancelSignal,
 ): Promise<string> {
   const reason = (failure?.message ?? '').replace(/^the session has ended: /, '');
-  const measured = server !== null && reason.includes('its clock') ? await describeClockSkew(deps, server, signal) : null;
+  const measured =
+    server !== null && reason.includes('its clock') ? await describeClockSkew(deps, server, signal) : null;
   return measured ?? reason;
 }
 
@@ -50,7 +51,10 @@ async function describeClockSkew(
   const measure = async (timeoutSignal: CancelSignal): Promise<string | null> => {
     await client.ready({ signal: timeoutSignal });
     const localMs = clock.wallMs();
-    const text = await sendFourLetterCommand(transport, clock, server, 'cons', { timeoutMs: TIMEOUT_MS, signal: timeoutSignal });
+    const text = await sendFourLetterCommand(transport, clock, server, 'cons', {
+      timeoutMs: TIMEOUT_MS,
+      signal: timeoutSignal,
+    });
     const serverMs = new RegExp(`sid=0x${BigInt.asUintN(64, client.sessionId).toString(16)},.*?est=(\\d+)`).exec(
       text,
     )?.[1];

@@ -76,6 +76,8 @@ export class ConnectionAttemptTrace {
    * reported before it is verified.
    */
   #hasPassed(layer: ConnectionLayer): boolean {
-    return layer !== 'tls' && LAYER_ORDER.slice(LAYER_ORDER.indexOf(layer)).some((each) => this.#stepsByLayer.has(each));
+    return (
+      layer !== 'tls' && LAYER_ORDER.slice(LAYER_ORDER.indexOf(layer)).some((each) => this.#stepsByLayer.has(each))
+    );
   }
 }

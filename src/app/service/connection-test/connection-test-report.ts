@@ -30,7 +30,11 @@ export class ConnectionTestReport {
   }
 
   /** Runs one step. If `work` throws, the error propagates and the step remains marked as running. */
-  async run(step: StepName, server: string | null, work: () => Promise<ConnectionTestStepResult>): Promise<ConnectionTestStepResult> {
+  async run(
+    step: StepName,
+    server: string | null,
+    work: () => Promise<ConnectionTestStepResult>,
+  ): Promise<ConnectionTestStepResult> {
     const index = this.#steps.length;
     const startedMs = this.#clock.monotonicMs();
     this.#setStep(index, { step, server, outcome: 'running', said: null, detail: '', failure: null, tookMs: null });
@@ -73,5 +77,13 @@ function toTestStep(
             chain: certificate.chain.map((each) => ({ ...each, names: [...each.names] })),
           },
         };
-  return { step, server, outcome, said: said ?? null, detail: detail ?? '', failure: failure ?? null, ...certificateField };
+  return {
+    step,
+    server,
+    outcome,
+    said: said ?? null,
+    detail: detail ?? '',
+    failure: failure ?? null,
+    ...certificateField,
+  };
 }

@@ -15,7 +15,7 @@ import { createFailure, toFailure } from '../failure.ts';
 import type { PlatformPorts } from '../ports.ts';
 import { toAuthInfo, type AuthCredentials } from '../profiles/credentials.ts';
 import { withTimeout } from '../../../core/tasks/cancel.ts';
-import type { ConnectionTestStepResult } from './probe-report.ts';
+import type { ConnectionTestStepResult } from './connection-test-report.ts';
 
 const TIMED_OUT = Symbol('late');
 
@@ -64,7 +64,8 @@ export async function checkSessionEstablished(
       Promise.race([client.ready({ signal: timeoutSignal }).then(() => null), misfit]);
     const end = await withTimeout(clock, timeoutMs, signal, ready, TIMED_OUT);
     if (end !== null && end !== TIMED_OUT) return failed(end.code, end.reason);
-    if (end === TIMED_OUT) return failed('NoSession', [`no session in ${timeoutMs} ms`, ...reasons.slice(-1)].join(': '));
+    if (end === TIMED_OUT)
+      return failed('NoSession', [`no session in ${timeoutMs} ms`, ...reasons.slice(-1)].join(': '));
   } catch (error) {
     return toFailedResult(error);
   } finally {
@@ -129,7 +130,13 @@ export async function checkRootReadable(
   signal: CancelSignal,
 ): Promise<ConnectionTestStepResult> {
   try {
-    const found = await withTimeout(clock, timeoutMs, signal, (timeoutSignal) => client.getData('/', { signal: timeoutSignal }), TIMED_OUT);
+    const found = await withTimeout(
+      clock,
+      timeoutMs,
+      signal,
+      (timeoutSignal) => client.getData('/', { signal: timeoutSignal }),
+      TIMED_OUT,
+    );
     if (found === TIMED_OUT) return failed('OperationTimeout', `no answer from the root in ${timeoutMs} ms`);
     return { outcome: 'ok', said: { key: 'children', values: { n: found.stat.numChildren } } };
   } catch (error) {

@@ -9,17 +9,29 @@ import { formatConnectString, parseConnectString } from '../../../core/client/co
 import type { SaslLogin } from '../../../core/client/sasl.ts';
 import type { ProfileDraft, ConnectionTestStep } from '../../contract/connections.ts';
 import { toClientOptions } from '../connections/connections-service.ts';
-import { watchForPermanentFailures, createRoutePromptCallbacks, requiresUserAction, openProfileRoute, createSaslLogin, type RoutePromptDeps } from '../connections/way.ts';
+import {
+  watchForPermanentFailures,
+  createRoutePromptCallbacks,
+  requiresUserAction,
+  openProfileRoute,
+  createSaslLogin,
+  type RoutePromptDeps,
+} from '../connections/route.ts';
 import type { HandlersOf, EmitEvent } from '../context.ts';
 import { createFailure } from '../failure.ts';
 import type { PlatformPorts } from '../ports.ts';
 import { resolveDraftAccessSecrets, resolveDraftCredentials } from '../profiles/credentials.ts';
-import type { RequiredSecretsService } from '../profiles/needs.ts';
-import { ConnectionTestReport, type ConnectionTestStepResult } from './probe-report.ts';
-import { checkCredentialsAccepted, checkRootReadable, checkSessionEstablished, type PermanentConnectFailure } from './probe-steps.ts';
-import { findReachableServers } from './reach-servers.ts';
-import type { RecentSshLogins } from './recent-logins.ts';
-import { explainLoginFailure } from './server-clock.ts';
+import type { RequiredSecretsService } from '../profiles/required-secrets.ts';
+import { ConnectionTestReport, type ConnectionTestStepResult } from './connection-test-report.ts';
+import {
+  checkCredentialsAccepted,
+  checkRootReadable,
+  checkSessionEstablished,
+  type PermanentConnectFailure,
+} from './connection-test-steps.ts';
+import { findReachableServers } from './server-reachability.ts';
+import type { RecentSshLogins } from './recent-ssh-logins.ts';
+import { explainLoginFailure } from './clock-skew.ts';
 
 /** The timeout for one request on an established session. */
 const REQUEST_TIMEOUT_MS = 10_000;
@@ -55,7 +67,12 @@ async function testConnection(
   const route = openProfileRoute(ports, settings);
   const sasl = createSaslLogin(ports, settings);
   try {
-    return await runTestSteps({ ports: { ...ports, transport: route.transport }, openClient, needs, sasl }, draft, signal, emit);
+    return await runTestSteps(
+      { ports: { ...ports, transport: route.transport }, openClient, needs, sasl },
+      draft,
+      signal,
+      emit,
+    );
   } finally {
     if (access.ssh === null) route.close();
     else logins.keepOpen(route);
@@ -98,7 +115,12 @@ async function runTestSteps(
       MAX_SESSION_WAIT_MS,
       draft.connectTimeoutMs * (reached.length + 1) + (sasl?.extraMs ?? 0),
     );
-    await runSessionSteps({ ports, report, client, misfit: permanentFailure }, { ...credentials, sasl }, sessionMs, signal);
+    await runSessionSteps(
+      { ports, report, client, misfit: permanentFailure },
+      { ...credentials, sasl },
+      sessionMs,
+      signal,
+    );
   } finally {
     await client.close();
   }
@@ -151,7 +173,9 @@ async function runSessionSteps(
         }),
       );
   } else {
-    const auth = await report.run('auth', null, () => checkCredentialsAccepted(client, ports, credentials, REQUEST_TIMEOUT_MS, signal));
+    const auth = await report.run('auth', null, () =>
+      checkCredentialsAccepted(client, ports, credentials, REQUEST_TIMEOUT_MS, signal),
+    );
     if (auth.outcome === 'failed') {
       report.skip('root', null, 'refused');
       return;
@@ -160,7 +184,11 @@ async function runSessionSteps(
   await report.run('root', null, () => checkRootReadable(client, ports, REQUEST_TIMEOUT_MS, signal));
 }
 
-async function describeKerberosFailure(ports: PlatformPorts, client: ZooKeeper, signal: CancelSignal): Promise<ConnectionTestStepResult> {
+async function describeKerberosFailure(
+  ports: PlatformPorts,
+  client: ZooKeeper,
+  signal: CancelSignal,
+): Promise<ConnectionTestStepResult> {
   const detail = await explainLoginFailure(ports, client, signal);
   return { outcome: 'failed', detail, failure: createFailure('usage', 'KerberosFailed', detail) };
 }

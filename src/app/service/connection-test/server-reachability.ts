@@ -8,14 +8,18 @@ import { formatServer } from '../../../core/client/connect-string.ts';
 import { sendFourLetterCommand } from '../../../core/client/four-letter.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
 import { isTunnelled, type AccessSettings } from '../../contract/access.ts';
-import { observeTransport } from '../connections/way.ts';
+import { observeTransport } from '../connections/route.ts';
 import { createFailure } from '../failure.ts';
 import type { PlatformPorts } from '../ports.ts';
 import { createCancelSource, throwIfCancelled, withTimeout } from '../../../core/tasks/cancel.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
-import { ConnectionAttemptTrace, type ConnectionLayer, type ConnectionLayerResult } from './journey.ts';
-import type { ConnectionTestStepResult, ConnectionTestReport } from './probe-report.ts';
-import { checkNameResolution } from './probe-steps.ts';
+import {
+  ConnectionAttemptTrace,
+  type ConnectionLayer,
+  type ConnectionLayerResult,
+} from './connection-attempt-trace.ts';
+import type { ConnectionTestStepResult, ConnectionTestReport } from './connection-test-report.ts';
+import { checkNameResolution } from './connection-test-steps.ts';
 
 const MAX_CONCURRENT_SERVERS = 8;
 /** This timeout is long because the user may need to enter a passphrase or touch a security key. */
@@ -89,7 +93,9 @@ async function testServer(
         // as the tunnel.
         const failedInLaterLayer =
           !end.ok && end.failure !== undefined && layers.slice(at + 1).includes(end.failure.layer as ConnectionLayer);
-        return failedInLaterLayer ? { outcome: 'skipped', said: { key: 'notTried', values: {} } } : toStepResult(layer, end);
+        return failedInLaterLayer
+          ? { outcome: 'skipped', said: { key: 'notTried', values: {} } }
+          : toStepResult(layer, end);
       });
       if (result.outcome !== 'failed') continue;
       for (const next of layers.slice(at + 1)) report.skip(next, address, 'endsBefore');
@@ -117,13 +123,17 @@ async function detectPodRefusal(
   const observedTransport = observeTransport(transport, (failure, reason) => {
     if (failure.layer === 'tunnel') refusal = { ok: false, reason, failure };
   });
-  await sendFourLetterCommand(observedTransport, clock, server, 'srvr', { timeoutMs, signal }).catch(() => throwIfCancelled(signal));
+  await sendFourLetterCommand(observedTransport, clock, server, 'srvr', { timeoutMs, signal }).catch(() =>
+    throwIfCancelled(signal),
+  );
   return refusal;
 }
 
 function toTimeoutResult(layer: ConnectionLayer, address: string, limitMs: number): ConnectionTestStepResult {
   const detail =
-    layer === 'tls' ? `no TLS handshake with ${address} in ${limitMs} ms` : `no connection to ${address} in ${limitMs} ms`;
+    layer === 'tls'
+      ? `no TLS handshake with ${address} in ${limitMs} ms`
+      : `no connection to ${address} in ${limitMs} ms`;
   return { outcome: 'failed', detail, failure: createFailure('weather', 'SocketTimeout', detail) };
 }
 

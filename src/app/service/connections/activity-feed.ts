@@ -7,7 +7,7 @@
 import type { CancelTimer, Clock } from '../../../core/base/clock.ts';
 import type { ReplyInfo } from '../../../core/client/api.ts';
 import { MAX_EVENT_FEED_ENTRIES, type EventFeedEntry } from '../../contract/watches.ts';
-import { SequencedRingBuffer } from '../util/ring.ts';
+import { SequencedRingBuffer } from '../util/ring-buffer.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 
 /** The longest time that an entry is held back while its values are read. */

@@ -54,7 +54,8 @@ export async function createChroot(
   const client = openSession(formatConnectString({ ...target, chroot: '' }));
   const stopLogging = client.requests.on(log);
   try {
-    const create = (timeoutSignal: CancelSignal) => createPath({ client, clock, identities, signal: timeoutSignal }, target.chroot);
+    const create = (timeoutSignal: CancelSignal) =>
+      createPath({ client, clock, identities, signal: timeoutSignal }, target.chroot);
     const done = await withTimeout(clock, TIMEOUT_MS, signal, create, false);
     if (!done) throw new ConnectionLostError(`no answer within ${TIMEOUT_MS} ms`, true);
   } finally {

@@ -2,7 +2,7 @@
 
 import type { SessionCloseImpact } from '../../contract/connections.ts';
 import type { Acl, Id } from '../../../core/model/acl.ts';
-import { LruMap } from '../util/recent-map.ts';
+import { LruMap } from '../util/lru-map.ts';
 
 /** The known identities of a session. */
 export interface CachedSessionIdentities {

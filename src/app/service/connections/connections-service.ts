@@ -9,15 +9,15 @@ import { UsageError } from '../../../core/model/errors.ts';
 import type { HandlersOf, EmitEvent } from '../context.ts';
 import type { PlatformPorts, ConnectionRoute, RouteSettings } from '../ports.ts';
 import { toAuthInfo, type AuthCredentials } from '../profiles/credentials.ts';
-import type { RequiredSecretsService } from '../profiles/needs.ts';
+import type { RequiredSecretsService } from '../profiles/required-secrets.ts';
 import type { ProfilesService } from '../profiles/profiles-service.ts';
-import type { RoutePromptService } from '../questions/questions-service.ts';
+import type { RoutePromptService } from '../prompts/prompt-service.ts';
 import { createRandomId } from '../util/ids.ts';
 import { createChroot } from './chroot.ts';
 import { OpenConnection, type SessionSettings } from './open-connection.ts';
-import { summarizeSessionEphemerals } from './ending.ts';
+import { summarizeSessionEphemerals } from './session-ephemerals.ts';
 import { isSessionOutdated } from './outdated.ts';
-import { observeTransport, createRoutePromptCallbacks, openProfileRoute, createSaslLogin } from './way.ts';
+import { observeTransport, createRoutePromptCallbacks, openProfileRoute, createSaslLogin } from './route.ts';
 
 export const MAX_OPEN_CONNECTIONS = 64;
 
@@ -73,7 +73,10 @@ export type ZooKeeperClientPorts = Pick<PlatformPorts, 'transport' | 'clock' | '
 /** Builds the client options for a profile. The connection test uses the same options. */
 export function toClientOptions(
   ports: ZooKeeperClientPorts,
-  profile: Pick<ConnectionProfile, 'connectString' | 'sessionTimeoutMs' | 'connectTimeoutMs' | 'canBeReadOnly' | 'juteMaxBuffer'>,
+  profile: Pick<
+    ConnectionProfile,
+    'connectString' | 'sessionTimeoutMs' | 'connectTimeoutMs' | 'canBeReadOnly' | 'juteMaxBuffer'
+  >,
   credentials: readonly AuthCredentials[],
 ): ClientOptions {
   return {
@@ -199,7 +202,10 @@ class Connections implements ConnectionsService {
   }
 
   /** Opens another session with a connection's route and credentials. The caller must close it. */
-  #openExtraSession({ transport, profile, credentials, routeSettings }: OpenConnection, overrides: Partial<ConnectionProfile>): ZooKeeper {
+  #openExtraSession(
+    { transport, profile, credentials, routeSettings }: OpenConnection,
+    overrides: Partial<ConnectionProfile>,
+  ): ZooKeeper {
     const { ports, openClient } = this.#deps;
     return openClient({
       ...toClientOptions({ ...ports, transport }, { ...profile, ...overrides }, credentials),
@@ -242,7 +248,8 @@ class Connections implements ConnectionsService {
     const { ports, profiles, needs, emit, openClient } = this.#deps;
     const existing = [...this.#open.values()].find((connection) => connection.profile.id === profileId);
     if (existing !== undefined) return existing.ended ? this.#reopen(existing) : existing.state();
-    const openCount = new Set([...this.#opening.keys(), ...[...this.#open.values()].map(({ profile }) => profile.id)]).size;
+    const openCount = new Set([...this.#opening.keys(), ...[...this.#open.values()].map(({ profile }) => profile.id)])
+      .size;
     if (openCount >= MAX_OPEN_CONNECTIONS) {
       throw new UsageError('TooManyConnections', `${MAX_OPEN_CONNECTIONS} connections are open: close one of them`, {
         key: 'reason.limit.connections',
@@ -285,7 +292,8 @@ class Connections implements ConnectionsService {
     const { ports, needs } = this.#deps;
     const route = openProfileRoute(ports, settings);
     const transport = observeTransport(route.transport, (failure) => {
-      if (failure.code === 'TlsFilePassword') needs.onSecretsRejected(profileId, ['trustFile', 'certificateFile', 'keyFile']);
+      if (failure.code === 'TlsFilePassword')
+        needs.onSecretsRejected(profileId, ['trustFile', 'certificateFile', 'keyFile']);
       onFailure(failure);
     });
     return { transport, close: () => route.close() };
@@ -327,7 +335,12 @@ class Connections implements ConnectionsService {
     const { credentials, accessSecrets, leftOut } = await needs.secrets(saved);
     const profile = await beforeOpen(saved);
     const { id, name, access } = profile;
-    const route = { name, access, secrets: accessSecrets, ...createRoutePromptCallbacks({ profiles, questions }, id, name) };
+    const route = {
+      name,
+      access,
+      secrets: accessSecrets,
+      ...createRoutePromptCallbacks({ profiles, questions }, id, name),
+    };
     return { settings: { profile, credentials, way: route }, leftOut };
   }
 }

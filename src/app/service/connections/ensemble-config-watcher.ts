@@ -3,7 +3,7 @@
  * `reconcileServerList` finds a certain match, or through `setServers`.
  */
 
-import { decodeUtf8 } from '../../../core/base/text.ts';
+import { decodeUtf8 } from '../../../core/base/utf8.ts';
 import type { WatchedEvent, ZooKeeper } from '../../../core/client/api.ts';
 import { formatServer, parseConnectString } from '../../../core/client/connect-string.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
@@ -11,7 +11,13 @@ import { isTunnelled, type AccessSettings } from '../../contract/access.ts';
 import { ZooError } from '../../../core/model/errors.ts';
 import { EventType } from '../../../core/model/watch.ts';
 import type { DnsResolver } from '../ports.ts';
-import { reconcileServerList, parseConfigMembers, listMemberHostNames, hasSameServers, type ReconciledServerList } from './ensemble-servers.ts';
+import {
+  reconcileServerList,
+  parseConfigMembers,
+  listMemberHostNames,
+  hasSameServers,
+  type ReconciledServerList,
+} from './ensemble-servers.ts';
 
 const MAX_NAME_LOOKUPS = 32;
 

@@ -16,7 +16,7 @@ import {
   applyAddressOverrides,
   parseMemberConfigLine,
   type EnsembleMember,
-} from '../../../core/model/server-names.ts';
+} from '../../../core/model/server-address.ts';
 
 export interface ServerListContext {
   /** The connection's current server list. */
@@ -49,10 +49,16 @@ export function parseConfigMembers(config: string): EnsembleMember[] {
  * Returns the distinct host names that a client must resolve to reach the members. IP addresses, loopback names and
  * mapped names are excluded.
  */
-export function listMemberHostNames(members: readonly EnsembleMember[], { tls, addresses }: ServerListContext['access']): string[] {
-  const clientAddresses = members.flatMap((member) => getClientAddress(member, tls !== null && member.secure !== null) ?? []);
+export function listMemberHostNames(
+  members: readonly EnsembleMember[],
+  { tls, addresses }: ServerListContext['access'],
+): string[] {
+  const clientAddresses = members.flatMap(
+    (member) => getClientAddress(member, tls !== null && member.secure !== null) ?? [],
+  );
   const unmapped = clientAddresses.filter(
-    (address) => !isIpAddress(address.host) && !isLoopback(address.host) && applyAddressOverrides(address, addresses) === address,
+    (address) =>
+      !isIpAddress(address.host) && !isLoopback(address.host) && applyAddressOverrides(address, addresses) === address,
   );
   return [...new Set(unmapped.map(({ host }) => host))];
 }
@@ -62,7 +68,10 @@ export function listMemberHostNames(members: readonly EnsembleMember[], { tls, a
  *
  * @returns null if no member's address matches an entry of the list. The list should then stay unchanged.
  */
-export function reconcileServerList(members: readonly EnsembleMember[], context: ServerListContext): ReconciledServerList | null {
+export function reconcileServerList(
+  members: readonly EnsembleMember[],
+  context: ServerListContext,
+): ReconciledServerList | null {
   const { servers, access, unknownNames, wereMembers } = context;
   const mapAddress = (server: ServerAddress): ServerAddress => applyAddressOverrides(server, access.addresses);
   const find = (address: ServerAddress): ServerAddress | undefined =>
@@ -134,6 +143,9 @@ export function diffEnsembleAgainstProfile(
  */
 function getClientAddress({ client, secure, hosts }: EnsembleMember, overTls: boolean): ServerAddress | null {
   const address = overTls ? secure : client;
-  const host = address === null || !WILDCARD_HOSTS.has(address.host) ? address?.host : hosts.find((each) => !WILDCARD_HOSTS.has(each));
+  const host =
+    address === null || !WILDCARD_HOSTS.has(address.host)
+      ? address?.host
+      : hosts.find((each) => !WILDCARD_HOSTS.has(each));
   return address === null || host === undefined ? null : { host, port: address.port };
 }

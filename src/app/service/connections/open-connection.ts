@@ -14,19 +14,19 @@ import type { EmitEvent } from '../context.ts';
 import type { PlatformPorts, ConnectionRoute, RouteSettings } from '../ports.ts';
 import { isSameAuthUser, type AuthCredentials } from '../profiles/credentials.ts';
 import { createThrottle, type Throttle } from '../../../core/tasks/throttle.ts';
-import { UserWatchRegistry } from '../watches/persons-watches.ts';
+import { UserWatchRegistry } from '../watches/user-watches.ts';
 import { indicatesMissingChroot } from './chroot.ts';
 import { diffEnsembleAgainstProfile } from './ensemble-servers.ts';
-import { EnsembleConfigWatcher } from './ensemble-watch.ts';
-import { EntryBatchSender } from './entry-sender.ts';
-import { ActivityFeed } from './feed.ts';
-import { ConnectionCache, summarizeEphemeralPaths } from './notes.ts';
+import { EnsembleConfigWatcher } from './ensemble-config-watcher.ts';
+import { EntryBatchSender } from './entry-batch-sender.ts';
+import { ActivityFeed } from './activity-feed.ts';
+import { ConnectionCache, summarizeEphemeralPaths } from './connection-cache.ts';
 import { ProductionAliasTracker } from './production-alias.ts';
-import { SessionRenewer } from './renewal.ts';
-import { requiresUserAction } from './way.ts';
+import { SessionRenewer } from './session-renewer.ts';
+import { requiresUserAction } from './route.ts';
 import { RequestLog } from './request-log.ts';
 import { SessionFeedRecorder } from './session-feed.ts';
-import { StaleNodeNotifier } from './stale.ts';
+import { StaleNodeNotifier } from './stale-notifier.ts';
 import { formatServer, parseConnectString } from '../../../core/client/connect-string.ts';
 import type { ServerAddress, Transport, RouteFailure } from '../../../core/client/transport.ts';
 import { recordWatchEvent } from './watch-feed.ts';
@@ -117,7 +117,11 @@ export class OpenConnection {
     this.#requestSender = new EntryBatchSender(clock, this.requests, (entries) => emit('requests.entries', entries));
     this.#stateThrottle = createThrottle(clock, STATE_INTERVAL_MS, () => emit('connections.changed', this.state()));
     this.writePermit = new TemporaryWritePermit(clock, () => this.#stateThrottle.request());
-    this.#renewal = new SessionRenewer({ ...ports, renew: () => parts.renew(id), ended: () => this.#stateThrottle.request() });
+    this.#renewal = new SessionRenewer({
+      ...ports,
+      renew: () => parts.renew(id),
+      ended: () => this.#stateThrottle.request(),
+    });
     this.#client = this.#openSession();
     this.#ensemble = this.#createConfigWatcher();
   }

@@ -5,7 +5,7 @@
 
 import type { ConnectionProfile } from '../../contract/connections.ts';
 import { isSameAuthUser, type AuthCredentials } from '../profiles/credentials.ts';
-import type { SessionSecrets } from '../profiles/needs.ts';
+import type { SessionSecrets } from '../profiles/required-secrets.ts';
 import type { SessionSettings } from './open-connection.ts';
 
 /**
@@ -29,7 +29,8 @@ export function isSessionOutdated(
   const isInSession = (entry: AuthCredentials): boolean =>
     sessionCredentials.some((other) => isSameAuthUser(entry, other) && entry.secret === other.secret);
   return (
-    !secrets.credentials.every(isInSession) || JSON.stringify(open.way.secrets) !== JSON.stringify(secrets.accessSecrets)
+    !secrets.credentials.every(isInSession) ||
+    JSON.stringify(open.way.secrets) !== JSON.stringify(secrets.accessSecrets)
   );
 }
 

@@ -3,7 +3,7 @@
 import type { RequestRecord } from '../../../core/client/api.ts';
 import { MAX_REQUEST_LOG_ENTRIES, type RequestLogEntry } from '../../contract/watches.ts';
 import { getErrorCodeName } from '../../../core/model/error-code.ts';
-import { SequencedRingBuffer } from '../util/ring.ts';
+import { SequencedRingBuffer } from '../util/ring-buffer.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 
 export interface RequestTotals {

@@ -7,7 +7,7 @@ import { UsageError } from '../../../core/model/errors.ts';
 import type { PlatformPorts, ConnectionRoute, RouteSettings } from '../ports.ts';
 import type { ServerAddress, Transport, RouteFailure } from '../../../core/client/transport.ts';
 import type { ProfilesService } from '../profiles/profiles-service.ts';
-import type { RoutePromptService } from '../questions/questions-service.ts';
+import type { RoutePromptService } from '../prompts/prompt-service.ts';
 
 export type RoutePorts = Pick<PlatformPorts, 'transport' | 'openRoute'>;
 
@@ -80,7 +80,11 @@ type RouteFailureCallback<Result> = (failure: RouteFailure, reason: string, serv
  *
  * @param onServerData Called whenever a server sends data.
  */
-export function observeTransport(transport: Transport, onFailure: RouteFailureCallback<void>, onServerData?: () => void): Transport {
+export function observeTransport(
+  transport: Transport,
+  onFailure: RouteFailureCallback<void>,
+  onServerData?: () => void,
+): Transport {
   return {
     connect: (server, events) =>
       transport.connect(server, {

@@ -4,12 +4,12 @@
  */
 
 import type { SessionCloseImpact } from '../../contract/connections.ts';
-import { getStatIfReadable } from '../../../core/client/presence.ts';
+import { getStatIfReadable } from '../../../core/client/znode-existence.ts';
 import { ZooError } from '../../../core/model/errors.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { Clock } from '../../../core/base/clock.ts';
 import { withTimeout } from '../../../core/tasks/cancel.ts';
-import { summarizeEphemeralPaths } from './notes.ts';
+import { summarizeEphemeralPaths } from './connection-cache.ts';
 import type { OpenConnection } from './open-connection.ts';
 
 /** The timeout is short because the user is waiting to close the connection. */
@@ -28,9 +28,12 @@ export async function summarizeSessionEphemerals(
   if (ended) return { count: 0, first: [] };
   const created = notes.ephemerals.keys();
   const isConnected = client.state === 'connected' || client.state === 'connectedReadOnly';
-  const query = (timeoutSignal: CancelSignal): Promise<readonly string[]> => queryEphemerals(connection, created, timeoutSignal);
+  const query = (timeoutSignal: CancelSignal): Promise<readonly string[]> =>
+    queryEphemerals(connection, created, timeoutSignal);
   const paths = isConnected
-    ? await withTimeout(clock, TIMEOUT_MS, signal, query, created).catch((error: unknown) => fallBackToCreated(error, created))
+    ? await withTimeout(clock, TIMEOUT_MS, signal, query, created).catch((error: unknown) =>
+        fallBackToCreated(error, created),
+      )
     : created;
   return summarizeEphemeralPaths(paths);
 }

@@ -2,7 +2,7 @@
 
 import type { StateChange } from '../../../core/client/api.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
-import type { ActivityFeed } from './feed.ts';
+import type { ActivityFeed } from './activity-feed.ts';
 
 export class SessionFeedRecorder {
   readonly #feed: ActivityFeed;

@@ -11,10 +11,10 @@ import type { Clock } from '../../../core/base/clock.ts';
 import type { WatchedEvent, Watcher } from '../../../core/client/api.ts';
 import type { EventPayload } from '../../contract/contract.ts';
 import { EventType } from '../../../core/model/watch.ts';
-import { parentPath } from '../../../core/model/zpath.ts';
+import { parentPath } from '../../../core/model/znode-path.ts';
 import type { EmitEvent } from '../context.ts';
 import { createThrottle, type Throttle } from '../../../core/tasks/throttle.ts';
-import type { UserWatchRegistry } from '../watches/persons-watches.ts';
+import type { UserWatchRegistry } from '../watches/user-watches.ts';
 
 type ChangeKind = EventPayload<'tree.stale'>['what'];
 

@@ -4,9 +4,9 @@ import type { WatchedEvent, ZooKeeper } from '../../../core/client/api.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 import { EventType, getWatchEventName } from '../../../core/model/watch.ts';
 import { asContractData } from '../util/plain-bytes.ts';
-import type { UserWatchRegistry } from '../watches/persons-watches.ts';
-import type { ActivityFeed } from './feed.ts';
-import type { ConnectionCache } from './notes.ts';
+import type { UserWatchRegistry } from '../watches/user-watches.ts';
+import type { ActivityFeed } from './activity-feed.ts';
+import type { ConnectionCache } from './connection-cache.ts';
 
 export interface WatchFeedDeps {
   readonly client: ZooKeeper;

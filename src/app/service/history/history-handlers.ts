@@ -1,15 +1,15 @@
 /** Handles the `history.*` calls. */
 
 import type { HistoryOperation } from '../../contract/history.ts';
-import { isInSubtree } from '../../../core/model/zpath.ts';
+import { isInSubtree } from '../../../core/model/znode-path.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { HandlersOf } from '../context.ts';
 import type { PlatformPorts } from '../ports.ts';
-import type { JobService } from '../jobs/transfer-service.ts';
+import type { JobService } from '../jobs/job-service.ts';
 import { createJobEndpointSource, type JobSessionDeps } from '../jobs/job-sessions.ts';
 import { asContractData } from '../util/plain-bytes.ts';
-import { findUndoObstacle } from './image-of.ts';
+import { findUndoObstacle } from './read-before-image.ts';
 import type { UndoJournal } from './journal.ts';
 import { createUndoJob, findUndoRoot } from './undo-job.ts';
 
@@ -28,7 +28,8 @@ export function createHistoryHandlers(deps: HistoryDeps): HandlersOf<HistoryComm
     'history.list': async ({ profileId, path, below, from, count }) => {
       const all = await journal.operations();
       const matching = all.filter(
-        (operation) => (profileId === null || operation.profileId === profileId) && operationAffectsPath(operation, path, below),
+        (operation) =>
+          (profileId === null || operation.profileId === profileId) && operationAffectsPath(operation, path, below),
       );
       return {
         operations: matching.slice(from, from + count),
@@ -105,7 +106,15 @@ async function startUndo(
   return transfers.startCustomJob({ kind: 'undo', connectionId, path, operationId }, (listeners) => ({
     operation: undoOperation,
     job: createUndoJob(
-      { journal, operationId, path, indexes: indexes === null ? null : new Set(indexes), conflicts, own: undoOperation, source },
+      {
+        journal,
+        operationId,
+        path,
+        indexes: indexes === null ? null : new Set(indexes),
+        conflicts,
+        own: undoOperation,
+        source,
+      },
       { clock: ports.clock, tools: ports.transfer.tools, ...listeners },
     ),
   }));

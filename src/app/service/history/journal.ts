@@ -14,7 +14,7 @@ import { UsageError, ZooError } from '../../../core/model/errors.ts';
 import type { LogFolder } from '../ports.ts';
 import type { AppendOnlyLog, Base64Codec } from '../../../core/transfer/ports.ts';
 import { createRandomId } from '../util/ids.ts';
-import { parseJournalEntry, type JournalEntry } from './entry.ts';
+import { parseJournalEntry, type JournalEntry } from './journal-entry.ts';
 import { JournalOperationWriter } from './operation-writer.ts';
 
 export type { OpenJournalOperation } from './operation-writer.ts';
@@ -114,7 +114,8 @@ export class UndoJournal {
   async get(operationId: string): Promise<{ readonly operation: Operation; readonly undone: ReadonlySet<number> }> {
     await this.#load();
     const indexed = this.#operations.get(operationId);
-    if (indexed === undefined) throw new UsageError('UnknownOperation', 'History does not have this operation any more');
+    if (indexed === undefined)
+      throw new UsageError('UnknownOperation', 'History does not have this operation any more');
     return indexed;
   }
 
@@ -169,7 +170,9 @@ export class UndoJournal {
    */
   async forget(operationIds: readonly string[] | null): Promise<void> {
     await this.#load();
-    const ids = (operationIds ?? [...this.#operations.keys()]).filter((id) => this.#operations.has(id) && !this.#openOperationIds.has(id));
+    const ids = (operationIds ?? [...this.#operations.keys()]).filter(
+      (id) => this.#operations.has(id) && !this.#openOperationIds.has(id),
+    );
     if (ids.length === 0) return;
     await this.#write({ forget: ids });
     for (const id of ids) await this.#parts.folder.remove(toLogFileName(id));
@@ -315,7 +318,10 @@ export class UndoJournal {
     } finally {
       this.#pendingLines--;
     }
-    if (this.#pendingLines === 0 && this.#indexLines > Math.max(MIN_LINES_FOR_COMPACTION, this.#operations.size * COMPACTION_LINES_PER_OPERATION))
+    if (
+      this.#pendingLines === 0 &&
+      this.#indexLines > Math.max(MIN_LINES_FOR_COMPACTION, this.#operations.size * COMPACTION_LINES_PER_OPERATION)
+    )
       await this.#compact();
   }
 
@@ -341,7 +347,9 @@ export class UndoJournal {
     const { bytesMax = MAX_HISTORY_BYTES } = this.#parts;
     const excess = this.#operations.size - MAX_HISTORY_OPERATIONS;
     if (excess > 0) {
-      const creates = [...this.#operations].filter(([, { operation }]) => operation.kind === 'create').map(([id]) => id);
+      const creates = [...this.#operations]
+        .filter(([, { operation }]) => operation.kind === 'create')
+        .map(([id]) => id);
       await this.forget(creates.slice(0, -MAX_PROTECTED_CREATES).slice(0, excess));
     }
     let bytes = await this.bytesOnDisk();

@@ -4,7 +4,7 @@ import type { HistoryOperation } from '../../contract/history.ts';
 import { ZooError } from '../../../core/model/errors.ts';
 import type { BeforeImage, BeforeImageSink } from '../../../core/transfer/api.ts';
 import type { AppendOnlyLog, Base64Codec } from '../../../core/transfer/ports.ts';
-import { formatJournalEntry, parseJournalEntry } from './entry.ts';
+import { formatJournalEntry, parseJournalEntry } from './journal-entry.ts';
 
 /**
  * Withdrawn images are not removed from a file larger than this, because removing them loads the whole file into
@@ -83,7 +83,9 @@ export class JournalOperationWriter implements OpenJournalOperation {
   async save(images: readonly BeforeImage[], after: string | null = null): Promise<void> {
     if (images.length === 0) return;
     const log = await this.open();
-    const lines = images.map((image) => formatJournalEntry({ ...image, after: image.after ?? after }, this.#journal.base64));
+    const lines = images.map((image) =>
+      formatJournalEntry({ ...image, after: image.after ?? after }, this.#journal.base64),
+    );
     await log.append(lines);
     let bytes = 0;
     for (const { data } of images) bytes += data?.length ?? 0;

@@ -6,7 +6,7 @@ import { hasMaskedDigest, type Acl } from '../../../core/model/acl.ts';
 import { isKeeperError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import type { BeforeImage } from '../../../core/transfer/api.ts';
-import { readFullNode } from '../nodes/whole-node.ts';
+import { readFullNode } from '../nodes/full-node.ts';
 
 /** The `after` value that marks a placeholder: an entry for a znode that could not be read. */
 const UNREADABLE = 'unreadable';
@@ -83,7 +83,16 @@ export function toPlaceholderImage(path: string, action: BeforeImage['action'], 
 
 function toAclImage(path: string, acl: readonly Acl[] | null, stat: Stat): BeforeImage {
   const kind = stat.ephemeralOwner === 0n ? 'persistent' : 'ephemeral';
-  return { path, action: 'setAcl', data: null, acl, aclMasked: acl !== null && hasMaskedDigest(acl), kind, ttlMs: null, stat };
+  return {
+    path,
+    action: 'setAcl',
+    data: null,
+    acl,
+    aclMasked: acl !== null && hasMaskedDigest(acl),
+    kind,
+    ttlMs: null,
+    stat,
+  };
 }
 
 async function readImage(

@@ -5,8 +5,8 @@ import { ZooError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import type { BeforeImage } from '../../../core/transfer/api.ts';
 import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
-import { hashNodeData } from '../../../core/transfer/prints.ts';
-import { toPlaceholderImage, UNKNOWN_STAT } from './image-of.ts';
+import { hashNodeData } from '../../../core/transfer/hashes.ts';
+import { toPlaceholderImage, UNKNOWN_STAT } from './read-before-image.ts';
 import type { UndoJournal, OpenJournalOperation, HistoryOperationInfo } from './journal.ts';
 
 /** Replaces the sequence number in the path of a sequential znode whose name is unknown. */

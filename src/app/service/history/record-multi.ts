@@ -8,10 +8,10 @@ import { CreateMode, isSequentialMode } from '../../../core/model/create-mode.ts
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import type { BeforeImage } from '../../../core/transfer/api.ts';
 import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
-import { hashNodeData } from '../../../core/transfer/prints.ts';
-import { readBeforeImageOrPlaceholder, isPlaceholderImage, UNKNOWN_STAT } from './image-of.ts';
+import { hashNodeData } from '../../../core/transfer/hashes.ts';
+import { readBeforeImageOrPlaceholder, isPlaceholderImage, UNKNOWN_STAT } from './read-before-image.ts';
 import type { UndoJournal, HistoryOperationInfo } from './journal.ts';
-import { mayWriteHaveApplied } from './keep.ts';
+import { mayWriteHaveApplied } from './write-recorder.ts';
 import { recordImagesAfterWrite, toCreateImage, toUnnamedCreateImage } from './record-creates.ts';
 
 const MAX_CONCURRENT_READS = 16;
@@ -50,10 +50,15 @@ export async function prepareTransaction(
     else if (op.type === 2) effects.set(path, { action: 'delete', after: null });
     else if (op.type === 5) effects.set(path, { action: 'setData', after: hashNodeData(tools, op.request.data) });
   }
-  const read = await mapWithConcurrency([...effects], MAX_CONCURRENT_READS, signal, async ([path, { action, after }]) => {
-    const image = await readBeforeImageOrPlaceholder(client, path, action, signal);
-    return image === null || isPlaceholderImage(image) ? image : { ...image, after };
-  });
+  const read = await mapWithConcurrency(
+    [...effects],
+    MAX_CONCURRENT_READS,
+    signal,
+    async ([path, { action, after }]) => {
+      const image = await readBeforeImageOrPlaceholder(client, path, action, signal);
+      return image === null || isPlaceholderImage(image) ? image : { ...image, after };
+    },
+  );
   const images = read.filter((image) => image !== null);
   const readable = images.filter((image) => !isPlaceholderImage(image));
   const versions = new Map(readable.map(({ path, stat }) => [path, stat.version]));
@@ -117,7 +122,11 @@ export const isSequentialCreate = (op: MultiOp): boolean =>
  *
  * @param response Null if the reply was lost.
  */
-function listCreated(tools: TransferPlatformUtils, ops: readonly MultiOp[], response: MultiReply | null): BeforeImage[] {
+function listCreated(
+  tools: TransferPlatformUtils,
+  ops: readonly MultiOp[],
+  response: MultiReply | null,
+): BeforeImage[] {
   const created = new Map<string, { data: Uint8Array | null; acl: readonly Acl[]; kind: BeforeImage['kind'] }>();
   const unnamed: BeforeImage[] = [];
   for (const [index, op] of ops.entries()) {

@@ -4,7 +4,7 @@
  */
 
 import { ZooError } from '../../../core/model/errors.ts';
-import { isInSubtree } from '../../../core/model/zpath.ts';
+import { isInSubtree } from '../../../core/model/znode-path.ts';
 import type { UndoJournal } from './journal.ts';
 
 /** Whether the znode at `path` with the czxid `current` was restored from the one with the czxid `original`. */

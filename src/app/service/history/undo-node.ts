@@ -8,12 +8,12 @@ import { isKeeperError, KeeperError, UsageError } from '../../../core/model/erro
 import type { Stat } from '../../../core/model/stat.ts';
 import type { BeforeImage } from '../../../core/transfer/api.ts';
 import { isRetryableError, type TransferEndpoint } from '../../../core/transfer/endpoint.ts';
-import { hashAcl, hashNodeData } from '../../../core/transfer/prints.ts';
+import { hashAcl, hashNodeData } from '../../../core/transfer/hashes.ts';
 import { toCreateMode } from '../../../core/transfer/record.ts';
 import { cancellableSleep } from '../../../core/tasks/cancel.ts';
-import type { JournalEntry } from './entry.ts';
-import { findUndoObstacle, readBeforeImageOrPlaceholder, isPlaceholderImage } from './image-of.ts';
-import { mayWriteHaveApplied } from './keep.ts';
+import type { JournalEntry } from './journal-entry.ts';
+import { findUndoObstacle, readBeforeImageOrPlaceholder, isPlaceholderImage } from './read-before-image.ts';
+import { mayWriteHaveApplied } from './write-recorder.ts';
 import { toCreateImage } from './record-creates.ts';
 import type { RestoredZnodeCheck } from './restored-znodes.ts';
 import type { UndoRecorder } from './undo-recorder.ts';
@@ -87,7 +87,8 @@ class NodeUndo {
       const decision = decideUndo(this.#context, entry, current);
       if (decision === 'defer') return decision;
       if (typeof decision !== 'string') return decision.action === 'same' ? this.#confirm(current) : decision;
-      if (![null, describeState(entry, current?.image)].includes(this.#stateBeforeLostWrite)) return undoSkipped('changed');
+      if (![null, describeState(entry, current?.image)].includes(this.#stateBeforeLostWrite))
+        return undoSkipped('changed');
       if (decision === 'replace') return this.#replace();
       await this.#record(current?.image);
       try {
@@ -126,7 +127,9 @@ class NodeUndo {
     const { endpoint, wasRestored } = this.#context;
     const { path, action, stat } = this.#entry;
     const inverse = action === 'create' ? 'delete' : action;
-    const image = await endpoint.read('read', (client) => readBeforeImageOrPlaceholder(client, path, inverse, endpoint.signal));
+    const image = await endpoint.read('read', (client) =>
+      readBeforeImageOrPlaceholder(client, path, inverse, endpoint.signal),
+    );
     if (image === null) return null;
     const { czxid } = image.stat;
     // The czxid 0 means unknown, except for the znodes that a server starts with.

@@ -1,7 +1,7 @@
 /** Orders the entries of an operation for undo, and loads their images in that order within a memory limit. */
 
-import { parentPath } from '../../../core/model/zpath.ts';
-import type { JournalEntry } from './entry.ts';
+import { parentPath } from '../../../core/model/znode-path.ts';
+import type { JournalEntry } from './journal-entry.ts';
 import type { UndoJournal } from './journal.ts';
 
 /** The limit on journal text that is held in memory. A larger operation is read in several passes. */

@@ -1,6 +1,6 @@
 /** Records the writes of an undo in the journal, so that the undo can itself be undone. */
 
-import type { JournalEntry } from './entry.ts';
+import type { JournalEntry } from './journal-entry.ts';
 import type { OpenJournalOperation } from './journal.ts';
 
 /** Recreated znodes are recorded after they are written, in batches of this size. */

@@ -6,14 +6,19 @@
 import { widensAccess } from '../../../core/model/acl-comparison.ts';
 import type { Acl, Id } from '../../../core/model/acl.ts';
 import { QUOTA_ROOT } from '../../../core/model/quota-nodes.ts';
-import { isInSubtree, nodeName } from '../../../core/model/zpath.ts';
+import { isInSubtree, nodeName } from '../../../core/model/znode-path.ts';
 import type { BeforeImage, JobNodeAction } from '../../../core/transfer/api.ts';
 import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
-import { hashNodeData } from '../../../core/transfer/prints.ts';
-import { areBothEmptyParents, isSameNodeData, areAclsEquivalent, type NodeDifference } from '../../../core/transfer/record.ts';
+import { hashNodeData } from '../../../core/transfer/hashes.ts';
+import {
+  areBothEmptyParents,
+  isSameNodeData,
+  areAclsEquivalent,
+  type NodeDifference,
+} from '../../../core/transfer/record.ts';
 import { getEffectivePermissions } from '../../../core/model/acl-rights.ts';
-import type { JournalEntry } from './entry.ts';
-import { findUndoObstacle, isPlaceholderImage } from './image-of.ts';
+import type { JournalEntry } from './journal-entry.ts';
+import { findUndoObstacle, isPlaceholderImage } from './read-before-image.ts';
 import { matchesAclHash, matchesRequestedAcl } from './written-acl.ts';
 
 /** The result of undoing one entry. */

@@ -7,8 +7,8 @@ import { KeeperError, UsageError, ZooError } from '../../../core/model/errors.ts
 import type { Stat } from '../../../core/model/stat.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
-import { hashAcl, hashNodeData } from '../../../core/transfer/prints.ts';
-import { readBeforeImageOrPlaceholder, isPlaceholderImage } from './image-of.ts';
+import { hashAcl, hashNodeData } from '../../../core/transfer/hashes.ts';
+import { readBeforeImageOrPlaceholder, isPlaceholderImage } from './read-before-image.ts';
 import type { UndoJournal, OpenJournalOperation } from './journal.ts';
 
 /** A change that is about to be written, with the identity and version of the znode that it expects to replace. */

@@ -3,7 +3,7 @@
 import * as v from 'valibot';
 import { equalIds, hasMaskedDigest, type Acl, type Id } from '../../../core/model/acl.ts';
 import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
-import { hashAcl } from '../../../core/transfer/prints.ts';
+import { hashAcl } from '../../../core/transfer/hashes.ts';
 
 /**
  * The prefix of a recorded ACL that lists its entries instead of a hash. An ACL with `auth` entries cannot be hashed,

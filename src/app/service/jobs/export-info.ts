@@ -3,7 +3,7 @@
 import type { ExportFileInfo } from '../../contract/jobs.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { ExportFileSystem, TransferPorts } from '../ports.ts';
-import { normalizeTextStream } from '../../../core/transfer/format/as-written.ts';
+import { normalizeTextStream } from '../../../core/transfer/format/normalize-text.ts';
 import { validateExportFile } from '../../../core/transfer/format/open.ts';
 import { ExportReader } from '../../../core/transfer/format/read.ts';
 
@@ -45,8 +45,16 @@ export async function readExportFileInfo({ files, tools }: TransferPorts, file: 
  * @param ensemble The display name of the ensemble.
  * @param path The path of the exported znode.
  */
-export async function suggestExportFileName(files: ExportFileSystem, ensemble: string, path: string, wallMs: number): Promise<string> {
-  const stem = `${sanitizeFileName(ensemble)}${path === '/' ? '' : `-${sanitizeFileName(path)}`}`.slice(0, MAX_STEM_LENGTH);
+export async function suggestExportFileName(
+  files: ExportFileSystem,
+  ensemble: string,
+  path: string,
+  wallMs: number,
+): Promise<string> {
+  const stem = `${sanitizeFileName(ensemble)}${path === '/' ? '' : `-${sanitizeFileName(path)}`}`.slice(
+    0,
+    MAX_STEM_LENGTH,
+  );
   const name = `${files.folder}/${stem}-${formatUtcDate(wallMs)}`;
   for (let i = 1; i <= MAX_NAME_ATTEMPTS; i++) {
     const file = `${name}${i === 1 ? '' : `-${i}`}.jsonl.gz`;

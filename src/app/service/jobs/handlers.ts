@@ -4,10 +4,10 @@ import type { HandlersOf } from '../context.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { PlatformPorts } from '../ports.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import type { NodeSourceRegistry } from '../sources/sources.ts';
-import { readNodeDifference } from './difference.ts';
+import type { NodeSourceRegistry } from '../sources/source-registry.ts';
+import { readNodeDifference } from './node-difference.ts';
 import { readExportFileInfo, suggestExportFileName } from './export-info.ts';
-import type { JobService } from './transfer-service.ts';
+import type { JobService } from './job-service.ts';
 
 const MAX_LISTED_FILES = 200;
 

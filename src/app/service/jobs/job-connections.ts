@@ -6,7 +6,7 @@ import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { PlatformPorts } from '../ports.ts';
 import { createRandomId } from '../util/ids.ts';
 import type { JobStartInfo } from './job-record.ts';
-import { getJobConnectionIds, getJobFiles, replaceConnectionIds, listWrittenConnectionIds } from './works.ts';
+import { getJobConnectionIds, getJobFiles, replaceConnectionIds, listWrittenConnectionIds } from './job-work.ts';
 
 /** Assigns a new job its ID and start time, and looks up the names of its source and target. */
 export function createJobInfo(
@@ -31,7 +31,10 @@ export function createJobInfo(
 }
 
 /** Maps the job's connection IDs to profile IDs, which remain valid after the app restarts. */
-export function mapJobConnectionsToProfiles(connections: ConnectionsService, work: AnyTransferJobSpec): Record<string, string> {
+export function mapJobConnectionsToProfiles(
+  connections: ConnectionsService,
+  work: AnyTransferJobSpec,
+): Record<string, string> {
   const { from, to } = getJobConnectionIds(work);
   const ids = [from, to].filter((id) => id !== null);
   return Object.fromEntries(ids.map((id) => [id, connections.get(id).profile.id]));

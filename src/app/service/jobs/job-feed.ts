@@ -1,8 +1,8 @@
 /** Builds the feed entries that report a finished job to its connections. */
 
 import { getTransferJobKind, countWrittenNodes, type TransferJob } from '../../contract/jobs.ts';
-import type { NewFeedEntry } from '../connections/feed.ts';
-import { getJobConnectionIds } from './works.ts';
+import type { NewFeedEntry } from '../connections/activity-feed.ts';
+import { getJobConnectionIds } from './job-work.ts';
 
 /**
  * Returns one summary entry for each connection of a job, so that the feed accounts for all of the app's requests. The
@@ -27,7 +27,10 @@ export function createJobFeedEntries(job: TransferJob): [connectionId: string, e
     .filter((id) => id !== null)
     .map((id) => {
       if (wrote && id === to)
-        return [id, write(kind === 'delete' && !isComplete ? 'deleteBelow' : kind === 'setAcl' ? 'setACL' : kind, path)];
+        return [
+          id,
+          write(kind === 'delete' && !isComplete ? 'deleteBelow' : kind === 'setAcl' ? 'setACL' : kind, path),
+        ];
       if (wrote && work.kind === 'move' && job.counts.remove > 0) return [id, write(kind, work.from.path)];
       return [id, { kind: 'session', type: 'transfer', path, detail: detail(job.nodes) }];
     });

@@ -4,7 +4,7 @@
  */
 
 import type { TransferAction, TransferItem } from '../../contract/jobs.ts';
-import { compareInTraversalOrder } from '../../../core/transfer/order.ts';
+import { compareInTraversalOrder } from '../../../core/transfer/relative-path.ts';
 
 /** The maximum number of items of one job in memory. Further items appear only in the job's counts. */
 export const MAX_JOB_ITEMS = 200_000;
@@ -35,7 +35,11 @@ export class JobItemList {
     count: number,
   ): { items: TransferItem[]; total: number; cutAt?: number } {
     const items = this.#filterByActions(actions);
-    return { items: items.slice(from, from + count), total: items.length, ...(this.#isTruncated ? { cutAt: MAX_JOB_ITEMS } : {}) };
+    return {
+      items: items.slice(from, from + count),
+      total: items.length,
+      ...(this.#isTruncated ? { cutAt: MAX_JOB_ITEMS } : {}),
+    };
   }
 
   /** Returns up to `max` skipped and failed items, in tree order. */

@@ -1,7 +1,7 @@
 /** Opens the History operation in which a job records what it overwrites or deletes. */
 
 import { getTransferJobKind, type TransferJobSpec } from '../../contract/jobs.ts';
-import { findCommonAncestor } from '../../../core/model/zpath.ts';
+import { findCommonAncestor } from '../../../core/model/znode-path.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { UndoJournal, OpenJournalOperation } from '../history/journal.ts';
 import { mapJobConnectionsToProfiles } from './job-connections.ts';
@@ -22,7 +22,9 @@ export async function beginJournalOperation(
   }): Promise<OpenJournalOperation> => {
     const { profile } = connections.get(connectionId);
     const kindFields =
-      work.kind === 'delete' ? { kind: 'delete' as const } : { kind: 'transfer' as const, job: getTransferJobKind(work) };
+      work.kind === 'delete'
+        ? { kind: 'delete' as const }
+        : { kind: 'transfer' as const, job: getTransferJobKind(work) };
     return journal.begin({ ensemble: profile.name, profileId: profile.id, ...kindFields, path });
   };
   if (work.kind !== 'move') return begin(work);

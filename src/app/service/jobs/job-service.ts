@@ -18,14 +18,19 @@ import type { UndoJournal, OpenJournalOperation } from '../history/journal.ts';
 import type { PlatformPorts } from '../ports.ts';
 import type { NoticeService } from '../shell/notices.ts';
 import type { JobFactory, JobHandle, JobResult, JobNodeResult, JobProgress } from '../../../core/transfer/api.ts';
-import { createJobInfo, mapJobConnectionsToProfiles, reopenJobConnections, assertJobTargetsWritable } from './job-connections.ts';
+import {
+  createJobInfo,
+  mapJobConnectionsToProfiles,
+  reopenJobConnections,
+  assertJobTargetsWritable,
+} from './job-connections.ts';
 import { createJobFeedEntries } from './job-feed.ts';
 import { JobItemList } from './job-items.ts';
 import { beginJournalOperation } from './job-journal.ts';
 import { createJobRecord, withJobResult, withJobProgress, type JobStartInfo } from './job-record.ts';
 import { JobStore, MAX_STORED_PROBLEM_ITEMS } from './job-store.ts';
 import type { JobSessionDeps } from './job-sessions.ts';
-import { toEngineWork, toJobOptions, type EngineWorkDeps } from './works.ts';
+import { toEngineWork, toJobOptions, type EngineWorkDeps } from './job-work.ts';
 
 /** Jobs are limited because each one has up to two sessions and adds load to the servers. */
 export const MAX_RUNNING_JOBS = 4;

@@ -9,7 +9,7 @@ import { computeDigestId } from '../acl/digest.ts';
 import { toClientOptions } from '../connections/connections-service.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import { getKubernetesNetworkKey } from '../../contract/access.ts';
-import { openProfileRoute, createSaslLogin } from '../connections/way.ts';
+import { openProfileRoute, createSaslLogin } from '../connections/route.ts';
 import type { ServerCommandSender, PlatformPorts, ConnectionRoute } from '../ports.ts';
 import type { AuthCredentials } from '../profiles/credentials.ts';
 import type { JobSessionProvider } from '../../../core/transfer/endpoint.ts';
@@ -29,7 +29,10 @@ const MAX_IN_FLIGHT = 512;
  * Creates the session factory for the source or target ensemble of a job. It keeps working after the connection is
  * closed.
  */
-export async function createJobEndpointSource(parts: JobSessionDeps, connection: OpenConnection): Promise<JobSessionProvider> {
+export async function createJobEndpointSource(
+  parts: JobSessionDeps,
+  connection: OpenConnection,
+): Promise<JobSessionProvider> {
   const { ports, openClient } = parts;
   const { profile, credentials } = connection;
   // Capture the settings now, because the connection may be closed or reopened with different settings while the job
@@ -64,7 +67,10 @@ export async function createJobEndpointSource(parts: JobSessionDeps, connection:
  * Returns the ACL identities that the digest credentials produce. Identities that a server adds (IP address,
  * certificate) are not included.
  */
-function computeDigestIdentities({ hash }: JobSessionDeps['ports'], credentials: readonly AuthCredentials[]): Promise<Id[]> {
+function computeDigestIdentities(
+  { hash }: JobSessionDeps['ports'],
+  credentials: readonly AuthCredentials[],
+): Promise<Id[]> {
   const digests = credentials.filter(({ scheme }) => scheme === 'digest');
   return Promise.all(
     digests.map(async ({ scheme, user, secret }) => ({ scheme, id: await computeDigestId(hash, user, secret) })),

@@ -5,7 +5,7 @@ import { UsageError } from '../../../core/model/errors.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import type { ExportFileSystem } from '../ports.ts';
 import type { JobOptions, LiveSubtreeRef, SubtreeRef, JobSpec } from '../../../core/transfer/api.ts';
-import { withoutPartialExport } from '../../../core/transfer/anew.ts';
+import { withoutPartialExport } from '../../../core/transfer/restart-export.ts';
 import type { OpenFileRegistry } from '../sources/opened-files.ts';
 import { createJobEndpointSource, type JobSessionDeps } from './job-sessions.ts';
 
@@ -17,7 +17,10 @@ export interface EngineWorkDeps extends JobSessionDeps {
 }
 
 /** Returns the ids of a job's source and target connections. An id is null if that side is not a connection. */
-export function getJobConnectionIds(work: AnyTransferJobSpec): { readonly from: string | null; readonly to: string | null } {
+export function getJobConnectionIds(work: AnyTransferJobSpec): {
+  readonly from: string | null;
+  readonly to: string | null;
+} {
   const idOf = (side: TransferSide): string | null => (side.kind === 'live' ? side.connectionId : null);
   switch (work.kind) {
     case 'export':
@@ -53,7 +56,10 @@ export function listWrittenConnectionIds(work: AnyTransferJobSpec): readonly str
  * Returns the same work with new connection ids. A resumed job needs this, because connection ids are not valid after
  * the app restarts.
  */
-export function replaceConnectionIds<W extends AnyTransferJobSpec>(work: W, renamed: Readonly<Record<string, string>>): W {
+export function replaceConnectionIds<W extends AnyTransferJobSpec>(
+  work: W,
+  renamed: Readonly<Record<string, string>>,
+): W {
   const rename = (id: string): string => renamed[id] ?? id;
   const side = <S extends TransferSide>(each: S): S =>
     each.kind === 'live' ? { ...each, connectionId: rename(each.connectionId) } : each;

@@ -4,12 +4,12 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { TransferJob, TransferNode, TransferSide } from '../../contract/jobs.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
-import { readFullNode, type FullNode } from '../nodes/whole-node.ts';
+import { readFullNode, type FullNode } from '../nodes/full-node.ts';
 import type { ExportFileSystem } from '../ports.ts';
 import type { OpenFileRegistry } from '../sources/opened-files.ts';
 import { asContractData } from '../util/plain-bytes.ts';
 import { validateExportFile } from '../../../core/transfer/format/open.ts';
-import { toAbsolutePath } from '../../../core/transfer/order.ts';
+import { toAbsolutePath } from '../../../core/transfer/relative-path.ts';
 import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
 import type { NodeRecord } from '../../../core/transfer/record.ts';
 

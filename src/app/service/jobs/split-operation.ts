@@ -6,7 +6,10 @@ import type { OpenJournalOperation } from '../history/journal.ts';
  * Presents both operations as one. Deletes are recorded in the source's operation and everything else in the target's.
  * The combined id is that of the source if it has entries.
  */
-export function combineMoveOperations(source: OpenJournalOperation, target: OpenJournalOperation): OpenJournalOperation {
+export function combineMoveOperations(
+  source: OpenJournalOperation,
+  target: OpenJournalOperation,
+): OpenJournalOperation {
   return {
     get operationId() {
       return source.nodes > 0 ? source.operationId : target.operationId;

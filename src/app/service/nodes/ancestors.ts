@@ -2,13 +2,13 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
-import { isNoAuthError, getStatIfReadable } from '../../../core/client/presence.ts';
+import { isNoAuthError, getStatIfReadable } from '../../../core/client/znode-existence.ts';
 import { createFailureReason } from '../../contract/reasons.ts';
 import type { Acl, Id } from '../../../core/model/acl.ts';
 import { ConnectionLostError, UsageError, isKeeperError } from '../../../core/model/errors.ts';
 import { inheritAcl } from '../../../core/model/inherited-acl.ts';
 import type { Stat } from '../../../core/model/stat.ts';
-import { parentPath } from '../../../core/model/zpath.ts';
+import { parentPath } from '../../../core/model/znode-path.ts';
 
 export interface NearestAncestor {
   readonly path: string;

@@ -4,13 +4,19 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { CommandParams, CommandResult } from '../../contract/contract.ts';
 import type { NodeCreatePlan } from '../../contract/nodes.ts';
 import { hasMaskedDigest, type Id } from '../../../core/model/acl.ts';
-import { consoleCommandFormatters } from '../../../core/model/as-command.ts';
-import { CreateMode, isEphemeralMode, isSequentialMode, isTtlMode, MAX_TTL_MS } from '../../../core/model/create-mode.ts';
+import { consoleCommandFormatters } from '../../../core/model/console-equivalent.ts';
+import {
+  CreateMode,
+  isEphemeralMode,
+  isSequentialMode,
+  isTtlMode,
+  MAX_TTL_MS,
+} from '../../../core/model/create-mode.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError, UsageError } from '../../../core/model/errors.ts';
 import { listCertainIdentities } from '../../../core/model/acl-rights.ts';
 import { inheritAcl } from '../../../core/model/inherited-acl.ts';
-import { describeInvalidCreatePath, parentPath } from '../../../core/model/zpath.ts';
+import { describeInvalidCreatePath, parentPath } from '../../../core/model/znode-path.ts';
 import { getSessionIdentities, type IdentityDeps } from '../acl/identities.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import { toReadInfo } from '../connections/read-info.ts';
@@ -116,7 +122,11 @@ async function createNode(
     { ensemble: profile.name, profileId: profile.id, path },
     (recorder) => createWithParents({ ...context, recorder }, { path, data, ...options }, ancestor, acls),
   );
-  const command = consoleCommandFormatters.create(path, data, { ...options, acl: created.acl, parents: createdParents.length > 0 });
+  const command = consoleCommandFormatters.create(path, data, {
+    ...options,
+    acl: created.acl,
+    parents: createdParents.length > 0,
+  });
   feed.addWrite('create', created.path, created.reply, kind, command);
   if (isEphemeralMode(mode)) connection.notes.ephemerals.set(created.path, true);
   const { stat, reply, recovered } = created;

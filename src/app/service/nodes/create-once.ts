@@ -14,7 +14,7 @@ import { ErrorCode } from '../../../core/model/error-code.ts';
 import { ConnectionLostError, KeeperError, ZooError, isKeeperError } from '../../../core/model/errors.ts';
 import { expandAuthEntries } from '../../../core/model/inherited-acl.ts';
 import type { Stat } from '../../../core/model/stat.ts';
-import { formatSequenceSuffix, parentPath } from '../../../core/model/zpath.ts';
+import { formatSequenceSuffix, parentPath } from '../../../core/model/znode-path.ts';
 import { withTimeout } from '../../../core/tasks/cancel.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 
@@ -88,7 +88,11 @@ function toUnknown(error: unknown): 'unknown' {
   return 'unknown';
 }
 
-async function checkOutcome(session: CreateSessionContext, request: CreateZnodeRequest, baseline: Baseline): Promise<CreateOutcome> {
+async function checkOutcome(
+  session: CreateSessionContext,
+  request: CreateZnodeRequest,
+  baseline: Baseline,
+): Promise<CreateOutcome> {
   const { client, signal } = session;
   const sequential = isSequentialMode(request.mode);
   const parent = parentPath(`${request.path}0`) ?? '/';

@@ -1,8 +1,8 @@
 /** Decides which of the scanned znodes a deletion removes. Every count that the user sees comes from this plan. */
 
 import type { ExpectedNodeVersion, DeleteSelectionSummary } from '../../contract/deletion.ts';
-import { parentPath } from '../../../core/model/zpath.ts';
-import type { NodeToDelete, DeleteScanResult } from './delete-preview.ts';
+import { parentPath } from '../../../core/model/znode-path.ts';
+import type { NodeToDelete, DeleteScanResult } from './delete-scan.ts';
 
 const MAX_UNSELECTED_SAMPLE = 5;
 

@@ -8,19 +8,19 @@ import type { Clock } from '../../../core/base/clock.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import { Op } from '../../../core/client/op.ts';
-import { getStatIfReadable } from '../../../core/client/presence.ts';
+import { getStatIfReadable } from '../../../core/client/znode-existence.ts';
 import type { Failure } from '../../contract/shapes.ts';
 import type { DeleteOutcome } from '../../contract/deletion.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError, ZooError, isKeeperError } from '../../../core/model/errors.ts';
-import { parentPath } from '../../../core/model/zpath.ts';
-import { readBeforeImageOrPlaceholder, isPlaceholderImage } from '../history/image-of.ts';
+import { parentPath } from '../../../core/model/znode-path.ts';
+import { readBeforeImageOrPlaceholder, isPlaceholderImage } from '../history/read-before-image.ts';
 import type { OpenJournalOperation } from '../history/journal.ts';
 import { toFailure, createFailure } from '../failure.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import type { BeforeImage } from '../../../core/transfer/api.ts';
 import { readAfterLostReply } from './after-lost-reply.ts';
-import type { NodeToDelete } from './delete-preview.ts';
+import type { NodeToDelete } from './delete-scan.ts';
 
 /** The session that performs a deletion, and the cache to notify of each deleted znode. */
 export interface DeleteSession {
@@ -222,7 +222,10 @@ class DeleteRun {
     }
     if (reason !== undefined) return this.#reportNotDeleted(path, toSkipFailure(path, reason));
     if (this.#blocked.has(path)) {
-      return this.#reportNotDeleted(path, createFailure('answer', 'NotEmpty', 'something below it was left alone', path));
+      return this.#reportNotDeleted(
+        path,
+        createFailure('answer', 'NotEmpty', 'something below it was left alone', path),
+      );
     }
     try {
       await this.#connection.client.delete(path, version);

@@ -5,10 +5,10 @@
 
 import { isKeeperError } from '../../../core/model/errors.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import { getStatWithAclFallback, isNoAuthError } from '../../../core/client/presence.ts';
+import { getStatWithAclFallback, isNoAuthError } from '../../../core/client/znode-existence.ts';
 import { hasMaskedDigest } from '../../../core/model/acl.ts';
 import type { Stat } from '../../../core/model/stat.ts';
-import { joinPath } from '../../../core/model/zpath.ts';
+import { joinPath } from '../../../core/model/znode-path.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import { createCancelSource, throwIfCancelled } from '../../../core/tasks/cancel.ts';
 
@@ -153,7 +153,10 @@ class DeleteScanner {
       const children = this.#options.descend === false ? [] : inspection.children;
       if (!readable) this.#unreadable.push(path);
       if (!readable && stat !== null && stat.numChildren > 0) this.#closed.push(path);
-      else this.#planned.push(stat === null ? toUnreadableNode(path) : { ...toNodeToDelete(path, stat), mustRecord: readable, aclMasked });
+      else
+        this.#planned.push(
+          stat === null ? toUnreadableNode(path) : { ...toNodeToDelete(path, stat), mustRecord: readable, aclMasked },
+        );
       this.#found += children.length;
       if (this.#found > this.#limit) this.#truncated = true;
       else for (const name of children) below.push(joinPath(path, name));
@@ -189,8 +192,17 @@ class DeleteScanner {
   }
 }
 
-function toNodeToDelete(path: string, { version, aversion, czxid, ephemeralOwner, dataLength, numChildren }: Stat): NodeToDelete {
+function toNodeToDelete(
+  path: string,
+  { version, aversion, czxid, ephemeralOwner, dataLength, numChildren }: Stat,
+): NodeToDelete {
   return { path, version, aversion, czxid, ephemeral: ephemeralOwner !== 0n, dataLength, numChildren };
 }
 
-const toUnreadableNode = (path: string): NodeToDelete => ({ path, version: -1, czxid: null, ephemeral: false, dataLength: 0 });
+const toUnreadableNode = (path: string): NodeToDelete => ({
+  path,
+  version: -1,
+  czxid: null,
+  ephemeral: false,
+  dataLength: 0,
+});

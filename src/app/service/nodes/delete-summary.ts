@@ -2,7 +2,7 @@
 
 import type { DeletePreview } from '../../contract/deletion.ts';
 import type { DeletePlan } from './delete-plan.ts';
-import type { DeleteScanResult } from './delete-preview.ts';
+import type { DeleteScanResult } from './delete-scan.ts';
 
 const MAX_SAMPLE_NODES = 200;
 const MAX_LISTED_UNREADABLE = 1_000;

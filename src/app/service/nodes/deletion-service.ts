@@ -6,9 +6,9 @@
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import type { CommandParams, CommandResult } from '../../contract/contract.ts';
-import { consoleCommandFormatters } from '../../../core/model/as-command.ts';
+import { consoleCommandFormatters } from '../../../core/model/console-equivalent.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { joinPath, listPathsFromRoot, describeInvalidPath } from '../../../core/model/zpath.ts';
+import { joinPath, listPathsFromRoot, describeInvalidPath } from '../../../core/model/znode-path.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { EmitEvent } from '../context.ts';
 import type { UndoJournal } from '../history/journal.ts';
@@ -17,7 +17,7 @@ import { createRandomId } from '../util/ids.ts';
 import { createThrottle } from '../../../core/tasks/throttle.ts';
 import { planDeletion, type DeletePlan } from './delete-plan.ts';
 import { DeletePreviewCache } from './delete-preview-cache.ts';
-import { scanForDeletion } from './delete-preview.ts';
+import { scanForDeletion } from './delete-scan.ts';
 import { deletePlannedNodes } from './delete-run.ts';
 import { summarizeDeletePlan } from './delete-summary.ts';
 import { isUndeletableSystemPath } from './system-paths.ts';
@@ -25,7 +25,10 @@ import { isUndeletableSystemPath } from './system-paths.ts';
 const PROGRESS_INTERVAL_MS = 250;
 
 export interface DeletionService {
-  preview(params: CommandParams<'node.deletePreview'>, signal: CancelSignal): Promise<CommandResult<'node.deletePreview'>>;
+  preview(
+    params: CommandParams<'node.deletePreview'>,
+    signal: CancelSignal,
+  ): Promise<CommandResult<'node.deletePreview'>>;
   run(params: CommandParams<'node.delete'>, signal: CancelSignal): Promise<CommandResult<'node.delete'>>;
 }
 
@@ -56,7 +59,12 @@ export function createDeletionService(
       const plan = planDeletion(walk, { paths, expected }, descendants);
       const token = walk.truncated ? '' : createRandomId(random);
       if (!walk.truncated) previews.add({ token, connectionId, path, only, plan });
-      return { path, token, ...summarizeDeletePlan(plan, walk), ...(only !== null && { only, selection: plan.summary }) };
+      return {
+        path,
+        token,
+        ...summarizeDeletePlan(plan, walk),
+        ...(only !== null && { only, selection: plan.summary }),
+      };
     },
     async run(params, signal) {
       const connection = connections.get(params.connectionId);
@@ -141,5 +149,8 @@ function findTopmostPaths(paths: ReadonlySet<string>): string[] {
  * one.
  */
 function toEquivalentCommand({ nodes }: DeletePlan): string {
-  return consoleCommandFormatters.on(nodes.length === 1 ? 'delete' : 'deleteall', findTopmostPaths(new Set(nodes.map(({ path }) => path))));
+  return consoleCommandFormatters.on(
+    nodes.length === 1 ? 'delete' : 'deleteall',
+    findTopmostPaths(new Set(nodes.map(({ path }) => path))),
+  );
 }

@@ -3,8 +3,8 @@
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { HandlersOf } from '../context.ts';
 import type { UndoJournal } from '../history/journal.ts';
-import type { JournaledWriter } from '../history/keep.ts';
-import type { DeletionService } from './deletions.ts';
+import type { JournaledWriter } from '../history/write-recorder.ts';
+import type { DeletionService } from './deletion-service.ts';
 import { writeNodeValue } from './read-write.ts';
 import { previewRename, renameNode } from './rename.ts';
 

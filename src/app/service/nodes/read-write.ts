@@ -4,13 +4,13 @@
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import { getStatWithAclFallback } from '../../../core/client/presence.ts';
+import { getStatWithAclFallback } from '../../../core/client/znode-existence.ts';
 import type { CommandParams } from '../../contract/contract.ts';
 import type { NodeReadResult, NodeWriteOutcome } from '../../contract/nodes.ts';
-import { consoleCommandFormatters } from '../../../core/model/as-command.ts';
+import { consoleCommandFormatters } from '../../../core/model/console-equivalent.ts';
 import { isKeeperError } from '../../../core/model/errors.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
-import { OtherNode, type JournaledWriter } from '../history/keep.ts';
+import { OtherNode, type JournaledWriter } from '../history/write-recorder.ts';
 import { toReadInfo } from '../connections/read-info.ts';
 import { asContractData } from '../util/plain-bytes.ts';
 
@@ -100,4 +100,5 @@ export async function writeNodeValue(
 }
 
 /** Whether a write failed because the znode had changed since the user saw it. */
-export const isWriteConflict = (error: unknown): boolean => error instanceof OtherNode || isKeeperError(error, 'BadVersion');
+export const isWriteConflict = (error: unknown): boolean =>
+  error instanceof OtherNode || isKeeperError(error, 'BadVersion');

@@ -8,15 +8,15 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { MultiOp } from '../../../core/client/api.ts';
 import { Op } from '../../../core/client/op.ts';
 import type { CommandParams, CommandResult } from '../../contract/contract.ts';
-import { consoleCommandFormatters } from '../../../core/model/as-command.ts';
+import { consoleCommandFormatters } from '../../../core/model/console-equivalent.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { isInSubtree, parentPath, describeInvalidPath } from '../../../core/model/zpath.ts';
+import { isInSubtree, parentPath, describeInvalidPath } from '../../../core/model/znode-path.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import type { BeforeImage } from '../../../core/transfer/api.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
-import { readBeforeImage } from '../history/image-of.ts';
+import { readBeforeImage } from '../history/read-before-image.ts';
 import { sendRecordedMulti, type RecordedMultiDeps } from '../history/record-multi.ts';
-import { scanForDeletion, type DeleteScanResult } from './delete-preview.ts';
+import { scanForDeletion, type DeleteScanResult } from './delete-scan.ts';
 import { isUndeletableSystemPath } from './system-paths.ts';
 
 /**
@@ -72,7 +72,9 @@ export async function renameNode(
   const images = await mapWithConcurrency(scan.planned, MAX_CONCURRENT_READS, signal, (node) =>
     readBeforeImage(connection.client, node.path, 'delete', signal),
   );
-  const completeImages = images.filter((image) => image !== null && image.acl !== null && !image.aclMasked) as BeforeImage[];
+  const completeImages = images.filter(
+    (image) => image !== null && image.acl !== null && !image.aclMasked,
+  ) as BeforeImage[];
   if (completeImages.length < scan.found || completeImages[0]?.kind === 'ephemeral')
     throw new UsageError('NotCopied', `${path}: this session cannot copy all of it`);
   const { profile, client, feed, notes } = connection;

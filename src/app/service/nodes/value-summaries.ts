@@ -6,7 +6,7 @@ import { KeeperError } from '../../../core/model/errors.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import { maskSecretsInText } from '../../../core/values/secrets.ts';
 import { formatLayerChain, decodeValueAsText } from '../../../core/values/value-text.ts';
-import type { NodeSource } from '../sources/source.ts';
+import type { NodeSource } from '../sources/node-source.ts';
 
 /** Longer values are not read. Only their size is shown. */
 const MAX_VALUE_BYTES = 4_096;
@@ -19,7 +19,11 @@ const MAX_CONCURRENCY = 16;
  *
  * @throws Only errors that affect all paths, such as a lost connection or CancelledError.
  */
-export async function readValueSummaries(source: NodeSource, paths: readonly string[], signal: CancelSignal): Promise<NodeBrief[]> {
+export async function readValueSummaries(
+  source: NodeSource,
+  paths: readonly string[],
+  signal: CancelSignal,
+): Promise<NodeBrief[]> {
   const rows = await source.rows(paths, signal);
   return mapWithConcurrency(paths, MAX_CONCURRENCY, signal, async (path, index) => {
     const row = rows[index] ?? { stat: null, locked: null, error: null };
@@ -40,7 +44,11 @@ function summarizeText(fullText: string): NodeBrief['value'] {
   return masked === text ? { kind: 'text', text } : { kind: 'text', text, masked };
 }
 
-async function readValueSummary(source: NodeSource, path: string, signal: CancelSignal): Promise<Pick<NodeBrief, 'value' | 'layers'>> {
+async function readValueSummary(
+  source: NodeSource,
+  path: string,
+  signal: CancelSignal,
+): Promise<Pick<NodeBrief, 'value' | 'layers'>> {
   try {
     const { data } = await source.read(path, false, signal);
     if (data === null || data.length === 0) return { value: { kind: 'none' } };

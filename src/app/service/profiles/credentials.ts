@@ -1,6 +1,6 @@
 /** Looks up the secrets of a profile's auth entries and access settings, and converts credentials to auth packets. */
 
-import { encodeUtf8 } from '../../../core/base/text.ts';
+import { encodeUtf8 } from '../../../core/base/utf8.ts';
 import type { AuthInfo } from '../../../core/client/api.ts';
 import type { ProfileDraft } from '../../contract/connections.ts';
 import { ACCESS_SECRET_NAMES, type AccessSecretName } from '../../contract/access.ts';
@@ -51,7 +51,9 @@ export async function resolveDraftAccessSecrets(
   for (const name of ACCESS_SECRET_NAMES) {
     const entered = draft.accessSecrets?.[name];
     const loadKnown = async ({ id }: ProfileDraft): Promise<string | null | undefined> =>
-      id === null ? null : ((await secrets.get(toAccessSecretKey(id, name))) ?? getProvided(id, toRequiredSecretId(name)));
+      id === null
+        ? null
+        : ((await secrets.get(toAccessSecretKey(id, name))) ?? getProvided(id, toRequiredSecretId(name)));
     const secret = entered === undefined ? await loadKnown(draft) : entered;
     if (typeof secret === 'string') found[name] = secret;
   }

@@ -16,7 +16,9 @@ const MAX_LISTED_PROFILES = 20;
 export function getProfileByName(profiles: readonly ConnectionProfile[], name: string): ConnectionProfile {
   const wanted = name.trim();
   const found = [(text: string) => text, (text: string) => text.toLowerCase()]
-    .map((normalize) => profiles.filter((profile) => namesOf(profile).some((each) => normalize(each) === normalize(wanted))))
+    .map((normalize) =>
+      profiles.filter((profile) => namesOf(profile).some((each) => normalize(each) === normalize(wanted))),
+    )
     .find((some) => some.length > 0);
   const [first, second] = found ?? [];
   if (first !== undefined && second === undefined) return first;
@@ -26,7 +28,10 @@ export function getProfileByName(profiles: readonly ConnectionProfile[], name: s
       `several connections are called '${wanted}': ${formatProfileList(found ?? [])}; say GROUP/NAME, or rename one`,
     );
   }
-  throw new UsageError('UnknownProfile', `no saved connection is called '${wanted}': ${suggestAlternatives(profiles, wanted)}`);
+  throw new UsageError(
+    'UnknownProfile',
+    `no saved connection is called '${wanted}': ${suggestAlternatives(profiles, wanted)}`,
+  );
 }
 
 /**
@@ -43,7 +48,8 @@ export function findProfileByTarget(
   const acceptsAnyAccess = wanted === toAccessKey(createDirectAccess());
   return profiles.find(
     (profile) =>
-      normalizeConnectString(profile.connectString) === wantedServers && (acceptsAnyAccess || toAccessKey(profile.access) === wanted),
+      normalizeConnectString(profile.connectString) === wantedServers &&
+      (acceptsAnyAccess || toAccessKey(profile.access) === wanted),
   );
 }
 
@@ -65,12 +71,19 @@ function suggestAlternatives(profiles: readonly ConnectionProfile[], wanted: str
   const near = profiles.filter((profile) =>
     namesOf(profile).some((name) => isSimilarName(name.toLowerCase(), wanted.toLowerCase())),
   );
-  return near.length > 0 ? `did you mean ${formatProfileList(near, ' or ')}?` : `there are ${formatProfileList(profiles)}`;
+  return near.length > 0
+    ? `did you mean ${formatProfileList(near, ' or ')}?`
+    : `there are ${formatProfileList(profiles)}`;
 }
 
 function formatProfileList(profiles: readonly ConnectionProfile[], separator = ', '): string {
-  const names = profiles.slice(0, MAX_LISTED_PROFILES).map((profile) => `'${qualifiedName(profile)}' (${profile.connectString})`);
-  return [...names, ...(profiles.length > MAX_LISTED_PROFILES ? [`${profiles.length - MAX_LISTED_PROFILES} more`] : [])].join(separator);
+  const names = profiles
+    .slice(0, MAX_LISTED_PROFILES)
+    .map((profile) => `'${qualifiedName(profile)}' (${profile.connectString})`);
+  return [
+    ...names,
+    ...(profiles.length > MAX_LISTED_PROFILES ? [`${profiles.length - MAX_LISTED_PROFILES} more`] : []),
+  ].join(separator);
 }
 
 /** Whether one name contains the other, or they differ only by a few typos. */

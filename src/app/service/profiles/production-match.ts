@@ -4,7 +4,7 @@ import { isTunnelled, type AccessSettings } from '../../contract/access.ts';
 import type { ConnectionProfile } from '../../contract/connections.ts';
 import { tryParseConnectString } from '../../../core/model/connect-string.ts';
 import { parseIpAddress } from '../../../core/model/ip-address.ts';
-import { isLoopback, applyAddressOverrides, type HostPort } from '../../../core/model/server-names.ts';
+import { isLoopback, applyAddressOverrides, type HostPort } from '../../../core/model/server-address.ts';
 
 export interface ProductionMatchTarget {
   readonly connectString: string;
@@ -17,7 +17,10 @@ export interface ProductionMatchTarget {
  * Finds a saved production connection that shares a server with the target and has stricter safeguards than the target.
  * Server order and chroots are ignored. Host names are not resolved, so a name does not match its IP address.
  */
-export function findProductionProfile(saved: readonly ConnectionProfile[], target: ProductionMatchTarget): ConnectionProfile | undefined {
+export function findProductionProfile(
+  saved: readonly ConnectionProfile[],
+  target: ProductionMatchTarget,
+): ConnectionProfile | undefined {
   const { profile } = target;
   const matches = saved.filter(
     (other) => other.environment === 'production' && other.id !== profile?.id && sharesServer(other, target),
@@ -35,7 +38,9 @@ function sharesServer(a: ProductionMatchTarget, b: ProductionMatchTarget): boole
 /** Lists each server under its own name and under the address that the connection maps it to. */
 function listServers({ connectString, access }: ProductionMatchTarget): HostPort[] {
   const parsed = tryParseConnectString(connectString);
-  return parsed.ok ? parsed.target.servers.flatMap((server) => [server, applyAddressOverrides(server, access.addresses)]) : [];
+  return parsed.ok
+    ? parsed.target.servers.flatMap((server) => [server, applyAddressOverrides(server, access.addresses)])
+    : [];
 }
 
 function serverKey({ host, port }: HostPort): string {

@@ -6,7 +6,7 @@
 import * as v from 'valibot';
 import { Emitter, type Event } from '../../../core/base/emitter.ts';
 import type { Random } from '../../../core/base/random.ts';
-import { errorMessage } from '../../../core/base/thrown.ts';
+import { errorMessage } from '../../../core/base/error-info.ts';
 import { ACCESS_SECRET_NAMES, type AccessSecretName } from '../../contract/access.ts';
 import { ConnectionProfile, type ProfileDraft } from '../../contract/connections.ts';
 import { normalizeConnectString } from '../../../core/model/connect-string.ts';
@@ -18,7 +18,7 @@ import type { SecretStore, DocumentStore } from '../ports.ts';
 import { createRandomId } from '../util/ids.ts';
 import { parseConnectString } from '../../../core/client/connect-string.ts';
 import { toAccessSecretKey, toAuthSecretKey } from './credentials.ts';
-import type { RequiredSecretsService } from './needs.ts';
+import type { RequiredSecretsService } from './required-secrets.ts';
 
 /**
  * Version 2 added `access`, and version 3 added Kerberos and Kubernetes to it. An older release must refuse a newer
@@ -75,7 +75,8 @@ export interface ProfilesService {
 }
 
 export type ProfileChange =
-  { readonly before: ConnectionProfile | null; readonly now: ConnectionProfile } | { readonly before: ConnectionProfile; readonly now: null };
+  | { readonly before: ConnectionProfile | null; readonly now: ConnectionProfile }
+  | { readonly before: ConnectionProfile; readonly now: null };
 
 export function createProfilesService(
   store: DocumentStore,
@@ -114,7 +115,8 @@ export function createProfilesService(
     },
     async addAll(drafts) {
       const added: ConnectionProfile[] = [];
-      for (const draft of drafts) added.push(await storeDraftSecrets(secrets, draftToProfile(draft, null, null, random), draft));
+      for (const draft of drafts)
+        added.push(await storeDraftSecrets(secrets, draftToProfile(draft, null, null, random), draft));
       if (added.length > 0) await change((profiles) => [...profiles, ...added]);
       for (const now of added) changed.emit({ before: null, now });
       return added;
@@ -144,14 +146,24 @@ export function createProfilesService(
   };
 }
 
-function draftToProfile(draft: ProfileDraft, before: ConnectionProfile | null, labId: string | null, random: Random): ConnectionProfile {
+function draftToProfile(
+  draft: ProfileDraft,
+  before: ConnectionProfile | null,
+  labId: string | null,
+  random: Random,
+): ConnectionProfile {
   parseConnectString(draft.connectString);
   const known = new Map((before?.auth ?? []).map((entry) => [entry.id, entry]));
   const auth = draft.auth.map((entry) => {
     // Never reuse an entry id that this profile does not already have, because it could refer to another profile's
     // secret.
     const old = entry.id === null ? undefined : known.get(entry.id);
-    return { id: old?.id ?? createRandomId(random), scheme: entry.scheme, user: entry.user, hasSecret: old?.hasSecret ?? false };
+    return {
+      id: old?.id ?? createRandomId(random),
+      scheme: entry.scheme,
+      user: entry.user,
+      hasSecret: old?.hasSecret ?? false,
+    };
   });
   const { accessSecrets: _typed, ...plain } = draft;
   return {
@@ -170,7 +182,11 @@ function draftToProfile(draft: ProfileDraft, before: ConnectionProfile | null, l
  * Stores a draft's secrets. Call this before saving the profile, because a profile that refers to a missing secret is
  * worse than an unused secret.
  */
-async function storeDraftSecrets(secrets: SecretStore, profile: ConnectionProfile, draft: ProfileDraft): Promise<ConnectionProfile> {
+async function storeDraftSecrets(
+  secrets: SecretStore,
+  profile: ConnectionProfile,
+  draft: ProfileDraft,
+): Promise<ConnectionProfile> {
   const auth = await storeAuthSecrets(secrets, profile, draft);
   return { ...profile, auth, keptSecrets: await storeAccessSecrets(secrets, profile, draft) };
 }
@@ -180,7 +196,11 @@ async function storeDraftSecrets(secrets: SecretStore, profile: ConnectionProfil
  *
  * @returns The entries with `hasSecret` updated.
  */
-async function storeAuthSecrets(secrets: SecretStore, profile: ConnectionProfile, draft: ProfileDraft): Promise<ConnectionProfile['auth']> {
+async function storeAuthSecrets(
+  secrets: SecretStore,
+  profile: ConnectionProfile,
+  draft: ProfileDraft,
+): Promise<ConnectionProfile['auth']> {
   const entries: ConnectionProfile['auth'] = [];
   for (const [index, entry] of profile.auth.entries()) {
     const secret = draft.auth[index]?.secret;

@@ -9,7 +9,13 @@ import type { RequiredSecret, ConnectionProfile } from '../../contract/connectio
 import { createFailureReason } from '../../contract/reasons.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { AccessSecrets, SecretStore } from '../ports.ts';
-import { toRequiredSecretId, toAccessSecretKey, toAuthSecretKey, type AuthCredentials, type ProvidedSecretLookup } from './credentials.ts';
+import {
+  toRequiredSecretId,
+  toAccessSecretKey,
+  toAuthSecretKey,
+  type AuthCredentials,
+  type ProvidedSecretLookup,
+} from './credentials.ts';
 
 type AuthEntry = ConnectionProfile['auth'][number];
 
@@ -76,7 +82,8 @@ export function createRequiredSecretsService(store: SecretStore): RequiredSecret
       // ssh prompts for its own password only when it needs one, because an agent may have the key.
       if (kind === 'ssh') continue;
       const user = kind === 'sasl' ? (profile.access.sasl?.user ?? '') : '';
-      if ((await stored.access(profile, kind)) === null) needs.push({ id: toRequiredSecretId(kind), kind, scheme: '', user });
+      if ((await stored.access(profile, kind)) === null)
+        needs.push({ id: toRequiredSecretId(kind), kind, scheme: '', user });
     }
     return needs.map((need) => ({ ...need, answered: given(profile.id, need.id) !== undefined }));
   }
@@ -87,7 +94,8 @@ export function createRequiredSecretsService(store: SecretStore): RequiredSecret
     async provide(profile, secrets, keep) {
       const needed = new Set((await missing(profile)).map(({ id }) => id));
       const profileAnswers = answers.get(profile.id) ?? new Map<string, ProvidedSecret>();
-      for (const { id, secret } of secrets) if (needed.has(id)) profileAnswers.set(id, { secret, keep: keep && secret !== null });
+      for (const { id, secret } of secrets)
+        if (needed.has(id)) profileAnswers.set(id, { secret, keep: keep && secret !== null });
       answers.set(profile.id, profileAnswers);
     },
     provideStartupSecrets(profileId, secrets) {
@@ -108,7 +116,9 @@ export function createRequiredSecretsService(store: SecretStore): RequiredSecret
         if (secret !== null) credentials.push({ scheme: entry.scheme, user: entry.user, secret });
       }
       const accessSecrets: Partial<Record<AccessSecretName, string>> = {};
-      const startupNames = ACCESS_SECRET_NAMES.filter((name) => typeof given(profile.id, toRequiredSecretId(name)) === 'string');
+      const startupNames = ACCESS_SECRET_NAMES.filter(
+        (name) => typeof given(profile.id, toRequiredSecretId(name)) === 'string',
+      );
       for (const name of new Set([...listRequiredAccessSecrets(profile), ...startupNames])) {
         const secret = (await stored.access(profile, name)) ?? given(profile.id, toRequiredSecretId(name)) ?? null;
         if (secret !== null) accessSecrets[name] = secret;
@@ -116,7 +126,8 @@ export function createRequiredSecretsService(store: SecretStore): RequiredSecret
       const leftOut = needs.filter(({ id }) => given(profile.id, id) === null).map(formatSecretName);
       return { credentials, accessSecrets, leftOut };
     },
-    onSecretsRejected: (profileId, names) => forget(profileId, (id) => names.some((name) => toRequiredSecretId(name) === id)),
+    onSecretsRejected: (profileId, names) =>
+      forget(profileId, (id) => names.some((name) => toRequiredSecretId(name) === id)),
     onConnectionClosed: (profileId) => forget(profileId, (_id, { keep }) => !keep),
     onProfileChanged(before, current) {
       if (current === null) answers.delete(before.id);
@@ -139,11 +150,15 @@ function createAuthSecretReader(store: SecretStore) {
 }
 
 function createAccessSecretReader(store: SecretStore) {
-  return ({ id }: ConnectionProfile, name: AccessSecretName): Promise<string | null> => store.get(toAccessSecretKey(id, name));
+  return ({ id }: ConnectionProfile, name: AccessSecretName): Promise<string | null> =>
+    store.get(toAccessSecretKey(id, name));
 }
 
 /** Lists the passwords that the access settings require: the SASL password, and any other that was saved before. */
-function listRequiredAccessSecrets({ access: { tls, sasl, ssh }, keptSecrets }: ConnectionProfile): readonly AccessSecretName[] {
+function listRequiredAccessSecrets({
+  access: { tls, sasl, ssh },
+  keptSecrets,
+}: ConnectionProfile): readonly AccessSecretName[] {
   return ACCESS_SECRET_NAMES.filter((name) => {
     if (name === 'sasl') return sasl !== null;
     return keptSecrets.includes(name) && (name === 'ssh' ? ssh : (tls?.[name] ?? null)) !== null;

@@ -9,8 +9,8 @@ import { KeeperError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import type { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
 import { RawChildNameList } from '../../../core/transfer/walk/name-list.ts';
-import type { NodeSource } from '../sources/source.ts';
-import { getStatWithAclFallback } from '../../../core/client/presence.ts';
+import type { NodeSource } from '../sources/node-source.ts';
+import { getStatWithAclFallback } from '../../../core/client/znode-existence.ts';
 
 /** If a znode has more children than this, only their number is reported. */
 export const MAX_LISTED_CHILDREN = 20_000;
@@ -32,7 +32,9 @@ export const createSourceNodeReads = (source: NodeSource, signal: CancelSignal):
   stat: async (path) => (await source.stat(path, signal))?.stat ?? null,
   async names(path, watch) {
     const listed = await source.children(path, { wideAbove: null, watch }, signal);
-    return listed.kind === 'listed' ? new RawChildNameList(listed.names, listed.count) : new RawChildNameList(new Uint8Array(4), 0);
+    return listed.kind === 'listed'
+      ? new RawChildNameList(listed.names, listed.count)
+      : new RawChildNameList(new Uint8Array(4), 0);
   },
   read: (path) => source.read(path, false, signal),
 });

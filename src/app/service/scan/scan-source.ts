@@ -10,9 +10,9 @@ import { throwIfCancelled } from '../../../core/tasks/cancel.ts';
 import type { JobController } from '../../../core/transfer/control.ts';
 import type { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
 import { validateExportFile } from '../../../core/transfer/format/open.ts';
-import { toAbsolutePath, toRelativePath } from '../../../core/transfer/order.ts';
+import { toAbsolutePath, toRelativePath } from '../../../core/transfer/relative-path.ts';
 import type { ExportInput, TransferPlatformUtils } from '../../../core/transfer/ports.ts';
-import { extractSubtreeEntries } from '../../../core/transfer/read-side.ts';
+import { extractSubtreeEntries } from '../../../core/transfer/read-subtree.ts';
 import { isSkippedEntry, type NodeStreamEntry } from '../../../core/transfer/source.ts';
 import { LiveSubtreeWalker, type LiveWalkOptions } from '../../../core/transfer/walk/live-walk.ts';
 
@@ -60,7 +60,11 @@ export async function openLiveScanSource(endpoint: TransferEndpoint): Promise<Sc
  *
  * @throws UsageError (BadExport, FileFailed) or CancelledError.
  */
-export async function openFileScanSource(input: ExportInput, tools: TransferPlatformUtils, { signal }: JobController): Promise<ScanSource> {
+export async function openFileScanSource(
+  input: ExportInput,
+  tools: TransferPlatformUtils,
+  { signal }: JobController,
+): Promise<ScanSource> {
   const checked = await validateExportFile(input, tools, () => throwIfCancelled(signal));
   return {
     endpoint: null,

@@ -3,7 +3,7 @@
  * (KeeperTCPHandler::dumpStats). A connection may have no session. Fields that a line lacks are null.
  */
 
-import { splitIntoCopiedLines } from '../../../core/base/text.ts';
+import { splitIntoCopiedLines } from '../../../core/base/utf8.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 import { parseHexId } from '../../../core/model/zxid.ts';
 

@@ -9,10 +9,10 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
 import { CancelledError, ConnectionLostError, ZooError } from '../../../core/model/errors.ts';
-import { isLoopback } from '../../../core/model/server-names.ts';
-import { withRequestLogging } from '../cluster/cluster-round.ts';
+import { isLoopback } from '../../../core/model/server-address.ts';
+import { withRequestLogging } from '../cluster/cluster-poll.ts';
 import { isWhitelistRefusal } from '../cluster/parse-srvr.ts';
-import { SERVER_QUERY_TIMEOUT_MS } from '../cluster/server-round.ts';
+import { SERVER_QUERY_TIMEOUT_MS } from '../cluster/server-status.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import type { ServerCommandSender } from '../ports.ts';
 import { parseAdminServerReply } from './parse-admin.ts';
@@ -72,13 +72,21 @@ const rejectAdminQuery: ServerCommandSender = ({ host }) =>
  * Creates the query context for an open connection. Every query appears in the connection's command log. AdminServers
  * are queried only if the last argument is given.
  */
-export function createServerQueryContext(connection: OpenConnection, askServer: ServerCommandSender, clock: Clock, queryAdminServer = rejectAdminQuery): ServerQueryContext {
+export function createServerQueryContext(
+  connection: OpenConnection,
+  askServer: ServerCommandSender,
+  clock: Clock,
+  queryAdminServer = rejectAdminQuery,
+): ServerQueryContext {
   return {
     clock,
     refused: getRefusals(connection, clock.monotonicMs()),
     servers: connection.servers,
     ask: withRequestLogging(askServer, connection, clock),
-    askAdmin: queryAdminServer === rejectAdminQuery ? rejectAdminQuery : withRequestLogging(queryAdminServer, connection, clock),
+    askAdmin:
+      queryAdminServer === rejectAdminQuery
+        ? rejectAdminQuery
+        : withRequestLogging(queryAdminServer, connection, clock),
     config: () => connection.config(),
   };
 }
@@ -123,7 +131,8 @@ export async function queryAdminServer(
 ): Promise<ReturnType<typeof parseAdminServerReply>> {
   const refused = getRefusedCommands(context, server);
   const isOnlyServerOnHost = context.servers.filter(({ host }) => host === server.host).length === 1;
-  if (context.askAdmin === rejectAdminQuery || refused.has('admin') || isLoopback(server.host) || !isOnlyServerOnHost) return null;
+  if (context.askAdmin === rejectAdminQuery || refused.has('admin') || isLoopback(server.host) || !isOnlyServerOnHost)
+    return null;
   const text = await replyOrNull(() =>
     context.askAdmin({ host: server.host, port: ADMIN_PORT }, command, { timeoutMs: SERVER_QUERY_TIMEOUT_MS, signal }),
   );

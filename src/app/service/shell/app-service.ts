@@ -35,7 +35,9 @@ export function createSettingsService(store: DocumentStore, notices: NoticeServi
     changed,
     get: async () => withDefaults(await document.get()),
     async set(change) {
-      const next = withDefaults(await document.update((current) => ({ settings: { ...current.settings, ...omitUndefined(change) } })));
+      const next = withDefaults(
+        await document.update((current) => ({ settings: { ...current.settings, ...omitUndefined(change) } })),
+      );
       emit('settings.changed', next);
       changed.emit(next);
       return next;

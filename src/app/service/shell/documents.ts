@@ -4,7 +4,7 @@
  */
 
 import * as v from 'valibot';
-import { errorMessage } from '../../../core/base/thrown.ts';
+import { errorMessage } from '../../../core/base/error-info.ts';
 import type { ContractSchema } from '../../contract/define.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { DocumentStore, DocumentLoadResult } from '../ports.ts';
@@ -35,7 +35,11 @@ export interface StoredDocument<T> {
 }
 
 /** Opens a document. It is loaded lazily, on first use. */
-export function openStoredDocument<T>(store: DocumentStore, notices: NoticeService, spec: StoredDocumentSpec<T>): StoredDocument<T> {
+export function openStoredDocument<T>(
+  store: DocumentStore,
+  notices: NoticeService,
+  spec: StoredDocumentSpec<T>,
+): StoredDocument<T> {
   let loaded: Promise<T> | null = null;
   let lastUpdate: Promise<unknown> = Promise.resolve();
   const title = store.name === undefined ? spec.title : `${spec.title} in ${store.name}`;
@@ -75,7 +79,10 @@ export function openStoredDocument<T>(store: DocumentStore, notices: NoticeServi
  *
  * @throws UsageError StoreFailed if the document is damaged or too new.
  */
-export async function readStoredDocument<T>(store: Pick<DocumentStore, 'load' | 'name'>, spec: StoredDocumentSpec<T>): Promise<T> {
+export async function readStoredDocument<T>(
+  store: Pick<DocumentStore, 'load' | 'name'>,
+  spec: StoredDocumentSpec<T>,
+): Promise<T> {
   const parsed = parseDocument(await store.load(), spec);
   if (parsed.ok) return parsed.value;
   const problem = `the saved ${spec.title} in ${store.name ?? 'the store'} could not be read: ${parsed.reason}`;
@@ -102,7 +109,11 @@ function parseDocument<T>(stored: DocumentLoadResult, spec: StoredDocumentSpec<T
   return { ok: false, code: 'StoredDocumentDamaged', reason };
 }
 
-async function loadOrSetAside<T>(store: DocumentStore, notices: NoticeService, spec: StoredDocumentSpec<T>): Promise<T> {
+async function loadOrSetAside<T>(
+  store: DocumentStore,
+  notices: NoticeService,
+  spec: StoredDocumentSpec<T>,
+): Promise<T> {
   const parsed = parseDocument(await store.load(), spec);
   if (parsed.ok) return parsed.value;
   const backupPath = await store.setAside();

@@ -1,17 +1,17 @@
 /** Presents an export file as a read-only source of znodes. The exported root appears as `/`, as with a chroot. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import { encodeUtf8 } from '../../../core/base/text.ts';
+import { encodeUtf8 } from '../../../core/base/utf8.ts';
 import type { NodeReadResult } from '../../contract/nodes.ts';
 import type { ReadOrigin } from '../../contract/shapes.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError, UsageError } from '../../../core/model/errors.ts';
-import { toRelativePath } from '../../../core/transfer/order.ts';
+import { toRelativePath } from '../../../core/transfer/relative-path.ts';
 import type { IndexedExportFile } from '../../../core/transfer/format/index-file.ts';
 import type { IndexedExportNode } from '../../../core/transfer/format/node-index.ts';
 import type { NodeRecord } from '../../../core/transfer/record.ts';
 import { asContractData } from '../util/plain-bytes.ts';
-import type { NodeSource } from './source.ts';
+import type { NodeSource } from './node-source.ts';
 
 /** All permissions are unknown, because a file has no session to which its ACLs could be applied. */
 export const UNKNOWN_RIGHTS = { read: null, write: null, create: null, delete: null, admin: null };
@@ -30,7 +30,10 @@ export function createExportFileSource(name: ExportFileRef, indexed: IndexedExpo
     if (node === null) throw new KeeperError(ErrorCode.NoNode, path);
     return node;
   };
-  const readRecord = async (path: string, signal: CancelSignal): Promise<{ node: IndexedExportNode; record: NodeRecord }> => {
+  const readRecord = async (
+    path: string,
+    signal: CancelSignal,
+  ): Promise<{ node: IndexedExportNode; record: NodeRecord }> => {
     const node = find(path);
     return { node, record: await indexed.read(toRelativePath('/', path), node, signal) };
   };
@@ -53,7 +56,13 @@ export function createExportFileSource(name: ExportFileRef, indexed: IndexedExpo
       ),
     async read(path, _watch, signal): Promise<NodeReadResult> {
       const { node, record } = await readRecord(path, signal);
-      return { path, data: asContractData(record.data), stat: node.stat, read, ...(node.hasStat ? {} : { noStat: true }) };
+      return {
+        path,
+        data: asContractData(record.data),
+        stat: node.stat,
+        read,
+        ...(node.hasStat ? {} : { noStat: true }),
+      };
     },
     stat(path) {
       const node = indexed.find(toRelativePath('/', path));

@@ -8,7 +8,7 @@ import { readNodeValueAfterSync, readNodeValue, readNodeStat } from '../nodes/re
 import { refreshRememberedAcl } from '../nodes/remember-acl.ts';
 import { listChildren } from '../tree/children.ts';
 import { readTreeRowStats } from '../tree/row-stats.ts';
-import type { NodeSource } from './source.ts';
+import type { NodeSource } from './node-source.ts';
 
 export interface LiveSourceDeps extends IdentityDeps {
   readonly ports: { readonly clock: Clock };
@@ -19,7 +19,8 @@ export function createLiveNodeSource(parts: LiveSourceDeps, connection: OpenConn
   return {
     getTraits: () => connection.client.capabilities,
     children: (path, options, signal) => listChildren(connection, path, options, nowMs(), signal),
-    rows: (paths, signal) => readTreeRowStats(connection, () => getSessionIdentities(parts, connection), paths, nowMs(), signal),
+    rows: (paths, signal) =>
+      readTreeRowStats(connection, () => getSessionIdentities(parts, connection), paths, nowMs(), signal),
     async read(path, watch, signal, newest) {
       const value = await (newest === true ? readNodeValueAfterSync : readNodeValue)(connection, path, watch, signal);
       // A watched znode is open in a tab. Remember its ACL, because the tab offers to recreate the znode if it is

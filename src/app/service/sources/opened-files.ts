@@ -16,7 +16,7 @@ import type { EmitEvent } from '../context.ts';
 import type { PlatformPorts } from '../ports.ts';
 import { createRandomId } from '../util/ids.ts';
 import { createExportFileSource, type ExportFileRef } from './file-source.ts';
-import type { NodeSource } from './source.ts';
+import type { NodeSource } from './node-source.ts';
 import type { HistoricalTree, PointInTime, SourceProvider } from './source-provider.ts';
 
 /** The number of open files is limited because the index of each (without znode data) is held in memory. */
@@ -124,7 +124,11 @@ export class OpenFileRegistry {
   }
 
   /** The tree of a job's side, also when its directory is not open any more. @throws as SourceProvider.readTreeAt */
-  async pastTree(file: string, at: bigint | SessionChangeSelector, signal = createCancelSource().signal): Promise<HistoricalTree> {
+  async pastTree(
+    file: string,
+    at: bigint | SessionChangeSelector,
+    signal = createCancelSource().signal,
+  ): Promise<HistoricalTree> {
     if (this.#provider === undefined) throw new UsageError('BadDataDirectory', 'data directories cannot be read here');
     return await this.#provider.readTreeAt(file, at, signal);
   }
@@ -150,8 +154,17 @@ export class OpenFileRegistry {
       atMs,
       zxid,
     };
-    const state = toConnectionState(createRandomId(this.#ports.random), sourceInfo, root === null || root === '/' ? '' : root, nowMs);
-    const source = createExportFileSource({ file, edited }, indexed, { server: state.name, zxid: zxid ?? 0n, atMs: atMs ?? nowMs });
+    const state = toConnectionState(
+      createRandomId(this.#ports.random),
+      sourceInfo,
+      root === null || root === '/' ? '' : root,
+      nowMs,
+    );
+    const source = createExportFileSource({ file, edited }, indexed, {
+      server: state.name,
+      zxid: zxid ?? 0n,
+      atMs: atMs ?? nowMs,
+    });
     this.#open.set(state.connectionId, { state, source });
     this.#emit('connections.changed', state);
     return state;
@@ -159,7 +172,12 @@ export class OpenFileRegistry {
 }
 
 /** Presents a file as a connection that is connected and read-only and has no session. */
-function toConnectionState(connectionId: string, source: FileSourceInfo, chroot: string, nowMs: number): ConnectionState {
+function toConnectionState(
+  connectionId: string,
+  source: FileSourceInfo,
+  chroot: string,
+  nowMs: number,
+): ConnectionState {
   const { file, zxid } = source;
   return {
     connectionId,

@@ -4,7 +4,7 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { LiveSubtreeRef } from '../../../core/transfer/api.ts';
 import type { ConnectionState } from '../../contract/connections.ts';
 import type { SessionChangeSelector, TransferNode } from '../../contract/jobs.ts';
-import type { ScanSource } from '../scan/ground.ts';
+import type { ScanSource } from '../scan/scan-source.ts';
 
 export interface OpenFileOptions {
   readonly signal: CancelSignal;

@@ -5,11 +5,11 @@ import type { IdentityDeps } from '../acl/identities.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { HandlersOf, EmitEvent } from '../context.ts';
 import type { PlatformPorts } from '../ports.ts';
-import { readValueSummaries } from '../nodes/brief.ts';
+import { readValueSummaries } from '../nodes/value-summaries.ts';
 import { countNodes } from './count-nodes.ts';
 import { createLiveNodeSource } from './live-source.ts';
 import { OpenFileRegistry } from './opened-files.ts';
-import type { NodeSource } from './source.ts';
+import type { NodeSource } from './node-source.ts';
 
 export interface NodeSourceRegistryDeps extends IdentityDeps {
   readonly ports: Pick<PlatformPorts, 'transfer' | 'clock' | 'random'>;
@@ -28,7 +28,10 @@ export class NodeSourceRegistry {
 
   /** @throws UsageError UnknownConnection if no connection or file with this id is open. */
   get(connectionId: string): NodeSource {
-    return this.files.find(connectionId)?.source ?? createLiveNodeSource(this.#parts, this.#parts.connections.get(connectionId));
+    return (
+      this.files.find(connectionId)?.source ??
+      createLiveNodeSource(this.#parts, this.#parts.connections.get(connectionId))
+    );
   }
 
   /** Returns whether a source is read-only, or null if no source with this id is open. */
@@ -64,7 +67,10 @@ type SourceCommandName =
   | 'connections.close'
   | 'connections.openFile';
 
-export function createSourceHandlers(sources: NodeSourceRegistry, connections: ConnectionsService): HandlersOf<SourceCommandName> {
+export function createSourceHandlers(
+  sources: NodeSourceRegistry,
+  connections: ConnectionsService,
+): HandlersOf<SourceCommandName> {
   const { files } = sources;
   return {
     'tree.children': ({ connectionId, path, wideAbove, watch }, { signal }) =>
@@ -73,7 +79,8 @@ export function createSourceHandlers(sources: NodeSourceRegistry, connections: C
     'tree.countNodes': async ({ connectionId, path }, { signal }) => ({
       nodes: await countNodes(files, connections, connectionId, path, signal),
     }),
-    'node.briefs': ({ connectionId, paths }, { signal }) => readValueSummaries(sources.get(connectionId), paths, signal),
+    'node.briefs': ({ connectionId, paths }, { signal }) =>
+      readValueSummaries(sources.get(connectionId), paths, signal),
     'node.read': ({ connectionId, path, watch, newest }, { signal }) =>
       sources.get(connectionId).read(path, watch, signal, newest),
     'node.stat': ({ connectionId, path }, { signal }) => sources.get(connectionId).stat(path, signal),

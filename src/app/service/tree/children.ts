@@ -9,7 +9,7 @@ import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import { toReadInfo } from '../connections/read-info.ts';
-import type { ListChildrenOptions } from '../sources/source.ts';
+import type { ListChildrenOptions } from '../sources/node-source.ts';
 import { asContractBytes } from '../util/plain-bytes.ts';
 
 /** A cached child count that is older than this is read again before a listing relies on it. */

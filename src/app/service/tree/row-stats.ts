@@ -13,7 +13,7 @@ import type { InferOutput } from 'valibot';
 import { KeeperError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import { getEffectivePermissions } from '../../../core/model/acl-rights.ts';
-import type { CachedSessionIdentities } from '../connections/notes.ts';
+import type { CachedSessionIdentities } from '../connections/connection-cache.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import { rememberAcl } from '../nodes/remember-acl.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';

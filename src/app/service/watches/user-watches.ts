@@ -5,7 +5,7 @@
 
 import type { Clock } from '../../../core/base/clock.ts';
 import type { WatchedEvent, Watcher, ZooKeeper } from '../../../core/client/api.ts';
-import { isNoAuthError } from '../../../core/client/presence.ts';
+import { isNoAuthError } from '../../../core/client/znode-existence.ts';
 import type { WatchInfo } from '../../contract/watches.ts';
 import { EventType } from '../../../core/model/watch.ts';
 import { createThrottle, type Throttle } from '../../../core/tasks/throttle.ts';

@@ -11,7 +11,7 @@ import type { HandlersOf } from '../context.ts';
 import type { PlatformPorts } from '../ports.ts';
 import { createCancelSource } from '../../../core/tasks/cancel.ts';
 import { createRandomId } from '../util/ids.ts';
-import { MAX_FEED_VALUE_BYTES, type UserWatch } from './persons-watches.ts';
+import { MAX_FEED_VALUE_BYTES, type UserWatch } from './user-watches.ts';
 
 export const MAX_USER_WATCHES = 1_000;
 
@@ -80,17 +80,27 @@ export async function restoreUserWatches(connection: OpenConnection): Promise<vo
  * Before 3.9, a server stores only one watch mode per session and path (ZOOKEEPER-4466), so a second watch of another
  * kind would silently change the first.
  */
-async function rejectConflictingWatch(connection: OpenConnection, path: string, kind: WatchInfo['kind']): Promise<void> {
+async function rejectConflictingWatch(
+  connection: OpenConnection,
+  path: string,
+  kind: WatchInfo['kind'],
+): Promise<void> {
   const conflictingKind = findConflictingKind(connection.watches.kindsAt(path), kind);
-  if (conflictingKind === undefined || (await connection.client.identifyServer()).features.mixedWatchModes === 'yes') return;
+  if (conflictingKind === undefined || (await connection.client.identifyServer()).features.mixedWatchModes === 'yes')
+    return;
   throw new UsageError(
     'WatchConflict',
     `a ${conflictingKind} watch stands at ${path}, and servers before 3.9 keep only one of it and a ${kind} one`,
   );
 }
 
-function findConflictingKind(existingKinds: ReadonlySet<WatchInfo['kind']>, kind: WatchInfo['kind']): WatchInfo['kind'] | undefined {
-  const persistentKind = (['persistent', 'recursive'] as const).filter((each) => each !== kind && existingKinds.has(each))[0];
+function findConflictingKind(
+  existingKinds: ReadonlySet<WatchInfo['kind']>,
+  kind: WatchInfo['kind'],
+): WatchInfo['kind'] | undefined {
+  const persistentKind = (['persistent', 'recursive'] as const).filter(
+    (each) => each !== kind && existingKinds.has(each),
+  )[0];
   return persistentKind ?? (kind === 'recursive' && existingKinds.has('children') ? 'children' : undefined);
 }
 

@@ -128,7 +128,8 @@ export function createApi(link: HostLink): Api {
  */
 function waitUntilOpen(link: HostLink, signal: AbortSignal | undefined): Promise<void> {
   if (link.state.kind === 'open') return Promise.resolve();
-  if (link.state.kind !== 'connecting') return Promise.reject(new ApiError(createConnectionLostFailure(link.state, true)));
+  if (link.state.kind !== 'connecting')
+    return Promise.reject(new ApiError(createConnectionLostFailure(link.state, true)));
   return new Promise((resolve, reject) => {
     const settle = (then: () => void): void => {
       stop();
@@ -138,7 +139,8 @@ function waitUntilOpen(link: HostLink, signal: AbortSignal | undefined): Promise
     const aborted = (): void => settle(() => reject(new ApiError(createCancelledFailure())));
     const stop = link.onState((state) => {
       if (state.kind === 'open') settle(resolve);
-      else if (state.kind !== 'connecting') settle(() => reject(new ApiError(createConnectionLostFailure(state, true))));
+      else if (state.kind !== 'connecting')
+        settle(() => reject(new ApiError(createConnectionLostFailure(state, true))));
     });
     signal?.addEventListener('abort', aborted);
     if (signal?.aborted) aborted();

@@ -5,7 +5,7 @@
 
 import { FILE_TRANSFER_URL_PATH, formatBearerHeader } from '../../contract/wire-api.ts';
 import { ApiError } from './api-client.ts';
-import { PageAccessKey } from './page-key.ts';
+import { PageAccessKey } from './page-access-key.ts';
 
 const buildFilesUrl = (query: Readonly<Record<string, string>>): string =>
   `${FILE_TRANSFER_URL_PATH}?${new URLSearchParams(query).toString()}`;
@@ -49,7 +49,9 @@ export function uploadFile(file: File, onProgress: (fraction: number) => void, s
     request.setRequestHeader('authorization', formatBearerHeader(new PageAccessKey(window).current ?? ''));
     request.upload.addEventListener('progress', ({ loaded, total }) => onProgress(total === 0 ? 1 : loaded / total));
     request.addEventListener('load', () =>
-      request.status === 200 ? resolve(request.responseText) : reject(createFileError(request.status, request.responseText)),
+      request.status === 200
+        ? resolve(request.responseText)
+        : reject(createFileError(request.status, request.responseText)),
     );
     request.addEventListener('error', () => reject(createFileError(0, '')));
     request.addEventListener('abort', () => reject(new ApiError(UPLOAD_CANCELLED)));

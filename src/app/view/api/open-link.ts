@@ -2,10 +2,16 @@
  * Chooses the link to the host: Electron's bridge if it exists, otherwise a WebSocket to the host that served the page.
  */
 
-import { PRELOAD_BRIDGE_NAME, SESSION_CHECK_URL_PATH, WEBSOCKET_URL_PATH, formatBearerHeader, type PreloadBridge } from '../../contract/wire-api.ts';
+import {
+  PRELOAD_BRIDGE_NAME,
+  SESSION_CHECK_URL_PATH,
+  WEBSOCKET_URL_PATH,
+  formatBearerHeader,
+  type PreloadBridge,
+} from '../../contract/wire-api.ts';
 import { createElectronLink } from './electron-link.ts';
 import type { HostLink } from './link.ts';
-import { PageAccessKey } from './page-key.ts';
+import { PageAccessKey } from './page-access-key.ts';
 import { createWebSocketLink } from './websocket-link.ts';
 
 const PROBE_TIMEOUT_MS = 4_000;

@@ -58,7 +58,8 @@ export function registerNodeCommand(id: keyof FeatureNodeCommands, definition: N
 export const getCommandDefinition = (id: string): ReturnType<typeof definitions.get> => definitions.get(id);
 
 /** Whether a command can be done to a subject. */
-export const canRunCommand = (id: RegisteredCommandId, target: CommandTarget): boolean => getCommandDefinition(id)?.when?.(target) ?? true;
+export const canRunCommand = (id: RegisteredCommandId, target: CommandTarget): boolean =>
+  getCommandDefinition(id)?.when?.(target) ?? true;
 
 /** Returns whether a command is offered for an offline source, such as a file or a data directory. */
 export const isCommandAvailableOffline = (id: RegisteredCommandId, format?: string): boolean =>
@@ -80,4 +81,5 @@ export const getMenuGroups = (menu: MenuName): readonly (readonly RegisteredComm
   groupCommands().flatMap(([menuGroup, ids]) => (menuGroup.startsWith(`${menu}:`) ? [ids] : []));
 
 /** The commands that act on one znode, in the order of menus. */
-export const listNodeCommands = (): readonly NodeCommandId[] => getMenuGroups('node').flat() as readonly NodeCommandId[];
+export const listNodeCommands = (): readonly NodeCommandId[] =>
+  getMenuGroups('node').flat() as readonly NodeCommandId[];

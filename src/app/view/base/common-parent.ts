@@ -1,6 +1,6 @@
 /** Expresses several znodes as their closest common ancestor plus the paths relative to it. */
 
-import { isInSubtree, parentPath } from '../../../core/model/zpath.ts';
+import { isInSubtree, parentPath } from '../../../core/model/znode-path.ts';
 
 export interface PathsUnderParent {
   readonly path: string;
@@ -11,6 +11,7 @@ export interface PathsUnderParent {
 /** @param paths At least one path. The root must not be among them. */
 export function groupUnderCommonParent(paths: readonly string[]): PathsUnderParent {
   let ancestor = parentPath(paths[0] ?? '') ?? '/';
-  for (const path of paths) while (!isInSubtree(parentPath(path) ?? '/', ancestor)) ancestor = parentPath(ancestor) ?? '/';
+  for (const path of paths)
+    while (!isInSubtree(parentPath(path) ?? '/', ancestor)) ancestor = parentPath(ancestor) ?? '/';
   return { path: ancestor, only: paths.map((path) => path.slice(ancestor === '/' ? 1 : ancestor.length + 1)) };
 }

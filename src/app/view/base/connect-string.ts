@@ -4,7 +4,7 @@
  */
 
 import { tryParseConnectString as read, type ConnectStringProblem } from '../../../core/model/connect-string.ts';
-import { formatAddress } from '../../../core/model/server-names.ts';
+import { formatAddress } from '../../../core/model/server-address.ts';
 
 export type ConnectStringValidation =
   | { readonly ok: true; readonly servers: readonly string[]; readonly chroot: string | null }

@@ -28,7 +28,11 @@ export function suggestConnectionName(connectString: string): string {
   const first = read.servers[0] ?? '';
   const host = first.replace(/:\d+$/, '');
   const isAddress = host.startsWith('[') || /^[\d.]+$/.test(host) || host === 'localhost';
-  const labels = isAddress ? [] : host.split('.').filter((label) => !GENERIC_HOST_LABEL.test(label) && !COMMON_DOMAIN_LABELS.has(label.toLowerCase()));
+  const labels = isAddress
+    ? []
+    : host
+        .split('.')
+        .filter((label) => !GENERIC_HOST_LABEL.test(label) && !COMMON_DOMAIN_LABELS.has(label.toLowerCase()));
   const chroot = read.chroot?.split('/').at(-1);
   return [labels[0] ?? first, ...(chroot === undefined ? [] : [chroot])].join(' ').slice(0, MAX_NAME_LENGTH);
 }

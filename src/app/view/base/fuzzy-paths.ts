@@ -1,6 +1,6 @@
 /** Fuzzy matching of paths, like the quick-open file search in code editors. */
 
-import { decodeUrlEncodedName } from '../../../core/model/zpath.ts';
+import { decodeUrlEncodedName } from '../../../core/model/znode-path.ts';
 
 function containsSubsequence(text: string, letters: string): boolean {
   let at = -1;

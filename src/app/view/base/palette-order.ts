@@ -43,7 +43,8 @@ export function sortPaletteEntries<T extends PaletteEntry>(
 ): T[] {
   const positionIn = (list: readonly string[], command: string): number =>
     list.includes(command) ? list.indexOf(command) : list.length;
-  const rank = ({ command }: T): number => (isDestructiveCommand(command) ? 2 : command === LAST_NON_DESTRUCTIVE_COMMAND ? 1 : 0);
+  const rank = ({ command }: T): number =>
+    isDestructiveCommand(command) ? 2 : command === LAST_NON_DESTRUCTIVE_COMMAND ? 1 : 0;
   return entries.toSorted(
     (a, b) =>
       rank(a) - rank(b) ||
@@ -64,14 +65,19 @@ const STORAGE_KEY = 'zooscope.palette';
 export function loadRecentCommands(storage: Storage = localStorage): readonly string[] {
   try {
     const stored: unknown = JSON.parse(storage.getItem(STORAGE_KEY) ?? '[]');
-    return Array.isArray(stored) ? stored.filter((entry) => typeof entry === 'string').slice(0, MAX_RECENT_COMMANDS) : [];
+    return Array.isArray(stored)
+      ? stored.filter((entry) => typeof entry === 'string').slice(0, MAX_RECENT_COMMANDS)
+      : [];
   } catch {
     return [];
   }
 }
 
 export function recordRecentCommand(command: string, storage: Storage = localStorage): void {
-  const next = [command, ...loadRecentCommands(storage).filter((other) => other !== command)].slice(0, MAX_RECENT_COMMANDS);
+  const next = [command, ...loadRecentCommands(storage).filter((other) => other !== command)].slice(
+    0,
+    MAX_RECENT_COMMANDS,
+  );
   try {
     storage.setItem(STORAGE_KEY, JSON.stringify(next));
   } catch {

@@ -1,7 +1,7 @@
 /** Autocompletion for the path bar. */
 
-import { unescapeDisplayText } from '../../../core/model/visible-text.ts';
-import { joinPath, describeInvalidPath } from '../../../core/model/zpath.ts';
+import { unescapeDisplayText } from '../../../core/model/display-escape.ts';
+import { joinPath, describeInvalidPath } from '../../../core/model/znode-path.ts';
 import { createNameFilter } from './tree/name-filter.ts';
 
 /** The znode whose children are suggested, and the typed start of the child's name. */

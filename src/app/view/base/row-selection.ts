@@ -35,7 +35,10 @@ export function selectRowRange(
   return { names: new Set(order.slice(first, last + 1)), anchor: begin };
 }
 
-export const selectAllRows = (order: readonly string[]): RowSelection => ({ names: new Set(order), anchor: order[0] ?? null });
+export const selectAllRows = (order: readonly string[]): RowSelection => ({
+  names: new Set(order),
+  anchor: order[0] ?? null,
+});
 
 /** Removes rows that no longer exist from the selection. Returns the same object if nothing changes. */
 export function pruneRowSelection(selection: RowSelection, existingNames: readonly string[]): RowSelection {

@@ -79,8 +79,12 @@ export function getView(name: ViewName): RegisteredView {
  * Returns the views that are available for a connection, in display order. Pass `place` to get only the panel views or
  * only the tab views.
  */
-export const listConnectionViews = (connection: ConnectionState | undefined, place?: ViewDefinition['place']): readonly RegisteredView[] =>
+export const listConnectionViews = (
+  connection: ConnectionState | undefined,
+  place?: ViewDefinition['place'],
+): readonly RegisteredView[] =>
   views.items.filter(
     (view) =>
-      (place === undefined || view.place === place) && (connection === undefined || (view.isAvailable?.(connection) ?? true)),
+      (place === undefined || view.place === place) &&
+      (connection === undefined || (view.isAvailable?.(connection) ?? true)),
   );

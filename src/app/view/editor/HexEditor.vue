@@ -9,8 +9,22 @@
 import { computed, nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { useText } from '../i18n/use-text.ts';
 import { EMPTY_ANNOUNCEMENT, useHexCursor } from './hex-cursor.ts';
-import { createHexEditorState, redo, setHexDigit, spliceHexBytes, undo, type HexEditorState } from './value/hex-buffer.ts';
-import { HEX_ROW_BYTES, byteToPrintableAscii, formatHexOffset, formatHexBytes, byteToHex, parsePastedHex } from './value/hex-text.ts';
+import {
+  createHexEditorState,
+  redo,
+  setHexDigit,
+  spliceHexBytes,
+  undo,
+  type HexEditorState,
+} from './value/hex-buffer.ts';
+import {
+  HEX_ROW_BYTES,
+  byteToPrintableAscii,
+  formatHexOffset,
+  formatHexBytes,
+  byteToHex,
+  parsePastedHex,
+} from './value/hex-text.ts';
 
 const { readOnly = false, label } = defineProps<{ readOnly?: boolean | undefined; label: string }>();
 const bytes = defineModel<Uint8Array<ArrayBuffer>>({ required: true });

@@ -48,7 +48,8 @@ const plainText = computed({
  */
 let shouldRevealChange = true;
 
-const getWrapMode = (): 'on' | 'off' => (getAllowedEditorFeatures(original).wrap && getAllowedEditorFeatures(modified.value).wrap ? 'on' : 'off');
+const getWrapMode = (): 'on' | 'off' =>
+  getAllowedEditorFeatures(original).wrap && getAllowedEditorFeatures(modified.value).wrap ? 'on' : 'off';
 
 function revealFirstChange(diffEditor: editor.IStandaloneDiffEditor): void {
   const changes = diffEditor.getLineChanges();
@@ -68,7 +69,8 @@ function replace(model: editor.ITextModel | undefined, text: string): void {
 
 function create(): void {
   if (!monaco.value || !host.value || instance.value) return;
-  const isSmallEnough = getAllowedEditorFeatures(original).language && getAllowedEditorFeatures(modified.value).language;
+  const isSmallEnough =
+    getAllowedEditorFeatures(original).language && getAllowedEditorFeatures(modified.value).language;
   const mode = isSmallEnough ? language : 'plaintext';
   const { editor: api } = monaco.value;
   models = {

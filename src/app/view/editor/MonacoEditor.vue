@@ -15,7 +15,7 @@ import { getAllowedEditorFeatures } from './value/view-mode.ts';
 import { getSharedEditorOptions } from './editor-options.ts';
 import { useMonaco } from './load-monaco.ts';
 import { protectLeadingBom, restoreLineEndings } from './monaco-text.ts';
-import { enableTabFocusEscape, type EditorKeyboardState } from './tab-leaves.ts';
+import { enableTabFocusEscape, type EditorKeyboardState } from './tab-focus-escape.ts';
 
 const {
   language = 'plaintext',

@@ -1,6 +1,6 @@
 /** Compensates for the changes that editors make to a text when they load it. */
 
-import { convertLineEndings } from './value/text-form.ts';
+import { convertLineEndings } from './value/utf8-text.ts';
 
 const BYTE_ORDER_MARK = '\ufeff';
 
@@ -8,7 +8,8 @@ const BYTE_ORDER_MARK = '\ufeff';
  * Monaco removes one leading byte order mark (BOM) when it loads a text. This adds an extra BOM for Monaco to remove,
  * so that a value's second BOM stays visible in the editor.
  */
-export const protectLeadingBom = (text: string): string => (text.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK + text : text);
+export const protectLeadingBom = (text: string): string =>
+  text.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK + text : text;
 
 /**
  * Restores CRLF line endings after an edit in the fallback textarea, which reports every line ending as a line feed.

@@ -105,7 +105,9 @@ function defineTheme(monaco: Monaco, name: ThemeName): void {
       { token: 'comment', foreground: quiet, fontStyle: 'italic' },
       { token: 'delimiter', foreground: quiet },
     ],
-    colors: Object.fromEntries(Object.entries(EDITOR_COLOUR_TOKENS).map(([part, token]) => [part, resolver.hex(token)])),
+    colors: Object.fromEntries(
+      Object.entries(EDITOR_COLOUR_TOKENS).map(([part, token]) => [part, resolver.hex(token)]),
+    ),
   });
   monaco.editor.setTheme(MONACO_THEME);
 }

@@ -5,7 +5,7 @@
  */
 
 import type { Language } from './i18n.ts';
-import type { ErrorCauseTranslations } from './same.ts';
+import type { ErrorCauseTranslations } from './message-types.ts';
 import { zhCnErrorTranslations } from './zh-cn/causes.ts';
 
 interface TranslationRule {

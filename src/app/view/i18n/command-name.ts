@@ -20,7 +20,9 @@ export function parseViewTabId(tab: string): { readonly name: ViewName; readonly
 
 /** Returns the message key of a command's label. */
 export function getCommandLabelKey(id: CommandId): MessageKey {
-  const title = getCommandDefinition(id)?.title ?? listConnectionViews(undefined).find(({ command }) => command === id)?.commandTitle;
+  const title =
+    getCommandDefinition(id)?.title ??
+    listConnectionViews(undefined).find(({ command }) => command === id)?.commandTitle;
   if (title === undefined) throw new Error(`The command "${id}" is declared but not registered. Call registerCommand.`);
   return title;
 }

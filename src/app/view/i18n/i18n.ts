@@ -6,7 +6,7 @@
 import { ref } from 'vue';
 import { createI18n } from 'vue-i18n';
 import { catalogs, type Messages } from './messages.ts';
-import type { MessageKeyPaths } from './same.ts';
+import type { MessageKeyPaths } from './message-types.ts';
 
 export const LANGUAGES = ['en', 'zh-CN'] as const;
 export type Language = (typeof LANGUAGES)[number];

@@ -5,7 +5,7 @@
 
 import { en } from './en/index.ts';
 import type { FailureMessages } from './failure-messages.ts';
-import type { TranslationOf } from './same.ts';
+import type { TranslationOf } from './message-types.ts';
 import { zhCn } from './zh-cn/index.ts';
 
 /** Each feature adds its namespace by declaration merging, with the type of its English messages. */

@@ -1,7 +1,7 @@
 /** Gives components access to translated messages: `const { t } = useText()`. */
 
 import { computed, type ComputedRef } from 'vue';
-import { escapeControlCharacters, escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeControlCharacters, escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { translateErrorCause } from './causes.ts';
 import { i18n, type Language, type MessageKey } from './i18n.ts';
 

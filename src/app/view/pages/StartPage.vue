@@ -6,9 +6,9 @@ import type { ConnectionProfile } from '../../contract/connections.ts';
 import Button from '../components/base/Button.vue';
 import EmptyState from '../components/base/EmptyState.vue';
 import ErrorNote from '../components/base/ErrorNote.vue';
-import { useCopyToClipboard } from '../components/base/use-copy.ts';
-import LoadingIndicator from '../components/base/Waiting.vue';
-import PasswordStorageNote from '../components/passwords/SecretPlace.vue';
+import { useCopyToClipboard } from '../components/base/use-copy-to-clipboard.ts';
+import LoadingIndicator from '../components/base/LoadingIndicator.vue';
+import PasswordStorageNote from '../components/passwords/PasswordStorageNote.vue';
 import { startSections } from '../components/start/extensions.ts';
 import { groupProfiles } from '../components/start/profile-groups.ts';
 import ProfileTable from '../components/start/ProfileTable.vue';
@@ -113,7 +113,9 @@ async function copy(profile: ConnectionProfile): Promise<void> {
           <ErrorNote v-if="profilesStore.failure" :failure="profilesStore.failure" :title="t('start.loadFailed')">
             <Button size="small" @click="profilesStore.load">{{ t('common.retry') }}</Button>
           </ErrorNote>
-          <LoadingIndicator v-else-if="!profilesStore.loaded || (app.isStartingUp && saved.length === 0 && !starting)" />
+          <LoadingIndicator
+            v-else-if="!profilesStore.loaded || (app.isStartingUp && saved.length === 0 && !starting)"
+          />
           <component
             :is="starting.component"
             v-else-if="saved.length === 0 && starting"

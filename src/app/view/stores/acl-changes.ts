@@ -1,7 +1,7 @@
 /** Detects ACL changes made by this app. ZooKeeper has no watch for ACLs, so open views must be refreshed this way. */
 
 import { onScopeDispose } from 'vue';
-import { isInSubtree } from '../../../core/model/zpath.ts';
+import { isInSubtree } from '../../../core/model/znode-path.ts';
 import { getBackend } from './backend.ts';
 
 /**
@@ -10,7 +10,8 @@ import { getBackend } from './backend.ts';
  * may reach the same ensemble.
  */
 export function onAclsChanged(listener: (mayAffect: (path: string) => boolean) => void): void {
-  const notify = (changed: string): void => listener((path) => isInSubtree(path, changed) || isInSubtree(changed, path));
+  const notify = (changed: string): void =>
+    listener((path) => isInSubtree(path, changed) || isInSubtree(changed, path));
   onScopeDispose(
     getBackend().on('history.operation', ({ kind, state, path }) => {
       if (state === 'done' && kind !== 'setData') notify(path);

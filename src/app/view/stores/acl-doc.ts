@@ -64,7 +64,11 @@ export function applyAclEdit(doc: AclEditorState, acl: readonly Acl[]): AclEdito
   return { ...doc, draft: equalAcls(acl, doc.base.acl) ? null : acl };
 }
 
-export function applyAclWriteOutcome(doc: AclEditorState, sent: readonly Acl[], outcome: AclWriteOutcome): AclEditorState {
+export function applyAclWriteOutcome(
+  doc: AclEditorState,
+  sent: readonly Acl[],
+  outcome: AclWriteOutcome,
+): AclEditorState {
   const next: AclEditorState = { ...doc, busy: 'idle', failure: null, saveFailure: null };
   switch (outcome.kind) {
     case 'gone':

@@ -72,7 +72,14 @@ export function buildAclPreview(scan: AclScanResult, { entries, mode, identities
     else if (toCanonicalAclKey(after) === key) unchanged.push(sample);
     else {
       const assessment = assessAclChange(before, after, identities);
-      groups.push({ ...sample, key, before, after, assessment, denied: getEffectivePermissions(before, identities).admin === false });
+      groups.push({
+        ...sample,
+        key,
+        before,
+        after,
+        assessment,
+        denied: getEffectivePermissions(before, identities).admin === false,
+      });
     }
   }
   return {

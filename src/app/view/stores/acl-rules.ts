@@ -61,7 +61,10 @@ const HASH_LENGTHS: ReadonlySet<number> = new Set([24, 28, 40, 44, 64, 88]);
 /**
  * Returns the user and password if a digest ID contains a plaintext password instead of a hash. Otherwise returns null.
  */
-export function findPlaintextDigestPassword({ scheme, id }: Id): { readonly user: string; readonly password: string } | null {
+export function findPlaintextDigestPassword({
+  scheme,
+  id,
+}: Id): { readonly user: string; readonly password: string } | null {
   const [, user, password] = (scheme === 'digest' ? /^([^:]+):(.+)$/s.exec(id) : null) ?? [];
   if (user === undefined || password === undefined || password === 'x') return null;
   return HASH_LENGTHS.has(password.length) && HASH.test(password) ? null : { user, password };

@@ -25,7 +25,13 @@ import { onConnectionClosed } from './connection-state.ts';
 import { deleteEntry, setEntry } from './map-ref.ts';
 
 export { getCurrentAclEntries, type AclEditorState } from './acl-doc.ts';
-export { ACL_SCHEMES, findAclEntryProblem, hasBlockingAclProblem, findPlaintextDigestPassword, type AclEntryProblem } from './acl-rules.ts';
+export {
+  ACL_SCHEMES,
+  findAclEntryProblem,
+  hasBlockingAclProblem,
+  findPlaintextDigestPassword,
+  type AclEntryProblem,
+} from './acl-rules.ts';
 
 const keyOf = (connectionId: string, path: string): string => `${connectionId}\n${path}`;
 
@@ -33,7 +39,8 @@ const keyOf = (connectionId: string, path: string): string => `${connectionId}\n
 function createAclEditorStates() {
   const docs = shallowRef<ReadonlyMap<string, AclEditorState>>(new Map());
 
-  const doc = (connectionId: string, path: string): AclEditorState | null => docs.value.get(keyOf(connectionId, path)) ?? null;
+  const doc = (connectionId: string, path: string): AclEditorState | null =>
+    docs.value.get(keyOf(connectionId, path)) ?? null;
 
   function put(connectionId: string, path: string, next: AclEditorState | null): void {
     if (next === null) deleteEntry(docs, keyOf(connectionId, path));
@@ -166,5 +173,16 @@ export const useAclStore = defineStore('acl', () => {
   });
 
   const queries = { docs, doc, isAclDirty, tabRequest };
-  return { ...queries, read, release, edit, revert, save, setSubtreeMode, setExcludePaths, showSubtreeEditor, computeDigestId };
+  return {
+    ...queries,
+    read,
+    release,
+    edit,
+    revert,
+    save,
+    setSubtreeMode,
+    setExcludePaths,
+    showSubtreeEditor,
+    computeDigestId,
+  };
 });

@@ -2,7 +2,7 @@
 
 import { defineStore } from 'pinia';
 import { ref } from 'vue';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 
 export const ACTIVITY_TABS = ['jobs', 'history'] as const;
 export type ActivityTab = (typeof ACTIVITY_TABS)[number];

@@ -6,12 +6,12 @@
 import { computed, onScopeDispose, shallowRef, watch, type ComputedRef, type Ref, type ShallowRef } from 'vue';
 import type { NodeBrief } from '../../contract/nodes.ts';
 import type { Failure } from '../../contract/shapes.ts';
-import { unescapeDisplayText } from '../../../core/model/visible-text.ts';
-import { joinPath, nodeName, parentPath } from '../../../core/model/zpath.ts';
-import { LatestTaskRunner, type SlicedTask } from '../base/steps.ts';
+import { unescapeDisplayText } from '../../../core/model/display-escape.ts';
+import { joinPath, nodeName, parentPath } from '../../../core/model/znode-path.ts';
+import { LatestTaskRunner, type SlicedTask } from '../base/time-slicing.ts';
 import { NameMatchCache } from '../base/tree/name-filter.ts';
 import { findNameIndex, NATURAL_NAME_ORDER } from '../base/tree/name-order.ts';
-import { createNamesView, type ChildNames } from '../base/tree/names.ts';
+import { createNamesView, type ChildNames } from '../base/tree/child-names.ts';
 import { sortNameVector } from '../base/tree/sort-names.ts';
 import { useAppStore } from './app.ts';
 import { getBackend, toUiFailure, isCancelledCall } from './backend.ts';
@@ -65,7 +65,11 @@ function* filterNames(filter: string, listed: ChildNames): SlicedTask<ChildNames
 }
 
 /** @param found The names, already sorted by name. */
-function sortChildren(found: ChildNames, { by, descending }: ChildrenSortOrder, briefOf: ChildrenTable['briefOf']): ChildNames {
+function sortChildren(
+  found: ChildNames,
+  { by, descending }: ChildrenSortOrder,
+  briefOf: ChildrenTable['briefOf'],
+): ChildNames {
   const getSortValue = (name: string): number => {
     const stat = briefOf(name)?.stat;
     if (stat == null) return -1;
@@ -78,7 +82,10 @@ function sortChildren(found: ChildNames, { by, descending }: ChildrenSortOrder, 
 /**
  * Provides the names that match the filter, computed in time slices. The value is null until the first result is ready.
  */
-function useFiltered(listed: Readonly<Ref<ChildNames | null>>, filter: Readonly<Ref<string>>): Readonly<Ref<ChildNames | null>> {
+function useFiltered(
+  listed: Readonly<Ref<ChildNames | null>>,
+  filter: Readonly<Ref<string>>,
+): Readonly<Ref<ChildNames | null>> {
   const found = shallowRef<ChildNames | null>(null);
   const filtering = new LatestTaskRunner();
   watch([listed, filter], ([all, text]) => {
@@ -144,7 +151,10 @@ function createBriefCache(connectionId: string, path: string, onError: (error: u
           connectionId,
           paths: batch.map((name) => joinPath(path, name)),
         });
-        briefs.value = new Map([...briefs.value, ...batch.map((name, index) => [name, found[index] as NodeBrief] as const)]);
+        briefs.value = new Map([
+          ...briefs.value,
+          ...batch.map((name, index) => [name, found[index] as NodeBrief] as const),
+        ]);
       } catch (error) {
         for (const name of batch) requested.delete(name);
         if (!isCancelledCall(error)) onError(error);
@@ -204,7 +214,8 @@ export function useChildrenTable(connectionId: string, path: string, isShown: Re
       });
       count.value = found.count;
       isWide.value = found.kind === 'wide';
-      if (found.count > MAX_STAT_SORTED_CHILDREN && order.value.by !== 'name') order.value = { by: 'name', descending: false };
+      if (found.count > MAX_STAT_SORTED_CHILDREN && order.value.by !== 'name')
+        order.value = { by: 'name', descending: false };
       failure.value = null;
       if (found.kind !== 'listed') return;
       if (reloadBriefs) briefs.invalidateAll();
@@ -227,5 +238,15 @@ export function useChildrenTable(connectionId: string, path: string, isShown: Re
   });
   const list = (all = false): Promise<void> => read(all, true);
   void list();
-  return { names, order, filter, count, isWide, failure, list, briefOf, loadBriefs: (shown) => void briefs.load(shown) };
+  return {
+    names,
+    order,
+    filter,
+    count,
+    isWide,
+    failure,
+    list,
+    briefOf,
+    loadBriefs: (shown) => void briefs.load(shown),
+  };
 }

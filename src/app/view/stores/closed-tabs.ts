@@ -19,7 +19,8 @@ export function onTabClosed(listener: (connectionId: string, path: string) => vo
     (now, before) => {
       for (const { connectionId, paths } of before) {
         const remainingPaths = now.find((entry) => entry.connectionId === connectionId)?.paths;
-        if (remainingPaths !== undefined) for (const path of paths) if (!remainingPaths.includes(path)) listener(connectionId, path);
+        if (remainingPaths !== undefined)
+          for (const path of paths) if (!remainingPaths.includes(path)) listener(connectionId, path);
       }
     },
   );

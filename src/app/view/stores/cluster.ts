@@ -8,7 +8,7 @@ import { watch } from 'vue';
 import type { AddressOverride } from '../../contract/access.ts';
 import type { ClusterStatus } from '../../contract/cluster.ts';
 import type { Failure } from '../../contract/shapes.ts';
-import { isWindowVisible } from '../base/window-shown.ts';
+import { isWindowVisible } from '../base/window-visibility.ts';
 import { getBackend, toUiFailure, isCancelledCall } from './backend.ts';
 import { onConnectionClosed, useConnectionState } from './connection-state.ts';
 import { getSourceCapabilities, useConnectionsStore } from './connections.ts';
@@ -75,7 +75,9 @@ export const useClusterStore = defineStore('cluster', () => {
   const viewers = new Map<string, number>();
   const { byConnection, of, put } = useConnectionState(EMPTY_STATE, (connectionId) => viewers.delete(connectionId));
 
-  getBackend().on('cluster.changed', (status) => put(status.connectionId, { status, receivedAtMs: Date.now(), failure: null }));
+  getBackend().on('cluster.changed', (status) =>
+    put(status.connectionId, { status, receivedAtMs: Date.now(), failure: null }),
+  );
 
   const syncPolling = createPollingControl(
     (connectionId) => viewers.has(connectionId),

@@ -69,7 +69,8 @@ export const useCommandsStore = defineStore('commands', () => {
   }
 
   /** Returns the shortcut that menus show for a command, in the notation of `COMMANDS`, such as `Mod+P`. */
-  const getShortcut = (id: CommandId): string | undefined => getPrimaryShortcut(id, isMac) ?? getHandlerShortcuts(id)[0];
+  const getShortcut = (id: CommandId): string | undefined =>
+    getPrimaryShortcut(id, isMac) ?? getHandlerShortcuts(id)[0];
 
   /** Returns a command's shortcut formatted for display, or undefined if it has none. */
   function getShortcutLabel(id: CommandId): string | undefined {

@@ -19,7 +19,8 @@ export async function toConnectionImportSource(input: Blob | string): Promise<Co
 }
 
 /** Returns a one-line summary of a connection's servers and route. */
-export const summarizeProfileDraft = (draft: ProfileDraft): string => [draft.connectString, ...summarizeConnectionAccess(draft)].join(' · ');
+export const summarizeProfileDraft = (draft: ProfileDraft): string =>
+  [draft.connectString, ...summarizeConnectionAccess(draft)].join(' · ');
 
 export const connectionFilesApi = {
   installed: () => getBackend().call('connectionFiles.installed', {}),

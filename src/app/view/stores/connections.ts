@@ -50,7 +50,9 @@ function collectLiveSessions(
  * Tracks the connections that have been connected at least once since the page loaded. Data that was read from them can
  * still be shown.
  */
-function useEverConnected(liveSessions: Readonly<Ref<ReadonlyMap<string, bigint>>>): Readonly<Ref<ReadonlySet<string>>> {
+function useEverConnected(
+  liveSessions: Readonly<Ref<ReadonlyMap<string, bigint>>>,
+): Readonly<Ref<ReadonlySet<string>>> {
   const seen = shallowRef<ReadonlySet<string>>(new Set());
   watch(
     liveSessions,
@@ -89,7 +91,8 @@ async function readFile(
  *
  * @throws ApiError if the call fails.
  */
-const getCloseImpact = (connectionId: string): Promise<SessionCloseImpact> => getBackend().call('connections.ending', { connectionId });
+const getCloseImpact = (connectionId: string): Promise<SessionCloseImpact> =>
+  getBackend().call('connections.ending', { connectionId });
 
 /** Mirrors the backend's list of open connections. */
 function createConnectionRegistry() {

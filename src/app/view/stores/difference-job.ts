@@ -1,7 +1,7 @@
 /** Turns selected differences of a comparison into a write job. */
 
 import type { TransferJobSpec } from '../../contract/jobs.ts';
-import type { SelectedDifferenceNode } from '../base/difference-choice.ts';
+import type { SelectedDifferenceNode } from '../base/difference-selection.ts';
 
 /**
  * Builds the job that makes the given znodes on side `to` match the other side.

@@ -4,7 +4,13 @@
  */
 
 import { shallowRef, type ShallowRef } from 'vue';
-import { appendLogEntries, EMPTY_ENTRY_LOG, findGapBeforeBatch, type EntryLog, type SequencedEntry } from './entry-log.ts';
+import {
+  appendLogEntries,
+  EMPTY_ENTRY_LOG,
+  findGapBeforeBatch,
+  type EntryLog,
+  type SequencedEntry,
+} from './entry-log.ts';
 import { deleteEntry, setEntry } from './map-ref.ts';
 
 export interface ConnectionLogEntry extends SequencedEntry {
@@ -47,7 +53,8 @@ export function createEntryLogTracker<T extends ConnectionLogEntry>(
     } finally {
       pendingBatches.delete(connectionId);
       const log = logs.value.get(connectionId);
-      if (log !== undefined) put(connectionId, appendLogEntries(log, [...fetched, ...pending], maxEntries, log.lastSeq > 0));
+      if (log !== undefined)
+        put(connectionId, appendLogEntries(log, [...fetched, ...pending], maxEntries, log.lastSeq > 0));
     }
   }
 

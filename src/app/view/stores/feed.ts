@@ -28,7 +28,8 @@ export const useFeedStore = defineStore('feed', () => {
    */
   const track = (connectionId: string): Promise<void> => tracker.track(connectionId);
 
-  const log = (connectionId: string): EntryLog<EventFeedEntry> => tracker.logs.value.get(connectionId) ?? EMPTY_ENTRY_LOG;
+  const log = (connectionId: string): EntryLog<EventFeedEntry> =>
+    tracker.logs.value.get(connectionId) ?? EMPTY_ENTRY_LOG;
 
   /** The sequence number up to which the user has cleared the feed, by connection. */
   const cleared = shallowRef<ReadonlyMap<string, number>>(new Map());

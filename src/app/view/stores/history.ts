@@ -87,7 +87,9 @@ export const useHistoryStore = defineStore('history', () => {
    * @throws ApiError if the call fails.
    */
   const forget = async (operationIds: readonly string[] | null): Promise<void> =>
-    void (await getBackend().call('history.forget', { operationIds: operationIds === null ? null : [...operationIds] }));
+    void (await getBackend().call('history.forget', {
+      operationIds: operationIds === null ? null : [...operationIds],
+    }));
 
   return { version, newest, undoCounts, list, entries, value, undo, forget };
 });

@@ -67,7 +67,9 @@ export function loadWorkbenchLayout(profileId: string, storage: Storage = localS
   try {
     const text = storage.getItem(STORAGE_KEY_PREFIX + profileId);
     const stored: unknown = text === null ? null : JSON.parse(text);
-    return typeof stored === 'object' && stored !== null ? parseLayout(stored as Record<string, unknown>) : DEFAULT_WORKBENCH_LAYOUT;
+    return typeof stored === 'object' && stored !== null
+      ? parseLayout(stored as Record<string, unknown>)
+      : DEFAULT_WORKBENCH_LAYOUT;
   } catch {
     return DEFAULT_WORKBENCH_LAYOUT;
   }
@@ -107,7 +109,8 @@ function parseLayout(stored: Record<string, unknown>): WorkbenchLayout {
 
 /** Returns the saved tree width. A legacy percentage is converted using the current window width. */
 function parseTreeWidth({ treePx, treeShare }: Record<string, unknown>): number {
-  const clamp = (px: number): number => Math.min(TREE_WIDTH_LIMITS_PX.max, Math.max(TREE_WIDTH_LIMITS_PX.min, Math.round(px)));
+  const clamp = (px: number): number =>
+    Math.min(TREE_WIDTH_LIMITS_PX.max, Math.max(TREE_WIDTH_LIMITS_PX.min, Math.round(px)));
   if (typeof treePx === 'number' && Number.isFinite(treePx)) return clamp(treePx);
   if (typeof treeShare !== 'number' || treeShare < 5 || treeShare > 95 || treeShare === LEGACY_DEFAULT_TREE_SHARE)
     return DEFAULT_WORKBENCH_LAYOUT.treePx;

@@ -1,6 +1,6 @@
 /** The ensembles that this app runs itself, as far as the shell needs to know them. */
 
-import type { LocalEnsembleInfo } from '../../core/cluster/health-facts.ts';
+import type { LocalEnsembleInfo } from '../../core/cluster/poll-result.ts';
 import { defineExtensionPoint } from '../base/extension-point.ts';
 
 export const localEnsembleSources = defineExtensionPoint<() => readonly LocalEnsembleInfo[]>();

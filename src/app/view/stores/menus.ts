@@ -53,7 +53,8 @@ export const useMenusStore = defineStore('menus', () => {
     chosen: getCheckedState(id, app.settings),
   });
 
-  const isOffered = (id: CommandId): boolean => app.info?.host === 'electron' || getCommandDefinition(id)?.desktopOnly !== true;
+  const isOffered = (id: CommandId): boolean =>
+    app.info?.host === 'electron' || getCommandDefinition(id)?.desktopOnly !== true;
 
   const menus = computed((): readonly NativeMenuDefinition[] =>
     MENUS.map((name) => {

@@ -62,7 +62,8 @@ export function getCurrentNodeData(doc: NodeEditorState): NodeData {
 export const hasUnsavedData = (doc: NodeEditorState): boolean => doc.draft !== null;
 
 /** Returns the error if the draft cannot be represented in the value's text encoding, otherwise null. */
-export const getDraftEncodingError = (doc: NodeEditorState): LayeredValueEdit['unwritable'] => doc.draft?.within?.unwritable ?? null;
+export const getDraftEncodingError = (doc: NodeEditorState): LayeredValueEdit['unwritable'] =>
+  doc.draft?.within?.unwritable ?? null;
 
 /** Compares two values byte by byte. Null equals only null, not an empty value. */
 export function isSameNodeData(a: NodeData, b: NodeData): boolean {
@@ -113,7 +114,9 @@ export function markNodeDeleted(doc: NodeEditorState): NodeEditorState {
 export function applyNodeEdit(doc: NodeEditorState, data: NodeData, within?: LayeredValueEdit): NodeEditorState {
   if (doc.base === null) return doc;
   if (!isSameNodeData(data, doc.base.data)) return { ...doc, draft: { data, within } };
-  return doc.theirs === null ? { ...doc, draft: null } : resetToValue({ ...doc, refreshes: doc.refreshes + 1 }, doc.theirs);
+  return doc.theirs === null
+    ? { ...doc, draft: null }
+    : resetToValue({ ...doc, refreshes: doc.refreshes + 1 }, doc.theirs);
 }
 
 /**
@@ -128,7 +131,11 @@ export function applyNodeStat(doc: NodeEditorState, stat: Stat, read: ReadOrigin
 }
 
 /** Applies the outcome of a save. Changes typed during the save remain as a draft on top of the saved value. */
-export function applyNodeWriteOutcome(doc: NodeEditorState, sent: NodeData, outcome: NodeWriteOutcome): NodeEditorState {
+export function applyNodeWriteOutcome(
+  doc: NodeEditorState,
+  sent: NodeData,
+  outcome: NodeWriteOutcome,
+): NodeEditorState {
   const next: NodeEditorState = { ...doc, busy: 'idle', failure: null };
   switch (outcome.kind) {
     case 'gone':
@@ -156,7 +163,9 @@ export function applyNodeWriteOutcome(doc: NodeEditorState, sent: NodeData, outc
 export function revertNodeEdit(doc: NodeEditorState): NodeEditorState {
   const value = doc.theirs ?? doc.base;
   // Returning to the base value does not count as a refresh.
-  return value === null ? doc : { ...resetToValue(doc, value), refreshes: doc.refreshes + (doc.theirs === null ? 0 : 1) };
+  return value === null
+    ? doc
+    : { ...resetToValue(doc, value), refreshes: doc.refreshes + (doc.theirs === null ? 0 : 1) };
 }
 
 /**
@@ -165,7 +174,11 @@ export function revertNodeEdit(doc: NodeEditorState): NodeEditorState {
  */
 export function rebaseNodeEdit(doc: NodeEditorState, value: NodeReadResult): NodeEditorState {
   const mine = getCurrentNodeData(doc);
-  return applyNodeEdit({ ...doc, base: value, theirs: null, theirsSeen: false, conflict: null }, mine, doc.draft?.within);
+  return applyNodeEdit(
+    { ...doc, base: value, theirs: null, theirsSeen: false, conflict: null },
+    mine,
+    doc.draft?.within,
+  );
 }
 
 function resetToValue(doc: NodeEditorState, value: NodeReadResult): NodeEditorState {

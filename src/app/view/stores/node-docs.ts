@@ -40,7 +40,8 @@ export function createOpenNodeRegistry(): OpenNodeRegistry {
   const docs = shallowRef<ReadonlyMap<string, NodeEditorState>>(new Map());
   const trackingByKey = new Map<string, OpenNodeTracking>();
 
-  const doc = (connectionId: string, path: string): NodeEditorState | null => docs.value.get(keyOf(connectionId, path)) ?? null;
+  const doc = (connectionId: string, path: string): NodeEditorState | null =>
+    docs.value.get(keyOf(connectionId, path)) ?? null;
   const put = (next: NodeEditorState): void => {
     setEntry(docs, keyOf(next.connectionId, next.path), next);
   };

@@ -1,12 +1,20 @@
 /** Reads open znodes, and rereads them when a watch reports a change. */
 
-import { parentPath } from '../../../core/model/zpath.ts';
+import { parentPath } from '../../../core/model/znode-path.ts';
 import type { EventPayload } from '../../contract/contract.ts';
 import type { NodeReadResult } from '../../contract/nodes.ts';
 import { flushPendingEdits } from '../base/pending-edits.ts';
 import { useAppStore } from './app.ts';
 import { getBackend, toUiFailure, isCancelledCall } from './backend.ts';
-import { markNodeDeleted, applyNodeRead, applyNodeReadFailure, applyNodeStat, hasUnsavedData, createNodeEditorState, type NodeEditorState } from './node-doc.ts';
+import {
+  markNodeDeleted,
+  applyNodeRead,
+  applyNodeReadFailure,
+  applyNodeStat,
+  hasUnsavedData,
+  createNodeEditorState,
+  type NodeEditorState,
+} from './node-doc.ts';
 import type { OpenNodeRegistry } from './node-docs.ts';
 
 /** A znode whose watch fires constantly is reread at most this often. */
@@ -98,7 +106,12 @@ async function readNode(
   tracking.needsReread = false;
   nodes.change(connectionId, path, (before) => (before.busy === 'idle' ? { ...before, busy: 'reading' } : before));
   try {
-    const value = await getBackend().call('node.read', { connectionId, path, watch: true, ...(newest ? { newest } : {}) });
+    const value = await getBackend().call('node.read', {
+      connectionId,
+      path,
+      watch: true,
+      ...(newest ? { newest } : {}),
+    });
     if (readId !== tracking.latestReadId) return value;
     // Flush text that was just typed, so that it counts as an edit and is not overwritten by the read.
     flushPendingEdits();
@@ -111,7 +124,11 @@ async function readNode(
   }
 }
 
-function scheduleReread(nodes: OpenNodeRegistry, { connectionId, path }: NodeEditorState, read: OpenNodeReader['read']): void {
+function scheduleReread(
+  nodes: OpenNodeRegistry,
+  { connectionId, path }: NodeEditorState,
+  read: OpenNodeReader['read'],
+): void {
   const tracking = nodes.getTracking(connectionId, path);
   if (tracking === undefined || tracking.rereadTimer !== null) return;
   tracking.needsReread = tracking.active === 0;

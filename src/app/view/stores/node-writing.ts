@@ -99,7 +99,11 @@ async function write(nodes: OpenNodeRegistry, doc: NodeEditorState, { version, c
 type Outcome = Parameters<typeof applyNodeWriteOutcome>[2];
 
 /** Writes the editor's current data with `send`, and returns whether it was written. */
-async function runWrite(nodes: OpenNodeRegistry, doc: NodeEditorState, send: (data: NodeData) => Promise<Outcome>): Promise<boolean> {
+async function runWrite(
+  nodes: OpenNodeRegistry,
+  doc: NodeEditorState,
+  send: (data: NodeData) => Promise<Outcome>,
+): Promise<boolean> {
   const { connectionId, path } = doc;
   if (getDraftEncodingError(doc) !== null) return false;
   const sent = getCurrentNodeData(doc);
@@ -122,5 +126,6 @@ async function runWrite(nodes: OpenNodeRegistry, doc: NodeEditorState, send: (da
 function dropIfUnused(nodes: OpenNodeRegistry, connectionId: string, path: string): void {
   const tracking = nodes.getTracking(connectionId, path);
   const doc = nodes.doc(connectionId, path);
-  if (tracking !== undefined && tracking.viewCount <= 0 && doc !== null && !hasUnsavedData(doc)) nodes.forget(connectionId, path);
+  if (tracking !== undefined && tracking.viewCount <= 0 && doc !== null && !hasUnsavedData(doc))
+    nodes.forget(connectionId, path);
 }

@@ -5,11 +5,11 @@
 
 import { defineStore } from 'pinia';
 import type { Failure } from '../../contract/shapes.ts';
-import { joinPath } from '../../../core/model/zpath.ts';
+import { joinPath } from '../../../core/model/znode-path.ts';
 import { defineExtensionPoint } from '../base/extension-point.ts';
-import { runSlicedTask } from '../base/steps.ts';
+import { runSlicedTask } from '../base/time-slicing.ts';
 import { NATURAL_NAME_ORDER } from '../base/tree/name-order.ts';
-import type { ChildNames } from '../base/tree/names.ts';
+import type { ChildNames } from '../base/tree/child-names.ts';
 import { sortNameVector } from '../base/tree/sort-names.ts';
 import { getBackend, toUiFailure } from './backend.ts';
 import { useTreeStore } from './tree.ts';

@@ -2,7 +2,12 @@
 
 import { defineStore } from 'pinia';
 import { computed, shallowRef } from 'vue';
-import { PROFILE_DEFAULTS, type ConnectionProfile, type ProfileDraft, type ConnectionTestStep } from '../../contract/connections.ts';
+import {
+  PROFILE_DEFAULTS,
+  type ConnectionProfile,
+  type ProfileDraft,
+  type ConnectionTestStep,
+} from '../../contract/connections.ts';
 import type { Failure } from '../../contract/shapes.ts';
 import { randomId } from '../base/random-id.ts';
 import { getBackend, toUiFailure } from './backend.ts';

@@ -58,7 +58,8 @@ export const useRequestsStore = defineStore('requests', () => {
    */
   const track = (connectionId: string): Promise<void> => tracker.track(connectionId);
 
-  const log = (connectionId: string): EntryLog<RequestLogEntry> => tracker.logs.value.get(connectionId) ?? EMPTY_ENTRY_LOG;
+  const log = (connectionId: string): EntryLog<RequestLogEntry> =>
+    tracker.logs.value.get(connectionId) ?? EMPTY_ENTRY_LOG;
 
   return { logs: tracker.logs, track, log };
 });

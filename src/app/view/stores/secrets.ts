@@ -53,7 +53,8 @@ function parseMissingSecrets(error: unknown): { readonly profileId: string; read
   return typeof profileId === 'string' ? { profileId, name: String(name) } : null;
 }
 
-const toCancelledError = ({ failure }: ApiError): ApiError => new ApiError({ ...failure, kind: 'cancelled', code: 'Cancelled' });
+const toCancelledError = ({ failure }: ApiError): ApiError =>
+  new ApiError({ ...failure, kind: 'cancelled', code: 'Cancelled' });
 
 export const useSecretsStore = defineStore('secrets', () => {
   const prompt = shallowRef<SecretsPrompt | null>(null);
@@ -67,7 +68,8 @@ export const useSecretsStore = defineStore('secrets', () => {
    *
    * @throws ApiError if the call fails.
    */
-  const getRequiredSecrets = (profileId: string): Promise<readonly RequiredSecret[]> => getBackend().call('connections.needs', { profileId });
+  const getRequiredSecrets = (profileId: string): Promise<readonly RequiredSecret[]> =>
+    getBackend().call('connections.needs', { profileId });
 
   async function showPrompt(profileId: string, name: string): Promise<boolean> {
     const needs = (await getRequiredSecrets(profileId)).filter(({ answered }) => !answered);

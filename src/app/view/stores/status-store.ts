@@ -3,8 +3,16 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
 import type { EnsembleHealth } from '../../../core/model/ensemble-health.ts';
-import { deriveEnsembleStatus, type EnsembleStatus, type ServerAvailability } from '../../core/cluster/ensemble-status.ts';
-import { toLocalEnsemblePollResult, toEnsemblePollResult, type LocalEnsembleInfo } from '../../core/cluster/health-facts.ts';
+import {
+  deriveEnsembleStatus,
+  type EnsembleStatus,
+  type ServerAvailability,
+} from '../../core/cluster/ensemble-status.ts';
+import {
+  toLocalEnsemblePollResult,
+  toEnsemblePollResult,
+  type LocalEnsembleInfo,
+} from '../../core/cluster/poll-result.ts';
 import { defineExtensionPoint } from '../base/extension-point.ts';
 import { useAppStore } from './app.ts';
 import { useClusterStore } from './cluster.ts';

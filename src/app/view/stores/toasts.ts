@@ -31,7 +31,9 @@ const PAUSED_RECHECK_MS = 1_500;
 export const getToastDedupeKey = (text: string): string => text.replaceAll(/\/\S*|“[^”]*”|\d[\d.,]*/g, '…');
 
 const isDuplicate = (one: Omit<Toast, 'id'>, other: Omit<Toast, 'id'>): boolean =>
-  one.tone === other.tone && one.connectionId === other.connectionId && getToastDedupeKey(one.text) === getToastDedupeKey(other.text);
+  one.tone === other.tone &&
+  one.connectionId === other.connectionId &&
+  getToastDedupeKey(one.text) === getToastDedupeKey(other.text);
 
 export const useToastsStore = defineStore('toasts', () => {
   const toasts = ref<readonly Toast[]>([]);

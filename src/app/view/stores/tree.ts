@@ -10,9 +10,9 @@ import { getBackend } from './backend.ts';
 import { onConnectionClosed } from './connection-state.ts';
 import { getConnectionHealth, useConnectionsStore } from './connections.ts';
 import { DEFAULT_WORKBENCH_LAYOUT } from './layout.ts';
-import { isInSubtree } from '../../../core/model/zpath.ts';
+import { isInSubtree } from '../../../core/model/znode-path.ts';
 import { resolveTypedPath } from './tree/existence.ts';
-import { findNextPathAfterDelete } from './tree/next-after.ts';
+import { findNextPathAfterDelete } from './tree/next-after-delete.ts';
 import { TreeSession } from './tree/tree-session.ts';
 import { useWorkbenchStore } from './workbench.ts';
 
@@ -106,7 +106,11 @@ export const useTreeStore = defineStore('tree', () => {
     const next = { open: nextOf(open), cursor: nextOf(tree.cursor.value) };
     return () => {
       const tabsToClose = workbench.tabsOf(connectionId).filter(({ path, dirty }) => isDeleted(path) && !dirty);
-      if (next.open !== null && workbench.activePath(connectionId) === open && tabsToClose.some(({ path }) => path === open))
+      if (
+        next.open !== null &&
+        workbench.activePath(connectionId) === open &&
+        tabsToClose.some(({ path }) => path === open)
+      )
         workbench.openNode(connectionId, next.open);
       for (const { path } of tabsToClose) workbench.closeTab(connectionId, path);
       if (next.cursor !== null) tree.selectIfListed(next.cursor);

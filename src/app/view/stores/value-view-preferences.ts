@@ -42,7 +42,8 @@ function parsePreference(stored: unknown): ValueViewPreference {
     mode: VALUE_VIEW_MODES.find((each) => each === mode),
     look: VALUE_LAYOUTS.find((each) => each === look),
     layers:
-      Array.isArray(layers) && layers.every((name): name is ValueLayerName => VALUE_LAYER_NAMES.some((each) => each === name))
+      Array.isArray(layers) &&
+      layers.every((name): name is ValueLayerName => VALUE_LAYER_NAMES.some((each) => each === name))
         ? layers
         : undefined,
     reader: BINARY_FORMAT_NAMES.find((each) => each === reader),
@@ -62,11 +63,19 @@ function load(profileId: string, storage: PreferenceStorage): Map<string, unknow
 }
 
 /** Returns the preference that was last saved for a path with the same pattern. */
-export const loadValueViewPreference = (profileId: string, path: string, storage: PreferenceStorage = localStorage): ValueViewPreference =>
-  parsePreference(load(profileId, storage).get(toPathPattern(path)));
+export const loadValueViewPreference = (
+  profileId: string,
+  path: string,
+  storage: PreferenceStorage = localStorage,
+): ValueViewPreference => parsePreference(load(profileId, storage).get(toPathPattern(path)));
 
 /** Saves a preference for a path's pattern. The oldest preferences are dropped when the limit is reached. */
-export function saveValueViewPreference(profileId: string, path: string, preference: ValueViewPreference, storage: PreferenceStorage = localStorage): void {
+export function saveValueViewPreference(
+  profileId: string,
+  path: string,
+  preference: ValueViewPreference,
+  storage: PreferenceStorage = localStorage,
+): void {
   const kinds = load(profileId, storage);
   kinds.delete(toPathPattern(path));
   kinds.set(toPathPattern(path), preference);

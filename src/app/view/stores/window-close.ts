@@ -6,7 +6,7 @@
 import { defineStore } from 'pinia';
 import { shallowRef, watch } from 'vue';
 import type { WindowCloseResponse } from '../../contract/window.ts';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { activateWindow } from './activate-window.ts';
 import { useAppStore } from './app.ts';
 import { getBackend } from './backend.ts';

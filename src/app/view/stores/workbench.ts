@@ -108,7 +108,8 @@ function createTabActions(getWorkspace: (connectionId: string) => ConnectionWork
     openNode(connectionId: string, path: string, pin = false): void {
       change(connectionId, (set) => openTab(set, path, pin));
       const workspace = getWorkspace(connectionId);
-      if (workspace !== undefined) workspace.recent = [path, ...workspace.recent.filter((other) => other !== path)].slice(0, MAX_RECENT_PATHS);
+      if (workspace !== undefined)
+        workspace.recent = [path, ...workspace.recent.filter((other) => other !== path)].slice(0, MAX_RECENT_PATHS);
     },
     /** Opens a view in a permanent tab, or in a preview tab if `pin` is false. */
     openView: (connectionId: string, view: ViewTabId, pin = true) =>
@@ -121,12 +122,14 @@ function createTabActions(getWorkspace: (connectionId: string) => ConnectionWork
     pinTab: (connectionId: string, path: string) => change(connectionId, (set) => pinTab(set, path)),
     /** Closes a tab without confirmation. For a tab with unsaved edits, open the `closeTab` dialog instead. */
     closeTab: (connectionId: string, path: string) => change(connectionId, (set) => closeTab(set, path)),
-    closeOthers: (connectionId: string, path: string | null) => change(connectionId, (set) => closeOtherTabs(set, path)),
+    closeOthers: (connectionId: string, path: string | null) =>
+      change(connectionId, (set) => closeOtherTabs(set, path)),
     /** Sets whether a tab has unsaved edits. The editor calls this. */
     setDirty: (connectionId: string, path: string, dirty: boolean) =>
       change(connectionId, (set) => markTabDirty(set, path, dirty)),
     go: (connectionId: string, step: -1 | 1) => change(connectionId, (set) => navigateTabHistory(set, step)),
-    canGo: (connectionId: string, step: -1 | 1): boolean => canNavigateTabHistory(getWorkspace(connectionId)?.set ?? EMPTY_TAB_SET, step),
+    canGo: (connectionId: string, step: -1 | 1): boolean =>
+      canNavigateTabHistory(getWorkspace(connectionId)?.set ?? EMPTY_TAB_SET, step),
     /** Activates the next (1) or previous (-1) tab. */
     stepTab(connectionId: string, step: -1 | 1): void {
       change(connectionId, (set) => {
@@ -194,5 +197,14 @@ export const useWorkbenchStore = defineStore('workbench', () => {
     if (shownId.value === connectionId) show(connections.list.at(-1)?.connectionId ?? null);
   });
 
-  return { shownId, shown, getWorkspace, ensureWorkspace, show, openProfile, stepConnection, ...createTabActions(getWorkspace) };
+  return {
+    shownId,
+    shown,
+    getWorkspace,
+    ensureWorkspace,
+    show,
+    openProfile,
+    stepConnection,
+    ...createTabActions(getWorkspace),
+  };
 });

@@ -2,11 +2,11 @@
 
 import type { CancelSignal } from '../../base/signal.ts';
 import { Op } from '../../client/op.ts';
-import { decodeUtf8, encodeUtf8 } from '../../base/text.ts';
+import { decodeUtf8, encodeUtf8 } from '../../base/utf8.ts';
 import { CreateMode } from '../../model/create-mode.ts';
 import { UsageError, isKeeperError } from '../../model/errors.ts';
 import { commitOnce } from './receipt.ts';
-import { ensureRecipePath, retryOnConnectionLoss, type RecipeDeps } from './steady.ts';
+import { ensureRecipePath, retryOnConnectionLoss, type RecipeDeps } from './retry.ts';
 
 /**
  * Adds to a counter exactly once and returns the new value.

@@ -7,13 +7,27 @@
 import type { CancelSignal } from '../../base/signal.ts';
 import type { ReadOptions, StateChange, WatchedEvent } from '../../client/api.ts';
 import { CreateMode } from '../../model/create-mode.ts';
-import { CancelledError, ConnectionLostError, SessionExpiredError, UsageError, isKeeperError } from '../../model/errors.ts';
+import {
+  CancelledError,
+  ConnectionLostError,
+  SessionExpiredError,
+  UsageError,
+  isKeeperError,
+} from '../../model/errors.ts';
 import { EventType } from '../../model/watch.ts';
-import { joinPath, nodeName } from '../../model/zpath.ts';
-import { parseRecipeNodeName } from '../names.ts';
-import { sortByCreationOrder, hasOverflowedSequence } from '../order.ts';
-import { waitForNodeChange } from './changed.ts';
-import { deleteOrphanInBackground, createProtectedNode, createRandomUuid, retryOnConnectionLoss, deleteNodeWithRetry, type CreatedNodeInfo, type RecipeDeps } from './steady.ts';
+import { joinPath, nodeName } from '../../model/znode-path.ts';
+import { parseRecipeNodeName } from '../node-names.ts';
+import { sortByCreationOrder, hasOverflowedSequence } from '../creation-order.ts';
+import { waitForNodeChange } from './wait-for-change.ts';
+import {
+  deleteOrphanInBackground,
+  createProtectedNode,
+  createRandomUuid,
+  retryOnConnectionLoss,
+  deleteNodeWithRetry,
+  type CreatedNodeInfo,
+  type RecipeDeps,
+} from './retry.ts';
 
 /**
  * The state of a lock.
@@ -78,7 +92,12 @@ export class LockContender implements Lock {
    *
    * @param namePrefix The prefix that all contenders use in their znode names, such as `lock-`.
    */
-  static async join(deps: RecipeDeps, folder: string, namePrefix: string, { signal, data = null }: LockOptions): Promise<LockContender> {
+  static async join(
+    deps: RecipeDeps,
+    folder: string,
+    namePrefix: string,
+    { signal, data = null }: LockOptions,
+  ): Promise<LockContender> {
     const id = createRandomUuid(deps.random);
     try {
       return new LockContender(
@@ -110,7 +129,11 @@ export class LockContender implements Lock {
    */
   async waitUntilFirst(signal?: CancelSignal): Promise<void> {
     try {
-      for (let predecessor = await this.#findPredecessor(signal); predecessor !== null; predecessor = await this.#findPredecessor(signal)) {
+      for (
+        let predecessor = await this.#findPredecessor(signal);
+        predecessor !== null;
+        predecessor = await this.#findPredecessor(signal)
+      ) {
         // Also watch this contender's own znode, because it may be released or deleted during the wait.
         const paths = [joinPath(this.#parentPath, predecessor), this.path];
         await waitForNodeChange(this.#deps, paths, signal, async (options) =>
@@ -146,7 +169,9 @@ export class LockContender implements Lock {
   /** Returns the znode names of all contenders in queue order. Children without the name prefix are ignored. */
   async #listContenders(signal?: CancelSignal): Promise<string[]> {
     const { client } = this.#deps;
-    const { children } = await retryOnConnectionLoss(this.#deps, signal, () => client.getChildren(this.#parentPath, { signal }));
+    const { children } = await retryOnConnectionLoss(this.#deps, signal, () =>
+      client.getChildren(this.#parentPath, { signal }),
+    );
     const contenders = children.flatMap((name) => {
       const sequence = name.includes(this.#namePrefix) ? parseRecipeNodeName(name)?.sequence : null;
       return sequence == null ? [] : [{ name, sequence }];
@@ -181,7 +206,8 @@ export class LockContender implements Lock {
       if (event.type === EventType.NodeDeleted) this.#setState('lost');
       else this.#watchOwnNode().catch(() => undefined);
     };
-    if (!(await retryOnConnectionLoss(this.#deps, undefined, () => this.#exists(this.path, { watch })))) throw this.#markLost();
+    if (!(await retryOnConnectionLoss(this.#deps, undefined, () => this.#exists(this.path, { watch }))))
+      throw this.#markLost();
   }
 
   /**

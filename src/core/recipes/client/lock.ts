@@ -3,8 +3,8 @@
  * so Curator clients can share the same lock or election.
  */
 
-import { LockContender, type Lock, type LockOptions } from './place.ts';
-import type { RecipeDeps } from './steady.ts';
+import { LockContender, type Lock, type LockOptions } from './lock-contender.ts';
+import type { RecipeDeps } from './retry.ts';
 
 /** Joins the wait queue of a lock or election without waiting, for callers that want to track their position. */
 export function joinWaitQueue(
@@ -41,7 +41,11 @@ export interface ElectionCandidate extends Lock {
 }
 
 /** Joins a leader election. On the result, `hold` is the state of the candidacy, and `release` withdraws it. */
-export async function joinElection(deps: RecipeDeps, path: string, options: LockOptions = {}): Promise<ElectionCandidate> {
+export async function joinElection(
+  deps: RecipeDeps,
+  path: string,
+  options: LockOptions = {},
+): Promise<ElectionCandidate> {
   const contender = await joinWaitQueue(deps, path, 'election', options);
   return {
     path: contender.path,

@@ -6,13 +6,22 @@
 
 import type { CancelSignal } from '../../base/signal.ts';
 import { Op } from '../../client/op.ts';
-import { encodeUtf8, decodeUtf8 } from '../../base/text.ts';
+import { encodeUtf8, decodeUtf8 } from '../../base/utf8.ts';
 import { CreateMode } from '../../model/create-mode.ts';
 import { CancelledError, isKeeperError } from '../../model/errors.ts';
-import { joinPath, splitSequenceSuffix } from '../../model/zpath.ts';
-import { waitForNodeChange } from './changed.ts';
+import { joinPath, splitSequenceSuffix } from '../../model/znode-path.ts';
+import { waitForNodeChange } from './wait-for-change.ts';
 import { commitOnce } from './receipt.ts';
-import { toAclOption, ensureRecipePath, createEphemeralOp, createRandomUuid, retryOnConnectionLoss, deleteNodeWithRetry, writeExactlyOnce, type RecipeDeps } from './steady.ts';
+import {
+  toAclOption,
+  ensureRecipePath,
+  createEphemeralOp,
+  createRandomUuid,
+  retryOnConnectionLoss,
+  deleteNodeWithRetry,
+  writeExactlyOnce,
+  type RecipeDeps,
+} from './retry.ts';
 
 const DEFAULT_PRIORITY = 100;
 const MAX_PRIORITY = 999;
@@ -78,7 +87,12 @@ async function listChildren({ client }: RecipeDeps, folder: string, signal?: Can
 }
 
 /** Returns the names of the unclaimed entries, in the order in which they should be taken. */
-function listUnclaimedEntries(deps: RecipeDeps, entries: string, taken: string, signal?: CancelSignal): Promise<string[]> {
+function listUnclaimedEntries(
+  deps: RecipeDeps,
+  entries: string,
+  taken: string,
+  signal?: CancelSignal,
+): Promise<string[]> {
   return retryOnConnectionLoss(deps, signal, async () => {
     const [all, claimed] = await Promise.all([listChildren(deps, entries, signal), listChildren(deps, taken, signal)]);
     const marked = new Set(claimed);
@@ -96,7 +110,12 @@ function parseSortKey(name: string): { readonly rank: number; readonly sequence:
 }
 
 /** @returns Null if another worker has claimed or finished the entry. */
-async function claim(deps: RecipeDeps, entry: string, mark: string, signal?: CancelSignal): Promise<DistributedQueueEntry | null> {
+async function claim(
+  deps: RecipeDeps,
+  entry: string,
+  mark: string,
+  signal?: CancelSignal,
+): Promise<DistributedQueueEntry | null> {
   const { client, random } = deps;
   const id = createRandomUuid(random);
   const own = encodeUtf8(id);
@@ -163,7 +182,12 @@ async function isMarkedBy({ client }: RecipeDeps, mark: string, id: string, sign
 }
 
 /** Waits until an entry is added or a marker is removed. */
-async function waitForUnclaimedEntry(deps: RecipeDeps, entries: string, taken: string, signal?: CancelSignal): Promise<void> {
+async function waitForUnclaimedEntry(
+  deps: RecipeDeps,
+  entries: string,
+  taken: string,
+  signal?: CancelSignal,
+): Promise<void> {
   await waitForNodeChange(deps, [entries, taken], signal, async (options) => {
     const [all, claimed] = await Promise.all([
       deps.client.getChildren(entries, options),

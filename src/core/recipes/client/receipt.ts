@@ -7,8 +7,14 @@
 import type { CancelSignal } from '../../base/signal.ts';
 import type { MultiOp, ZooKeeper } from '../../client/api.ts';
 import { ConnectionLostError, KeeperError, isKeeperError } from '../../model/errors.ts';
-import { joinPath } from '../../model/zpath.ts';
-import { createEphemeralOp, createRandomUuid, deleteNodeWithRetry, writeExactlyOnce, type RecipeDeps } from './steady.ts';
+import { joinPath } from '../../model/znode-path.ts';
+import {
+  createEphemeralOp,
+  createRandomUuid,
+  deleteNodeWithRetry,
+  writeExactlyOnce,
+  type RecipeDeps,
+} from './retry.ts';
 
 export interface ReceiptOptions {
   /** The znode under which the receipt is created. */

@@ -2,12 +2,12 @@
 
 import { isKeeperError, UsageError } from '../../model/errors.ts';
 import type { CancelSignal } from '../../base/signal.ts';
-import { encodeUtf8 } from '../../base/text.ts';
+import { encodeUtf8 } from '../../base/utf8.ts';
 import type { WatchedEvent, ZooKeeper } from '../../client/api.ts';
 import { Op } from '../../client/op.ts';
 import { CreateMode } from '../../model/create-mode.ts';
-import { joinPath, parentPath } from '../../model/zpath.ts';
-import { toAclOption, ensureRecipePath, createEphemeralOp, retryOnConnectionLoss, type RecipeDeps } from './steady.ts';
+import { joinPath, parentPath } from '../../model/znode-path.ts';
+import { toAclOption, ensureRecipePath, createEphemeralOp, retryOnConnectionLoss, type RecipeDeps } from './retry.ts';
 
 export interface ServiceInstanceOptions {
   /**
@@ -80,7 +80,10 @@ export async function registerService(
   let stopped = false;
 
   const ensureRegistered = async (): Promise<void> => {
-    while (!stopped && (await retryOnConnectionLoss(deps, undefined, () => client.exists(path, { watch }))).stat === null)
+    while (
+      !stopped &&
+      (await retryOnConnectionLoss(deps, undefined, () => client.exists(path, { watch }))).stat === null
+    )
       await tryCreate(deps, path, data);
   };
   const watch = (event: WatchedEvent): void => {

@@ -12,7 +12,7 @@ import { Op } from '../../client/op.ts';
 import type { Acl } from '../../model/acl.ts';
 import { CreateMode } from '../../model/create-mode.ts';
 import { ConnectionLostError, UsageError, isKeeperError } from '../../model/errors.ts';
-import { joinPath, parentPath } from '../../model/zpath.ts';
+import { joinPath, parentPath } from '../../model/znode-path.ts';
 
 /** The dependencies of the client recipes. */
 export interface RecipeDeps {

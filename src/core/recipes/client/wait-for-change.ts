@@ -8,7 +8,7 @@ import { Emitter } from '../../base/emitter.ts';
 import { onCancel, type CancelSignal } from '../../base/signal.ts';
 import type { ReadOptions, WatchedEvent, Watcher, ZooKeeper } from '../../client/api.ts';
 import { CancelledError } from '../../model/errors.ts';
-import { retryOnConnectionLoss, type RecipeDeps } from './steady.ts';
+import { retryOnConnectionLoss, type RecipeDeps } from './retry.ts';
 
 interface SharedWatcher {
   readonly watch: Watcher;

@@ -1,6 +1,6 @@
 /** Recognises UTF-8 text that was decoded in a Windows code page, such as `涓枃` for `中文` in code page 936. */
 
-import { encodeUtf8 } from '../../base/text.ts';
+import { encodeUtf8 } from '../../base/utf8.ts';
 import { decodeTextLeniently } from '../../values/charsets/unicode.ts';
 
 const HIGH_BYTES = Uint8Array.from({ length: 128 }, (_, index) => 0x80 + index);

@@ -3,7 +3,7 @@
  * the checksum, but accepting the first would store garbage. The lines are analysed only after a check has failed.
  */
 
-import { decodeUtf8Strict } from '../../base/text.ts';
+import { decodeUtf8Strict } from '../../base/utf8.ts';
 import { UsageError } from '../../model/errors.ts';
 import { findWrongCodePage } from './code-pages.ts';
 

@@ -6,16 +6,16 @@
 
 import { skipLeadingBytes } from '../../base/bytes.ts';
 import type { CancelSignal } from '../../base/signal.ts';
-import { decodeUtf8 } from '../../base/text.ts';
+import { decodeUtf8 } from '../../base/utf8.ts';
 import { UsageError } from '../../model/errors.ts';
 import { throwIfCancelled } from '../../tasks/cancel.ts';
-import { NODES_PER_YIELD } from '../foreign/in-order.ts';
+import { NODES_PER_YIELD } from '../third-party/node-sorter.ts';
 import type { ExportInput, TransferPlatformUtils } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
 import type { ExportFileInfo } from '../source.ts';
-import { normalizeTextStream } from './as-written.ts';
+import { normalizeTextStream } from './normalize-text.ts';
 import type { ExportHeader } from './layout.ts';
-import { LineSplitter } from './lines.ts';
+import { LineSplitter } from './line-splitter.ts';
 import { ExportNodeIndex, type IndexedExportNode } from './node-index.ts';
 import { toExportFileInfo, loadExportIntoMemory, detectExportFormat } from './open.ts';
 import { parseExportLineJson, ExportLineProblem, parseExportNode } from './parse.ts';
@@ -105,7 +105,10 @@ async function indexZooscopeExport(
 
 type ChunksFrom = (position: number) => AsyncIterable<Uint8Array>;
 
-async function* countBytes(chunks: AsyncIterable<Uint8Array>, onBytes: (bytes: number) => void): AsyncGenerator<Uint8Array> {
+async function* countBytes(
+  chunks: AsyncIterable<Uint8Array>,
+  onBytes: (bytes: number) => void,
+): AsyncGenerator<Uint8Array> {
   for await (const chunk of chunks) {
     onBytes(chunk.length);
     yield chunk;

@@ -72,7 +72,10 @@ export const EDITED_EXPORT_MESSAGE_KEY = 'reason.editedExport';
 
 /** Creates the error for a file whose lines are valid, but whose order or trailer shows that it was edited. */
 export function createEditedExportError(line: number, cause: string): UsageError {
-  return new UsageError('BadExport', `line ${line}: ${cause}`, { key: EDITED_EXPORT_MESSAGE_KEY, params: { line, cause: cause } });
+  return new UsageError('BadExport', `line ${line}: ${cause}`, {
+    key: EDITED_EXPORT_MESSAGE_KEY,
+    params: { line, cause: cause },
+  });
 }
 
 /**

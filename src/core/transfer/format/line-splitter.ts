@@ -52,7 +52,8 @@ export class LineSplitter {
       // Copy the remainder, because the caller may reuse the chunk's buffer.
       this.#pendingChunks.push(chunk.slice(start));
       this.#pendingBytes += chunk.length - start;
-      if (this.#pendingBytes > this.#maxLineBytes) throw createBadExportError(this.#lines + 1, `longer than ${this.#maxLineBytes} bytes`);
+      if (this.#pendingBytes > this.#maxLineBytes)
+        throw createBadExportError(this.#lines + 1, `longer than ${this.#maxLineBytes} bytes`);
     }
     return out;
   }

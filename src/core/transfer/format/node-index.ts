@@ -4,7 +4,7 @@
  */
 
 import type { Stat } from '../../model/stat.ts';
-import { isInRelativeSubtree, splitRelativePath } from '../order.ts';
+import { isInRelativeSubtree, splitRelativePath } from '../relative-path.ts';
 import type { NodeKind, NodeRecord } from '../record.ts';
 import { NODE_KINDS } from '../record.ts';
 
@@ -59,7 +59,10 @@ export class ExportNodeIndex {
     const slot = this.#names.length;
     if (slot === this.#subtreeEnds.length) this.#grow();
     const { path } = record;
-    while (this.#openAncestors.length > 0 && !isInRelativeSubtree(path, (this.#openAncestors.at(-1) as { path: string }).path))
+    while (
+      this.#openAncestors.length > 0 &&
+      !isInRelativeSubtree(path, (this.#openAncestors.at(-1) as { path: string }).path)
+    )
       this.#close(slot);
     const parent = this.#openAncestors.at(-1);
     if (parent !== undefined) this.#childCounts[parent.place] = (this.#childCounts[parent.place] as number) + 1;
@@ -142,7 +145,8 @@ export class ExportNodeIndex {
   #children(parent: number): Uint32Array {
     if (this.#cachedChildren?.parent === parent) return this.#cachedChildren.places;
     const slots = new Uint32Array(this.#childCounts[parent] as number);
-    for (let child = parent + 1, i = 0; i < slots.length; child = this.#subtreeEnds[child] as number) slots[i++] = child;
+    for (let child = parent + 1, i = 0; i < slots.length; child = this.#subtreeEnds[child] as number)
+      slots[i++] = child;
     this.#cachedChildren = { parent, places: slots };
     return slots;
   }

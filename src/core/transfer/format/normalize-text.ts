@@ -5,7 +5,7 @@
  */
 
 import { concatBytes } from '../../base/bytes.ts';
-import { encodeUtf8 } from '../../base/text.ts';
+import { encodeUtf8 } from '../../base/utf8.ts';
 
 const CARRIAGE_RETURN = 0x0d;
 const LINE_FEED = 0x0a;

@@ -4,12 +4,12 @@
  */
 
 import { concatBytes } from '../../base/bytes.ts';
-import { decodeUtf8 } from '../../base/text.ts';
-import { readThirdPartyExport } from '../foreign/foreign.ts';
+import { decodeUtf8 } from '../../base/utf8.ts';
+import { readThirdPartyExport } from '../third-party/third-party-export.ts';
 import type { ExportInput, TransferPlatformUtils } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
 import type { ValidatedExportFile, ExportFileValidator, ExportFileInfo } from '../source.ts';
-import { normalizeTextStream } from './as-written.ts';
+import { normalizeTextStream } from './normalize-text.ts';
 import { createBadExportError, type ExportHeader } from './layout.ts';
 import { readExport } from './read.ts';
 import { isExportOrderError, readUnsortedExport } from './unordered.ts';
@@ -117,7 +117,10 @@ async function validateZooscopeExport(
 }
 
 /** The file may have changed since it was validated, so it is validated again while it is read. */
-async function* readZooscopeRecords(input: ExportInput, tools: TransferPlatformUtils): AsyncGenerator<readonly NodeRecord[]> {
+async function* readZooscopeRecords(
+  input: ExportInput,
+  tools: TransferPlatformUtils,
+): AsyncGenerator<readonly NodeRecord[]> {
   for await (const part of readExport(input, tools)) if (part.kind === 'nodes') yield part.nodes;
 }
 

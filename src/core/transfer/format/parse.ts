@@ -1,10 +1,10 @@
 /** Parses the lines of an export into records. Anything that violates the format is rejected with a specific reason. */
 
-import { encodeUtf8 } from '../../base/text.ts';
+import { encodeUtf8 } from '../../base/utf8.ts';
 import { OPEN_ACL, parseAcl, type Acl } from '../../model/acl.ts';
 import { MAX_TTL_MS } from '../../model/create-mode.ts';
 import type { Stat } from '../../model/stat.ts';
-import { describeInvalidPath } from '../../model/zpath.ts';
+import { describeInvalidPath } from '../../model/znode-path.ts';
 import { parseHexId } from '../../model/zxid.ts';
 import type { Base64Codec } from '../ports.ts';
 import { NODE_KINDS, type NodeKind, type NodeRecord } from '../record.ts';
@@ -41,7 +41,9 @@ export function parseExportLineJson(text: string): Fields {
 /** Parses the first line. A newer format version is rejected before any other field is checked. */
 export function parseExportHeader(fields: Fields): ExportHeader {
   if (fields['format'] !== EXPORT_FORMAT_NAME)
-    rejectLine('not the header of an export. A file becomes the value of one node by `create PATH @FILE` in zooscope sh');
+    rejectLine(
+      'not the header of an export. A file becomes the value of one node by `create PATH @FILE` in zooscope sh',
+    );
   const version = parseNonNegativeInteger(fields['version'], 'version');
   if (version > EXPORT_FORMAT_VERSION)
     rejectLine(`format version ${version}; this program reads up to ${EXPORT_FORMAT_VERSION}: use a newer one`);
@@ -181,7 +183,9 @@ function parseInteger(value: unknown): number {
 }
 
 function parseNonNegativeInteger(value: unknown, name: string): number {
-  return Number.isSafeInteger(value) && (value as number) >= 0 ? (value as number) : rejectLine(`${name}: no whole number`);
+  return Number.isSafeInteger(value) && (value as number) >= 0
+    ? (value as number)
+    : rejectLine(`${name}: no whole number`);
 }
 
 function text(value: unknown, name: string): string {

@@ -3,13 +3,13 @@
  * reaches the end without throwing, the content is exactly what was written.
  */
 
-import { decodeUtf8, encodeUtf8 } from '../../base/text.ts';
+import { decodeUtf8, encodeUtf8 } from '../../base/utf8.ts';
 import { UsageError } from '../../model/errors.ts';
-import { decodeExportLine } from '../foreign/bytes.ts';
-import { compareInTraversalOrder, isInRelativeSubtree, getRelativeParent } from '../order.ts';
+import { decodeExportLine } from '../third-party/bytes.ts';
+import { compareInTraversalOrder, isInRelativeSubtree, getRelativeParent } from '../relative-path.ts';
 import type { ExportInput, Sha256Hasher, TransferPlatformUtils } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
-import { normalizeTextStream } from './as-written.ts';
+import { normalizeTextStream } from './normalize-text.ts';
 import { EncodingDamage } from './encoding-damage.ts';
 import {
   createBadExportError,
@@ -19,8 +19,14 @@ import {
   type ExportHeader,
   type ExportTrailer,
 } from './layout.ts';
-import { LineSplitter } from './lines.ts';
-import { parseExportLineJson, ExportLineProblem, parseExportHeader, parseExportNode, parseExportTrailer } from './parse.ts';
+import { LineSplitter } from './line-splitter.ts';
+import {
+  parseExportLineJson,
+  ExportLineProblem,
+  parseExportHeader,
+  parseExportNode,
+  parseExportTrailer,
+} from './parse.ts';
 
 /** An export yields one header, then batches of znodes, and then one trailer. */
 export type ExportStreamItem =
@@ -162,7 +168,9 @@ export class ExportReader {
     if (this.#ended) throw createBadExportError(this.#line, 'something stands behind the trailer');
     // An edited file has no valid checksum, so only strict decoding can detect that an editor saved it in a legacy code
     // page.
-    const text = this.#edited ? decodeExportLine(line.subarray(0, -1), this.#line) : decodeUtf8(line, 0, line.length - 1);
+    const text = this.#edited
+      ? decodeExportLine(line.subarray(0, -1), this.#line)
+      : decodeUtf8(line, 0, line.length - 1);
     this.#damage.observe(line, text, this.#line);
     try {
       const taken = this.#parse(text, line);
@@ -208,7 +216,8 @@ export class ExportReader {
       if (compareInTraversalOrder(last, path) > 0) throw createEditedExportError(this.#line, `${path}: out of order`);
       // In traversal order, the parent has been read exactly if the previous znode is the parent or one of its
       // descendants.
-      if (!isInRelativeSubtree(last, getRelativeParent(path) ?? '')) throw createBadExportError(this.#line, `${path}: its parent is missing`);
+      if (!isInRelativeSubtree(last, getRelativeParent(path) ?? ''))
+        throw createBadExportError(this.#line, `${path}: its parent is missing`);
     }
     this.#last = path;
   }

@@ -4,11 +4,11 @@
  */
 
 import { UsageError } from '../../model/errors.ts';
-import { limitStreamSize } from '../foreign/bytes.ts';
-import { ExportNodeSorter } from '../foreign/in-order.ts';
+import { limitStreamSize } from '../third-party/bytes.ts';
+import { ExportNodeSorter } from '../third-party/node-sorter.ts';
 import type { ExportInput, TransferPlatformUtils } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
-import { normalizeTextStream } from './as-written.ts';
+import { normalizeTextStream } from './normalize-text.ts';
 import { createBadExportError, EDITED_EXPORT_MESSAGE_KEY, type ExportHeader } from './layout.ts';
 import { ExportReader } from './read.ts';
 

@@ -1,12 +1,18 @@
 /** Formats the header, znodes and trailer of an export. Each returned line includes its line feed. */
 
-import { encodeUtf8, decodeUtf8Strict } from '../../base/text.ts';
+import { encodeUtf8, decodeUtf8Strict } from '../../base/utf8.ts';
 import { equalIds, formatAcl, OPEN_ACL, equalAcls, parseAcl, type Acl } from '../../model/acl.ts';
 import type { Stat } from '../../model/stat.ts';
 import { formatHexId } from '../../model/zxid.ts';
 import type { Base64Codec, Sha256Hasher } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
-import { TRAILER_CHECKSUM_PREFIX, EXPORT_FORMAT_NAME, EXPORT_TRAILER_PREFIX, type ExportHeader, type ExportTrailer } from './layout.ts';
+import {
+  TRAILER_CHECKSUM_PREFIX,
+  EXPORT_FORMAT_NAME,
+  EXPORT_TRAILER_PREFIX,
+  type ExportHeader,
+  type ExportTrailer,
+} from './layout.ts';
 
 /** Data that starts with a lower byte than this is almost certainly binary. */
 const FIRST_PRINTABLE = 0x09;
@@ -14,7 +20,16 @@ const FIRST_PRINTABLE = 0x09;
 const ESCAPE_ALLOWANCE_BYTES = 64;
 
 export function formatExportHeaderLine({ version, source, server, root, atMs, zxid, options }: ExportHeader): string {
-  const fields = { format: EXPORT_FORMAT_NAME, version, source, server, root, atMs, zxid: formatNullableId(zxid), options };
+  const fields = {
+    format: EXPORT_FORMAT_NAME,
+    version,
+    source,
+    server,
+    root,
+    atMs,
+    zxid: formatNullableId(zxid),
+    options,
+  };
   return `${JSON.stringify(fields)}\n`;
 }
 
@@ -36,7 +51,10 @@ export function formatExportNodeLine(record: NodeRecord, base64: Base64Codec): s
  *
  * @param hash The running hash of all previous lines. This function adds the start of the trailer to it.
  */
-export function formatExportTrailerLine({ nodes, bytes, changed, left, zxid }: ExportTrailer, hash: Sha256Hasher): string {
+export function formatExportTrailerLine(
+  { nodes, bytes, changed, left, zxid }: ExportTrailer,
+  hash: Sha256Hasher,
+): string {
   const fields = JSON.stringify({ nodes, bytes, changed, left, zxid: formatNullableId(zxid) });
   const covered = `${EXPORT_TRAILER_PREFIX},${fields.slice(1, -1)}${TRAILER_CHECKSUM_PREFIX}`;
   hash.update(encodeUtf8(covered));

@@ -2,15 +2,18 @@
 
 import { UsageError } from '../../model/errors.ts';
 import type { JobNodeResult, SubtreeRef, JobSpec } from '../api.ts';
-import { isInRelativeSubtree } from '../order.ts';
-import { openSubtree, type OpenedSubtree } from '../read-side.ts';
+import { isInRelativeSubtree } from '../relative-path.ts';
+import { openSubtree, type OpenedSubtree } from '../read-subtree.ts';
 import { areBothEmptyParents, findNodeDifferences, type NodeRecord } from '../record.ts';
 import type { JobRunContext } from '../run.ts';
 import { isSkippedEntry, type NodeStreamEntry } from '../source.ts';
 import { mergeIntoNodePairs, type NodeEntryPair } from '../walk/pairs.ts';
 import { adaptEntriesToTarget } from './write.ts';
 
-export async function runCompareJob(run: JobRunContext, { a, b }: Extract<JobSpec, { kind: 'compare' }>): Promise<void> {
+export async function runCompareJob(
+  run: JobRunContext,
+  { a, b }: Extract<JobSpec, { kind: 'compare' }>,
+): Promise<void> {
   const { acl, ephemerals } = run.options;
   const options = { data: true, acl, ephemerals, needsRoot: true };
   const open = (side: SubtreeRef): Promise<OpenedSubtree> =>
@@ -111,4 +114,5 @@ export class NodePairComparer {
 const asSkipped = (entry: NodeStreamEntry | null): Extract<NodeStreamEntry, { left: unknown }> | null =>
   entry !== null && isSkippedEntry(entry) && entry.left !== 'vanished' ? entry : null;
 
-const asRecord = (entry: NodeStreamEntry | null): NodeRecord | null => (entry === null || isSkippedEntry(entry) ? null : entry);
+const asRecord = (entry: NodeStreamEntry | null): NodeRecord | null =>
+  entry === null || isSkippedEntry(entry) ? null : entry;

@@ -6,12 +6,12 @@
 import { findExclusions } from '../../model/path-exclusions.ts';
 import type { LiveSubtreeRef, JobSpec } from '../api.ts';
 import type { JobCheckpoint } from '../job-log.ts';
-import { toAbsolutePath } from '../order.ts';
-import { openSubtree, type SubtreeReadOptions } from '../read-side.ts';
-import { throwIfRootPath, throwIfSystemPath } from '../rules.ts';
+import { toAbsolutePath } from '../relative-path.ts';
+import { openSubtree, type SubtreeReadOptions } from '../read-subtree.ts';
+import { throwIfRootPath, throwIfSystemPath } from '../path-guards.ts';
 import type { JobRunContext } from '../run.ts';
 import { toOneSidedPairs } from '../walk/pairs.ts';
-import { executeWritePlan } from '../write/drive.ts';
+import { executeWritePlan } from '../write/execute-plan.ts';
 import { createSetAclStrategy, createDeleteStrategy, type NodeWriteStrategy } from '../write/strategy.ts';
 
 type SetAclSpec = Extract<JobSpec, { kind: 'setAcl' }>;
@@ -22,15 +22,27 @@ export async function runDeleteJob(
   checkpoint: JobCheckpoint | null,
 ): Promise<void> {
   throwIfRootPath(at.path, 'deleted');
-  await applyToSubtree(run, at, createDeleteStrategy(run.options.ephemerals, run.deps.before !== null), checkpoint, 'unread');
+  await applyToSubtree(
+    run,
+    at,
+    createDeleteStrategy(run.options.ephemerals, run.deps.before !== null),
+    checkpoint,
+    'unread',
+  );
 }
 
-export async function runSetAclJob(run: JobRunContext, spec: SetAclSpec, checkpoint: JobCheckpoint | null): Promise<void> {
+export async function runSetAclJob(
+  run: JobRunContext,
+  spec: SetAclSpec,
+  checkpoint: JobCheckpoint | null,
+): Promise<void> {
   const session = await run.endpoint(spec.at).readIdentities();
   const strategy = createSetAclStrategy(spec.acl, spec.mode, session, spec.onlyIfAcl);
   const excluded = new Set(spec.excludePaths);
   const choose: NodeWriteStrategy['choose'] = (path, a, b, isOwnChange) =>
-    findExclusions(excluded, toAbsolutePath(spec.at.path, path)).length > 0 ? null : strategy.choose(path, a, b, isOwnChange);
+    findExclusions(excluded, toAbsolutePath(spec.at.path, path)).length > 0
+      ? null
+      : strategy.choose(path, a, b, isOwnChange);
   await applyToSubtree(run, spec.at, { ...strategy, choose }, checkpoint, true);
 }
 
@@ -51,5 +63,10 @@ async function applyToSubtree(
     needsRoot: run.resumed ? false : root,
   });
   run.begin('running', nodesTotal, checkpoint?.nodes ?? 0);
-  await executeWritePlan(run, toOneSidedPairs(source.read(checkpoint?.at ?? null), 'b'), { target: at, strategy, acls: acl, from: checkpoint });
+  await executeWritePlan(run, toOneSidedPairs(source.read(checkpoint?.at ?? null), 'b'), {
+    target: at,
+    strategy,
+    acls: acl,
+    from: checkpoint,
+  });
 }

@@ -3,16 +3,16 @@
  * interrupted run starts over.
  */
 
-import { encodeUtf8 } from '../../base/text.ts';
+import { encodeUtf8 } from '../../base/utf8.ts';
 import type { LiveSubtreeRef, JobSpec } from '../api.ts';
-import { formatZkuiLine } from '../foreign/zkui-line.ts';
-import { toAbsolutePath, isInRelativeSubtree } from '../order.ts';
+import { formatZkuiLine } from '../third-party/zkui-line.ts';
+import { toAbsolutePath, isInRelativeSubtree } from '../relative-path.ts';
 import type { ExportOutput } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
-import { createSelectionWalkFilter, openSubtree } from '../read-side.ts';
+import { createSelectionWalkFilter, openSubtree } from '../read-subtree.ts';
 import type { JobRunContext } from '../run.ts';
 import { isSkippedEntry } from '../source.ts';
-import { reportSkippedNode } from './export-notes.ts';
+import { reportSkippedNode } from './report-skipped.ts';
 
 export async function runZkuiExportJob(
   run: JobRunContext,
@@ -64,11 +64,20 @@ async function finish({ meter }: JobRunContext, to: ExportOutput): Promise<void>
 /**
  * @param isParent Whether the znode has descendants in the file. If so, it needs its own line only when it has a value.
  */
-function formatAndReportNode(run: JobRunContext, from: LiveSubtreeRef, { path, data, kind, changed }: NodeRecord, isParent: boolean): string {
+function formatAndReportNode(
+  run: JobRunContext,
+  from: LiveSubtreeRef,
+  { path, data, kind, changed }: NodeRecord,
+  isParent: boolean,
+): string {
   const absolute = toAbsolutePath(from.path, path);
   const dataLength = data?.length ?? 0;
   const needsLine = absolute === '/' ? dataLength > 0 : dataLength > 0 || !isParent;
-  const result = !needsLine ? { line: '' } : absolute === '/' ? { unfit: 'noName' as const } : formatZkuiLine(absolute, data);
+  const result = !needsLine
+    ? { line: '' }
+    : absolute === '/'
+      ? { unfit: 'noName' as const }
+      : formatZkuiLine(absolute, data);
   const item = { path, differences: [], message: null, kind, dataLength };
   if (changed) run.report.changed++;
   if ('unfit' in result) {

@@ -3,7 +3,7 @@
  * can be resumed.
  */
 
-import { encodeUtf8 } from '../../base/text.ts';
+import { encodeUtf8 } from '../../base/utf8.ts';
 import { UsageError } from '../../model/errors.ts';
 import { escapeNonAscii } from '../../model/report-json.ts';
 import type { LiveSubtreeRef, JobSpec } from '../api.ts';
@@ -13,10 +13,10 @@ import { ExportReader } from '../format/read.ts';
 import { formatExportHeaderLine, formatExportNodeLine, formatExportTrailerLine } from '../format/write.ts';
 import type { ExportOutput, Sha256Hasher } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
-import { createSelectionWalkFilter, openSubtree } from '../read-side.ts';
+import { createSelectionWalkFilter, openSubtree } from '../read-subtree.ts';
 import type { JobRunContext } from '../run.ts';
 import { isSkippedEntry, type NodeRecordSource, type NodeStreamEntry } from '../source.ts';
-import { reportSkippedNode } from './export-notes.ts';
+import { reportSkippedNode } from './report-skipped.ts';
 
 /**
  * A checkpoint is written when both minimums are reached, or after the maximum interval. That limits the work that a
@@ -34,7 +34,13 @@ export async function runExportJob(
   const { acl, ephemerals, dryRun } = run.options;
   const within = createSelectionWalkFilter(only);
   if (dryRun) {
-    const { source, nodesTotal } = await openSubtree(run, from, { data: false, acl, ephemerals, needsRoot: true, within });
+    const { source, nodesTotal } = await openSubtree(run, from, {
+      data: false,
+      acl,
+      ephemerals,
+      needsRoot: true,
+      within,
+    });
     run.begin('running', only === null ? nodesTotal : null);
     for await (const batch of source.read(null)) for (const entry of batch) await throttleAndReport(run, entry);
     run.zxidAfter = await run.endpoint(from).getSyncedZxid(from.path);
@@ -73,7 +79,11 @@ interface PartialExport {
  * Continues the output of an earlier run from its last checkpoint. Returns null if there is no usable output, in which
  * case the export starts over.
  */
-async function resumePartialExport(run: JobRunContext, to: ExportOutput, checkpoint: JobCheckpoint | null): Promise<PartialExport | null> {
+async function resumePartialExport(
+  run: JobRunContext,
+  to: ExportOutput,
+  checkpoint: JobCheckpoint | null,
+): Promise<PartialExport | null> {
   const bytes = checkpoint?.fileBytes ?? 0;
   const reader = bytes === 0 ? null : await readPartialExport(run, to, bytes);
   if (reader === null || checkpoint === null || reader.takenBytes !== bytes || reader.last !== checkpoint.at) {
@@ -163,7 +173,10 @@ class ExportWriter {
     const { ephemeral = 0, system = 0, unreadable = 0, vanished = 0 } = report.leftOut;
     const left = { ephemeral, system, unreadable, vanished };
     const { nodes, bytes } = this.#written;
-    const trailer = formatExportTrailerLine({ nodes, bytes, changed: report.changed, left, zxid: zxidAfter }, this.#hash);
+    const trailer = formatExportTrailerLine(
+      { nodes, bytes, changed: report.changed, left, zxid: zxidAfter },
+      this.#hash,
+    );
     await this.#to.write(encodeUtf8(trailer));
     await this.#to.finish();
     meter.nodesTotal = meter.nodes;
@@ -190,7 +203,9 @@ class ExportWriter {
     const last = batch[batch.length - 1];
     this.#nodesSinceCheckpoint += batch.length;
     const sinceMs = this.#run.deps.clock.monotonicMs() - this.#lastCheckpointMs;
-    const due = (this.#nodesSinceCheckpoint >= MIN_CHECKPOINT_NODES && sinceMs >= MIN_CHECKPOINT_INTERVAL_MS) || sinceMs >= MAX_CHECKPOINT_INTERVAL_MS;
+    const due =
+      (this.#nodesSinceCheckpoint >= MIN_CHECKPOINT_NODES && sinceMs >= MIN_CHECKPOINT_INTERVAL_MS) ||
+      sinceMs >= MAX_CHECKPOINT_INTERVAL_MS;
     // Resuming compares the checkpoint with the last znode in the file, so a checkpoint cannot be at a skipped znode.
     if (!due || last === undefined || isSkippedEntry(last) || !this.#run.log.isEnabled) return;
     this.#nodesSinceCheckpoint = 0;

@@ -6,14 +6,14 @@
 import { UsageError } from '../../model/errors.ts';
 import type { LiveSubtreeRef, JobSpec } from '../api.ts';
 import type { JobCheckpoint } from '../job-log.ts';
-import { toAbsolutePath } from '../order.ts';
-import { openSubtree } from '../read-side.ts';
-import { throwIfRootPath, throwIfSystemPath } from '../rules.ts';
+import { toAbsolutePath } from '../relative-path.ts';
+import { openSubtree } from '../read-subtree.ts';
+import { throwIfRootPath, throwIfSystemPath } from '../path-guards.ts';
 import type { JobRunContext } from '../run.ts';
 import { isSkippedEntry, type NodeStreamEntry } from '../source.ts';
 import { TargetNodeLookup } from '../walk/target-lookup.ts';
 import type { NodeEntryPair } from '../walk/pairs.ts';
-import { executeWritePlan } from '../write/drive.ts';
+import { executeWritePlan } from '../write/execute-plan.ts';
 import { createSkipDecision } from '../write/decide.ts';
 import type { UncopiedNodeSummary } from '../write/planner.ts';
 import { createDeleteStrategy, type NodeWriteStrategy } from '../write/strategy.ts';
@@ -74,7 +74,9 @@ async function pairWithTarget(
     ephemerals: true,
     needsRoot: after === null && run.phase === 'verifying',
   });
-  return new TargetNodeLookup(run.endpoint(to), to.path, { acl, data: true }).pairs(adaptEntriesToTarget(run, to, source.read(after)));
+  return new TargetNodeLookup(run.endpoint(to), to.path, { acl, data: true }).pairs(
+    adaptEntriesToTarget(run, to, source.read(after)),
+  );
 }
 
 /** @throws UsageError MoveIncomplete if a znode that could be copied is missing or different at the target. */
@@ -96,7 +98,11 @@ async function verifyCopy(run: JobRunContext, from: LiveSubtreeRef, to: LiveSubt
   throw createMoveIncompleteError(missing, from.path, 'was');
 }
 
-function createMoveIncompleteError({ nodes, first }: UncopiedNodeSummary, root: string, verb: 'was' | 'would be'): UsageError {
+function createMoveIncompleteError(
+  { nodes, first }: UncopiedNodeSummary,
+  root: string,
+  verb: 'was' | 'would be',
+): UsageError {
   const where = first === '' || first === null ? 'the root of it' : first;
   const are = verb === 'was' ? 'are not' : 'would not be';
   const message = `${nodes} nodes ${are} at the target as they are at the source, the first: ${where}; nothing ${verb} removed`;

@@ -1,21 +1,21 @@
 /** Makes a target subtree match a source. Import, copy, restore and applying selected differences all use this job. */
 
-import { znodeExists } from '../../client/presence.ts';
+import { znodeExists } from '../../client/znode-existence.ts';
 import { hasMaskedDigest } from '../../model/acl.ts';
 import { UsageError } from '../../model/errors.ts';
-import { parentPath } from '../../model/zpath.ts';
+import { parentPath } from '../../model/znode-path.ts';
 import type { NodeSelection, LiveSubtreeRef, ConflictPolicy, SubtreeRef, JobSpec } from '../api.ts';
 import type { JobCheckpoint } from '../job-log.ts';
-import { toAbsolutePath } from '../order.ts';
-import { createSelectionWalkFilter, filterSelectedEntries, openSubtree, type OpenedSubtree } from '../read-side.ts';
-import { describeSubtreeOverlap, throwIfSystemPath, haveCommonServer } from '../rules.ts';
+import { toAbsolutePath } from '../relative-path.ts';
+import { createSelectionWalkFilter, filterSelectedEntries, openSubtree, type OpenedSubtree } from '../read-subtree.ts';
+import { describeSubtreeOverlap, throwIfSystemPath, haveCommonServer } from '../path-guards.ts';
 import type { JobRunContext } from '../run.ts';
 import { isSameEnsemble } from '../same-ensemble.ts';
 import { isSkippedEntry, replaceNullData, type NodeStreamEntry } from '../source.ts';
 import { LiveSubtreeWalker } from '../walk/live-walk.ts';
 import { TargetNodeLookup } from '../walk/target-lookup.ts';
 import { mergeIntoNodePairs, type NodeEntryPair } from '../walk/pairs.ts';
-import { executeWritePlan } from '../write/drive.ts';
+import { executeWritePlan } from '../write/execute-plan.ts';
 import type { UncopiedNodeSummary } from '../write/planner.ts';
 import { createCopyStrategy } from '../write/strategy.ts';
 
@@ -50,7 +50,8 @@ export async function validateWriteTarget(
   const client = await run.prepare(to);
   throwIfSystemPath(client, to.path);
   await assertParentExists(run, to);
-  if (from.kind === 'live' && from.source.asOfMs === undefined) await assertNoOverlap(run, from, to, removesNodes, only);
+  if (from.kind === 'live' && from.source.asOfMs === undefined)
+    await assertNoOverlap(run, from, to, removesNodes, only);
 }
 
 /** @throws UsageError IntoItself if the source and the target overlap in the same ensemble. */
@@ -98,9 +99,19 @@ async function assertParentExists(run: JobRunContext, to: LiveSubtreeRef): Promi
   });
 }
 
-export function openWriteSource(run: JobRunContext, side: SubtreeRef, only: readonly NodeSelection[] | null = null): Promise<OpenedSubtree> {
+export function openWriteSource(
+  run: JobRunContext,
+  side: SubtreeRef,
+  only: readonly NodeSelection[] | null = null,
+): Promise<OpenedSubtree> {
   const { acl, ephemerals } = run.options;
-  return openSubtree(run, side, { data: true, acl, ephemerals, needsRoot: true, within: createSelectionWalkFilter(only) });
+  return openSubtree(run, side, {
+    data: true,
+    acl,
+    ephemerals,
+    needsRoot: true,
+    within: createSelectionWalkFilter(only),
+  });
 }
 
 export interface WriteSubtreeOptions {
@@ -112,11 +123,18 @@ export interface WriteSubtreeOptions {
 }
 
 /** @returns The znodes that would not reach the target, as found by a dry run. */
-export async function writeSubtree(run: JobRunContext, { source }: OpenedSubtree, options: WriteSubtreeOptions): Promise<UncopiedNodeSummary> {
+export async function writeSubtree(
+  run: JobRunContext,
+  { source }: OpenedSubtree,
+  options: WriteSubtreeOptions,
+): Promise<UncopiedNodeSummary> {
   const { to, policy, removeExtra, only, from } = options;
   const acl = run.options.acl && source.acls;
   const rules = { policy, acl, removeExtra, kinds: false, isOwnChange: run.log.isOwnChange.bind(run.log) };
-  const entries = filterSelectedEntries(countChanged(run, adaptEntriesToTarget(run, to, source.read(from?.at ?? null))), only);
+  const entries = filterSelectedEntries(
+    countChanged(run, adaptEntriesToTarget(run, to, source.read(from?.at ?? null))),
+    only,
+  );
   const pairs = removeExtra
     ? pairWithWholeTarget(run, entries, options, acl)
     : new TargetNodeLookup(run.endpoint(to), to.path, { acl, data: true }).pairs(entries);
@@ -154,7 +172,9 @@ function pairWithWholeTarget(
 }
 
 /** Drops target entries that do not exist, including a missing root, so that the job creates them. */
-async function* dropVanished(batches: AsyncIterable<readonly NodeStreamEntry[]>): AsyncGenerator<readonly NodeStreamEntry[]> {
+async function* dropVanished(
+  batches: AsyncIterable<readonly NodeStreamEntry[]>,
+): AsyncGenerator<readonly NodeStreamEntry[]> {
   for await (const batch of batches) {
     const entries = batch.filter((entry) => !isSkippedEntry(entry) || entry.left !== 'vanished');
     if (entries.length > 0) yield entries;

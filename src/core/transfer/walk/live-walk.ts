@@ -3,12 +3,20 @@
  * plus the raw child list of each znode that is being traversed.
  */
 
-import { joinPath } from '../../model/zpath.ts';
+import { joinPath } from '../../model/znode-path.ts';
 import type { TransferEndpoint } from '../endpoint.ts';
-import { compareInTraversalOrder, isInRelativeSubtree } from '../order.ts';
-import { isSystemPath } from '../rules.ts';
+import { compareInTraversalOrder, isInRelativeSubtree } from '../relative-path.ts';
+import { isSystemPath } from '../path-guards.ts';
 import type { NodeSkipReason, NodeRecordSource, NodeStreamEntry } from '../source.ts';
-import { toSkippedNodeMetadata, NodeReader, NodeReadBatcher, type UnavailableNode, type NodeDataResult, type NodeMetadataResult, type ChildNamesResult } from './node-reader.ts';
+import {
+  toSkippedNodeMetadata,
+  NodeReader,
+  NodeReadBatcher,
+  type UnavailableNode,
+  type NodeDataResult,
+  type NodeMetadataResult,
+  type ChildNamesResult,
+} from './node-reader.ts';
 import { resolveNodeKind, toNodeRecord, type NodeRecordOptions } from './slot-record.ts';
 import { findResumeIndex, ChildListCursor, ReadAheadSlot, ReadAheadList } from './slots.ts';
 
@@ -177,7 +185,8 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     this.#evict();
     // Other users of the session may have filled the request window. No reply will then trigger this walk, so wait for
     // room explicitly.
-    if (this.#inFlight === 0 && !this.#endpoint.pace.hasRoom) void this.#endpoint.pace.waitForRoom().then(() => this.#planSoon());
+    if (this.#inFlight === 0 && !this.#endpoint.pace.hasRoom)
+      void this.#endpoint.pace.waitForRoom().then(() => this.#planSoon());
   }
 
   /**
@@ -358,7 +367,10 @@ export class LiveSubtreeWalker implements NodeRecordSource {
    */
   #evict(): void {
     const list = this.#list;
-    while (list.count > READ_AHEAD_NODES * EVICTION_FACTOR || (this.#dataBytes > READ_AHEAD_DATA_BYTES * EVICTION_FACTOR && list.count > 1)) {
+    while (
+      list.count > READ_AHEAD_NODES * EVICTION_FACTOR ||
+      (this.#dataBytes > READ_AHEAD_DATA_BYTES * EVICTION_FACTOR && list.count > 1)
+    ) {
       let marker = list.last;
       if (marker === null || marker.isSlot) return;
       // The list ends with the markers of nested parents. The last slot belongs to the innermost of them.

@@ -3,7 +3,7 @@
  * their wire format and each name is decoded on demand.
  */
 
-import { decodeUtf8 } from '../../base/text.ts';
+import { decodeUtf8 } from '../../base/utf8.ts';
 
 export interface SortedChildNames {
   readonly count: number;

@@ -4,7 +4,7 @@
  * `TransferEndpoint.read` are thrown.
  */
 
-import { getStatWithAclFallback } from '../../client/presence.ts';
+import { getStatWithAclFallback } from '../../client/znode-existence.ts';
 import type { MultiReadOp, MultiResult, ZooKeeper } from '../../client/api.ts';
 import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
 import { ErrorCode, describeErrorCode } from '../../model/error-code.ts';
@@ -108,7 +108,9 @@ export class NodeReader {
   }
 
   /** Reads the data or child names of several znodes. The results are in request order. */
-  async readMany(requests: readonly NodeReadRequest[]): Promise<readonly (NodeDataResult | ChildNamesResult | UnavailableNode)[]> {
+  async readMany(
+    requests: readonly NodeReadRequest[],
+  ): Promise<readonly (NodeDataResult | ChildNamesResult | UnavailableNode)[]> {
     if (!this.canBatch || requests.length === 1) return this.#readEach(requests);
     const ops = requests.map(({ path, part }): MultiReadOp => ({
       type: part === 'data' ? GETDATA : GETCHILDREN,
@@ -128,11 +130,16 @@ export class NodeReader {
   }
 
   #readEach(requests: readonly NodeReadRequest[]): Promise<(NodeDataResult | ChildNamesResult | UnavailableNode)[]> {
-    return Promise.all(requests.map(({ path, part }) => (part === 'data' ? this.readData(path) : this.readChildren(path))));
+    return Promise.all(
+      requests.map(({ path, part }) => (part === 'data' ? this.readData(path) : this.readChildren(path))),
+    );
   }
 }
 
-function toReadResult(result: MultiResult | undefined, path: string): NodeDataResult | ChildNamesResult | UnavailableNode {
+function toReadResult(
+  result: MultiResult | undefined,
+  path: string,
+): NodeDataResult | ChildNamesResult | UnavailableNode {
   if (result?.type === GETDATA) return { absent: null, data: result.data, stat: result.stat };
   if (result?.type === GETCHILDREN) {
     const bytes = result.children.reduce((sum, name) => sum + name.length * 2 + NAME_OVERHEAD_BYTES, 0);
@@ -169,7 +176,8 @@ export class NodeReadBatcher<T> {
   add(item: T, replyBytes: number): void {
     const requestBytes = this.#pathOf(item).length * 3 + OP_OVERHEAD_BYTES;
     const full =
-      this.#replyBytes + replyBytes > MAX_BATCH_REPLY_BYTES || this.#requestBytes + requestBytes > this.#maxRequestBytes;
+      this.#replyBytes + replyBytes > MAX_BATCH_REPLY_BYTES ||
+      this.#requestBytes + requestBytes > this.#maxRequestBytes;
     if (full) this.flush();
     this.#items.push(item);
     this.#replyBytes += replyBytes;

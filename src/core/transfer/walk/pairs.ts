@@ -1,6 +1,6 @@
 /** Merges two znode streams into pairs with equal paths, in traversal order. */
 
-import { compareInTraversalOrder } from '../order.ts';
+import { compareInTraversalOrder } from '../relative-path.ts';
 import { isSkippedEntry, type NodeStreamEntry } from '../source.ts';
 
 /** The entries for one path on both sides. A side that lacks the znode is null. */
@@ -48,7 +48,10 @@ class Cursor {
 }
 
 /** Merges two complete streams. Closing the result closes both of them. */
-export async function* mergeIntoNodePairs(entriesA: NodeEntryStream, entriesB: NodeEntryStream): AsyncGenerator<readonly NodeEntryPair[]> {
+export async function* mergeIntoNodePairs(
+  entriesA: NodeEntryStream,
+  entriesB: NodeEntryStream,
+): AsyncGenerator<readonly NodeEntryPair[]> {
   const a = new Cursor(entriesA);
   const b = new Cursor(entriesB);
   try {
@@ -57,7 +60,11 @@ export async function* mergeIntoNodePairs(entriesA: NodeEntryStream, entriesB: N
       const [moreA, moreB] = await Promise.all([a.fill(), b.fill()]);
       if (!moreA && !moreB) return;
       const batch: NodeEntryPair[] = [];
-      while ((a.current !== null || !moreA) && (b.current !== null || !moreB) && (a.current !== null || b.current !== null)) {
+      while (
+        (a.current !== null || !moreA) &&
+        (b.current !== null || !moreB) &&
+        (a.current !== null || b.current !== null)
+      ) {
         batch.push(takeNext(a, b));
       }
       yield batch;
@@ -81,7 +88,10 @@ function takeNext(a: Cursor, b: Cursor): NodeEntryPair {
 }
 
 /** Pairs each entry with null, as if the other side were empty. */
-export async function* toOneSidedPairs(entries: NodeEntryStream, side: 'a' | 'b'): AsyncGenerator<readonly NodeEntryPair[]> {
+export async function* toOneSidedPairs(
+  entries: NodeEntryStream,
+  side: 'a' | 'b',
+): AsyncGenerator<readonly NodeEntryPair[]> {
   for await (const batch of entries) {
     yield batch.map((entry) =>
       side === 'a' ? { path: entry.path, a: entry, b: null } : { path: entry.path, a: null, b: entry },

@@ -3,7 +3,7 @@
  * marks the position at which the remaining children of a listed znode are inserted.
  */
 
-import { isInRelativeSubtree } from '../order.ts';
+import { isInRelativeSubtree } from '../relative-path.ts';
 import type { SkippedNodeEntry } from '../source.ts';
 import type { NodeMetadataResult } from './node-reader.ts';
 import type { SortedChildNames } from './name-list.ts';

@@ -4,11 +4,18 @@
  */
 
 import type { TransferEndpoint } from '../endpoint.ts';
-import { toAbsolutePath, isInRelativeSubtree } from '../order.ts';
+import { toAbsolutePath, isInRelativeSubtree } from '../relative-path.ts';
 import type { NodeRecord } from '../record.ts';
-import { isSystemPath } from '../rules.ts';
+import { isSystemPath } from '../path-guards.ts';
 import { isSkippedEntry, type SkippedNodeEntry, type NodeStreamEntry } from '../source.ts';
-import { NodeReadBatcher, toSkippedNodeMetadata, NodeReader, type UnavailableNode, type NodeDataResult, type NodeMetadataResult } from './node-reader.ts';
+import {
+  NodeReadBatcher,
+  toSkippedNodeMetadata,
+  NodeReader,
+  type UnavailableNode,
+  type NodeDataResult,
+  type NodeMetadataResult,
+} from './node-reader.ts';
 import { getEntryDataBytes, type NodeEntryStream, type NodeEntryPair } from './pairs.ts';
 
 const READ_AHEAD_NODES = 1_024;
@@ -97,7 +104,8 @@ export class TargetNodeLookup {
 
   /** Pulls more batches from the source while the read-ahead limits allow it. */
   #pull(source: AsyncIterator<readonly NodeStreamEntry[]>): void {
-    if (this.#pulling || this.#ended || this.#queue.length >= READ_AHEAD_NODES || this.#bytes >= READ_AHEAD_BYTES) return;
+    if (this.#pulling || this.#ended || this.#queue.length >= READ_AHEAD_NODES || this.#bytes >= READ_AHEAD_BYTES)
+      return;
     this.#pulling = true;
     source
       .next()
@@ -113,7 +121,11 @@ export class TargetNodeLookup {
 
   #add(a: NodeStreamEntry): void {
     const ancestors = this.#ancestors;
-    while (ancestors.length > 0 && !isInRelativeSubtree(a.path, (ancestors[ancestors.length - 1] as NodeExistence).relative)) ancestors.pop();
+    while (
+      ancestors.length > 0 &&
+      !isInRelativeSubtree(a.path, (ancestors[ancestors.length - 1] as NodeExistence).relative)
+    )
+      ancestors.pop();
     const place: NodeExistence = { relative: a.path, there: 'unknown' };
     const path = toAbsolutePath(this.#root, a.path);
     const query: Query = {
@@ -217,7 +229,9 @@ export class TargetNodeLookup {
   #onUnavailable(query: Query, { absent, message }: UnavailableNode): void {
     this.#finish(
       query,
-      absent === 'vanished' ? null : { ...createSkippedEntry(query, absent, message), ...toSkippedNodeMetadata(query.head) },
+      absent === 'vanished'
+        ? null
+        : { ...createSkippedEntry(query, absent, message), ...toSkippedNodeMetadata(query.head) },
     );
   }
 

@@ -5,7 +5,13 @@
 
 import { resolveAuthEntries } from '../../model/acl-change.ts';
 import { compareAcls, getGrantedPerms } from '../../model/acl-comparison.ts';
-import { isAuthenticatedIdentity, listAuthenticatedIdentities, getEffectivePermissions, type EffectivePermissions, type SessionIdentities } from '../../model/acl-rights.ts';
+import {
+  isAuthenticatedIdentity,
+  listAuthenticatedIdentities,
+  getEffectivePermissions,
+  type EffectivePermissions,
+  type SessionIdentities,
+} from '../../model/acl-rights.ts';
 import { WORLD_ANYONE_ID, equalIds, Perms, type Acl, type Id } from '../../model/acl.ts';
 import { maskDigestHashes, areAclsEquivalent, dedupeAclEntries, type NodeRecord } from '../record.ts';
 
@@ -72,7 +78,8 @@ export function getSessionPermissions(acl: readonly Acl[], session: SessionIdent
  * ones. Earlier releases used `world:anyone` for a session without a login.
  */
 export function hasTemporaryAcl(current: NodeRecord, wanted: readonly Acl[], session: SessionIdentities): boolean {
-  if (current.acl === null || current.stat?.aversion !== 0 || current.acl.at(-1)?.perms !== TEMPORARY_PERMS) return false;
+  if (current.acl === null || current.stat?.aversion !== 0 || current.acl.at(-1)?.perms !== TEMPORARY_PERMS)
+    return false;
   if ((getGrantedPerms(wanted, WORLD_ANYONE_ID) & Perms.CREATE) !== 0) return false;
   const { length } = dedupeAclEntries(wanted);
   const extra = current.acl.slice(length);

@@ -3,7 +3,7 @@
 import { widensAccess } from '../../model/acl-comparison.ts';
 import { hasMaskedDigest, type Acl, type Id } from '../../model/acl.ts';
 import { inheritAcl, intersectAcls } from '../../model/inherited-acl.ts';
-import { isInSubtree, parentPath } from '../../model/zpath.ts';
+import { isInSubtree, parentPath } from '../../model/znode-path.ts';
 import type { NodeRecord } from '../record.ts';
 import type { NodeReader } from '../walk/node-reader.ts';
 import type { NodeWriteRefusal } from './acl-rules.ts';

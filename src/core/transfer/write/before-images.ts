@@ -4,10 +4,10 @@ import type { Stat } from '../../model/stat.ts';
 import { formatHexId } from '../../model/zxid.ts';
 import type { BeforeImage } from '../api.ts';
 import type { TransferPlatformUtils } from '../ports.ts';
-import { hashAcl, hashNodeData } from '../prints.ts';
+import { hashAcl, hashNodeData } from '../hashes.ts';
 import type { NodeRecord } from '../record.ts';
 import type { WriteStep } from './plan.ts';
-import { buildCreatedStat, type NodeWriteOperation } from './step.ts';
+import { buildCreatedStat, type NodeWriteOperation } from './perform-write.ts';
 
 /**
  * Returns the images to save before a write. A create needs none.
@@ -15,7 +15,13 @@ import { buildCreatedStat, type NodeWriteOperation } from './step.ts';
  * @param path The absolute path, without the chroot.
  * @param again See BeforeImage.again.
  */
-export function createBeforeImages(tools: TransferPlatformUtils, path: string, act: NodeWriteOperation, current: NodeRecord, again = false): BeforeImage[] {
+export function createBeforeImages(
+  tools: TransferPlatformUtils,
+  path: string,
+  act: NodeWriteOperation,
+  current: NodeRecord,
+  again = false,
+): BeforeImage[] {
   const { data, acl, aclMasked, kind, ttlMs, stat } = current;
   if (stat === null || act.kind === 'create') return [];
   const image = (action: BeforeImage['action'], after: string | null): BeforeImage => ({
@@ -42,7 +48,12 @@ export function createBeforeImages(tools: TransferPlatformUtils, path: string, a
  *
  * @param stat Null if it is unknown whether the create was applied.
  */
-export function createNewNodeImage(tools: TransferPlatformUtils, path: string, desired: NodeRecord, stat: Stat | null): BeforeImage {
+export function createNewNodeImage(
+  tools: TransferPlatformUtils,
+  path: string,
+  desired: NodeRecord,
+  stat: Stat | null,
+): BeforeImage {
   const { data, acl, kind, ttlMs } = desired;
   const image = { path, action: 'create', data: null, acl, aclMasked: false, kind, ttlMs } as const;
   return { ...image, stat: stat ?? buildCreatedStat(0n), after: hashNodeData(tools, data) };
@@ -62,7 +73,12 @@ export function createUnreadableNodeImage(path: string, { kind, stat }: NodeReco
  * unchanged is skipped: its first image is still correct, and the znode may be in an intermediate state that the job
  * itself caused.
  */
-export function createRetryBeforeImages(tools: TransferPlatformUtils, step: WriteStep, act: NodeWriteOperation, current: NodeRecord): BeforeImage[] {
+export function createRetryBeforeImages(
+  tools: TransferPlatformUtils,
+  step: WriteStep,
+  act: NodeWriteOperation,
+  current: NodeRecord,
+): BeforeImage[] {
   const planned = step.act;
   const images = createBeforeImages(tools, step.path, act, current, true);
   if (planned.kind === 'create' || (step.czxid !== null && step.czxid !== current.stat?.czxid)) return images;

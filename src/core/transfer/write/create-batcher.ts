@@ -7,7 +7,15 @@
 import { Op } from '../../client/op.ts';
 import { isRetryableError, type TransferEndpoint } from '../endpoint.ts';
 import type { WriteStep } from './plan.ts';
-import { buildCreatedStat, toCreatedOutcome, classifyWriteError, performNodeWrite, computeWriteRequestBytes, type NodeWriteOperation, type JobWriteOutcome } from './step.ts';
+import {
+  buildCreatedStat,
+  toCreatedOutcome,
+  classifyWriteError,
+  performNodeWrite,
+  computeWriteRequestBytes,
+  type NodeWriteOperation,
+  type JobWriteOutcome,
+} from './perform-write.ts';
 
 export const MAX_CREATES_PER_MULTI = 32;
 const MAX_BATCH_BYTES = 16 * 1024;

@@ -38,14 +38,24 @@ export interface WriteDecisionRules {
  * @param current The target's entry, or null if it has none.
  * @returns Null if there is nothing to do or report, as for a znode that exists only in the target and is kept.
  */
-export function decideNodeAction(path: string, desired: NodeStreamEntry | null, current: NodeStreamEntry | null, rules: WriteDecisionRules): NodeWriteDecision | null {
+export function decideNodeAction(
+  path: string,
+  desired: NodeStreamEntry | null,
+  current: NodeStreamEntry | null,
+  rules: WriteDecisionRules,
+): NodeWriteDecision | null {
   if (desired === null) return current === null || !rules.removeExtra ? null : decideForTargetOnly(current);
-  if (isSkippedEntry(desired)) return desired.left === 'vanished' && current === null ? null : createSkipDecision(desired.left, desired.message, true);
-  if (isEphemeralKind(desired)) return createSkipDecision('ephemeral', 'an ephemeral node belongs to the session that made it', true);
+  if (isSkippedEntry(desired))
+    return desired.left === 'vanished' && current === null
+      ? null
+      : createSkipDecision(desired.left, desired.message, true);
+  if (isEphemeralKind(desired))
+    return createSkipDecision('ephemeral', 'an ephemeral node belongs to the session that made it', true);
   if (current === null)
     return { action: 'create', differences: [], reason: null, message: null, blocks: false, stops: false };
   if (isSkippedEntry(current)) {
-    if (current.left === 'ephemeral') return createSkipDecision('kindDiffers', 'the target has an ephemeral node there', true);
+    if (current.left === 'ephemeral')
+      return createSkipDecision('kindDiffers', 'the target has an ephemeral node there', true);
     // A session that cannot read a znode may still be allowed to create its children.
     return createSkipDecision(current.left, current.message, current.left !== 'unreadable');
   }
@@ -54,19 +64,28 @@ export function decideNodeAction(path: string, desired: NodeStreamEntry | null, 
 
 function decideForTargetOnly(current: NodeStreamEntry): NodeWriteDecision {
   if (isSkippedEntry(current)) return createSkipDecision(current.left, current.message, true);
-  if (isEphemeralKind(current)) return createSkipDecision('ephemeral', 'an ephemeral node belongs to the session that made it', true);
+  if (isEphemeralKind(current))
+    return createSkipDecision('ephemeral', 'an ephemeral node belongs to the session that made it', true);
   return { action: 'remove', differences: [], reason: null, message: null, blocks: false, stops: false };
 }
 
-function decideForExisting(path: string, desired: NodeRecord, current: NodeRecord, rules: WriteDecisionRules): NodeWriteDecision {
+function decideForExisting(
+  path: string,
+  desired: NodeRecord,
+  current: NodeRecord,
+  rules: WriteDecisionRules,
+): NodeWriteDecision {
   // The source contains only descendants of this znode, so there is nothing to compare.
   if (desired.implied === true)
     return { action: 'same', differences: [], reason: null, message: null, blocks: false, stops: false };
-  if (isEphemeralKind(current)) return createSkipDecision('kindDiffers', 'the target has an ephemeral node there', true);
+  if (isEphemeralKind(current))
+    return createSkipDecision('kindDiffers', 'the target has an ephemeral node there', true);
   const carriesAcl = rules.acl && desired.defaultAcl !== true;
   const masked = carriesAcl && (desired.acl === null || desired.aclMasked || current.aclMasked);
   // Ignore differences in a masked ACL, because it cannot be written.
-  const differences = findNodeDifferences(desired, current, rules.kinds).filter((each) => each !== 'acl' || (carriesAcl && !masked));
+  const differences = findNodeDifferences(desired, current, rules.kinds).filter(
+    (each) => each !== 'acl' || (carriesAcl && !masked),
+  );
   const kindDiffers = differences.includes('kind');
   const reason = kindDiffers ? 'kindDiffers' : masked ? 'aclMasked' : null;
   const message = kindDiffers ? `a node's kind cannot be changed: it is ${current.kind}, not ${desired.kind}` : null;
@@ -76,7 +95,11 @@ function decideForExisting(path: string, desired: NodeRecord, current: NodeRecor
   const isUnchanged = rules.policy === 'unchanged' && isUnchangedSinceExport(desired, current);
   if (rules.policy === 'overwrite' || isUnchanged || rules.isOwnChange(path, current, desired)) {
     // A masked ACL is not written, so nothing would protect the new data.
-    const exposes = masked && desired.acl !== null && current.acl !== null && aclExposesData(maskDigestHashes(current.acl), maskDigestHashes(desired.acl));
+    const exposes =
+      masked &&
+      desired.acl !== null &&
+      current.acl !== null &&
+      aclExposesData(maskDigestHashes(current.acl), maskDigestHashes(desired.acl));
     return exposes ? { ...decision, action: 'fail', ...WOULD_EXPOSE_DATA_REFUSAL } : { ...decision, action: 'change' };
   }
   return decideWithoutOverwrite(
@@ -91,7 +114,11 @@ function decideForExisting(path: string, desired: NodeRecord, current: NodeRecor
  *
  * @param differences The significant differences.
  */
-function decideWithoutOverwrite(decision: Omit<NodeWriteDecision, 'action'>, differences: readonly NodeDifference[], policy: ConflictPolicy): NodeWriteDecision {
+function decideWithoutOverwrite(
+  decision: Omit<NodeWriteDecision, 'action'>,
+  differences: readonly NodeDifference[],
+  policy: ConflictPolicy,
+): NodeWriteDecision {
   if (differences.length === 0) return { ...decision, differences, action: 'same' };
   if (differences.every((each) => each === 'kind')) return { ...decision, differences, action: 'leave' };
   if (policy === 'unchanged')

@@ -6,7 +6,7 @@
 import { formatHexId, parseHexId } from '../../model/zxid.ts';
 import type { Acl } from '../../model/acl.ts';
 import type { DeferredNodeAction } from '../job-log.ts';
-import { isInRelativeSubtree, splitRelativePath } from '../order.ts';
+import { isInRelativeSubtree, splitRelativePath } from '../relative-path.ts';
 import type { NodeRecord } from '../record.ts';
 import type { NodeWriteReport } from './plan.ts';
 
@@ -44,7 +44,8 @@ export class DeferredWriteStack {
         exists: true,
       };
       const id = parseHexId(czxid);
-      const former = id === null ? null : createPlaceholderRecord(relative, id, act === 'remove' ? version : 0, aversion);
+      const former =
+        id === null ? null : createPlaceholderRecord(relative, id, act === 'remove' ? version : 0, aversion);
       stack.push({ relative, act, version, acl, former, note, second, blocked });
     }
     return stack;

@@ -1,7 +1,7 @@
 /** Executes the write plan of a job and reports the results. */
 
 import { listAuthenticatedIdentities } from '../../model/acl-rights.ts';
-import { getStatIfReadable } from '../../client/presence.ts';
+import { getStatIfReadable } from '../../client/znode-existence.ts';
 import type { LiveSubtreeRef } from '../api.ts';
 import type { JobCheckpoint } from '../job-log.ts';
 import { prefetchBatches, isJobCancellation, type JobRunContext } from '../run.ts';
@@ -9,7 +9,7 @@ import type { NodeStreamEntry } from '../source.ts';
 import { toSkippedNodeMetadata, NodeReader, type NodeMetadataResult } from '../walk/node-reader.ts';
 import type { NodeEntryPair } from '../walk/pairs.ts';
 import { AncestorAclTracker } from './ancestor-acls.ts';
-import { CreateBatcher } from './create-groups.ts';
+import { CreateBatcher } from './create-batcher.ts';
 import { CreatedNodeJournal } from './created-journal.ts';
 import { createPipelineHooks } from './hooks.ts';
 import { WritePipeline } from './pipeline.ts';
@@ -114,7 +114,10 @@ function createNodeRereader(run: JobRunContext, target: LiveSubtreeRef, strategy
       // The stat can still show whether a write that locked this session out was applied.
       const visibleStat = await run.endpoint(target).read('read', (client) => getStatIfReadable(client, path));
       if (visibleStat === null) return null;
-      return toUnreadableEntry(head.message, visibleStat === undefined ? null : { absent: null, stat: visibleStat, acl: null, masked: false });
+      return toUnreadableEntry(
+        head.message,
+        visibleStat === undefined ? null : { absent: null, stat: visibleStat, acl: null, masked: false },
+      );
     }
     const { stat, acl, masked } = head;
     const kind = stat.ephemeralOwner === 0n ? 'persistent' : 'ephemeral';

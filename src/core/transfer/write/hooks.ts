@@ -1,13 +1,13 @@
 /** Passes the outcome of each write on to the job's report, its log and History. */
 
-import { toAbsolutePath } from '../order.ts';
+import { toAbsolutePath } from '../relative-path.ts';
 import type { JobRunContext } from '../run.ts';
-import { createNewNodeImage } from './before.ts';
+import { createNewNodeImage } from './before-images.ts';
 import { MAX_RECORDED_CREATES, type CreatedNodeJournal } from './created-journal.ts';
 import type { PipelineHooks } from './pipeline.ts';
 import type { NodeWriteReport, ReportOnlyStep, WriteStep } from './plan.ts';
 import type { WritePlanner } from './planner.ts';
-import type { JobWriteOutcome } from './step.ts';
+import type { JobWriteOutcome } from './perform-write.ts';
 import type { TemporaryAclTracker } from './temporary-acls.ts';
 
 export interface PipelineHookDeps {
@@ -45,7 +45,12 @@ export function createPipelineHooks(deps: PipelineHookDeps): PipelineHooks {
   };
 }
 
-function trackTemporaryAcl(temporary: TemporaryAclTracker, step: WriteStep, outcome: JobWriteOutcome, maybeApplied: boolean): void {
+function trackTemporaryAcl(
+  temporary: TemporaryAclTracker,
+  step: WriteStep,
+  outcome: JobWriteOutcome,
+  maybeApplied: boolean,
+): void {
   const { act, finalAcl } = step;
   if (finalAcl !== undefined && act.kind !== 'remove' && (outcome.kind === 'done' || maybeApplied)) {
     temporary.add(step.path, finalAcl, act.kind === 'create' ? act.acl : (act.acl?.value ?? null));
@@ -61,7 +66,12 @@ function isLockedOut(outcome: JobWriteOutcome): boolean {
   return outcome.kind === 'refused' && (outcome.reason === 'unreadable' || outcome.reason === 'NoAuth');
 }
 
-function updateJournal({ run, created }: PipelineHookDeps, step: WriteStep, outcome: JobWriteOutcome, maybeApplied: boolean): void {
+function updateJournal(
+  { run, created }: PipelineHookDeps,
+  step: WriteStep,
+  outcome: JobWriteOutcome,
+  maybeApplied: boolean,
+): void {
   const { path, act } = step;
   const { before, tools } = run.deps;
   if (act.kind === 'create') {
@@ -82,14 +92,20 @@ function reportFinalAcl(run: JobRunContext, step: WriteStep, report: NodeWriteRe
   run.report.add({ path: step.relative, action: 'fail', differences, reason: 'aclNotSet', message, kind, dataLength });
 }
 
-function reportZnode(run: JobRunContext, root: string, step: ReportOnlyStep | WriteStep, report: NodeWriteReport): void {
+function reportZnode(
+  run: JobRunContext,
+  root: string,
+  step: ReportOnlyStep | WriteStep,
+  report: NodeWriteReport,
+): void {
   const { action, differences, reason, message, kind, dataLength } = report;
   const path = step.relative;
   const isWritten = action === 'create' || action === 'change' || action === 'remove';
   const warnings = isWritten ? report.warnings : undefined;
   for (const warning of warnings ?? []) run.report.warn(warning, toAbsolutePath(root, path));
   if (action === 'create') run.cautions.recordCreated(root, path);
-  if (step.kind === 'note' && reason === 'hasChildren') run.deps.before?.discard?.(toAbsolutePath(root, path), 'delete');
+  if (step.kind === 'note' && reason === 'hasChildren')
+    run.deps.before?.discard?.(toAbsolutePath(root, path), 'delete');
   const leftOut = step.kind === 'note' && step.leftOut;
   const isSilent = (step.kind === 'note' && step.silent) || (action === 'same' && !run.options.dryRun);
   const item = { path, action, differences, reason, message, kind, dataLength, ...(warnings && { warnings }) };

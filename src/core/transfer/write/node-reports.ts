@@ -20,7 +20,10 @@ export function isSkippedByRule({ reason }: NodeWriteReport): boolean {
   return reason === 'ephemeral' || reason === 'system' || reason === 'unreadable' || reason === 'vanished';
 }
 
-export function toNodeReport({ action, differences, reason, message }: NodeWriteDecision, record: NodeRecord | null): NodeWriteReport {
+export function toNodeReport(
+  { action, differences, reason, message }: NodeWriteDecision,
+  record: NodeRecord | null,
+): NodeWriteReport {
   const dataLength = record?.data?.length ?? record?.stat?.dataLength ?? 0;
   return {
     action,
@@ -33,7 +36,12 @@ export function toNodeReport({ action, differences, reason, message }: NodeWrite
   };
 }
 
-export function createReportStep(relative: string, note: NodeWriteReport, leftOut: boolean, silent: boolean): ReportOnlyStep {
+export function createReportStep(
+  relative: string,
+  note: NodeWriteReport,
+  leftOut: boolean,
+  silent: boolean,
+): ReportOnlyStep {
   return { kind: 'note', relative, note, leftOut, silent };
 }
 

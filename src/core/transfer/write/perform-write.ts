@@ -4,7 +4,7 @@
  * for it.
  */
 
-import { getStatIfReadable } from '../../client/presence.ts';
+import { getStatIfReadable } from '../../client/znode-existence.ts';
 import { ErrorCode } from '../../model/error-code.ts';
 import { CancelledError, ConnectionLostError, KeeperError, ZooError } from '../../model/errors.ts';
 import type { Acl } from '../../model/acl.ts';
@@ -65,7 +65,12 @@ export function buildCreatedStat(zxid: bigint): Stat {
   return { czxid: zxid, mzxid: zxid, pzxid: zxid, ctime: 0n, mtime: 0n, ephemeralOwner: 0n, ...counters };
 }
 
-export const toCreatedOutcome = (stat: Stat): JobWriteOutcome => ({ kind: 'done', reason: null, message: null, created: stat });
+export const toCreatedOutcome = (stat: Stat): JobWriteOutcome => ({
+  kind: 'done',
+  reason: null,
+  message: null,
+  created: stat,
+});
 
 /**
  * Sends a write without waiting for a connection, so that requests keep their call order. Never rejects.
@@ -77,7 +82,12 @@ export const toCreatedOutcome = (stat: Stat): JobWriteOutcome => ({ kind: 'done'
  *
  * @param czxid The czxid that the znode must have. Null if the job created the znode or cannot read its stat.
  */
-export function performNodeWrite(endpoint: TransferEndpoint, path: string, act: NodeWriteOperation, czxid: bigint | null): Promise<JobWriteOutcome> {
+export function performNodeWrite(
+  endpoint: TransferEndpoint,
+  path: string,
+  act: NodeWriteOperation,
+  czxid: bigint | null,
+): Promise<JobWriteOutcome> {
   if (act.kind === 'create') return create(endpoint, path, act.want, act.acl);
   if (czxid === null) return act.kind === 'remove' ? remove(endpoint, path, act.version) : change(endpoint, path, act);
   return writeIfSameNode(endpoint, path, act, czxid);
@@ -92,7 +102,8 @@ async function writeIfSameNode(
   const removes = act.kind === 'remove';
   try {
     const stat = await endpoint.sendImmediately('read', (client) => getStatIfReadable(client, path));
-    if (stat === null) return removes ? WRITE_SUCCEEDED : { kind: 'again', error: new KeeperError(ErrorCode.NoNode, path) };
+    if (stat === null)
+      return removes ? WRITE_SUCCEEDED : { kind: 'again', error: new KeeperError(ErrorCode.NoNode, path) };
     if (stat !== undefined && stat.czxid !== czxid) {
       return removes
         ? skipped('changed', 'it was deleted and made anew meanwhile')
@@ -108,10 +119,21 @@ async function writeIfSameNode(
   return removes ? remove(endpoint, path, act.version) : change(endpoint, path, act);
 }
 
-async function create(endpoint: TransferEndpoint, path: string, desired: NodeRecord, acl: readonly Acl[]): Promise<JobWriteOutcome> {
-  const options = { mode: toCreateMode(desired.kind), acl, ...(desired.ttlMs === null ? {} : { ttlMs: desired.ttlMs }) };
+async function create(
+  endpoint: TransferEndpoint,
+  path: string,
+  desired: NodeRecord,
+  acl: readonly Acl[],
+): Promise<JobWriteOutcome> {
+  const options = {
+    mode: toCreateMode(desired.kind),
+    acl,
+    ...(desired.ttlMs === null ? {} : { ttlMs: desired.ttlMs }),
+  };
   try {
-    return toCreatedOutcome((await endpoint.sendImmediately('write', (client) => client.create(path, desired.data, options))).stat);
+    return toCreatedOutcome(
+      (await endpoint.sendImmediately('write', (client) => client.create(path, desired.data, options))).stat,
+    );
   } catch (error) {
     // Another client created the znode first, so decide again based on its state.
     if (hasErrorCode(error, ErrorCode.NodeExists)) return { kind: 'again', error };
@@ -136,7 +158,11 @@ async function remove(endpoint: TransferEndpoint, path: string, version: number)
 }
 
 /** Sets the data and then the ACL, in that order, because the new ACL may revoke the permission to set the data. */
-async function change(endpoint: TransferEndpoint, path: string, act: Extract<NodeWriteOperation, { kind: 'change' }>): Promise<JobWriteOutcome> {
+async function change(
+  endpoint: TransferEndpoint,
+  path: string,
+  act: Extract<NodeWriteOperation, { kind: 'change' }>,
+): Promise<JobWriteOutcome> {
   const { data, acl } = act;
   const setData = async (): Promise<JobWriteOutcome> => {
     if (data === null) return WRITE_SUCCEEDED;
@@ -150,15 +176,22 @@ async function change(endpoint: TransferEndpoint, path: string, act: Extract<Nod
   };
   if (act.aclFirst === true) {
     const aclOutcome = await setAcl().catch(toChangeOutcome);
-    if (aclOutcome.kind === 'refused') return refused(WOULD_EXPOSE_DATA_REFUSAL.reason, WOULD_EXPOSE_DATA_REFUSAL.message);
+    if (aclOutcome.kind === 'refused')
+      return refused(WOULD_EXPOSE_DATA_REFUSAL.reason, WOULD_EXPOSE_DATA_REFUSAL.message);
     return aclOutcome.kind === 'done' ? markPartial(await setData().catch(toChangeOutcome)) : aclOutcome;
   }
-  const [dataResult, aclResult] = await Promise.all([setData().catch(toChangeOutcome), setAcl().catch(toChangeOutcome)]);
+  const [dataResult, aclResult] = await Promise.all([
+    setData().catch(toChangeOutcome),
+    setAcl().catch(toChangeOutcome),
+  ]);
   const worst =
-    [dataResult, aclResult].find(({ kind }) => kind === 'ends') ?? [dataResult, aclResult].find(({ kind }) => kind === 'again');
+    [dataResult, aclResult].find(({ kind }) => kind === 'ends') ??
+    [dataResult, aclResult].find(({ kind }) => kind === 'again');
   const isPartial = data !== null && acl !== null && (dataResult.kind === 'done' || aclResult.kind === 'done');
   // A version conflict on one request must not hide that the other request's reply was lost.
-  const lost = [dataResult, aclResult].find((outcome) => outcome.kind === 'again' && isConnectionFailure(outcome.error));
+  const lost = [dataResult, aclResult].find(
+    (outcome) => outcome.kind === 'again' && isConnectionFailure(outcome.error),
+  );
   if (worst?.kind === 'ends') return worst;
   if (worst !== undefined) return isPartial ? markPartial(lost ?? worst) : (lost ?? worst);
   // The old ACL forbade setting the data, but the new one may allow it.
@@ -175,7 +208,8 @@ function markPartial(outcome: JobWriteOutcome): JobWriteOutcome {
 }
 
 function toChangeOutcome(error: unknown): JobWriteOutcome {
-  if (hasErrorCode(error, ErrorCode.BadVersion) || hasErrorCode(error, ErrorCode.NoNode)) return { kind: 'again', error };
+  if (hasErrorCode(error, ErrorCode.BadVersion) || hasErrorCode(error, ErrorCode.NoNode))
+    return { kind: 'again', error };
   return classifyWriteError(error);
 }
 

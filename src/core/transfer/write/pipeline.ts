@@ -7,13 +7,13 @@
 import { invariant } from '../../base/invariant.ts';
 import { CancelledError, ConnectionLostError, type ZooError } from '../../model/errors.ts';
 import { isRetryableError, isConnectionFailure, type TransferEndpoint } from '../endpoint.ts';
-import { isInRelativeSubtree, getRelativeParent } from '../order.ts';
+import { isInRelativeSubtree, getRelativeParent } from '../relative-path.ts';
 import { cancellableSleep } from '../../tasks/cancel.ts';
 import { mapWithConcurrency } from '../../tasks/pool.ts';
-import type { CreateBatcher } from './create-groups.ts';
+import type { CreateBatcher } from './create-batcher.ts';
 import { createConflictError } from './decide.ts';
 import type { WriteRecheckResult, NodeWriteReport, WritePlanStep, WriteStep } from './plan.ts';
-import { performNodeWrite, computeWriteRequestBytes, type JobWriteOutcome } from './step.ts';
+import { performNodeWrite, computeWriteRequestBytes, type JobWriteOutcome } from './perform-write.ts';
 
 /** The maximum number of unsettled steps, including finished ones that wait for earlier steps. */
 const MAX_PENDING_STEPS = 2_048;
@@ -276,7 +276,9 @@ export class WritePipeline {
     // reported only once.
     if (outcome.blocks)
       this.#blockedPath =
-        step.act.kind === 'create' && outcome.reason === 'NoNode' ? (getRelativeParent(step.relative) ?? '') : step.relative;
+        step.act.kind === 'create' && outcome.reason === 'NoNode'
+          ? (getRelativeParent(step.relative) ?? '')
+          : step.relative;
     this.#hooks.onSettled(step, { ...note, action: outcome.action, reason: outcome.reason, message: outcome.message });
   }
 
@@ -304,16 +306,23 @@ export class WritePipeline {
     const rechecks = await mapWithConcurrency(open, RECHECK_CONCURRENCY, undefined, async (pending) => {
       const step = pending.step as WriteStep;
       if (pending.outcome === NOT_SENT)
-        return { running: pending, step, look: { outcome: null, act: step.act, note: step.note, now: null, stops: null } };
+        return {
+          running: pending,
+          step,
+          look: { outcome: null, act: step.act, note: step.note, now: null, stops: null },
+        };
       // Connection failures have their own limits, so they do not count as rechecks.
       if (pending.outcome?.kind === 'again' && !isConnectionFailure(pending.outcome.error)) pending.looks++;
       pending.lost ||=
-        pending.outcome?.kind === 'again' && isRetryableError(pending.outcome.error) && !pending.outcome.error.retrySafe;
+        pending.outcome?.kind === 'again' &&
+        isRetryableError(pending.outcome.error) &&
+        !pending.outcome.error.retrySafe;
       return { running: pending, step, look: await step.recheck(pending.lost) };
     });
     await this.#hooks.onBeforeRetry(rechecks);
     markSuspect(
-      rechecks.find(({ running: pending, look: recheck }) => pending.outcome !== NOT_SENT && recheck.outcome === null)?.running,
+      rechecks.find(({ running: pending, look: recheck }) => pending.outcome !== NOT_SENT && recheck.outcome === null)
+        ?.running,
       lost.length === 1 || open.length < lost.length,
     );
     for (const { running: pending, step, look: recheck } of rechecks) this.#applyRecheck(pending, step, recheck);

@@ -4,7 +4,7 @@ import type { SessionIdentities } from '../../model/acl-rights.ts';
 import type { Acl } from '../../model/acl.ts';
 import type { NodeRecord } from '../record.ts';
 import { buildInterimAcl, aclExposesData, getSessionPermissions } from './acl-rules.ts';
-import type { VersionedAclWrite, NodeWriteOperation } from './step.ts';
+import type { VersionedAclWrite, NodeWriteOperation } from './perform-write.ts';
 
 export type NodeUpdateOperation = Extract<NodeWriteOperation, { kind: 'change' }>;
 

@@ -4,7 +4,7 @@ import type { JobWarningKind } from '../../model/job-warnings.ts';
 import type { JobNodeAction, JobNodeReason } from '../api.ts';
 import type { DeferredNodeAction } from '../job-log.ts';
 import type { NodeDifference, NodeKind, NodeRecord } from '../record.ts';
-import type { VersionedAclWrite, NodeWriteOperation, JobWriteOutcome } from './step.ts';
+import type { VersionedAclWrite, NodeWriteOperation, JobWriteOutcome } from './perform-write.ts';
 
 /** What a job reports about one znode. */
 export interface NodeWriteReport {

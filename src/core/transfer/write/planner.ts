@@ -10,7 +10,7 @@ import { OPEN_ACL } from '../../model/acl.ts';
 import type { UsageError } from '../../model/errors.ts';
 import type { BeforeImage, BeforeImageSink } from '../api.ts';
 import { createWriteIntent, type JobResumeLog, type DeferredNodeAction, type JobWriteIntent } from '../job-log.ts';
-import { toAbsolutePath, isInRelativeSubtree } from '../order.ts';
+import { toAbsolutePath, isInRelativeSubtree } from '../relative-path.ts';
 import type { TransferPlatformUtils } from '../ports.ts';
 import { isEphemeralKind, type NodeRecord } from '../record.ts';
 import { isSkippedEntry, type NodeStreamEntry } from '../source.ts';
@@ -18,15 +18,28 @@ import type { NodeEntryPair } from '../walk/pairs.ts';
 import { chooseInitialAcl, hasTemporaryAcl, getSessionPermissions } from './acl-rules.ts';
 import { findAclWarnings } from './acl-warnings.ts';
 import type { AncestorAclTracker } from './ancestor-acls.ts';
-import { createBeforeImages, createRetryBeforeImages, getNodeStateKey, createUnreadableNodeImage } from './before.ts';
+import {
+  createBeforeImages,
+  createRetryBeforeImages,
+  getNodeStateKey,
+  createUnreadableNodeImage,
+} from './before-images.ts';
 import { createConflictError, type NodeWriteDecision } from './decide.ts';
-import { isSkippedByRule, MASKED_ACL_CREATE_REASON, toNodeReport, createReportStep, ACL_REPAIR_DECISION, DEFAULT_SKIP_REPORT, addReportWarnings } from './notes.ts';
+import {
+  isSkippedByRule,
+  MASKED_ACL_CREATE_REASON,
+  toNodeReport,
+  createReportStep,
+  ACL_REPAIR_DECISION,
+  DEFAULT_SKIP_REPORT,
+  addReportWarnings,
+} from './node-reports.ts';
 import { planNodeUpdate, predictRecordAfterUpdate, type NodeUpdateOperation } from './plan-change.ts';
 import type { WriteRecheckResult, NodeWriteReport, WritePlanStep, WriteStep } from './plan.ts';
-import { DeferredWriteStack, type DeferredWrite } from './post-stack.ts';
-import { toRecordWithAssumedData, recheckWrite, toUnreadableNodeRecord } from './redo.ts';
+import { DeferredWriteStack, type DeferredWrite } from './deferred-actions.ts';
+import { toRecordWithAssumedData, recheckWrite, toUnreadableNodeRecord } from './recheck.ts';
 import { replanWrite, type ReplannedWrite } from './replan.ts';
-import { ANY_VERSION, computeWriteRequestBytes, type NodeWriteOperation } from './step.ts';
+import { ANY_VERSION, computeWriteRequestBytes, type NodeWriteOperation } from './perform-write.ts';
 import type { NodeWriteStrategy } from './strategy.ts';
 
 const CHECKPOINT_INTERVAL_NODES = 500;
@@ -128,7 +141,9 @@ export class WritePlanner {
   }
 
   /** Saves the before-images and write intents for retries that differ from the planned writes. */
-  async saveRetryImages(looks: readonly { readonly step: WriteStep; readonly look: WriteRecheckResult }[]): Promise<void> {
+  async saveRetryImages(
+    looks: readonly { readonly step: WriteStep; readonly look: WriteRecheckResult }[],
+  ): Promise<void> {
     const images: BeforeImage[] = [];
     const touches: JobWriteIntent[] = [];
     for (const { step, look } of looks) {
@@ -164,7 +179,8 @@ export class WritePlanner {
     }
     if (this.#options.dryRun) this.#countUncopied(pair, out.steps.slice(before));
     // Never checkpoint inside a skipped subtree: a resumed job would not know that it is skipped.
-    if (++this.#sinceCheckpoint < CHECKPOINT_INTERVAL_NODES || this.stopped !== null || this.#skipBelow !== null) return;
+    if (++this.#sinceCheckpoint < CHECKPOINT_INTERVAL_NODES || this.stopped !== null || this.#skipBelow !== null)
+      return;
     this.#sinceCheckpoint = 0;
     out.steps.push({ kind: 'mark', at: path, postponed: this.#stack.toCheckpointState() });
   }
@@ -234,12 +250,19 @@ export class WritePlanner {
     const path = toAbsolutePath(this.#options.root, relative);
     if (path === '/') {
       out.steps.push(
-        createReportStep(relative, { ...note, action: 'leave', reason: 'system', message: 'the root stays' }, true, false),
+        createReportStep(
+          relative,
+          { ...note, action: 'leave', reason: 'system', message: 'the root stays' },
+          true,
+          false,
+        ),
       );
       return;
     }
     if (!this.#options.dryRun && this.#options.before !== null) {
-      out.images.push(...(isSkippedEntry(b) ? [createUnreadableNodeImage(path, now)] : this.#imagesFor(path, act, now)));
+      out.images.push(
+        ...(isSkippedEntry(b) ? [createUnreadableNodeImage(path, now)] : this.#imagesFor(path, act, now)),
+      );
     }
     this.#stack.push({
       relative,
@@ -283,7 +306,14 @@ export class WritePlanner {
     out.steps.push(this.#write(relative, act, note, null, { ...role, free: !hasChildren && this.#stack.isEmpty }));
   }
 
-  #change(out: Batch, relative: string, planned: NodeWriteReport, want: NodeRecord, now: NodeRecord, hasChildren: boolean): void {
+  #change(
+    out: Batch,
+    relative: string,
+    planned: NodeWriteReport,
+    want: NodeRecord,
+    now: NodeRecord,
+    hasChildren: boolean,
+  ): void {
     const { strategy, session, ancestors, dryRun, root } = this.#options;
     const path = toAbsolutePath(root, relative);
     const acl = planned.differences.includes('acl') ? want.acl : null;
@@ -346,7 +376,11 @@ export class WritePlanner {
     const { relative, note, former } = waiting;
     if (waiting.act === 'setAcl') {
       if (waiting.acl === null) return;
-      const act: NodeWriteOperation = { kind: 'change', data: null, acl: { value: waiting.acl, aversion: waiting.version } };
+      const act: NodeWriteOperation = {
+        kind: 'change',
+        data: null,
+        acl: { value: waiting.acl, aversion: waiting.version },
+      };
       out.steps.push(this.#write(relative, act, note, former, { second: waiting.second }));
       return;
     }
@@ -362,7 +396,13 @@ export class WritePlanner {
     return this.#options.before === null ? [] : createBeforeImages(this.#options.tools, path, act, now);
   }
 
-  #write(relative: string, act: NodeWriteOperation, note: NodeWriteReport, former: NodeRecord | null, role: StepRole = {}): WriteStep {
+  #write(
+    relative: string,
+    act: NodeWriteOperation,
+    note: NodeWriteReport,
+    former: NodeRecord | null,
+    role: StepRole = {},
+  ): WriteStep {
     const path = toAbsolutePath(this.#options.root, relative);
     // A recheck does not compare the old data, so drop it to save memory.
     const seen = former === null ? null : { ...former, data: null };

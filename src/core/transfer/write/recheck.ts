@@ -10,7 +10,7 @@ import { isSkippedEntry, type SkippedNodeEntry, type NodeStreamEntry } from '../
 import { matchesWrittenAcl } from './acl-rules.ts';
 import type { NodeWriteDecision } from './decide.ts';
 import type { WriteRecheckResult, NodeWriteReport } from './plan.ts';
-import { ANY_VERSION, toCreatedOutcome, WRITE_SUCCEEDED, type NodeWriteOperation } from './step.ts';
+import { ANY_VERSION, toCreatedOutcome, WRITE_SUCCEEDED, type NodeWriteOperation } from './perform-write.ts';
 
 /** A planned write, with the function that decides it again. */
 export interface PlannedWrite {
@@ -29,12 +29,20 @@ export interface PlannedWrite {
  * @param lost Whether a reply was lost, so that the write may have been applied.
  * @param seen The znode's current state.
  */
-export function recheckWrite({ act, note, former, redecide }: PlannedWrite, lost: boolean, seen: NodeStreamEntry | null): WriteRecheckResult {
+export function recheckWrite(
+  { act, note, former, redecide }: PlannedWrite,
+  lost: boolean,
+  seen: NodeStreamEntry | null,
+): WriteRecheckResult {
   const emptyResult = { outcome: null, act: null, note, now: null, stops: null };
   const current = lost && seen !== null && isSkippedEntry(seen) ? (assumeOwnWrite(act, former, seen) ?? seen) : seen;
   if (lost && wasApplied(act, former, current)) return { ...emptyResult, outcome: toDoneOutcome(act, current) };
   if (act.kind === 'remove' && current !== null && (!isSkippedEntry(current) || current.left === 'unreadable')) {
-    if (isSkippedEntry(current) ? isSameNodeVersion(act.version, former, current.head?.stat ?? null) : isSameNodeVersion(act.version, former, current.stat)) {
+    if (
+      isSkippedEntry(current)
+        ? isSameNodeVersion(act.version, former, current.head?.stat ?? null)
+        : isSameNodeVersion(act.version, former, current.stat)
+    ) {
       return { ...emptyResult, act, now: isSkippedEntry(current) ? null : current };
     }
     return {
@@ -49,7 +57,10 @@ export function recheckWrite({ act, note, former, redecide }: PlannedWrite, lost
     };
   }
   const ours =
-    lost && current !== null && !isSkippedEntry(current) && (former === null ? hasInitialAcl(act, current) : isExplainedByOwnWrite(act, former, current));
+    lost &&
+    current !== null &&
+    !isSkippedEntry(current) &&
+    (former === null ? hasInitialAcl(act, current) : isExplainedByOwnWrite(act, former, current));
   const revised = redecide(current, ours);
   if (revised.decision === null || revised.decision.action === 'same')
     return { ...emptyResult, outcome: WRITE_SUCCEEDED, note: reportAsMatching(note, revised.decision, lost) };
@@ -76,7 +87,11 @@ export function recheckWrite({ act, note, former, redecide }: PlannedWrite, lost
 const OVERWRITTEN = 'the reply was lost and another client has changed it since, so the write was not repeated';
 
 /** Whether the lost write may have been applied and then overwritten by another client. */
-function mayBeOverwritten(act: NodeWriteOperation, former: NodeRecord | null, current: NodeStreamEntry | null): boolean {
+function mayBeOverwritten(
+  act: NodeWriteOperation,
+  former: NodeRecord | null,
+  current: NodeStreamEntry | null,
+): boolean {
   if (current === null || isSkippedEntry(current) || current.stat === null || act.kind === 'remove') return false;
   const { czxid, version, aversion } = current.stat;
   if (act.kind === 'create') return version > 0 || aversion > 0;
@@ -93,11 +108,15 @@ function assumeOwnWrite(act: NodeWriteOperation, former: NodeRecord | null, seen
   if (stat.version === act.data.version + 1) return toRecordWithAssumedData(seen, act.data.value);
   // The data is still the old one. Any value that differs from the new data leads to the same decision.
   const isUnwritten = stat.version === act.data.version && stat.czxid === former?.stat?.czxid;
-  return isUnwritten ? { ...toUnreadableNodeRecord(seen), data: act.data.value === null ? new Uint8Array(0) : null } : null;
+  return isUnwritten
+    ? { ...toUnreadableNodeRecord(seen), data: act.data.value === null ? new Uint8Array(0) : null }
+    : null;
 }
 
 const toDoneOutcome = (act: NodeWriteOperation, current: NodeStreamEntry | null): WriteRecheckResult['outcome'] =>
-  act.kind === 'create' && current !== null && !isSkippedEntry(current) && current.stat !== null ? toCreatedOutcome(current.stat) : WRITE_SUCCEEDED;
+  act.kind === 'create' && current !== null && !isSkippedEntry(current) && current.stat !== null
+    ? toCreatedOutcome(current.stat)
+    : WRITE_SUCCEEDED;
 
 /**
  * Whether the znode may still be the one that was to be removed.
@@ -144,11 +163,14 @@ function wasApplied(act: NodeWriteOperation, former: NodeRecord | null, current:
   if (act.kind === 'remove') return current === null;
   if (current === null || isSkippedEntry(current) || current.stat === null) return false;
   if (act.kind === 'create') {
-    return current.stat.version === 0 && isSameNodeData(current.data, act.want.data) && matchesWrittenAcl(current, act.acl);
+    return (
+      current.stat.version === 0 && isSameNodeData(current.data, act.want.data) && matchesWrittenAcl(current, act.acl)
+    );
   }
   if (former !== null && current.stat.czxid !== former.stat?.czxid) return false;
   const { data, acl } = act;
-  const dataSet = data === null || (current.stat.version === data.version + 1 && isSameNodeData(current.data, data.value));
+  const dataSet =
+    data === null || (current.stat.version === data.version + 1 && isSameNodeData(current.data, data.value));
   const aclSet = acl === null || (current.stat.aversion === acl.aversion + 1 && matchesWrittenAcl(current, acl.value));
   return dataSet && aclSet;
 }
@@ -163,10 +185,16 @@ function hasInitialAcl(act: NodeWriteOperation, { stat }: NodeRecord): boolean {
  * client.
  */
 function isExplainedByOwnWrite(act: NodeWriteOperation, former: NodeRecord, current: NodeRecord): boolean {
-  if (act.kind !== 'change' || former.stat === null || current.stat === null || former.stat.czxid !== current.stat.czxid)
+  if (
+    act.kind !== 'change' ||
+    former.stat === null ||
+    current.stat === null ||
+    former.stat.czxid !== current.stat.czxid
+  )
     return false;
   const data = current.stat.version - former.stat.version;
   const acl = current.stat.aversion - former.stat.aversion;
-  if (data > 1 || acl > 1 || (data === 1 && (act.data === null || !isSameNodeData(current.data, act.data.value)))) return false;
+  if (data > 1 || acl > 1 || (data === 1 && (act.data === null || !isSameNodeData(current.data, act.data.value))))
+    return false;
   return acl !== 1 || (act.acl !== null && matchesWrittenAcl(current, act.acl.value));
 }

@@ -5,7 +5,7 @@ import { isSkippedEntry, type NodeStreamEntry } from '../source.ts';
 import { aclExposesData } from './acl-rules.ts';
 import type { NodeWriteDecision } from './decide.ts';
 import type { WriteStep } from './plan.ts';
-import type { NodeWriteOperation } from './step.ts';
+import type { NodeWriteOperation } from './perform-write.ts';
 import type { NodeWriteStrategy } from './strategy.ts';
 
 export interface ReplannedWrite {
@@ -14,7 +14,12 @@ export interface ReplannedWrite {
 }
 
 /** @param ours Whether the job's own request may have caused the difference. */
-export function replanWrite(strategy: NodeWriteStrategy, step: WriteStep, now: NodeStreamEntry | null, ours: boolean): ReplannedWrite {
+export function replanWrite(
+  strategy: NodeWriteStrategy,
+  step: WriteStep,
+  now: NodeStreamEntry | null,
+  ours: boolean,
+): ReplannedWrite {
   const { act } = step;
   const current = now === null || isSkippedEntry(now) ? null : now;
   const want = strategy.childrenFirst ? null : buildWantedRecord(step, current);

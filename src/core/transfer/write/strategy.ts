@@ -15,7 +15,12 @@ export interface WriteStrategyResult {
 
 export interface NodeWriteStrategy {
   /** @returns Null if there is nothing to do or report for the znode. */
-  choose(path: string, a: NodeStreamEntry | null, b: NodeStreamEntry | null, isOwnChange: boolean): WriteStrategyResult | null;
+  choose(
+    path: string,
+    a: NodeStreamEntry | null,
+    b: NodeStreamEntry | null,
+    isOwnChange: boolean,
+  ): WriteStrategyResult | null;
   /** Whether a znode is changed only after all its descendants are complete. */
   readonly childrenFirst: boolean;
   /** Whether the target's data is read. `acl` says the same for its ACLs. */
@@ -51,7 +56,8 @@ export function createDeleteStrategy(ephemerals: boolean, isJournaled: boolean):
     acl: isJournaled,
     choose(path, _a, b) {
       if (b === null || (isSkippedEntry(b) && b.left === 'vanished')) return null;
-      if (b.kind === 'ephemeral' && !ephemerals) return { decision: createSkipDecision('ephemeral', null, true), want: null };
+      if (b.kind === 'ephemeral' && !ephemerals)
+        return { decision: createSkipDecision('ephemeral', null, true), want: null };
       if (isSkippedEntry(b)) return { decision: decideUnreadableRemoval(b, ephemerals || path === ''), want: null };
       return { decision: createDecision('remove'), want: null };
     },
@@ -59,10 +65,18 @@ export function createDeleteStrategy(ephemerals: boolean, isJournaled: boolean):
 }
 
 /** @param allowUnknownKind Whether to delete the znode even if its stat is hidden. */
-function decideUnreadableRemoval({ left, message, head }: SkippedNodeEntry, allowUnknownKind: boolean): NodeWriteDecision {
-  if (left !== 'unreadable' || (head !== undefined && head.stat.numChildren > 0)) return createSkipDecision(left, message, true);
+function decideUnreadableRemoval(
+  { left, message, head }: SkippedNodeEntry,
+  allowUnknownKind: boolean,
+): NodeWriteDecision {
+  if (left !== 'unreadable' || (head !== undefined && head.stat.numChildren > 0))
+    return createSkipDecision(left, message, true);
   if (head === undefined && !allowUnknownKind)
-    return createSkipDecision(left, 'it does not show whether it is ephemeral: it goes when ephemerals are deleted, too', true);
+    return createSkipDecision(
+      left,
+      'it does not show whether it is ephemeral: it goes when ephemerals are deleted, too',
+      true,
+    );
   const how = head === undefined ? 'it shows no version: it is removed as it is now' : 'it is removed unread';
   return { ...createDecision('remove'), reason: left, message: how };
 }
@@ -98,13 +112,18 @@ export function createSetAclStrategy(
           want: null,
         };
       }
-      const same = toCanonicalAclKey(knowsAllLogins(session) ? resolveAuthEntries(wanted, session) : wanted) === toCanonicalAclKey(b.acl);
+      const same =
+        toCanonicalAclKey(knowsAllLogins(session) ? resolveAuthEntries(wanted, session) : wanted) ===
+        toCanonicalAclKey(b.acl);
       if (!same && hasMaskedDigest(wanted)) {
         const message = 'the new ACL contains a masked digest (user:x); enter the full hash instead';
         return { decision: { ...createDecision('fail'), reason: 'aclMasked', message }, want: null };
       }
       if (!same && approved?.has(toCanonicalAclKey(b.acl)) === false) {
-        return { decision: createSkipDecision('aclChanged', 'its current ACL was not in the preview', false), want: null };
+        return {
+          decision: createSkipDecision('aclChanged', 'its current ACL was not in the preview', false),
+          want: null,
+        };
       }
       return {
         decision: same ? createDecision('same') : { ...createDecision('change'), differences: ['acl'] },

@@ -4,9 +4,9 @@ import { hasMaskedDigest, type Acl } from '../../model/acl.ts';
 import { ZooError } from '../../model/errors.ts';
 import type { TransferEndpoint } from '../endpoint.ts';
 import type { DeferredNodeAction } from '../job-log.ts';
-import { toAbsolutePath, splitRelativePath } from '../order.ts';
+import { toAbsolutePath, splitRelativePath } from '../relative-path.ts';
 import { matchesWrittenAcl } from './acl-rules.ts';
-import type { VersionedAclWrite } from './step.ts';
+import type { VersionedAclWrite } from './perform-write.ts';
 
 interface PendingAcl {
   readonly final: VersionedAclWrite;
@@ -55,7 +55,11 @@ export class TemporaryAclTracker {
 }
 
 /** @returns Whether the znode certainly no longer has a temporary ACL. */
-async function replaceTemporaryAcl(endpoint: TransferEndpoint, path: string, { final, written }: PendingAcl): Promise<boolean> {
+async function replaceTemporaryAcl(
+  endpoint: TransferEndpoint,
+  path: string,
+  { final, written }: PendingAcl,
+): Promise<boolean> {
   try {
     // After a lost reply, the znode may be one that another client created.
     const { acl } = await endpoint.sendImmediately('read', (client) => client.getACL(path));

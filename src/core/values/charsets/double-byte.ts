@@ -104,7 +104,8 @@ function createDoubleByteCodec(charset: Charset): ValueLayerCodec {
       .flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, at) => first + at))
       .filter((code) => (code & 0xff) >= 0x40);
 
-  const standardCode = (char: string): number | undefined => (table ??= buildEncodingTable(allCodes(), charset)).get(char);
+  const standardCode = (char: string): number | undefined =>
+    (table ??= buildEncodingTable(allCodes(), charset)).get(char);
 
   function write(inner: Uint8Array, own: ReadonlyMap<string, readonly number[]>, original: string): Uint8Array {
     const out = new ByteOutput();
@@ -140,7 +141,10 @@ function createDoubleByteCodec(charset: Charset): ValueLayerCodec {
       const text = tryDecodeText(charset.decoder, outer);
       assertWellFormed(text !== null);
       let own: Map<string, number[]> | undefined;
-      return { inner: toUtf8Bytes(text), wrap: (inner) => write(inner, (own ??= listOriginalCodes(outer, charset)), text) };
+      return {
+        inner: toUtf8Bytes(text),
+        wrap: (inner) => write(inner, (own ??= listOriginalCodes(outer, charset)), text),
+      };
     },
     wrap: (inner) => write(inner, new Map(), ''),
   };

@@ -34,6 +34,9 @@ function createSingleByteCodec(label: string, upper: string): ValueLayerCodec {
 }
 
 /** The codec for ISO 8859-1. */
-export const latin1Codec = createSingleByteCodec('Latin-1', decodeLatin1(Uint8Array.from({ length: 32 }, (_, at) => 0x80 + at)));
+export const latin1Codec = createSingleByteCodec(
+  'Latin-1',
+  decodeLatin1(Uint8Array.from({ length: 32 }, (_, at) => 0x80 + at)),
+);
 /** Extends Latin-1 with the euro sign, curly quotes and other characters. */
 export const windows1252Codec = createSingleByteCodec('Windows-1252', WINDOWS_80_TO_9F);

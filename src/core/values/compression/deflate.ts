@@ -56,12 +56,17 @@ const compressWithDefaults: LayerEncodeFn = (inner) => zlibDeflate(inner, DEFAUL
  * Returns a compressor that uses the setting that turns `content` into `compressed`, or the default if none does. The
  * setting is detected on first use.
  */
-function createMatchingCompressor(compressed: Uint8Array, content: Uint8Array, windowBits = WINDOW_BITS): LayerEncodeFn {
+function createMatchingCompressor(
+  compressed: Uint8Array,
+  content: Uint8Array,
+  windowBits = WINDOW_BITS,
+): LayerEncodeFn {
   let setting: typeof DEFAULT_SETTING | undefined;
   const candidates = content.length > MAX_SETTING_DETECTION_BYTES ? [] : SETTINGS;
   return (inner) => {
     setting ??=
-      candidates.find((other) => equalBytes(zlibDeflate(content, { ...other, windowBits }), compressed)) ?? DEFAULT_SETTING;
+      candidates.find((other) => equalBytes(zlibDeflate(content, { ...other, windowBits }), compressed)) ??
+      DEFAULT_SETTING;
     return zlibDeflate(inner, { ...setting, windowBits });
   };
 }
@@ -130,7 +135,10 @@ export const deflateCodec: ValueLayerCodec = {
     const compress = createMatchingCompressor(inflate(input, out), out.written(), windowBits);
     assertWellFormed(input.readUintBE(4) === adler32(out.written()) >>> 0);
     const tail = input.take(input.remaining);
-    return { inner: out.written(), wrap: (inner) => writeZlib(outer.subarray(0, 2), compress, inner).put(tail).written() };
+    return {
+      inner: out.written(),
+      wrap: (inner) => writeZlib(outer.subarray(0, 2), compress, inner).put(tail).written(),
+    };
   },
   wrap: (inner) => writeZlib(ZLIB_HEADER, compressWithDefaults, inner).written(),
 };

@@ -3,9 +3,9 @@
 import { ByteInput, ByteOutput, toMagicBytes, splitIntoChunks } from '../byte-streams.ts';
 import type { ValueLayerCodec, LayerEncodeFn } from '../codec.ts';
 import { ValueError, assertWellFormed } from '../value-error.ts';
-import { xxh32 } from './hashes.ts';
+import { xxh32 } from './checksums.ts';
 import { isSkippableFrame, decodeFrameSequence } from './skippable-frames.ts';
-import { MIN_LZ77_MATCH_BYTES, findLz77Sequences } from './matches.ts';
+import { MIN_LZ77_MATCH_BYTES, findLz77Sequences } from './match-finder.ts';
 
 /** A token nibble with this value means that the length continues in the following bytes. */
 const EXTENDED_LENGTH = 15;
@@ -151,7 +151,8 @@ export const lz4JavaCodec: ValueLayerCodec = {
       if ((token & 0xf0) === METHOD.raw) out.put(input.take(storedSize));
       else decompressBlock(input.take(storedSize), out);
       assertWellFormed(out.length - from === size && checksum === javaChecksum(out.written(from)));
-      if (size === 0 && input.remaining === 0) return { inner: out.written(), wrap: createJavaBlockWriter(token & 0x0f) };
+      if (size === 0 && input.remaining === 0)
+        return { inner: out.written(), wrap: createJavaBlockWriter(token & 0x0f) };
     }
   },
   wrap: createJavaBlockWriter(6),
@@ -177,6 +178,9 @@ export const lz4RawCodec: ValueLayerCodec = {
   label: 'lz4-raw',
   kind: 'packing',
   mayMatch: (bytes, isText) => !isText && bytes.length > EXTENDED_LENGTH,
-  unwrap: (outer, maxBytes) => ({ inner: decompressBlock(outer, new ByteOutput(maxBytes)).written(), wrap: compressBlock }),
+  unwrap: (outer, maxBytes) => ({
+    inner: decompressBlock(outer, new ByteOutput(maxBytes)).written(),
+    wrap: compressBlock,
+  }),
   wrap: compressBlock,
 };

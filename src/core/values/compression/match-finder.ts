@@ -20,7 +20,10 @@ const START_MARGIN = 12;
 const END_MARGIN = 5;
 
 /** Splits a block into sequences. `rest` holds the literals after the last match. */
-export function findLz77Sequences(block: Uint8Array, maxDistance: number): { sequences: Lz77Sequence[]; rest: Uint8Array } {
+export function findLz77Sequences(
+  block: Uint8Array,
+  maxDistance: number,
+): { sequences: Lz77Sequence[]; rest: Uint8Array } {
   const view = toDataView(block);
   const latest = new Int32Array(1 << HASH_BITS).fill(-1);
   const earlier = new Int32Array(block.length);

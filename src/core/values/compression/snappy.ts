@@ -4,7 +4,7 @@ import { MAX_SNAPPY_BLOCK_BYTES, SnappyError, compressSnappyBlock, decompressSna
 import { ByteInput, ByteOutput, toMagicBytes, splitIntoChunks } from '../byte-streams.ts';
 import type { ValueLayerCodec } from '../codec.ts';
 import { ValueError, assertWellFormed } from '../value-error.ts';
-import { maskedCrc32c } from './hashes.ts';
+import { maskedCrc32c } from './checksums.ts';
 
 /** A 3-byte copy instruction produces at most 64 bytes. */
 const MAX_COMPRESSION_RATIO = 22;
@@ -42,7 +42,10 @@ export const snappyRawCodec: ValueLayerCodec = {
   label: 'snappy',
   kind: 'packing',
   mayMatch: (bytes, isText) => !isText && bytes[0] !== 0,
-  unwrap: (outer, maxBytes) => ({ inner: decompressBlock(outer, new ByteOutput(maxBytes)).written(), wrap: compressBlock }),
+  unwrap: (outer, maxBytes) => ({
+    inner: decompressBlock(outer, new ByteOutput(maxBytes)).written(),
+    wrap: compressBlock,
+  }),
   wrap: compressBlock,
 };
 
@@ -57,7 +60,8 @@ export const snappyJavaCodec: ValueLayerCodec = {
     const input = new ByteInput(outer);
     const out = new ByteOutput(maxBytes);
     assertWellFormed(input.skipMagic(JAVA_HEADER));
-    while (input.remaining > 0) if (!input.skipMagic(JAVA_HEADER)) decompressBlock(input.take(input.readUintBE(4)), out);
+    while (input.remaining > 0)
+      if (!input.skipMagic(JAVA_HEADER)) decompressBlock(input.take(input.readUintBE(4)), out);
     return { inner: out.written(), wrap: snappyJavaCodec.wrap };
   },
   wrap(inner) {

@@ -43,7 +43,11 @@ export function decodeJavaBlockData(block: Uint8Array): DecodedDatum {
  *
  * @param objects The objects that the class wrote after its fields.
  */
-export function simplifyJavaObject(className: string, members: Map<string, DecodedDatum>, objects: DecodedDatum[]): DecodedDatum {
+export function simplifyJavaObject(
+  className: string,
+  members: Map<string, DecodedDatum>,
+  objects: DecodedDatum[],
+): DecodedDatum {
   const replaceInternals = (name: string, datum: DecodedDatum): DecodedDatum => {
     for (const internal of INTERNALS) members.delete(internal);
     return members.set(name, datum);
@@ -56,7 +60,10 @@ export function simplifyJavaObject(className: string, members: Map<string, Decod
   }
   // A serialized ConcurrentHashMap ends with two nulls, and a TreeSet starts with its comparator.
   if (MAP.test(className) || (className === IMMUTABLE && members.get('tag') === IMMUTABLE_MAP_TAG)) {
-    return replaceInternals('entries', toMapDatum(className.endsWith('ConcurrentHashMap') ? objects.slice(0, -2) : objects));
+    return replaceInternals(
+      'entries',
+      toMapDatum(className.endsWith('ConcurrentHashMap') ? objects.slice(0, -2) : objects),
+    );
   }
   return COLLECTION.test(className) || className === IMMUTABLE
     ? replaceInternals('items', objects.slice(className.endsWith('TreeSet') ? 1 : 0))

@@ -46,7 +46,8 @@ interface Handle {
 /** Data that a class writes in addition to its fields: an object, or a block of primitives. */
 type Content = { readonly block: Uint8Array } | { readonly datum: DecodedDatum };
 
-const toDatum = (content: Content): DecodedDatum => ('block' in content ? decodeJavaBlockData(content.block) : content.datum);
+const toDatum = (content: Content): DecodedDatum =>
+  'block' in content ? decodeJavaBlockData(content.block) : content.datum;
 
 class ObjectStream {
   readonly #input: ByteInput;

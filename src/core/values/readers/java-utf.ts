@@ -28,7 +28,9 @@ export function readJavaUtf(from: ByteInput, lengthBytes = 2): string {
     if (lead < 0x80) text += String.fromCharCode(lead);
     else
       text += String.fromCharCode(
-        lead < 0xe0 ? ((lead & 0x1f) << 6) | readContinuationBits() : ((lead & 0x0f) << 12) | (readContinuationBits() << 6) | readContinuationBits(),
+        lead < 0xe0
+          ? ((lead & 0x1f) << 6) | readContinuationBits()
+          : ((lead & 0x0f) << 12) | (readContinuationBits() << 6) | readContinuationBits(),
       );
   }
   return text;

@@ -6,7 +6,13 @@
 import { ByteInput } from '../byte-streams.ts';
 import { tryDecodeUtf8 } from '../charsets/unicode.ts';
 import { assertWellFormed } from '../value-error.ts';
-import { MAX_DECODE_DEPTH, toMapDatum, toShortestFloat32, type DecodedDatum, type BinaryFormatReader } from './reader.ts';
+import {
+  MAX_DECODE_DEPTH,
+  toMapDatum,
+  toShortestFloat32,
+  type DecodedDatum,
+  type BinaryFormatReader,
+} from './reader.ts';
 
 const TIMESTAMP = -1;
 

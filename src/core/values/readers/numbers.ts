@@ -10,7 +10,9 @@ const isIntOrLongSize = ({ length }: Uint8Array): boolean => length === 4 || len
 
 function readInteger(bytes: Uint8Array, isLittleEndian: boolean): number | bigint {
   assertWellFormed(isIntOrLongSize(bytes));
-  return bytes.length === 4 ? toDataView(bytes).getInt32(0, isLittleEndian) : toDataView(bytes).getBigInt64(0, isLittleEndian);
+  return bytes.length === 4
+    ? toDataView(bytes).getInt32(0, isLittleEndian)
+    : toDataView(bytes).getBigInt64(0, isLittleEndian);
 }
 
 /**
@@ -24,4 +26,7 @@ export const bigEndianIntegerReader: BinaryFormatReader = {
 };
 
 /** Reads the byte order that C and .NET programs usually write. */
-export const littleEndianIntegerReader: BinaryFormatReader = { label: 'int/long LE', read: (bytes) => readInteger(bytes, true) };
+export const littleEndianIntegerReader: BinaryFormatReader = {
+  label: 'int/long LE',
+  read: (bytes) => readInteger(bytes, true),
+};

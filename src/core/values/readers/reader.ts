@@ -4,7 +4,8 @@ import { toHex } from '../../base/bytes.ts';
 import { ValueError } from '../value-error.ts';
 
 /** A JSON value, extended with 64-bit integers, byte arrays and ordered maps. */
-export type DecodedDatum = null | boolean | number | bigint | string | Uint8Array | DecodedDatum[] | Map<string, DecodedDatum>;
+export type DecodedDatum =
+  null | boolean | number | bigint | string | Uint8Array | DecodedDatum[] | Map<string, DecodedDatum>;
 
 export interface BinaryFormatReader {
   /** The display name, which is not translated. */
@@ -67,7 +68,10 @@ export function formatDatumAsJson(root: DecodedDatum): string {
  * Converts alternating keys and values to a map. If the keys are not distinct scalars, returns a list of pairs instead.
  */
 export function toMapDatum(items: readonly DecodedDatum[]): DecodedDatum {
-  const pairs = Array.from({ length: items.length >> 1 }, (_, at) => items.slice(2 * at, 2 * at + 2) as [DecodedDatum, DecodedDatum]);
+  const pairs = Array.from(
+    { length: items.length >> 1 },
+    (_, at) => items.slice(2 * at, 2 * at + 2) as [DecodedDatum, DecodedDatum],
+  );
   const members = new Map(
     pairs.flatMap(([key, value]) => (typeof key === 'object' ? [] : [[String(key), value] as const])),
   );

@@ -116,7 +116,8 @@ export const ustringVectorCodec: JuteCodec<readonly string[]> = {
   ...defineVectorCodec(ustringCodec),
   read(r) {
     const out = new Array<string>(r.count(ustringCodec.bytesMin) ?? 0);
-    for (let i = r.shortUstrings(out, 0); i < out.length; i = r.shortUstrings(out, i + 1)) out[i] = ustringCodec.read(r);
+    for (let i = r.shortUstrings(out, 0); i < out.length; i = r.shortUstrings(out, i + 1))
+      out[i] = ustringCodec.read(r);
     return out;
   },
 };
@@ -125,7 +126,10 @@ type Fields = Readonly<Record<string, JuteCodec<unknown>>>;
 export type InferRecordValue<F> = { readonly [K in keyof F]: InferCodecValue<F[K]> };
 
 /** Defines the codec of a record. The fields are encoded in the order in which they are listed. */
-export function defineRecordCodec<const F extends Readonly<Record<string, unknown>>>(name: string, fields: F): JuteCodec<InferRecordValue<F>> {
+export function defineRecordCodec<const F extends Readonly<Record<string, unknown>>>(
+  name: string,
+  fields: F,
+): JuteCodec<InferRecordValue<F>> {
   const entries = Object.entries(fields as Fields).map(([key, codec]) => ({ key, codec }));
   const bytesMin = entries.reduce((sum, { codec }) => sum + codec.bytesMin, 0);
   return {

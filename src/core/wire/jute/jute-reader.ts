@@ -1,6 +1,6 @@
 /** Decodes Jute's binary format (BinaryInputArchive). Every length is validated before it is used. */
 
-import { decodeUtf8 } from '../../base/text.ts';
+import { decodeUtf8 } from '../../base/utf8.ts';
 import { WireError } from '../../model/errors.ts';
 
 /**

@@ -1,6 +1,6 @@
 /** Encodes Jute's binary format: big-endian numbers, length prefixes, and -1 for null (BinaryOutputArchive). */
 
-import { encodeUtf8 } from '../../base/text.ts';
+import { encodeUtf8 } from '../../base/utf8.ts';
 
 const INITIAL_BYTES = 128;
 /** `clear` releases a buffer that has grown beyond this size. */

@@ -4,7 +4,15 @@
  */
 
 import { Perms } from '../../model/acl.ts';
-import { bufferCodec, intCodec, longCodec, defineNullableVectorCodec, defineRecordCodec, ustringCodec, type InferCodecValue } from '../jute/codec.ts';
+import {
+  bufferCodec,
+  intCodec,
+  longCodec,
+  defineNullableVectorCodec,
+  defineRecordCodec,
+  ustringCodec,
+  type InferCodecValue,
+} from '../jute/codec.ts';
 import { defineOperation } from '../operation.ts';
 import { RequestedAclRecord } from '../records/shared.ts';
 import { Create2Response } from './create2.ts';

@@ -1,7 +1,14 @@
 /** The create operation creates a znode and returns its path. */
 
 import { Perms } from '../../model/acl.ts';
-import { bufferCodec, intCodec, defineNullableVectorCodec, defineRecordCodec, ustringCodec, type InferCodecValue } from '../jute/codec.ts';
+import {
+  bufferCodec,
+  intCodec,
+  defineNullableVectorCodec,
+  defineRecordCodec,
+  ustringCodec,
+  type InferCodecValue,
+} from '../jute/codec.ts';
 import { defineOperation } from '../operation.ts';
 import { RequestedAclRecord } from '../records/shared.ts';
 

@@ -9,7 +9,10 @@ import { AclRecord, StatRecord } from '../records/shared.ts';
 export const PathRecord = defineRecordCodec('PathRecord', { path: ustringCodec });
 export type PathRecord = InferCodecValue<typeof PathRecord>;
 
-export const GetAclResponse = defineRecordCodec('GetACLResponse', { acl: defineVectorCodec(AclRecord), stat: StatRecord });
+export const GetAclResponse = defineRecordCodec('GetACLResponse', {
+  acl: defineVectorCodec(AclRecord),
+  stat: StatRecord,
+});
 export type GetAclResponse = InferCodecValue<typeof GetAclResponse>;
 
 export const GET_ACL_OPERATION = defineOperation({

@@ -10,7 +10,10 @@ import { StatRecord } from '../records/shared.ts';
 import { PathWatchRequest } from './exists.ts';
 
 export const GetChildrenResponse = defineRecordCodec('GetChildrenResponse', { children: ustringVectorCodec });
-export const GetChildren2Response = defineRecordCodec('GetChildren2Response', { children: ustringVectorCodec, stat: StatRecord });
+export const GetChildren2Response = defineRecordCodec('GetChildren2Response', {
+  children: ustringVectorCodec,
+  stat: StatRecord,
+});
 export type GetChildren2Response = InferCodecValue<typeof GetChildren2Response>;
 
 export const GET_CHILDREN_OPERATION = defineOperation({

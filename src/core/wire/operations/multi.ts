@@ -44,10 +44,15 @@ export type MultiResult =
 const END_HEADER: MultiHeader = { type: -1, done: true, err: -1 };
 
 const WRITE_OP_CODECS = new Map<number, JuteCodec<never>>(
-  [CREATE_OPERATION, CREATE2_OPERATION, CREATE_CONTAINER_OPERATION, CREATE_TTL_OPERATION, DELETE_OPERATION, SET_DATA_OPERATION, CHECK_OPERATION].map((op) => [
-    op.code,
-    op.request as unknown as JuteCodec<never>,
-  ]),
+  [
+    CREATE_OPERATION,
+    CREATE2_OPERATION,
+    CREATE_CONTAINER_OPERATION,
+    CREATE_TTL_OPERATION,
+    DELETE_OPERATION,
+    SET_DATA_OPERATION,
+    CHECK_OPERATION,
+  ].map((op) => [op.code, op.request as unknown as JuteCodec<never>]),
 );
 const READ_OP_CODECS = new Map<number, JuteCodec<never>>(
   [GET_CHILDREN_OPERATION, GET_DATA_OPERATION].map((op) => [op.code, op.request as unknown as JuteCodec<never>]),
@@ -83,7 +88,10 @@ function requestCodec<Op extends { readonly type: number; readonly request: unkn
 }
 
 const RESULT_CODECS = new Map<number, JuteCodec<unknown>>(
-  [CREATE_OPERATION, CREATE2_OPERATION, SET_DATA_OPERATION, GET_DATA_OPERATION, GET_CHILDREN_OPERATION].map((op) => [op.code, op.response as unknown as JuteCodec<unknown>]),
+  [CREATE_OPERATION, CREATE2_OPERATION, SET_DATA_OPERATION, GET_DATA_OPERATION, GET_CHILDREN_OPERATION].map((op) => [
+    op.code,
+    op.response as unknown as JuteCodec<unknown>,
+  ]),
 );
 
 /** The response record of multi and multiRead. */

@@ -6,7 +6,9 @@ import { defineOperation } from '../operation.ts';
 import { PathRecord } from './get-acl.ts';
 
 const GetEphemeralsRequest = defineRecordCodec('GetEphemeralsRequest', { prefixPath: lenientUstringCodec });
-const GetEphemeralsResponse = defineRecordCodec('GetEphemeralsResponse', { ephemerals: defineVectorCodec(ustringCodec) });
+const GetEphemeralsResponse = defineRecordCodec('GetEphemeralsResponse', {
+  ephemerals: defineVectorCodec(ustringCodec),
+});
 
 /** Lists the session's own ephemeral znodes whose paths start with a prefix. */
 export const GET_EPHEMERALS_OPERATION = defineOperation({

@@ -6,9 +6,23 @@ import { AuthPacket } from '../records/headers.ts';
 
 const defaults = { writes: false, permission: null, since: '3.0' } as const;
 
-export const PING_OPERATION = defineOperation({ name: 'ping', code: 11, request: null, response: null, ...defaults, label: 'PING' });
+export const PING_OPERATION = defineOperation({
+  name: 'ping',
+  code: 11,
+  request: null,
+  response: null,
+  ...defaults,
+  label: 'PING',
+});
 
-export const AUTH_OPERATION = defineOperation({ name: 'auth', code: 100, request: AuthPacket, response: null, ...defaults, label: 'NA' });
+export const AUTH_OPERATION = defineOperation({
+  name: 'auth',
+  code: 100,
+  request: AuthPacket,
+  response: null,
+  ...defaults,
+  label: 'NA',
+});
 
 export const SaslToken = defineRecordCodec('SaslToken', { token: bufferCodec });
 

@@ -1,12 +1,22 @@
 /** The setACL operation replaces a znode's ACL if the expected aversion matches. -1 matches any version. */
 
 import { Perms } from '../../model/acl.ts';
-import { intCodec, defineNullableVectorCodec, defineRecordCodec, ustringCodec, type InferCodecValue } from '../jute/codec.ts';
+import {
+  intCodec,
+  defineNullableVectorCodec,
+  defineRecordCodec,
+  ustringCodec,
+  type InferCodecValue,
+} from '../jute/codec.ts';
 import { defineOperation } from '../operation.ts';
 import { RequestedAclRecord } from '../records/shared.ts';
 import { StatResponse } from './exists.ts';
 
-export const SetAclRequest = defineRecordCodec('SetACLRequest', { path: ustringCodec, acl: defineNullableVectorCodec(RequestedAclRecord), version: intCodec });
+export const SetAclRequest = defineRecordCodec('SetACLRequest', {
+  path: ustringCodec,
+  acl: defineNullableVectorCodec(RequestedAclRecord),
+  version: intCodec,
+});
 export type SetAclRequest = InferCodecValue<typeof SetAclRequest>;
 
 export const SET_ACL_OPERATION = defineOperation({

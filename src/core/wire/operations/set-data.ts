@@ -5,7 +5,11 @@ import { bufferCodec, intCodec, defineRecordCodec, ustringCodec, type InferCodec
 import { defineOperation } from '../operation.ts';
 import { StatResponse } from './exists.ts';
 
-export const SetDataRequest = defineRecordCodec('SetDataRequest', { path: ustringCodec, data: bufferCodec, version: intCodec });
+export const SetDataRequest = defineRecordCodec('SetDataRequest', {
+  path: ustringCodec,
+  data: bufferCodec,
+  version: intCodec,
+});
 export type SetDataRequest = InferCodecValue<typeof SetDataRequest>;
 
 export const SET_DATA_OPERATION = defineOperation({

@@ -1,6 +1,13 @@
 /** The operations that add, check and remove watches, and that register them again after a reconnect. */
 
-import { intCodec, longCodec, defineRecordCodec, ustringCodec, defineVectorCodec, type InferCodecValue } from '../jute/codec.ts';
+import {
+  intCodec,
+  longCodec,
+  defineRecordCodec,
+  ustringCodec,
+  defineVectorCodec,
+  type InferCodecValue,
+} from '../jute/codec.ts';
 import { defineOperation } from '../operation.ts';
 import { ErrorResponse } from '../records/headers.ts';
 

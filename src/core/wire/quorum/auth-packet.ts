@@ -81,5 +81,9 @@ export class QuorumAuthPacketReader {
 }
 
 function isStatus(status: number): status is QuorumAuthStatus {
-  return status === QUORUM_AUTH_STATUS.inProgress || status === QUORUM_AUTH_STATUS.success || status === QUORUM_AUTH_STATUS.error;
+  return (
+    status === QUORUM_AUTH_STATUS.inProgress ||
+    status === QUORUM_AUTH_STATUS.success ||
+    status === QUORUM_AUTH_STATUS.error
+  );
 }

@@ -4,8 +4,8 @@
  */
 
 import { EMPTY_BYTES, concatBytes } from '../../base/bytes.ts';
-import { decodeUtf8, encodeUtf8 } from '../../base/text.ts';
-import { splitAddress, type HostPort } from '../../model/server-names.ts';
+import { decodeUtf8, encodeUtf8 } from '../../base/utf8.ts';
+import { splitAddress, type HostPort } from '../../model/server-address.ts';
 import { JuteReader } from '../jute/jute-reader.ts';
 import { JuteWriter } from '../jute/jute-writer.ts';
 import { QuorumWireError, TLS_RECORD_START, createUnexpectedTlsError } from './quorum-wire-error.ts';

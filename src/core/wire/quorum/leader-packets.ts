@@ -4,7 +4,7 @@
  */
 
 import { EMPTY_BYTES } from '../../base/bytes.ts';
-import { decodeUtf8, encodeUtf8 } from '../../base/text.ts';
+import { decodeUtf8, encodeUtf8 } from '../../base/utf8.ts';
 import { getZxidEpoch, makeZxid } from '../../model/zxid.ts';
 import { JuteWriter } from '../jute/jute-writer.ts';
 import { LEARNER_PROTOCOL_VERSION, QUORUM_PACKET_TYPE } from './packet-types.ts';

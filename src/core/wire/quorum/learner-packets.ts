@@ -96,7 +96,11 @@ export function readLearnerPacket(packet: QuorumPacket): LearnerPacket | null {
     case QUORUM_PACKET_TYPE.observerInfo:
       return readInfo(packet);
     case QUORUM_PACKET_TYPE.ackEpoch:
-      return { kind: 'ackEpoch', lastZxid: packet.zxid, currentEpoch: createPacketDataReader(packet, 'ACKEPOCH', 4).int() };
+      return {
+        kind: 'ackEpoch',
+        lastZxid: packet.zxid,
+        currentEpoch: createPacketDataReader(packet, 'ACKEPOCH', 4).int(),
+      };
     case QUORUM_PACKET_TYPE.ack:
       return { kind: 'ack', zxid: packet.zxid };
     case QUORUM_PACKET_TYPE.ping:

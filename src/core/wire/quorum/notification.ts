@@ -3,7 +3,7 @@
  * historical formats, which are distinguished by length.
  */
 
-import { decodeUtf8, encodeUtf8 } from '../../base/text.ts';
+import { decodeUtf8, encodeUtf8 } from '../../base/utf8.ts';
 import { getZxidEpoch } from '../../model/zxid.ts';
 import { JuteReader } from '../jute/jute-reader.ts';
 import { JuteWriter } from '../jute/jute-writer.ts';
@@ -113,5 +113,8 @@ export function decodeElectionNotification(bytes: Uint8Array): ElectionNotificat
 
 function assertLength(actualBytes: number, bytes: number): void {
   if (actualBytes >= bytes) return;
-  throw new QuorumWireError('NotificationTruncated', `a notification of ${actualBytes} bytes, where ${bytes} are needed`);
+  throw new QuorumWireError(
+    'NotificationTruncated',
+    `a notification of ${actualBytes} bytes, where ${bytes} are needed`,
+  );
 }

@@ -4,9 +4,16 @@
  */
 
 import { EMPTY_BYTES, concatBytes } from '../../base/bytes.ts';
-import { decodeUtf8 } from '../../base/text.ts';
+import { decodeUtf8 } from '../../base/utf8.ts';
 import type { Id } from '../../model/acl.ts';
-import { bufferCodec, intCodec, longCodec, defineNullableVectorCodec, defineRecordCodec, type JuteCodec } from '../jute/codec.ts';
+import {
+  bufferCodec,
+  intCodec,
+  longCodec,
+  defineNullableVectorCodec,
+  defineRecordCodec,
+  type JuteCodec,
+} from '../jute/codec.ts';
 import { encodeJute } from '../jute/encode.ts';
 import { JuteWriter } from '../jute/jute-writer.ts';
 import { IdRecord } from '../records/shared.ts';
@@ -89,7 +96,8 @@ export class QuorumPacketDecoder {
     while (this.#bufferedBytes > 0) {
       if (this.#sink === null && this.#bufferedBytes < this.#requiredBytes) return;
       const bytes = this.#parts.length === 1 ? (this.#parts[0] as Uint8Array) : concatBytes(this.#parts);
-      const rest: Uint8Array = this.#sink === null ? this.#decodePackets(bytes, onPacket) : this.#feed(this.#sink, bytes);
+      const rest: Uint8Array =
+        this.#sink === null ? this.#decodePackets(bytes, onPacket) : this.#feed(this.#sink, bytes);
       this.#parts = rest.length === 0 ? [] : [rest];
       this.#bufferedBytes = rest.length;
     }

@@ -1,6 +1,14 @@
 /** The headers of requests and replies, and other small protocol records. */
 
-import { boolCodec, bufferCodec, intCodec, longCodec, defineRecordCodec, ustringCodec, type InferCodecValue } from '../jute/codec.ts';
+import {
+  boolCodec,
+  bufferCodec,
+  intCodec,
+  longCodec,
+  defineRecordCodec,
+  ustringCodec,
+  type InferCodecValue,
+} from '../jute/codec.ts';
 
 export const RequestHeader = defineRecordCodec('RequestHeader', { xid: intCodec, type: intCodec });
 export type RequestHeader = InferCodecValue<typeof RequestHeader>;

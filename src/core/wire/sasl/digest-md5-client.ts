@@ -4,7 +4,7 @@
  */
 
 import type { Random } from '../../base/random.ts';
-import { encodeUtf8 } from '../../base/text.ts';
+import { encodeUtf8 } from '../../base/utf8.ts';
 import type { MessageDigests } from '../../base/message-digests.ts';
 import {
   computeDigestMd5Proof,
@@ -51,7 +51,8 @@ export class DigestMd5ClientExchange {
     if (this.#login !== null) return this.#verifyServerProof(this.#login, directives);
     const nonce = directives.get('nonce') ?? '';
     if (nonce === '') return refused('there is no nonce in the challenge');
-    if ((directives.get('algorithm') ?? '').toLowerCase() !== 'md5-sess') return refused('the algorithm is not md5-sess');
+    if ((directives.get('algorithm') ?? '').toLowerCase() !== 'md5-sess')
+      return refused('the algorithm is not md5-sess');
     const qop = directives.get('qop') ?? 'auth';
     if (!qop.split(',').some((option) => option.trim().toLowerCase() === 'auth'))
       return refused('the server does not offer qop=auth');

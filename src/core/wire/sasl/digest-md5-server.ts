@@ -4,9 +4,16 @@
  */
 
 import type { Random } from '../../base/random.ts';
-import { decodeUtf8, encodeUtf8 } from '../../base/text.ts';
+import { decodeUtf8, encodeUtf8 } from '../../base/utf8.ts';
 import type { MessageDigests } from '../../base/message-digests.ts';
-import { CLIENT_SASL_SERVICE, computeDigestMd5Proof, computeDigestMd5Secret, bytesToLatin1, generateNonce, type DigestMd5Service } from './digest-proof.ts';
+import {
+  CLIENT_SASL_SERVICE,
+  computeDigestMd5Proof,
+  computeDigestMd5Secret,
+  bytesToLatin1,
+  generateNonce,
+  type DigestMd5Service,
+} from './digest-proof.ts';
 import { parseDigestDirectives } from './directives.ts';
 
 export type DigestMd5ServerStep =
@@ -96,7 +103,11 @@ export class DigestMd5ServerExchange {
     if ((directives.get('digest-uri') ?? '').toLowerCase() !== this.#service.uri)
       return 'the digest-uri is not that of this service';
     const { forOneself } = this.#service;
-    if (forOneself && directives.has('authzid') && decodeCharset(directives.get('authzid') ?? '', directives.has('charset')) !== user)
+    if (
+      forOneself &&
+      directives.has('authzid') &&
+      decodeCharset(directives.get('authzid') ?? '', directives.has('charset')) !== user
+    )
       return 'it would act for somebody else';
     return this.#options.users.has(user) ? null : 'there is no such user';
   }

@@ -3,7 +3,7 @@
 import { concatBytes, toHex } from '../../base/bytes.ts';
 import { InvariantError } from '../../base/invariant.ts';
 import type { Random } from '../../base/random.ts';
-import { encodeUtf8 } from '../../base/text.ts';
+import { encodeUtf8 } from '../../base/utf8.ts';
 import type { MessageDigests } from '../../base/message-digests.ts';
 
 /** The service that a client logs in to. */
@@ -16,7 +16,11 @@ export interface DigestMd5Service {
 }
 
 /** The service of the client port (SaslServerPrincipal, ZooKeeperSaslServer). */
-export const CLIENT_SASL_SERVICE: DigestMd5Service = { realm: 'zk-sasl-md5', uri: 'zookeeper/zk-sasl-md5', forOneself: false };
+export const CLIENT_SASL_SERVICE: DigestMd5Service = {
+  realm: 'zk-sasl-md5',
+  uri: 'zookeeper/zk-sasl-md5',
+  forOneself: false,
+};
 /** The service of the ports between ensemble members (QuorumAuth). */
 export const QUORUM_SASL_SERVICE: DigestMd5Service = {
   realm: 'zk-quorum-sasl-md5',

@@ -8,7 +8,7 @@ import type { ConnectionsService } from '../../../app/service/connections/connec
 import type { HandlersOf } from '../../../app/service/context.ts';
 import type { UndoJournal } from '../../../app/service/history/journal.ts';
 import type { PlatformPorts } from '../../../app/service/ports.ts';
-import type { NodeSourceRegistry } from '../../../app/service/sources/sources.ts';
+import type { NodeSourceRegistry } from '../../../app/service/sources/source-registry.ts';
 import { writeAcls } from './write-acls.ts';
 import { writeValues } from './write-values.ts';
 

@@ -1,6 +1,6 @@
 import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
 import { manyCommands } from '../contract.ts';
-import { createBulkEditHandlers } from './many-handlers.ts';
+import { createBulkEditHandlers } from './bulk-edit-handlers.ts';
 
 export function createBulkEditFeature(): BackendFeature {
   return defineFeature({

@@ -6,21 +6,21 @@ import type { CommandParams, CommandResult } from '../../../app/contract/contrac
 import { resolveAuthEntries } from '../../../core/model/acl-change.ts';
 import type { SessionIdentities } from '../../../core/model/acl-rights.ts';
 import { hasMaskedDigest, type Acl } from '../../../core/model/acl.ts';
-import { consoleCommandFormatters } from '../../../core/model/as-command.ts';
+import { consoleCommandFormatters } from '../../../core/model/console-equivalent.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { isKeeperError, KeeperError, UsageError } from '../../../core/model/errors.ts';
-import { findCommonAncestor } from '../../../core/model/zpath.ts';
+import { findCommonAncestor } from '../../../core/model/znode-path.ts';
 import { throwIfCancelled } from '../../../core/tasks/cancel.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
-import { hashAcl } from '../../../core/transfer/prints.ts';
+import { hashAcl } from '../../../core/transfer/hashes.ts';
 import { getSessionIdentities, type IdentityDeps } from '../../../app/service/acl/identities.ts';
 import { setAclOnce } from '../../../app/service/acl/set-acl-once.ts';
 import type { OpenConnection } from '../../../app/service/connections/open-connection.ts';
 import { toFailure } from '../../../app/service/failure.ts';
-import { readBeforeImage } from '../../../app/service/history/image-of.ts';
+import { readBeforeImage } from '../../../app/service/history/read-before-image.ts';
 import type { UndoJournal, OpenJournalOperation } from '../../../app/service/history/journal.ts';
-import { mayWriteHaveApplied } from '../../../app/service/history/keep.ts';
+import { mayWriteHaveApplied } from '../../../app/service/history/write-recorder.ts';
 
 const MAX_CONCURRENCY = 16;
 /** The number of znodes that are journaled together, with their data. */

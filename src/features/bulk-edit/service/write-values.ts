@@ -8,21 +8,21 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ReplyInfo } from '../../../core/client/api.ts';
 import { Op } from '../../../core/client/op.ts';
 import type { BulkValueChange, BulkWriteOutcome } from '../contract.ts';
-import { consoleCommandFormatters } from '../../../core/model/as-command.ts';
+import { consoleCommandFormatters } from '../../../core/model/console-equivalent.ts';
 import { ConnectionLostError, ZooError, isKeeperError } from '../../../core/model/errors.ts';
-import { determineWriteOutcome } from '../../../core/model/write-verdict.ts';
-import { findCommonAncestor } from '../../../core/model/zpath.ts';
+import { determineWriteOutcome } from '../../../core/model/write-outcome.ts';
+import { findCommonAncestor } from '../../../core/model/znode-path.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import type { BeforeImage } from '../../../core/transfer/api.ts';
 import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
-import { hashNodeData } from '../../../core/transfer/prints.ts';
+import { hashNodeData } from '../../../core/transfer/hashes.ts';
 import type { OpenConnection } from '../../../app/service/connections/open-connection.ts';
 import { toFailure } from '../../../app/service/failure.ts';
-import { mayWriteHaveApplied } from '../../../app/service/history/keep.ts';
+import { mayWriteHaveApplied } from '../../../app/service/history/write-recorder.ts';
 import type { UndoJournal, OpenJournalOperation } from '../../../app/service/history/journal.ts';
 import { readAfterLostReply } from '../../../app/service/nodes/after-lost-reply.ts';
 import { readNodeValue } from '../../../app/service/nodes/read-write.ts';
-import { readFullNode } from '../../../app/service/nodes/whole-node.ts';
+import { readFullNode } from '../../../app/service/nodes/full-node.ts';
 
 export interface WriteValuesDeps {
   readonly connection: OpenConnection;
@@ -67,7 +67,8 @@ export async function writeValues(
     },
   );
   const changed = changes.filter((change, index) => !matchesPreview(change, images[index] ?? null));
-  if (changed.length > 0) return { written: 0, path: commonAncestor, changed: await readCurrentValues(connection, changed, signal) };
+  if (changed.length > 0)
+    return { written: 0, path: commonAncestor, changed: await readCurrentValues(connection, changed, signal) };
 
   const { profile } = connection;
   const below = changes.every(({ path }) => path !== commonAncestor) ? { below: true as const } : {};
@@ -93,7 +94,9 @@ export async function writeValues(
         return {
           written: run.written,
           path: commonAncestor,
-          changed: currentValues.filter(({ current }, index) => !matchesPreview(batch[index]?.change as BulkValueChange, current)),
+          changed: currentValues.filter(
+            ({ current }, index) => !matchesPreview(batch[index]?.change as BulkValueChange, current),
+          ),
         };
       }
     }
@@ -207,7 +210,10 @@ function readCurrentValues(
 }
 
 /** Splits the changes into batches that each fit in one transaction. */
-function* splitIntoTransactions(all: readonly PreparedChange[], maxBytes: number): Generator<readonly PreparedChange[]> {
+function* splitIntoTransactions(
+  all: readonly PreparedChange[],
+  maxBytes: number,
+): Generator<readonly PreparedChange[]> {
   let batch: PreparedChange[] = [];
   let bytes = 0;
   for (const prepared of all) {

@@ -4,10 +4,15 @@
  * if their ACLs differ.
  */
 import { computed, ref, shallowRef, watch } from 'vue';
-import { toCanonicalAclKey, assessAclChange, resolveAuthEntries, risksLockout } from '../../../core/model/acl-change.ts';
+import {
+  toCanonicalAclKey,
+  assessAclChange,
+  resolveAuthEntries,
+  risksLockout,
+} from '../../../core/model/acl-change.ts';
 import { getEffectivePermissions } from '../../../core/model/acl-rights.ts';
 import { hasMaskedDigest, type Acl } from '../../../core/model/acl.ts';
-import { EMPTY_ROW_SELECTION, type RowSelection } from '../../../app/view/base/chosen-rows.ts';
+import { EMPTY_ROW_SELECTION, type RowSelection } from '../../../app/view/base/row-selection.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useSessionIdentities } from '../../../app/view/stores/acl-identities.ts';
 import type { AssessedAclChange } from '../../../app/view/stores/acl-preview.ts';
@@ -17,8 +22,8 @@ import Checkbox from '../../../app/view/components/base/Checkbox.vue';
 import AclEntryButtons from '../../../app/view/components/node/AclEntryButtons.vue';
 import AclTable from '../../../app/view/components/node/AclTable.vue';
 import AclWarnings from '../../../app/view/components/node/AclWarnings.vue';
-import NoticeBar from '../../../app/view/components/node/NoteBar.vue';
-import BulkEditDialog from './ManyDialog.vue';
+import NoticeBar from '../../../app/view/components/node/NoticeBar.vue';
+import BulkEditDialog from './BulkEditDialog.vue';
 import { previewAclChange, type NodeChangePreview, type SkippedNodePreview } from './preview-rows.ts';
 
 const { connectionId, paths } = defineProps<{ connectionId: string; paths: readonly string[] }>();
@@ -32,8 +37,11 @@ const lockoutAccepted = ref<boolean>(false);
 
 const readableNodes = computed(() => state.nodes.filter((node) => node.kind === 'acl'));
 const maskedPaths = computed(() => {
-  const isAdmin = (current: readonly Acl[]): boolean => !!session.value && !!getEffectivePermissions(current, session.value).admin;
-  return new Set(readableNodes.value.filter((node) => hasMaskedDigest(node.acl) && !isAdmin(node.acl)).map(({ path }) => path));
+  const isAdmin = (current: readonly Acl[]): boolean =>
+    !!session.value && !!getEffectivePermissions(current, session.value).admin;
+  return new Set(
+    readableNodes.value.filter((node) => hasMaskedDigest(node.acl) && !isAdmin(node.acl)).map(({ path }) => path),
+  );
 });
 const editableNodes = computed(() => readableNodes.value.filter(({ path }) => !maskedPaths.value.has(path)));
 const aclsDiffer = computed(() => new Set(editableNodes.value.map((node) => toCanonicalAclKey(node.acl))).size > 1);
@@ -57,7 +65,9 @@ const rows = computed(() =>
     if (node.kind !== 'acl') return previewAclChange(node, []);
     if (maskedPaths.value.has(path)) return { path, stays: 'denied' };
     if (resolvedAcl.value === null) return { path, stays: null };
-    return toCanonicalAclKey(node.acl) === toCanonicalAclKey(resolvedAcl.value) ? { path, stays: 'same' } : previewAclChange(node, resolvedAcl.value);
+    return toCanonicalAclKey(node.acl) === toCanonicalAclKey(resolvedAcl.value)
+      ? { path, stays: 'same' }
+      : previewAclChange(node, resolvedAcl.value);
   }),
 );
 const changes = computed<AssessedAclChange[]>(() => {

@@ -5,8 +5,8 @@
  * connection, the user must type the connection name.
  */
 import { computed, ref, watch } from 'vue';
-import { matchesTypedConfirmation, escapeForDisplay } from '../../../core/model/visible-text.ts';
-import { EMPTY_ROW_SELECTION, toggleRowSelection, type RowSelection } from '../../../app/view/base/chosen-rows.ts';
+import { matchesTypedConfirmation, escapeForDisplay } from '../../../core/model/display-escape.ts';
+import { EMPTY_ROW_SELECTION, toggleRowSelection, type RowSelection } from '../../../app/view/base/row-selection.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { MAX_BULK_EDIT_NODES, type BulkEditState, type BulkWriteResult } from './store.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
@@ -19,7 +19,7 @@ import { useUndoToastAction } from '../../../app/view/components/history/use-und
 import { useNodeAccess } from '../../../app/view/components/node/use-node-access.ts';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 import { isNodeChangePreview, type NodeChangePreview, type SkippedNodePreview } from './preview-rows.ts';
-import BulkEditPreview from './PreviewList.vue';
+import BulkEditPreview from './BulkEditPreview.vue';
 
 const {
   connectionId,
@@ -52,7 +52,8 @@ const typedName = ref<string>('');
 
 const sortedNodes = computed(() => {
   const flaggedPaths = new Set([...state.late, ...state.uncertain, ...state.refused.map(({ path }) => path)]);
-  const rank = (node: Node | SkippedNodePreview): number => (flaggedPaths.has(node.path) ? 0 : isNodeChangePreview(node) ? 1 : 2);
+  const rank = (node: Node | SkippedNodePreview): number =>
+    flaggedPaths.has(node.path) ? 0 : isNodeChangePreview(node) ? 1 : 2;
   return nodes.toSorted((a, b) => rank(a) - rank(b));
 });
 const includedNodes = computed(() =>
@@ -79,7 +80,12 @@ const canApply = computed(
 async function apply(): Promise<void> {
   const outcome = await write(includedNodes.value);
   if (outcome !== null && outcome.written > 0)
-    toasts.show(count('bulkEdit.done', outcome.written), 'success', undoAction(connectionId, outcome.path), connectionId);
+    toasts.show(
+      count('bulkEdit.done', outcome.written),
+      'success',
+      undoAction(connectionId, outcome.path),
+      connectionId,
+    );
   if (outcome?.whole === true) emit('close');
 }
 </script>
@@ -131,7 +137,9 @@ async function apply(): Promise<void> {
       <div class="sum">
         <p role="status">
           {{
-            state.busy === 'reading' ? t('common.loading') : count('bulkEdit.sum', nodes.length, { taken: includedNodes.length })
+            state.busy === 'reading'
+              ? t('common.loading')
+              : count('bulkEdit.sum', nodes.length, { taken: includedNodes.length })
           }}
         </p>
         <Checkbox v-if="of === 'values'" v-model="showSecrets" :label="t('value.secrets.show')" />
@@ -149,7 +157,9 @@ async function apply(): Promise<void> {
         v-if="access.production"
         v-model="typedName"
         mono
-        :label="t('common.typeName', { name: escapeForDisplay(access.connectionName), connection: access.connectionName })"
+        :label="
+          t('common.typeName', { name: escapeForDisplay(access.connectionName), connection: access.connectionName })
+        "
         @keydown.enter="canApply && apply()"
       />
     </template>

@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** Lists the diffs of a bulk edit. Each znode has a checkbox to exclude it, and each skipped znode shows the reason. */
 import { computed, ref } from 'vue';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import VirtualList from '../../../app/view/components/base/RowList.vue';
-import RowCheckbox from '../../../app/view/components/patterns/ChoiceBox.vue';
-import { formatSnippetForDisplay } from '../../../app/view/components/patterns/marked-text.ts';
-import HighlightedText from '../../../app/view/components/patterns/MarkedText.vue';
+import VirtualList from '../../../app/view/components/base/VirtualList.vue';
+import RowCheckbox from '../../../app/view/components/patterns/RowCheckbox.vue';
+import { formatSnippetForDisplay } from '../../../app/view/components/patterns/highlighted-snippet.ts';
+import HighlightedText from '../../../app/view/components/patterns/HighlightedText.vue';
 import { isNodeChangePreview, type NodeChangePreview, type SkippedNodePreview } from './preview-rows.ts';
 
 const ROW_HEIGHT_PX = 24;
@@ -68,7 +68,9 @@ function toggle(at: number): void {
   >
     <span v-if="item.line === 0" class="line node">
       <RowCheckbox :class="{ unseen: !isNodeChangePreview(item.node) }" :state="isIncluded(item) ? 'all' : 'none'" />
-      <span class="path mono truncate" :title="escapeForDisplay(item.node.path)">{{ escapeForDisplay(item.node.path) }}</span>
+      <span class="path mono truncate" :title="escapeForDisplay(item.node.path)">{{
+        escapeForDisplay(item.node.path)
+      }}</span>
       <span v-if="late.includes(item.node.path)" class="late">{{ t('bulkEdit.readAgain') }}</span>
       <span v-if="isNodeChangePreview(item.node)" class="why">{{ isIncluded(item) ? '' : t('bulkEdit.leftOut') }}</span>
       <span v-else-if="item.node.stays" class="why">{{ t(`bulkEdit.stays.${item.node.stays}`) }}</span>

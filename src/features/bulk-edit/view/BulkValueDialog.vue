@@ -2,16 +2,21 @@
 /** Applies one edit to the values of many znodes: replaces text, sets a property or sets a JSON field. */
 import { computed, reactive, ref, watch } from 'vue';
 import { VALUE_LAYER_CODECS } from '../../../core/values/layers.ts';
-import { createTextReplaceEdit, createRegexReplaceEdit, createSetJsonFieldEdit, createSetPropertyEdit } from '../../../app/view/editor/value/value-edits.ts';
+import {
+  createTextReplaceEdit,
+  createRegexReplaceEdit,
+  createSetJsonFieldEdit,
+  createSetPropertyEdit,
+} from '../../../app/view/editor/value/value-edits.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import type { ValueSearchTerm } from '../../../app/view/stores/dialogs.ts';
 import { useBulkEdit } from './store.ts';
 import Checkbox from '../../../app/view/components/base/Checkbox.vue';
-import SegmentedSwitch from '../../../app/view/components/base/Switch.vue';
+import SegmentedSwitch from '../../../app/view/components/base/SegmentedSwitch.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
 import { useNodeAccess } from '../../../app/view/components/node/use-node-access.ts';
-import BulkEditDialog from './ManyDialog.vue';
-import NoticeBar from '../../../app/view/components/node/NoteBar.vue';
+import BulkEditDialog from './BulkEditDialog.vue';
+import NoticeBar from '../../../app/view/components/node/NoticeBar.vue';
 import { createCachingValueDecoder, previewValueEdit } from './preview-rows.ts';
 
 const EDIT_MODES = ['replace', 'property', 'field'] as const;
@@ -67,7 +72,9 @@ const layers = computed(
     ),
 );
 const nodes = computed(() =>
-  state.nodes.map((node) => previewValueEdit(node, awaitsReplacement.value ? null : edit.value, access.value.dataBytesMax, decode)),
+  state.nodes.map((node) =>
+    previewValueEdit(node, awaitsReplacement.value ? null : edit.value, access.value.dataBytesMax, decode),
+  ),
 );
 /** The znodes that might match, but whose values cannot be edited as text. */
 const uneditableNodes = computed(() =>
@@ -105,7 +112,11 @@ const uneditableNodes = computed(() =>
       />
     </div>
     <p v-if="layers.size > 0" class="layers">{{ t('value.many', { layers: [...layers].join(', ') }) }}</p>
-    <NoticeBar v-if="uneditableNodes.length > 0" tone="warning" :text="count('value.unreached', uneditableNodes.length)" />
+    <NoticeBar
+      v-if="uneditableNodes.length > 0"
+      tone="warning"
+      :text="count('value.unreached', uneditableNodes.length)"
+    />
   </BulkEditDialog>
 </template>
 

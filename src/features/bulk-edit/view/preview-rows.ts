@@ -3,12 +3,17 @@
 import type { BulkEditNode } from '../contract.ts';
 import { equalAcls, formatAcl, type Acl } from '../../../core/model/acl.ts';
 import type { Stat } from '../../../core/model/stat.ts';
-import { MAX_BULK_DECODED_VALUE_BYTES, reencodeValueLayers, decodeValueLayers, type DecodedValue } from '../../../core/values/open-value.ts';
+import {
+  MAX_BULK_DECODED_VALUE_BYTES,
+  reencodeValueLayers,
+  decodeValueLayers,
+  type DecodedValue,
+} from '../../../core/values/decode-value.ts';
 import { nullOnValueError } from '../../../core/values/value-error.ts';
 import { isTextEncodingLayer } from '../../../app/view/editor/value/layered-value.ts';
-import { encodeUtf8Text, decodeUtf8Text } from '../../../app/view/editor/value/text-form.ts';
+import { encodeUtf8Text, decodeUtf8Text } from '../../../app/view/editor/value/utf8-text.ts';
 import { applyTextSplices, type TextSplice, type ValueEditFn } from '../../../app/view/editor/value/value-edits.ts';
-import type { HighlightedSnippet } from '../../../app/view/components/patterns/marked-text.ts';
+import type { HighlightedSnippet } from '../../../app/view/components/patterns/highlighted-snippet.ts';
 
 /** The number of characters shown on each side of a change. It is large enough to include the name of a secret. */
 const MAX_CONTEXT_CHARS = 160;
@@ -45,7 +50,8 @@ export interface SkippedNodePreview {
     | null;
 }
 
-export const isNodeChangePreview = <C extends NodeChangePreview>(node: C | SkippedNodePreview): node is C => 'places' in node;
+export const isNodeChangePreview = <C extends NodeChangePreview>(node: C | SkippedNodePreview): node is C =>
+  'places' in node;
 
 type ValueNode = Extract<BulkEditNode, { kind: 'value' }>;
 
@@ -87,7 +93,8 @@ export function previewValueEdit(
   if (opened.stopped?.fault === 'tooLarge') return { path, stays: 'packed' };
   const decodedPreview = previewContentEdit(node, opened, edit, bytesMax);
   const [outermost] = opened.layers;
-  if (isNodeChangePreview(decodedPreview) || decodedPreview.stays !== 'notThere' || outermost?.name !== 'base64') return decodedPreview;
+  if (isNodeChangePreview(decodedPreview) || decodedPreview.stays !== 'notThere' || outermost?.name !== 'base64')
+    return decodedPreview;
   // A base64 token can also be replaced in its encoded form, but only as a whole. A match on part of the encoded text
   // is meaningless.
   const storedPreview = previewContentEdit(node, { layers: [], bytes: outermost.outer, stopped: null }, edit, bytesMax);
@@ -105,10 +112,13 @@ function createLazyEncoder(
   bytesMax: number,
 ): (() => Uint8Array<ArrayBuffer>) | 'unwritable' | 'tooLarge' {
   const compressionLayers = layers.filter(({ name }) => !isTextEncodingLayer(name));
-  const encoded = nullOnValueError(() => reencodeValueLayers({ layers: layers.slice(compressionLayers.length) }, content));
+  const encoded = nullOnValueError(() =>
+    reencodeValueLayers({ layers: layers.slice(compressionLayers.length) }, content),
+  );
   if (encoded === null) return 'unwritable';
   let data: Uint8Array<ArrayBuffer> | undefined;
-  const stored = (): Uint8Array<ArrayBuffer> => (data ??= new Uint8Array(reencodeValueLayers({ layers: compressionLayers }, encoded)));
+  const stored = (): Uint8Array<ArrayBuffer> =>
+    (data ??= new Uint8Array(reencodeValueLayers({ layers: compressionLayers }, encoded)));
   const worstCaseBytes = compressionLayers.reduceRight((size, { outer }) => 2 * size + outer.length, encoded.length);
   return worstCaseBytes > bytesMax && stored().length > bytesMax ? 'tooLarge' : stored;
 }
@@ -127,10 +137,17 @@ function previewContentEdit(
   if (all === null || typeof all === 'string') return { path, stays: all };
   const splices = all.filter(({ start, end, text: replacement }) => text.slice(start, end) !== replacement);
   if (splices.length === 0) return { path, stays: 'same' };
-  const newLength = splices.reduce((sum, { start, end, text: replacement }) => sum + replacement.length - (end - start), text.length);
+  const newLength = splices.reduce(
+    (sum, { start, end, text: replacement }) => sum + replacement.length - (end - start),
+    text.length,
+  );
   if (newLength > (opened.layers.length === 0 ? bytesMax : MAX_BULK_DECODED_VALUE_BYTES))
     return { path, stays: 'tooLarge' };
-  const stored = createLazyEncoder(opened, encodeUtf8Text(applyTextSplices(text, splices), bom), bytesMax - 3 * path.length);
+  const stored = createLazyEncoder(
+    opened,
+    encodeUtf8Text(applyTextSplices(text, splices), bom),
+    bytesMax - 3 * path.length,
+  );
   if (typeof stored === 'string') return { path, stays: stored };
   return {
     path,
@@ -147,7 +164,10 @@ function previewContentEdit(
       };
       const truncate = (match: string): string =>
         match.length > 4 * MAX_CONTEXT_CHARS ? `${match.slice(0, 4 * MAX_CONTEXT_CHARS)}…` : match;
-      return { goes: { ...context, match: truncate(text.slice(start, end)) }, comes: { ...context, match: truncate(replacement) } };
+      return {
+        goes: { ...context, match: truncate(text.slice(start, end)) },
+        comes: { ...context, match: truncate(replacement) },
+      };
     },
   };
 }
@@ -164,5 +184,10 @@ export function previewAclChange(node: BulkEditNode, acl: readonly Acl[]): NodeC
   });
   const old = node.acl.map(formatAcl);
   const next = acl.map(formatAcl);
-  return { path, stat: node.stat, places: 1, getDiff: () => ({ goes: markDifferences(old, next), comes: markDifferences(next, old) }) };
+  return {
+    path,
+    stat: node.stat,
+    places: 1,
+    getDiff: () => ({ goes: markDifferences(old, next), comes: markDifferences(next, old) }),
+  };
 }

@@ -3,7 +3,7 @@
 import { KeyRound, Replace } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
 import { withProps } from '../../../app/view/base/bound-component.ts';
-import { selectionActions } from '../../../app/view/components/node/use-many-commands.ts';
+import { selectionActions } from '../../../app/view/components/node/use-bulk-node-commands.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { registerDialog, useDialogsStore } from '../../../app/view/stores/dialogs.ts';
 import './messages.ts';
@@ -18,8 +18,8 @@ declare module '../../../app/view/stores/dialogs.ts' {
   }
 }
 
-const ValuesDialog = defineAsyncComponent(() => import('./ValuesDialog.vue'));
-const AclsDialog = defineAsyncComponent(() => import('./AclsDialog.vue'));
+const ValuesDialog = defineAsyncComponent(() => import('./BulkValueDialog.vue'));
+const AclsDialog = defineAsyncComponent(() => import('./BulkAclDialog.vue'));
 
 registerDialog('changeValues', ({ connectionId, paths, found }) =>
   withProps(ValuesDialog, { connectionId, paths, sought: found?.sought }),

@@ -8,7 +8,7 @@ import { MAX_BULK_EDIT_NODES, type BulkEditNode, type BulkValueChange, type Bulk
 import type { Failure } from '../../../app/contract/shapes.ts';
 import type { Acl } from '../../../core/model/acl.ts';
 import type { Stat } from '../../../core/model/stat.ts';
-import { findCommonAncestor } from '../../../core/model/zpath.ts';
+import { findCommonAncestor } from '../../../core/model/znode-path.ts';
 import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
 import { UnconfirmedWrites, type UnconfirmedWriteResults } from './unconfirmed-writes.ts';
 
@@ -91,7 +91,10 @@ async function writeValues(context: WriteContext, nodes: readonly NewValue[]): P
 }
 
 /** If the call fails, for example because the link to the backend broke, any of the changes may have been written. */
-async function sendValues({ connectionId, signal }: WriteContext, changes: BulkValueChange[]): Promise<BulkWriteOutcome> {
+async function sendValues(
+  { connectionId, signal }: WriteContext,
+  changes: BulkValueChange[],
+): Promise<BulkWriteOutcome> {
   try {
     return await getBackend().call('bulkEdit.writeValues', { connectionId, changes }, { signal });
   } catch (thrown) {
@@ -102,7 +105,12 @@ async function sendValues({ connectionId, signal }: WriteContext, changes: BulkV
   }
 }
 
-async function reloadValues({ connectionId, state, unconfirmed, signal }: WriteContext): Promise<UnconfirmedWriteResults> {
+async function reloadValues({
+  connectionId,
+  state,
+  unconfirmed,
+  signal,
+}: WriteContext): Promise<UnconfirmedWriteResults> {
   const paths = state.nodes.map(({ path }) => path);
   const { nodes } = await getBackend().call('bulkEdit.read', { connectionId, paths, part: 'value' }, { signal });
   const resolved = unconfirmed.resolve(nodes);
@@ -140,7 +148,10 @@ export function useBulkEdit(connectionId: string, paths: readonly string[], part
     }
   }
   const read = async (pathsToRead: readonly string[]): Promise<void> =>
-    void Object.assign(state, await getBackend().call('bulkEdit.read', { connectionId, paths: [...pathsToRead], part }, options));
+    void Object.assign(
+      state,
+      await getBackend().call('bulkEdit.read', { connectionId, paths: [...pathsToRead], part }, options),
+    );
   if (paths.length <= MAX_BULK_EDIT_NODES) void runWhileBusy('reading', () => read(paths));
 
   return {

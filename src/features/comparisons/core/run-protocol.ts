@@ -8,7 +8,7 @@ import { paxosProtocol } from './protocols/paxos.ts';
 import { threePhaseCommitProtocol } from './protocols/three-phase-commit.ts';
 import { twoPhaseCommitProtocol } from './protocols/two-phase-commit.ts';
 import { zabProtocol } from './protocols/zab.ts';
-import { runSimulation, type SimulationResult } from './three-machines.ts';
+import { runSimulation, type SimulationResult } from './simulation.ts';
 
 const RUNS: Readonly<Record<CommitProtocolName, (fault: ProtocolLeaderFault, moment: number) => SimulationResult>> = {
   twoPhase: (fault, moment) => runSimulation(twoPhaseCommitProtocol, fault, moment),
@@ -28,7 +28,11 @@ function verdictOf({ finally: decisions, blocked }: SimulationResult): ProtocolS
  * @param requestedMoment The number of leader actions before the fault. Null selects the latest moment with the worst
  *   outcome.
  */
-export function simulateProtocolUnderFault(protocol: CommitProtocolName, fault: ProtocolLeaderFault, requestedMoment: number | null): ProtocolSimulationResult {
+export function simulateProtocolUnderFault(
+  protocol: CommitProtocolName,
+  fault: ProtocolLeaderFault,
+  requestedMoment: number | null,
+): ProtocolSimulationResult {
   const { acts: moments } = RUNS[protocol]('none', 0);
   const runs = Array.from({ length: moments }, (_, at) => RUNS[protocol](fault, at + 1));
   const ranks = runs.map((run) => WORST_FIRST.indexOf(verdictOf(run)));

@@ -51,7 +51,9 @@ export interface SimulatedMachine<Message> {
 }
 
 export type SimulatedProtocol<Message> = (world: MachineEnvironment<Message>) => SimulatedMachine<Message>;
-export type SimulationResult = Pick<ProtocolSimulationResult, 'steps' | 'meanwhile' | 'finally' | 'blocked'> & { readonly acts: number };
+export type SimulationResult = Pick<ProtocolSimulationResult, 'steps' | 'meanwhile' | 'finally' | 'blocked'> & {
+  readonly acts: number;
+};
 
 /** Thrown to abort a machine in the middle of an action. */
 class Killed extends Error {}

@@ -29,7 +29,17 @@ const runProgram = (folder: string, program: string, ...args: readonly string[])
 
 async function openSqlite(folder: string): Promise<LockStore> {
   const sql = (text: string): Promise<string> =>
-    runProgram(folder, 'sqlite3', '-init', devNull, '-batch', '-cmd', `.timeout ${COMMAND_TIMEOUT_MS}`, 'locks.db', text);
+    runProgram(
+      folder,
+      'sqlite3',
+      '-init',
+      devNull,
+      '-batch',
+      '-cmd',
+      `.timeout ${COMMAND_TIMEOUT_MS}`,
+      'locks.db',
+      text,
+    );
   const version = await sql('CREATE TABLE locks (name TEXT PRIMARY KEY, owner TEXT); SELECT sqlite_version()');
   const quoteSqlString = (text: string): string => `'${text.replaceAll("'", "''")}'`;
   return {

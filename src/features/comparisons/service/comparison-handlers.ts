@@ -5,7 +5,7 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { LockComparisonResult } from '../contract.ts';
 import type { CommandParams } from '../../../app/contract/contract.ts';
 import { ConnectionLostError, UsageError, ZooError } from '../../../core/model/errors.ts';
-import { joinPath } from '../../../core/model/zpath.ts';
+import { joinPath } from '../../../core/model/znode-path.ts';
 import { simulateProtocolUnderFault } from '../core/run-protocol.ts';
 import { withTimeout } from '../../../core/tasks/cancel.ts';
 import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';

@@ -6,13 +6,13 @@
 import type { Clock } from '../../../core/base/clock.ts';
 import type { Random } from '../../../core/base/random.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import { encodeUtf8 } from '../../../core/base/text.ts';
+import { encodeUtf8 } from '../../../core/base/utf8.ts';
 import type { ClientOptions, ZooKeeper } from '../../../core/client/api.ts';
 import type { LockHolderFault, LockBackend, LockComparisonResult, LockTrialResult } from '../contract.ts';
 import type { Acl } from '../../../core/model/acl.ts';
 import { SessionExpiredError } from '../../../core/model/errors.ts';
 import { acquireLock } from '../../../core/recipes/client/lock.ts';
-import type { Lock } from '../../../core/recipes/client/place.ts';
+import type { Lock } from '../../../core/recipes/client/lock-contender.ts';
 import { cancellableSleep, createCancelSource } from '../../../core/tasks/cancel.ts';
 import type { LockStore, LockStoreKind } from './lock-store.ts';
 
@@ -108,7 +108,11 @@ async function raceInZooKeeper(
  *
  * @throws CancelledError, or KeeperError if the servers reject a request.
  */
-export async function runLockRace(parts: LockRaceDeps, fate: LockHolderFault, signal: CancelSignal): Promise<LockComparisonResult> {
+export async function runLockRace(
+  parts: LockRaceDeps,
+  fate: LockHolderFault,
+  signal: CancelSignal,
+): Promise<LockComparisonResult> {
   const { clock, random, openSession, stores, path, acl, onProgress } = parts;
   const [holder, waiter] = await Promise.all([openSession(), openSession()]);
   const [held] = await Promise.all([
@@ -147,7 +151,8 @@ export async function runLockRace(parts: LockRaceDeps, fate: LockHolderFault, si
     trials: race.trials.map((trial) => ({ ...trial })),
   });
   async function reportProgress(): Promise<void> {
-    for (; context.elapsedMs() < race.totalMs; await cancellableSleep(clock, POLL_INTERVAL_MS, raceEnd.signal)) onProgress(takeSnapshot());
+    for (; context.elapsedMs() < race.totalMs; await cancellableSleep(clock, POLL_INTERVAL_MS, raceEnd.signal))
+      onProgress(takeSnapshot());
   }
   try {
     const reporting = reportProgress();

@@ -2,7 +2,7 @@
 /** Compares ZooKeeper with related systems, either by consensus protocol or by lock implementation. */
 import { computed, ref } from 'vue';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import SegmentedSwitch from '../../../app/view/components/base/Switch.vue';
+import SegmentedSwitch from '../../../app/view/components/base/SegmentedSwitch.vue';
 import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
 import LockComparison from './LockComparison.vue';
 import ProtocolComparison from './ProtocolComparison.vue';
@@ -16,7 +16,9 @@ const subjects = computed(() => SUBJECTS.map((value) => ({ value, label: t(`comp
 
 <template>
   <ViewPage :label="t('comparisons.view.comparisons.name')" :title="t(`comparisons.${subject}.title`)">
-    <template #tools><SegmentedSwitch v-model="subject" :label="t('comparisons.subject')" :options="subjects" /></template>
+    <template #tools
+      ><SegmentedSwitch v-model="subject" :label="t('comparisons.subject')" :options="subjects"
+    /></template>
     <template #about
       ><span>{{ t(`comparisons.${subject}.about`) }}</span></template
     >

@@ -11,7 +11,7 @@ import { useLockComparison } from './store.ts';
 import Badge from '../../../app/view/components/base/Badge.vue';
 import Button from '../../../app/view/components/base/Button.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
-import SegmentedSwitch from '../../../app/view/components/base/Switch.vue';
+import SegmentedSwitch from '../../../app/view/components/base/SegmentedSwitch.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
@@ -32,7 +32,10 @@ const getBarStyle = (race: LockComparisonResult, fromMs: number, toMs: number | 
   width: `${(100 * Math.max(0, Math.min(toMs ?? Infinity, race.elapsedMs) - fromMs)) / race.totalMs}%`,
 });
 
-function describeOutcome({ holderUntilMs, totalMs }: LockComparisonResult, { kind, enteredMs, requests }: LockTrialResult): string {
+function describeOutcome(
+  { holderUntilMs, totalMs }: LockComparisonResult,
+  { kind, enteredMs, requests }: LockTrialResult,
+): string {
   if (enteredMs === null && state.running !== null) return t('comparisons.entry.waiting', { requests });
   const values = { requests, time: duration(enteredMs ?? totalMs) };
   if (enteredMs === null)
@@ -79,9 +82,11 @@ function describeOutcome({ holderUntilMs, totalMs }: LockComparisonResult, { kin
       </div>
       <div v-if="state.race && trial">
         <div class="track" aria-hidden="true">
-          <span :class="holderScenario" :style="getBarStyle(state.race, 0, holderScenario === 'dies' ? null : state.race.holderUntilMs)">{{
-            t(`comparisons.bars.${holderScenario}`)
-          }}</span>
+          <span
+            :class="holderScenario"
+            :style="getBarStyle(state.race, 0, holderScenario === 'dies' ? null : state.race.holderUntilMs)"
+            >{{ t(`comparisons.bars.${holderScenario}`) }}</span
+          >
         </div>
         <div class="track" aria-hidden="true">
           <span :style="getBarStyle(state.race, 0, trial.enteredMs)">{{ t('comparisons.bars.waits') }}</span>

@@ -9,8 +9,8 @@ import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useProtocolComparison } from './store.ts';
 import Badge from '../../../app/view/components/base/Badge.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
-import SegmentedSwitch from '../../../app/view/components/base/Switch.vue';
-import ProtocolSequenceDiagram from './MessageChart.vue';
+import SegmentedSwitch from '../../../app/view/components/base/SegmentedSwitch.vue';
+import ProtocolSequenceDiagram from './ProtocolSequenceDiagram.vue';
 
 const { t } = useText();
 const fault = ref<ProtocolLeaderFault>('killed');
@@ -31,7 +31,11 @@ function describeOutcome({ verdict, steps, finally: decisions, blocked }: Protoc
   const joinIds = (ids: readonly number[]): string => ids.join(t('comparisons.and'));
   const listMachines = (decision: string): string =>
     joinIds(decisions.flatMap((each, at) => (each === decision ? [at + 1] : [])));
-  return t(`comparisons.outcomes.${verdict}`, { blocked: joinIds(blocked), commit: listMachines('commit'), abort: listMachines('abort') });
+  return t(`comparisons.outcomes.${verdict}`, {
+    blocked: joinIds(blocked),
+    commit: listMachines('commit'),
+    abort: listMachines('abort'),
+  });
 }
 
 const onFaultTimeInput = (protocol: CommitProtocolName, event: Event): void =>
@@ -40,7 +44,9 @@ const onFaultTimeInput = (protocol: CommitProtocolName, event: Event): void =>
 
 <template>
   <div>
-    <div class="choice"><SegmentedSwitch v-model="fault" :label="t('comparisons.fault')" :options="faultOptions" /></div>
+    <div class="choice">
+      <SegmentedSwitch v-model="fault" :label="t('comparisons.fault')" :options="faultOptions" />
+    </div>
     <ErrorNote v-if="state.failure" :failure="state.failure" :title="t('comparisons.failed')" />
     <div class="columns">
       <section
@@ -67,7 +73,13 @@ const onFaultTimeInput = (protocol: CommitProtocolName, event: Event): void =>
               of: ran.moments,
             })
           }}
-          <input type="range" min="1" :max="ran.moments" :value="ran.moment" @input="onFaultTimeInput(protocol, $event)" />
+          <input
+            type="range"
+            min="1"
+            :max="ran.moments"
+            :value="ran.moment"
+            @input="onFaultTimeInput(protocol, $event)"
+          />
         </label>
         <ProtocolSequenceDiagram class="chart" :steps="ran.steps" />
       </section>

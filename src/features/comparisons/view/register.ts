@@ -3,7 +3,7 @@
 import { Scale } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
 import { registerView } from '../../../app/view/base/views.ts';
-import { canUsePlayground } from '../../playground/view/may-practise.ts';
+import { canUsePlayground } from '../../playground/view/can-use-playground.ts';
 import './messages.ts';
 
 declare module '../../../app/view/base/views.ts' {

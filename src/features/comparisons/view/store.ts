@@ -14,7 +14,10 @@ import { randomId } from '../../../app/view/base/random-id.ts';
 import { getBackend, toUiFailure } from '../../../app/view/stores/backend.ts';
 
 export function useProtocolComparison(fault: () => ProtocolLeaderFault) {
-  const state = shallowReactive<{ runs: Partial<Record<CommitProtocolName, ProtocolSimulationResult>>; failure: Failure | null }>({
+  const state = shallowReactive<{
+    runs: Partial<Record<CommitProtocolName, ProtocolSimulationResult>>;
+    failure: Failure | null;
+  }>({
     runs: {},
     failure: null,
   });
@@ -38,7 +41,11 @@ export function useProtocolComparison(fault: () => ProtocolLeaderFault) {
 }
 
 export function useLockComparison(connectionId: string) {
-  const state = shallowReactive<{ race: LockComparisonResult | null; running: AbortController | null; failure: Failure | null }>({
+  const state = shallowReactive<{
+    race: LockComparisonResult | null;
+    running: AbortController | null;
+    failure: Failure | null;
+  }>({
     race: null,
     running: null,
     failure: null,

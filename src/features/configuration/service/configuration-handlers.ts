@@ -2,9 +2,9 @@
 
 import { SERVER_TRAITS } from '../../../core/model/capabilities.ts';
 import type { HandlersOf } from '../../../app/service/context.ts';
-import { createSourceNodeReads } from '../../../app/service/scan/nodes.ts';
+import { createSourceNodeReads } from '../../../app/service/scan/budgeted-reader.ts';
 import type { PlatformPorts } from '../../../app/service/ports.ts';
-import type { NodeSourceRegistry } from '../../../app/service/sources/sources.ts';
+import type { NodeSourceRegistry } from '../../../app/service/sources/source-registry.ts';
 import { readSettings } from './read-settings.ts';
 
 export interface ConfigurationDeps {
@@ -12,7 +12,10 @@ export interface ConfigurationDeps {
   readonly sources: NodeSourceRegistry;
 }
 
-export const createConfigurationHandlers = ({ ports, sources }: ConfigurationDeps): HandlersOf<'configuration.read'> => ({
+export const createConfigurationHandlers = ({
+  ports,
+  sources,
+}: ConfigurationDeps): HandlersOf<'configuration.read'> => ({
   'configuration.read': async ({ connectionId, path, nodesMax }, { signal }) => {
     const source = sources.get(connectionId);
     const { systemPath } = source.getTraits?.() ?? SERVER_TRAITS.zookeeper;

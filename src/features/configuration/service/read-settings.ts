@@ -7,9 +7,9 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ConfigEntry, ConfigEntriesReport } from '../contract.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
-import { joinPath } from '../../../core/model/zpath.ts';
+import { joinPath } from '../../../core/model/znode-path.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
-import type { NodeReadOperations } from '../../../app/service/scan/nodes.ts';
+import type { NodeReadOperations } from '../../../app/service/scan/budgeted-reader.ts';
 import { asContractData } from '../../../app/service/util/plain-bytes.ts';
 
 /** A larger value is not read; only its size is reported. */
@@ -40,7 +40,9 @@ export async function readSettings(
     const batch = level.slice(0, nodesMax - visitedCount);
     more ||= batch.length < level.length;
     visitedCount += batch.length;
-    const children = await mapWithConcurrency(batch, MAX_CONCURRENCY, signal, (path) => collector.visit(path, nodesMax));
+    const children = await mapWithConcurrency(batch, MAX_CONCURRENCY, signal, (path) =>
+      collector.visit(path, nodesMax),
+    );
     level = children.flat().filter((path) => path !== systemPath);
     if (visitedCount === 1 && collector.gone === 1) throw new KeeperError(ErrorCode.NoNode, root);
   }

@@ -5,7 +5,7 @@
  */
 import { X } from '@lucide/vue';
 import { computed, onMounted, ref, watch } from 'vue';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { normalizeTypedPath } from '../../../app/view/base/path-completion.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useConfigurationStore } from './store.ts';
@@ -15,8 +15,8 @@ import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import IconButton from '../../../app/view/components/base/IconButton.vue';
 import Select from '../../../app/view/components/base/Select.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
-import ConfigLoadStatus from './ReadingAbout.vue';
-import { translatePathBetweenChroots } from './same-path.ts';
+import ConfigLoadStatus from './ConfigLoadStatus.vue';
+import { translatePathBetweenChroots } from './translate-chroot-path.ts';
 
 const { connectionId, root } = defineProps<{ connectionId: string; root: string }>();
 const onlyDiffering = defineModel<boolean>('onlyDiffering', { required: true });
@@ -27,7 +27,8 @@ const connections = useConnectionsStore();
 
 const reading = computed(() => store.of(connectionId).beside);
 const options = computed(() => connections.list.map(({ connectionId: value, name }) => ({ value, label: name })));
-const getEquivalentPath = (id: string): string => translatePathBetweenChroots(root, connections.byId.get(connectionId), connections.byId.get(id));
+const getEquivalentPath = (id: string): string =>
+  translatePathBetweenChroots(root, connections.byId.get(connectionId), connections.byId.get(id));
 const getInitialTarget = (): { readonly id: string; readonly path: string } => {
   const current = store.of(connectionId).beside;
   if (current !== null) return { id: current.connectionId, path: current.path };
@@ -40,7 +41,8 @@ const path = computed(() => normalizeTypedPath(pathInput.value));
 
 function compare(): void {
   const isItself = selectedConnectionId.value === connectionId && path.value === root;
-  const isAlreadyCompared = reading.value?.connectionId === selectedConnectionId.value && reading.value.path === path.value;
+  const isAlreadyCompared =
+    reading.value?.connectionId === selectedConnectionId.value && reading.value.path === path.value;
   if (pathInput.value.trim().startsWith('/') && !isItself && !isAlreadyCompared)
     store.compare(connectionId, { connectionId: selectedConnectionId.value, path: path.value });
 }
@@ -54,7 +56,13 @@ onMounted(compare);
 <template>
   <div class="bar" role="group" :aria-label="t('configuration.beside')">
     <span>{{ t('configuration.beside') }}</span>
-    <Select v-model="selectedConnectionId" class="connection" hide-label :label="t('configuration.beside')" :options="options" />
+    <Select
+      v-model="selectedConnectionId"
+      class="connection"
+      hide-label
+      :label="t('configuration.beside')"
+      :options="options"
+    />
     <TextField
       v-model="pathInput"
       class="path"

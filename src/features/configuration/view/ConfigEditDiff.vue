@@ -5,12 +5,12 @@
  */
 import { X } from '@lucide/vue';
 import { computed, ref } from 'vue';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
-import { isInSubtree } from '../../../core/model/zpath.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
+import { isInSubtree } from '../../../core/model/znode-path.ts';
 import { detectValueKind } from '../../../app/view/editor/value/value-kind.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import type { ConfigEntryData, PendingConfigEdit } from './setting-edits.ts';
+import type { ConfigEntryData, PendingConfigEdit } from './config-edits.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import IconButton from '../../../app/view/components/base/IconButton.vue';
 import { findChangedLines } from '../../../core/model/line-diff.ts';

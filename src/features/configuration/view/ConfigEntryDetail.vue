@@ -4,24 +4,24 @@
  * watch the znode.
  */
 import { computed, defineAsyncComponent } from 'vue';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
-import { nodeName } from '../../../core/model/zpath.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
+import { nodeName } from '../../../core/model/znode-path.ts';
 import { findJsonSyntaxProblem } from '../../../core/values/json-text.ts';
-import { isEditableLineEnding, encodeUtf8Text, decodeUtf8Text } from '../../../app/view/editor/value/text-form.ts';
+import { isEditableLineEnding, encodeUtf8Text, decodeUtf8Text } from '../../../app/view/editor/value/utf8-text.ts';
 import { detectValueKind } from '../../../app/view/editor/value/value-kind.ts';
 import { toMonacoLanguage, resolveViewMode } from '../../../app/view/editor/value/view-mode.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useConfigurationStore } from './store.ts';
-import { isSameConfigData } from './setting-edits.ts';
+import { isSameConfigData } from './config-edits.ts';
 import { useDialogsStore } from '../../../app/view/stores/dialogs.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import { useNodeAccess } from '../../../app/view/components/node/use-node-access.ts';
-import DetailSection from '../../../app/view/components/patterns/DetailPart.vue';
-import DetailPane from '../../../app/view/components/patterns/SideDetail.vue';
-import ConfigEntryWatchers from './SettingWatchers.vue';
-import { resolveConfigRowPath, type ConfigTableRow } from './setting-rows.ts';
+import DetailSection from '../../../app/view/components/patterns/DetailSection.vue';
+import DetailPane from '../../../app/view/components/patterns/DetailPane.vue';
+import ConfigEntryWatchers from './ConfigEntryWatchers.vue';
+import { resolveConfigRowPath, type ConfigTableRow } from './config-rows.ts';
 
 const MonacoEditor = defineAsyncComponent(() => import('../../../app/view/editor/MonacoEditor.vue'));
 
@@ -51,7 +51,9 @@ const data = computed(() => (edit.value === undefined ? stored.value : edit.valu
 const before = computed(() => detectValueKind(edit.value?.before.data ?? stored.value));
 /** The text of the pending value. The value may come from another ensemble, with its own BOM and line endings. */
 const form = computed(() => (data.value === null ? null : decodeUtf8Text(data.value)));
-const language = computed(() => toMonacoLanguage(resolveViewMode('auto', detectValueKind(data.value), data.value?.length ?? 0).mode));
+const language = computed(() =>
+  toMonacoLanguage(resolveViewMode('auto', detectValueKind(data.value), data.value?.length ?? 0).mode),
+);
 
 /** The reason why the value cannot be edited here, or null if it can be edited. */
 const notEditableReason = computed(() => {
@@ -60,7 +62,9 @@ const notEditableReason = computed(() => {
   if (value.kind !== 'read') return t(`configuration.detail.${value.kind}`);
   const isBinary = data.value !== null && form.value === null;
   if (before.value.kind === 'binary' || isBinary) return t('configuration.detail.binary');
-  return form.value === null || isEditableLineEnding(form.value.lineEnding) ? null : t('configuration.detail.lineEndings');
+  return form.value === null || isEditableLineEnding(form.value.lineEnding)
+    ? null
+    : t('configuration.detail.lineEndings');
 });
 const text = computed({
   get: () => form.value?.text ?? '',
@@ -149,7 +153,9 @@ const metadata = computed(() => {
         :label="t('configuration.detail.label', { path })"
       />
       <p v-if="hasJsonError" class="problem">{{ t('configuration.detail.badJson') }}</p>
-      <Button v-if="edit" size="small" @click="store.discardEdits(connectionId, [path])">{{ t('node.data.revert') }}</Button>
+      <Button v-if="edit" size="small" @click="store.discardEdits(connectionId, [path])">{{
+        t('node.data.revert')
+      }}</Button>
     </DetailSection>
     <DetailSection v-if="besideName" :title="t('configuration.detail.there', { name: besideName })">
       <pre v-if="!hidden && row.there" class="mono selectable there" tabindex="0">{{ comparedText }}</pre>

@@ -4,7 +4,7 @@
  * requests it.
  */
 import { computed, shallowRef } from 'vue';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useConfigurationStore } from './store.ts';
@@ -12,7 +12,7 @@ import { useSessionsStore } from '../../sessions/view/store.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import { useAttempt } from '../../../app/view/components/base/use-attempt.ts';
-import DetailSection from '../../../app/view/components/patterns/DetailPart.vue';
+import DetailSection from '../../../app/view/components/patterns/DetailSection.vue';
 
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
 const { t } = useText();

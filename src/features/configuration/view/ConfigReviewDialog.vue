@@ -5,8 +5,8 @@
  * connection.
  */
 import { computed, ref } from 'vue';
-import { matchesTypedConfirmation, escapeForDisplay } from '../../../core/model/visible-text.ts';
-import { nodeName } from '../../../core/model/zpath.ts';
+import { matchesTypedConfirmation, escapeForDisplay } from '../../../core/model/display-escape.ts';
+import { nodeName } from '../../../core/model/znode-path.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useConfigurationStore } from './store.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
@@ -17,7 +17,7 @@ import TextField from '../../../app/view/components/base/TextField.vue';
 import { useAttempt } from '../../../app/view/components/base/use-attempt.ts';
 import { useUndoToastAction } from '../../../app/view/components/history/use-undo-action.ts';
 import { useNodeAccess } from '../../../app/view/components/node/use-node-access.ts';
-import ConfigEditDiff from './SettingChange.vue';
+import ConfigEditDiff from './ConfigEditDiff.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const emit = defineEmits<{ close: [] }>();

@@ -5,7 +5,7 @@
  */
 import { Pencil } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
-import { escapeForDisplay, escapeValueForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay, escapeValueForDisplay } from '../../../core/model/display-escape.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { isSecretName } from '../../../core/values/secrets.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
@@ -15,16 +15,23 @@ import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import EmptyState from '../../../app/view/components/base/EmptyState.vue';
 import { useCommandHandler } from '../../../app/view/components/base/use-command.ts';
-import { useIsOnScreen } from '../../../app/view/components/base/use-on-screen.ts';
+import { useIsOnScreen } from '../../../app/view/components/base/use-is-on-screen.ts';
 import DataTable from '../../../app/view/components/patterns/DataTable.vue';
 import FilterField from '../../../app/view/components/patterns/FilterField.vue';
 import type { TableColumn } from '../../../app/view/components/patterns/table-rows.ts';
 import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
-import ConfigCompareBar from './BesideBar.vue';
-import ConfigLoadStatus from './ReadingAbout.vue';
-import ConfigReviewDialog from './ReviewDialog.vue';
-import ConfigEntryDetail from './SettingDetail.vue';
-import { summarizeConfigValue, filterConfigRows, buildConfigRows, summarizeConfigEntry, type ConfigValueSummary, type ConfigTableRow } from './setting-rows.ts';
+import ConfigCompareBar from './ConfigCompareBar.vue';
+import ConfigLoadStatus from './ConfigLoadStatus.vue';
+import ConfigReviewDialog from './ConfigReviewDialog.vue';
+import ConfigEntryDetail from './ConfigEntryDetail.vue';
+import {
+  summarizeConfigValue,
+  filterConfigRows,
+  buildConfigRows,
+  summarizeConfigEntry,
+  type ConfigValueSummary,
+  type ConfigTableRow,
+} from './config-rows.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t, count } = useText();
@@ -68,24 +75,27 @@ const allRows = computed(() =>
     : buildConfigRows({ root: root.value, settings: report.value.settings }, comparedSubtree.value),
 );
 const isMaskedSecret = ({ name }: ConfigTableRow): boolean => isSecretName(name) && !revealed.value.has(name);
-const getLocalSummary = (row: ConfigTableRow): ConfigValueSummary => summarizeConfigEntry(row.here, edits.value, isMaskedSecret(row));
+const getLocalSummary = (row: ConfigTableRow): ConfigValueSummary =>
+  summarizeConfigEntry(row.here, edits.value, isMaskedSecret(row));
 const getComparedSummary = ({ there, ...row }: ConfigTableRow): ConfigValueSummary =>
   there?.value.kind === 'read'
     ? summarizeConfigValue(there.value.data, isMaskedSecret({ there, ...row }))
     : { kind: there?.value.kind ?? 'none' };
 const differingRows = computed(() => allRows.value.filter(({ differs }) => differs === true));
 const rows = computed(() =>
-  filterConfigRows(onlyDiffering.value && comparedSubtree.value ? differingRows.value : allRows.value, filterText.value, (row) => [
-    getLocalSummary(row),
-    getComparedSummary(row),
-  ]),
+  filterConfigRows(
+    onlyDiffering.value && comparedSubtree.value ? differingRows.value : allRows.value,
+    filterText.value,
+    (row) => [getLocalSummary(row), getComparedSummary(row)],
+  ),
 );
 const selectedRow = computed(() => allRows.value.find(({ name }) => name === selected.value));
 
 const title = computed(() => {
   if (root.value === null) return t('configuration.title.none');
   const path = escapeForDisplay(root.value);
-  if (report.value === null) return state.value.here?.busy === false ? path : t('configuration.title.reading', { path });
+  if (report.value === null)
+    return state.value.here?.busy === false ? path : t('configuration.title.reading', { path });
   if (comparedSubtree.value !== null)
     return count('configuration.title.differ', differingRows.value.length, { name: comparedName.value });
   return count('configuration.title.values', allRows.value.length, { path });
@@ -223,9 +233,11 @@ watch(
       </template>
       <template #there="{ row }">
         <span v-if="row.there === null" class="faint">{{ comparedSubtree ? t('configuration.notHere') : '' }}</span>
-        <span v-else :class="{ faint: getComparedSummary(row).kind !== 'text', differs: row.differs && !isEdited(row) }">{{
-          formatSummary(getComparedSummary(row))
-        }}</span>
+        <span
+          v-else
+          :class="{ faint: getComparedSummary(row).kind !== 'text', differs: row.differs && !isEdited(row) }"
+          >{{ formatSummary(getComparedSummary(row)) }}</span
+        >
       </template>
     </DataTable>
     <EmptyState v-else-if="report" compact drawing="empty" :title="t('configuration.nothing', { path: root ?? '' })" />

@@ -45,7 +45,12 @@ const isSameNodeVersion = (one: Stat, other: Stat): boolean =>
 export const toConfigEntrySnapshot = ({ stat, value }: ConfigEntry): ConfigEntrySnapshot | null =>
   stat === null || value.kind !== 'read' ? null : { data: value.data, stat };
 
-export function addConfigEdit(edits: PendingConfigEdits, path: string, current: ConfigEntrySnapshot, data: ConfigEntryData): PendingConfigEdits {
+export function addConfigEdit(
+  edits: PendingConfigEdits,
+  path: string,
+  current: ConfigEntrySnapshot,
+  data: ConfigEntryData,
+): PendingConfigEdits {
   const next = new Map(edits);
   const existing = edits.get(path);
   const before = existing?.before ?? current;
@@ -65,13 +70,20 @@ export function removeConfigEdits(edits: PendingConfigEdits, paths: Iterable<str
  *
  * @param currentNodes The current state of each path, or null for a deleted znode.
  */
-export function reconcileConfigEdits(edits: PendingConfigEdits, currentNodes: Iterable<readonly [string, ConfigEntrySnapshot | null]>): PendingConfigEdits {
+export function reconcileConfigEdits(
+  edits: PendingConfigEdits,
+  currentNodes: Iterable<readonly [string, ConfigEntrySnapshot | null]>,
+): PendingConfigEdits {
   const next = new Map(edits);
   for (const [path, current] of currentNodes) {
     const edit = next.get(path);
     if (edit === undefined) continue;
     if (current !== null && isSameConfigData(current.data, edit.data)) next.delete(path);
-    else next.set(path, { ...edit, theirs: current !== null && isSameNodeVersion(current.stat, edit.before.stat) ? undefined : current });
+    else
+      next.set(path, {
+        ...edit,
+        theirs: current !== null && isSameNodeVersion(current.stat, edit.before.stat) ? undefined : current,
+      });
   }
   return next;
 }

@@ -3,7 +3,7 @@
 import type { ConfigEntriesReport } from '../contract.ts';
 import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
 import type { ConfigViewStateRegistry, ConfigSubtreeState } from './configuration-state.ts';
-import { toConfigEntrySnapshot, reconcileConfigEdits, type ConfigEntrySnapshot } from './setting-edits.ts';
+import { toConfigEntrySnapshot, reconcileConfigEdits, type ConfigEntrySnapshot } from './config-edits.ts';
 
 /** The number of znodes that are read at first. The user can raise the limit to `MAX_CONFIG_NODE_LIMIT`. */
 export const DEFAULT_CONFIG_NODE_LIMIT = 1_000;

@@ -1,11 +1,11 @@
 /** Builds the rows of the settings table, for one subtree or for two subtrees side by side. */
 
-import { joinPath } from '../../../core/model/zpath.ts';
+import { joinPath } from '../../../core/model/znode-path.ts';
 import { maskSecretsInText } from '../../../core/values/secrets.ts';
 import { formatLayerChain, decodeValueAsText } from '../../../core/values/value-text.ts';
 import { compareNames, NATURAL_NAME_ORDER } from '../../../app/view/base/tree/name-order.ts';
 import type { ConfigEntry } from './store.ts';
-import { isSameConfigData, type ConfigEntryData, type PendingConfigEdits } from './setting-edits.ts';
+import { isSameConfigData, type ConfigEntryData, type PendingConfigEdits } from './config-edits.ts';
 
 export interface ConfigTableRow {
   /** The path relative to the subtree. It is empty for the root of the subtree. */
@@ -43,7 +43,8 @@ export function buildConfigRows(
   there: typeof here | null,
 ): ConfigTableRow[] {
   const names = new Map<string, { here: ConfigEntry | null; there: ConfigEntry | null }>();
-  for (const setting of here.settings) names.set(toRelativePath(here.root, setting.path), { here: setting, there: null });
+  for (const setting of here.settings)
+    names.set(toRelativePath(here.root, setting.path), { here: setting, there: null });
   for (const setting of there?.settings ?? []) {
     const name = toRelativePath(there?.root ?? '', setting.path);
     names.set(name, { here: names.get(name)?.here ?? null, there: setting });
@@ -64,7 +65,8 @@ function comparePathSegments(a: readonly string[], b: readonly string[]): number
 
 function differs(one: ConfigEntry | null, other: ConfigEntry | null): boolean | null {
   if (one === null || other === null) return true;
-  if (one.value.kind === 'read' && other.value.kind === 'read') return !isSameConfigData(one.value.data, other.value.data);
+  if (one.value.kind === 'read' && other.value.kind === 'read')
+    return !isSameConfigData(one.value.data, other.value.data);
   if (one.stat === null || other.stat === null || one.stat.dataLength === other.stat.dataLength) return null;
   return true;
 }
@@ -87,11 +89,17 @@ export function summarizeConfigValue(data: ConfigEntryData, isHidden: boolean): 
   return { kind: 'text', text: formatLayerChain([...labels, line]) };
 }
 
-export function summarizeConfigEntry(setting: ConfigEntry | null, edits: PendingConfigEdits, isHidden: boolean): ConfigValueSummary {
+export function summarizeConfigEntry(
+  setting: ConfigEntry | null,
+  edits: PendingConfigEdits,
+  isHidden: boolean,
+): ConfigValueSummary {
   if (setting === null) return { kind: 'none' };
   const edit = edits.get(setting.path);
   if (edit !== undefined) return summarizeConfigValue(edit.data, isHidden);
-  return setting.value.kind === 'read' ? summarizeConfigValue(setting.value.data, isHidden) : { kind: setting.value.kind };
+  return setting.value.kind === 'read'
+    ? summarizeConfigValue(setting.value.data, isHidden)
+    : { kind: setting.value.kind };
 }
 
 /** Returns the rows whose name or visible value contains the filter text. Hidden values are not searched. */

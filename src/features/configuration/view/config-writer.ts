@@ -14,7 +14,7 @@ import {
   type ConfigEntryData,
   type PendingConfigEdit,
   type ConfigEntrySnapshot,
-} from './setting-edits.ts';
+} from './config-edits.ts';
 
 const MAX_CONCURRENT_READS = 8;
 
@@ -49,7 +49,9 @@ export function createConfigWriter(state: ConfigViewStateRegistry): ConfigWriter
     const currentNodes = new Map<string, ConfigEntrySnapshot | null>();
     for (let at = 0; at < paths.length; at += MAX_CONCURRENT_READS) {
       await Promise.all(
-        paths.slice(at, at + MAX_CONCURRENT_READS).map(async (path) => currentNodes.set(path, await readCurrentValue(connectionId, path))),
+        paths
+          .slice(at, at + MAX_CONCURRENT_READS)
+          .map(async (path) => currentNodes.set(path, await readCurrentValue(connectionId, path))),
       );
     }
     applyCurrentValues(state, connectionId, currentNodes);
@@ -58,8 +60,10 @@ export function createConfigWriter(state: ConfigViewStateRegistry): ConfigWriter
   return {
     checkConflicts,
     isWriting: (connectionId) => writing.has(connectionId),
-    discardEdits: (connectionId, paths) => update(connectionId, { edits: removeConfigEdits(of(connectionId).edits, paths) }),
-    keepMine: (connectionId, path) => update(connectionId, { edits: resolveConflictWithOwnEdit(of(connectionId).edits, path) }),
+    discardEdits: (connectionId, paths) =>
+      update(connectionId, { edits: removeConfigEdits(of(connectionId).edits, paths) }),
+    keepMine: (connectionId, path) =>
+      update(connectionId, { edits: resolveConflictWithOwnEdit(of(connectionId).edits, path) }),
     edit(connectionId, path, data) {
       const { edits, here } = of(connectionId);
       const setting = here?.report?.settings.find((each) => each.path === path);
@@ -117,7 +121,11 @@ function removeWrittenEdits(
 }
 
 /** Stores freshly read znodes in the table, and checks the pending edits against them. */
-function applyCurrentValues({ of, update }: ConfigViewStateRegistry, connectionId: string, currentNodes: ReadonlyMap<string, ConfigEntrySnapshot | null>): void {
+function applyCurrentValues(
+  { of, update }: ConfigViewStateRegistry,
+  connectionId: string,
+  currentNodes: ReadonlyMap<string, ConfigEntrySnapshot | null>,
+): void {
   const { here, edits } = of(connectionId);
   const settings = here?.report?.settings.flatMap((setting): ConfigEntry[] => {
     const current = currentNodes.get(setting.path);

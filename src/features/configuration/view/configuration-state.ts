@@ -5,7 +5,7 @@
 import { shallowRef } from 'vue';
 import type { ConfigEntriesReport } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
-import type { PendingConfigEdits } from './setting-edits.ts';
+import type { PendingConfigEdits } from './config-edits.ts';
 import { deleteEntry, setEntry } from '../../../app/view/stores/map-ref.ts';
 
 /** The result of the latest read of one subtree. */
@@ -39,7 +39,9 @@ export interface ConfigViewStateRegistry {
  *
  * @param onEdited Called whenever the pending edits of a connection change.
  */
-export function createConfigViewStateRegistry(onEdited: (connectionId: string, edits: PendingConfigEdits) => void): ConfigViewStateRegistry {
+export function createConfigViewStateRegistry(
+  onEdited: (connectionId: string, edits: PendingConfigEdits) => void,
+): ConfigViewStateRegistry {
   const all = shallowRef<ReadonlyMap<string, ConfigViewState>>(new Map());
   const of = (connectionId: string): ConfigViewState => all.value.get(connectionId) ?? EMPTY_STATE;
   return {

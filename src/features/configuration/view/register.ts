@@ -23,7 +23,7 @@ declare module '../../../app/view/base/commands.ts' {
   }
 }
 
-nodeWatchSlot.addLazy(() => import('./SettingWatchers.vue'));
+nodeWatchSlot.addLazy(() => import('./ConfigEntryWatchers.vue'));
 editingViews.add({
   view: 'configuration',
   listUnsavedPaths: (connectionId) => [...useConfigurationStore().of(connectionId).edits.keys()],

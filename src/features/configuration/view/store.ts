@@ -5,20 +5,20 @@
 
 import { defineStore } from 'pinia';
 import type { NodeOwnerAndWatchers } from '../../sessions/contract.ts';
-import { isInSubtree } from '../../../core/model/zpath.ts';
+import { isInSubtree } from '../../../core/model/znode-path.ts';
 import { getBackend } from '../../../app/view/stores/backend.ts';
 import { onTabClosed } from '../../../app/view/stores/closed-tabs.ts';
 import { onConnectionClosed } from '../../../app/view/stores/connection-state.ts';
 import { createConfigViewStateRegistry } from './configuration-state.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { configurationPathSources } from './extensions.ts';
-import { createConfigLoader, createUnloadedConfigSubtree } from './setting-reading.ts';
-import { createConfigWriter } from './setting-writing.ts';
+import { createConfigLoader, createUnloadedConfigSubtree } from './config-loader.ts';
+import { createConfigWriter } from './config-writer.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 
 export type { ConfigEntry, ConfigEntriesReport } from '../contract.ts';
 export type { ConfigSubtreeState } from './configuration-state.ts';
-export { MAX_CONFIG_NODE_LIMIT } from './setting-reading.ts';
+export { MAX_CONFIG_NODE_LIMIT } from './config-loader.ts';
 
 export const useConfigurationStore = defineStore('configuration', () => {
   const connections = useConnectionsStore();
@@ -48,7 +48,8 @@ export const useConfigurationStore = defineStore('configuration', () => {
 
   /** Opens the view on the subtree at `path`. Pending edits are retained, even those outside that subtree. */
   function show(connectionId: string, path: string): void {
-    if (of(connectionId).here?.path !== path) update(connectionId, { here: createUnloadedConfigSubtree(connectionId, path), beside: null });
+    if (of(connectionId).here?.path !== path)
+      update(connectionId, { here: createUnloadedConfigSubtree(connectionId, path), beside: null });
     const workspace = workbench.getWorkspace(connectionId);
     if (workspace !== undefined) workspace.configuration = path;
     workbench.openView(connectionId, 'configuration');
@@ -58,7 +59,9 @@ export const useConfigurationStore = defineStore('configuration', () => {
   /** Compares the settings with another subtree. Pass null to end the comparison. */
   function compare(connectionId: string, other: { readonly connectionId: string; readonly path: string } | null): void {
     stop(connectionId, 'beside');
-    update(connectionId, { beside: other === null ? null : createUnloadedConfigSubtree(other.connectionId, other.path) });
+    update(connectionId, {
+      beside: other === null ? null : createUnloadedConfigSubtree(other.connectionId, other.path),
+    });
     void read(connectionId, 'beside');
   }
 

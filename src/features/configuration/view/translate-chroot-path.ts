@@ -11,7 +11,11 @@ const toServerPath = (path: string, root: HasChroot | undefined): string =>
  * Returns the path of the same znode as the target connection sees it. If the znode is outside the target's chroot,
  * returns `path` unchanged.
  */
-export function translatePathBetweenChroots(path: string, source: HasChroot | undefined, target: HasChroot | undefined): string {
+export function translatePathBetweenChroots(
+  path: string,
+  source: HasChroot | undefined,
+  target: HasChroot | undefined,
+): string {
   const serverPath = toServerPath(path, source);
   const targetChroot = toServerPath('/', target);
   if (serverPath === targetChroot) return '/';

@@ -4,7 +4,7 @@
  */
 
 import type { configurationViewMessages as en } from './en.ts';
-import type { TranslationOf } from '../../../app/view/i18n/same.ts';
+import type { TranslationOf } from '../../../app/view/i18n/message-types.ts';
 
 export const configurationViewMessages: TranslationOf<typeof en> = {
   title: {

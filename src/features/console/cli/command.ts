@@ -4,7 +4,11 @@ import { InvalidArgumentError, Option, type Command } from 'commander';
 import { hasConnectionOption } from '../../../app/cli/access/access-options.ts';
 import type { EnvironmentVariables } from '../../../app/cli/access/passwords.ts';
 import { SAVED } from '../../../app/cli/arguments.ts';
-import { lookTextOf, createEnsembleTargetOptions, type EnsembleTargetArguments } from '../../../app/cli/one-ensemble-options.ts';
+import {
+  lookTextOf,
+  createEnsembleTargetOptions,
+  type EnsembleTargetArguments,
+} from '../../../app/cli/one-ensemble-options.ts';
 
 export interface ShCommand {
   readonly kind: 'sh';
@@ -87,7 +91,9 @@ export const suggestConsole = (argument: string): string | undefined =>
  * command, such as `-c` in `sh HOSTS create -c /a`, are then not parsed as options of `sh`.
  */
 export function normalizeShArguments(argv: readonly string[]): string[] {
-  const optionsWithValue = new Set(createOptions().flatMap(({ required, short, long }) => (required ? [short, long] : [])));
+  const optionsWithValue = new Set(
+    createOptions().flatMap(({ required, short, long }) => (required ? [short, long] : [])),
+  );
   const words: string[] = [];
   let remainingPositionals = hasConnectionOption(argv) ? 1 : 2;
   for (const [at, argument] of argv.entries()) {

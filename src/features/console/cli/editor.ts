@@ -8,7 +8,8 @@ import { join } from 'node:path';
 import { UsageError } from '../../../core/model/errors.ts';
 import { decodeUnicodeFile } from '../../../core/values/editable-text.ts';
 
-const NOT_UTF8_MESSAGE = 'the editor did not save the value as UTF-8, so nothing was written; set its encoding to UTF-8';
+const NOT_UTF8_MESSAGE =
+  'the editor did not save the value as UTF-8, so nothing was written; set its encoding to UTF-8';
 
 /**
  * Returns a function that opens text in the user's editor and saves the result.

@@ -2,11 +2,11 @@
 
 import { createInterface } from 'node:readline';
 import { MAX_CONSOLE_INPUT_LENGTH } from '../contract.ts';
-import { tokenizeCommands } from '../../../core/model/command-words.ts';
+import { tokenizeCommands } from '../../../core/model/command-tokenizer.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { splitByQuotingMode, type QuotingMode } from '../service/quoting.ts';
 import type { ConsoleShell } from '../service/shell.ts';
-import { MAX_COMMAND_HISTORY_LINES } from '../service/typed-history.ts';
+import { MAX_COMMAND_HISTORY_LINES } from '../service/command-history.ts';
 import type { TerminalOutput } from './terminal-output.ts';
 
 export interface ScriptCommand {

@@ -6,9 +6,9 @@ import { setMaxListeners } from 'node:events';
 import { createReadStream } from 'node:fs';
 import { join } from 'node:path';
 import { addAbortSignal } from 'node:stream';
-import { encodeUtf8 } from '../../../core/base/text.ts';
+import { encodeUtf8 } from '../../../core/base/utf8.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { escapeControlCharacters, toSingleLine, escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeControlCharacters, toSingleLine, escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { createNodeConsoleMachine, readStreamWithLimit } from '../node/console-machine.ts';
 import { createMultiProcessLogFolder } from '../node/shared-log.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
@@ -16,14 +16,14 @@ import { nodeHash } from '../../../platform/runtime/node-hash.ts';
 import { nodeRandom } from '../../../platform/runtime/node-random.ts';
 import { installNodeTextRoutines } from '../../../platform/runtime/node-text.ts';
 import { createNodeExportFiles } from '../../../platform/transfer/export-files.ts';
-import { toFileError } from '../../../platform/files/file-failure.ts';
+import { toFileError } from '../../../platform/files/file-error.ts';
 import { nodeTransferTools } from '../../../platform/transfer/tools.ts';
 import { describeCommandError, type CommandOutcome } from '../service/console-error.ts';
 import type { ConsoleHost } from '../service/ports.ts';
 import { ConsoleShell } from '../service/shell.ts';
 import { HISTORY_INDEX_FILE, UndoJournal } from '../../../app/service/history/journal.ts';
 import { EXIT_USAGE, signalExitCode } from '../../../app/node/exit-codes.ts';
-import type { OpenEnsembleDeps } from '../../../app/cli/one-ensemble.ts';
+import type { OpenEnsembleDeps } from '../../../app/cli/ensemble-connection.ts';
 import { checkPipedInput } from '../../../app/cli/windows-pipes.ts';
 import { checkArgumentEncoding, hasReplacementCharacter, REPLACEMENT_CHARACTER_WARNING } from './argument-encoding.ts';
 import type { ShCommand } from './command.ts';
@@ -58,10 +58,17 @@ function createConsoleHost(options: RunShOptions, output: TerminalOutput, signal
   const readInput = (maxBytes: number): Promise<Uint8Array> =>
     (input ??= readsCommandsFromStdin(command)
       ? Promise.reject(new UsageError('FileFailed', 'standard input has the commands: for @- give them by -c or -f'))
-      : readStreamWithLimit('standard input', checkPipedInput(addAbortSignal(signal, process.stdin), 'value'), maxBytes));
+      : readStreamWithLimit(
+          'standard input',
+          checkPipedInput(addAbortSignal(signal, process.stdin), 'value'),
+          maxBytes,
+        ));
   const journal = new UndoJournal({
     // The console has its own history directory, because only one process may write to the app's history.
-    folder: createMultiProcessLogFolder(join(dataDirectory, 'console', 'history'), (name) => name === HISTORY_INDEX_FILE),
+    folder: createMultiProcessLogFolder(
+      join(dataDirectory, 'console', 'history'),
+      (name) => name === HISTORY_INDEX_FILE,
+    ),
     base64: nodeTransferTools.base64,
     clock: nodeClock,
     random: nodeRandom,
@@ -128,7 +135,11 @@ class InterruptHandler {
   }
 }
 
-async function runInteractive(shell: ConsoleShell, output: TerminalOutput, interrupts: InterruptHandler): Promise<CommandOutcome> {
+async function runInteractive(
+  shell: ConsoleShell,
+  output: TerminalOutput,
+  interrupts: InterruptHandler,
+): Promise<CommandOutcome> {
   const { state } = shell;
   const session = await state.session(interrupts.signal);
   await state.history.open(state.host.machine.histories, session.profileId);
@@ -152,7 +163,8 @@ async function runInteractive(shell: ConsoleShell, output: TerminalOutput, inter
     () => `${escapeControlCharacters(name)} ${escapeForDisplay(state.directory)}> `,
     interrupts.signal,
   )) {
-    if (hasReplacementCharacter(typed.text)) output.line({ kind: 'note', parts: [{ text: REPLACEMENT_CHARACTER_WARNING }] });
+    if (hasReplacementCharacter(typed.text))
+      output.line({ kind: 'note', parts: [{ text: REPLACEMENT_CHARACTER_WARNING }] });
     if ((await shell.run(typed.text, interrupts.createCommandSignal())) !== 'done') typed.discardPastedLines();
     if (state.ended || interrupts.signal.aborted) break;
     await updatePromptName();

@@ -6,14 +6,14 @@
 import { createHash } from 'node:crypto';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { tryParseConnectString } from '../../../core/model/connect-string.ts';
-import { isLoopback } from '../../../core/model/server-names.ts';
-import { areHostsInEnsemble, createSessionEndpointSource } from '../service/own-source.ts';
+import { isLoopback } from '../../../core/model/server-address.ts';
+import { areHostsInEnsemble, createSessionEndpointSource } from '../service/session-source.ts';
 import type { ConsoleHost } from '../service/ports.ts';
 import { createCancelSource } from '../../../core/tasks/cancel.ts';
 import { checkProductionTarget } from '../../../app/cli/access/production-warning.ts';
-import { toTransferEndpoint } from '../../../app/cli/endpoint-of.ts';
-import type { CliEnsembleConnection, OpenEnsembleDeps } from '../../../app/cli/one-ensemble.ts';
-import { computeDigestIdentities } from '../../../app/cli/ensemble.ts';
+import { toTransferEndpoint } from '../../../app/cli/session-endpoint.ts';
+import type { CliEnsembleConnection, OpenEnsembleDeps } from '../../../app/cli/ensemble-connection.ts';
+import { computeDigestIdentities } from '../../../app/cli/ensemble-source.ts';
 import { SAVED } from '../../../app/cli/arguments.ts';
 import type { EnsembleTargetArguments } from '../../../app/cli/one-ensemble-options.ts';
 import { connectEnsembleOrFiles, type EnsembleOrFiles } from '../../data-dir/cli/ensemble-or-files.ts';
@@ -30,7 +30,10 @@ function computeEnsembleId({ asking, client }: CliEnsembleConnection): string {
     .slice(0, 16);
 }
 
-export function createConsoleSessionOpener(command: ShCommand, deps: Omit<OpenEnsembleDeps, 'signal'>): ConsoleHost['open'] {
+export function createConsoleSessionOpener(
+  command: ShCommand,
+  deps: Omit<OpenEnsembleDeps, 'signal'>,
+): ConsoleHost['open'] {
   const { at, readOnly, texts, words, file } = command;
   // Only the interactive prompt asks for confirmation. Scripts get a warning and keep their exit codes.
   const isInteractive = texts.length + words.length === 0 && file === null && deps.terminal.isTty;
@@ -70,7 +73,9 @@ export function createConsoleSessionOpener(command: ShCommand, deps: Omit<OpenEn
       source,
       close: () => ensemble.close(),
       name: profile?.name ?? connect,
-      profileId: profile?.id ?? computeEnsembleId(isInitialEnsemble && first?.client.chroot === client.chroot ? first : ensemble),
+      profileId:
+        profile?.id ??
+        computeEnsembleId(isInitialEnsemble && first?.client.chroot === client.chroot ? first : ensemble),
       readOnly: readOnly || ensemble.past !== undefined || first?.profile?.readOnly === true,
       production: isProduction || (isInteractive && check.isProduction),
       beforeWrite: check.warn,

@@ -6,7 +6,7 @@
 import { styleText } from 'node:util';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ConsoleLine } from '../contract.ts';
-import { escapeControlCharacters } from '../../../core/model/visible-text.ts';
+import { escapeControlCharacters } from '../../../core/model/display-escape.ts';
 import type { ConsoleOutput } from '../service/ports.ts';
 import type { Terminal } from '../../../app/cli/terminal.ts';
 
@@ -40,7 +40,9 @@ export class TerminalOutput implements ConsoleOutput {
     const stream = kind === 'data' || kind === 'event' ? process.stdout : process.stderr;
     const styled = (style: Parameters<typeof styleText>[0] | null, text: string): string =>
       style !== null && stream.isTTY && stream.hasColors() ? styleText(style, text) : text;
-    const text = parts.map((part) => styled(part.strong === true ? 'bold' : null, escapeControlCharacters(part.text))).join('');
+    const text = parts
+      .map((part) => styled(part.strong === true ? 'bold' : null, escapeControlCharacters(part.text)))
+      .join('');
     this.progress(null);
     if (this.redrawPrompt !== null) process.stderr.write(CLEAR_LINE);
     if (stream === process.stdout) this.#endLine();

@@ -3,7 +3,7 @@
  * Each line is one command. A quote counts only at the start of an argument, and nothing is escaped.
  */
 
-import type { CommandToken, TokenizedCommands } from '../../../core/model/command-words.ts';
+import type { CommandToken, TokenizedCommands } from '../../../core/model/command-tokenizer.ts';
 
 /** Java's `\s` covers only ASCII whitespace. */
 const isSpace = (char: string): boolean => char !== '' && ' \t\n\v\f\r'.includes(char);

@@ -8,7 +8,7 @@ import { UsageError } from '../../../core/model/errors.ts';
 import type { ConsoleEnvironment } from '../service/ports.ts';
 import { makeDirectoryRecursive } from '../../../platform/files/make-directory.ts';
 import { formatLocalDateTimeWithOffset, getUtcOffsetMinutes } from '../../../platform/runtime/local-time.ts';
-import { toFileError } from '../../../platform/files/file-failure.ts';
+import { toFileError } from '../../../platform/files/file-error.ts';
 import { openRegularFile, resolveWriteTarget } from '../../../platform/transfer/regular-file.ts';
 import { isDeviceOrPipe, saveFileSafely } from '../../../platform/files/save-file.ts';
 import { createMultiProcessLogFolder } from './shared-log.ts';
@@ -73,7 +73,9 @@ export function createNodeConsoleMachine(options: ConsoleMachineOptions): Consol
     zoneMinutes: getUtcOffsetMinutes,
     histories: createMultiProcessLogFolder(join(dataDirectory, 'console', 'typed')),
     readFile: (name, maxBytes) =>
-      withFile(name, async (file) => readStreamWithLimit(file, (await openRegularFile(file)).createReadStream(), maxBytes)),
+      withFile(name, async (file) =>
+        readStreamWithLimit(file, (await openRegularFile(file)).createReadStream(), maxBytes),
+      ),
     writeFile: (name, data) =>
       withFile(name, async (file) => {
         if (writesToDevices && (await isDeviceOrPipe(file))) return appendFile(file, data);

@@ -5,13 +5,13 @@
 
 import { link, open, rm, type FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { decodeUtf8, encodeUtf8 } from '../../../core/base/text.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../core/base/utf8.ts';
 import type { LogFolder } from '../../../app/service/ports.ts';
 import type { AppendOnlyLog } from '../../../core/transfer/ports.ts';
 import { makeDirectoryRecursive } from '../../../platform/files/make-directory.ts';
 import { createFileAppendLog } from '../../../platform/transfer/append-log.ts';
 import { readFullyAt } from '../../../platform/files/file-bytes.ts';
-import { toFileError } from '../../../platform/files/file-failure.ts';
+import { toFileError } from '../../../platform/files/file-error.ts';
 import { createNodeLogFolder } from '../../../platform/transfer/log-folder.ts';
 
 const OWNER_ONLY = 0o600;
@@ -107,7 +107,10 @@ class SharedLog implements AppendOnlyLog {
  *
  * @param isShared Selects the logs that have several writers. Every other log has a single writer.
  */
-export function createMultiProcessLogFolder(folder: string, isShared: (name: string) => boolean = () => true): LogFolder {
+export function createMultiProcessLogFolder(
+  folder: string,
+  isShared: (name: string) => boolean = () => true,
+): LogFolder {
   const singleWriterFolder = createNodeLogFolder(folder);
   return {
     ...singleWriterFolder,

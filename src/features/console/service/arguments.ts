@@ -3,7 +3,7 @@
  * positional parameters.
  */
 
-import type { CommandToken } from '../../../core/model/command-words.ts';
+import type { CommandToken } from '../../../core/model/command-tokenizer.ts';
 import { dropPrefix } from '../../../core/model/windows-words.ts';
 import { createUsageError } from './console-error.ts';
 
@@ -121,7 +121,8 @@ export class CommandArguments {
     const name = names.find((each) => this.has(each));
     if (name === undefined) return undefined;
     const word = this.text(name);
-    if (!/^-?\d{1,15}$/.test(word) || Number(word) < minimum) throw createUsageError('notInteger', { name, word, least: minimum });
+    if (!/^-?\d{1,15}$/.test(word) || Number(word) < minimum)
+      throw createUsageError('notInteger', { name, word, least: minimum });
     return Number(word);
   }
 

@@ -50,7 +50,8 @@ export class CommandHistory {
       const stored: string[] = [];
       for await (const line of this.#log.read()) stored.push(...parseLogRecord(line));
       this.lines.unshift(...stored.slice(-MAX_COMMAND_HISTORY_LINES));
-      if (stored.length > 2 * MAX_COMMAND_HISTORY_LINES) await this.#log.replace(stored.slice(-MAX_COMMAND_HISTORY_LINES).map(toLogRecord));
+      if (stored.length > 2 * MAX_COMMAND_HISTORY_LINES)
+        await this.#log.replace(stored.slice(-MAX_COMMAND_HISTORY_LINES).map(toLogRecord));
     } catch (error) {
       ignoreStorageError(error);
     }
@@ -59,6 +60,7 @@ export class CommandHistory {
   async add(line: string): Promise<void> {
     if (line.trim() === '' || line.length > MAX_LINE_LENGTH) return;
     if (this.lines.push(line) > MAX_COMMAND_HISTORY_LINES) this.first += this.lines.splice(0, 1).length;
-    if (!isPrivate(line) && maskEmbeddedPasswords(line) === line) await this.#log?.append([toLogRecord(line)]).catch(ignoreStorageError);
+    if (!isPrivate(line) && maskEmbeddedPasswords(line) === line)
+      await this.#log?.append([toLogRecord(line)]).catch(ignoreStorageError);
   }
 }

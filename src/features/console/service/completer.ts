@@ -5,13 +5,13 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ConsoleCompletions } from '../contract.ts';
-import type { CommandToken } from '../../../core/model/command-words.ts';
+import type { CommandToken } from '../../../core/model/command-tokenizer.ts';
 import { ZooError } from '../../../core/model/errors.ts';
-import { unescapeDisplayText, escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { unescapeDisplayText, escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { withTimeout } from '../../../core/tasks/cancel.ts';
 import { CommandArguments, parseUsage } from './arguments.ts';
-import { CONSOLE_COMMAND_NAMES, getConsoleCommand } from './commands/table.ts';
-import { quoteCompletion } from './completion-spelling.ts';
+import { CONSOLE_COMMAND_NAMES, getConsoleCommand } from './commands/registry.ts';
+import { quoteCompletion } from './completion-quoting.ts';
 import { ConsoleError } from './console-error.ts';
 import { resolveConsolePath } from './paths.ts';
 import { splitByQuotingMode } from './quoting.ts';
@@ -57,7 +57,9 @@ export class ConsoleCompleter {
       );
       // Keep the last candidate, so that the truncated list has the same common prefix as the full sorted list.
       const offered =
-        matching.length > MAX_COMPLETIONS ? [...matching.slice(0, MAX_COMPLETIONS - 1), ...matching.slice(-1)] : matching;
+        matching.length > MAX_COMPLETIONS
+          ? [...matching.slice(0, MAX_COMPLETIONS - 1), ...matching.slice(-1)]
+          : matching;
       const partial = { source: text.slice(start), text: typed, open, quoting };
       return { start, words: offered.flatMap((each) => quoteCompletion(partial, each) ?? []) };
     } catch (error) {
@@ -66,7 +68,11 @@ export class ConsoleCompleter {
     }
   }
 
-  async #findCandidates([first, ...words]: readonly CommandToken[], typed: string, signal: CancelSignal): Promise<string[]> {
+  async #findCandidates(
+    [first, ...words]: readonly CommandToken[],
+    typed: string,
+    signal: CancelSignal,
+  ): Promise<string[]> {
     const matching = (all: Iterable<string>): string[] => [...all].filter((each) => each.startsWith(typed)).sort();
     if (first === undefined || getConsoleCommand(first.text).name === 'help') return matching(CONSOLE_COMMAND_NAMES);
     const syntax = parseUsage(getConsoleCommand(first.text).command);

@@ -3,9 +3,15 @@
 import { UnsupportedError } from '../../../core/model/capabilities.ts';
 import { KeeperError, ZooError } from '../../../core/model/errors.ts';
 import { maskCredentials } from '../../../core/model/mask-credentials.ts';
-import { CONFIG_NODE_PATH } from '../../../core/model/zpath.ts';
+import { CONFIG_NODE_PATH } from '../../../core/model/znode-path.ts';
 import { ValueError } from '../../../core/values/value-error.ts';
-import { isConsoleTextKey, formatConsoleText, type ConsoleLanguage, type ConsoleTextKey, type ConsoleTextParams } from './texts/texts.ts';
+import {
+  isConsoleTextKey,
+  formatConsoleText,
+  type ConsoleLanguage,
+  type ConsoleTextKey,
+  type ConsoleTextParams,
+} from './texts/texts.ts';
 
 /**
  * How a command ended. `failed` means that it was rejected or only partly done, and `usage` that it was invalid and
@@ -29,8 +35,10 @@ export class ConsoleError extends Error {
   }
 }
 
-export const createUsageError = (key: ConsoleTextKey, params?: ConsoleTextParams): ConsoleError => new ConsoleError('usage', key, params);
-export const createCommandError = (key: ConsoleTextKey, params?: ConsoleTextParams): ConsoleError => new ConsoleError('failed', key, params);
+export const createUsageError = (key: ConsoleTextKey, params?: ConsoleTextParams): ConsoleError =>
+  new ConsoleError('usage', key, params);
+export const createCommandError = (key: ConsoleTextKey, params?: ConsoleTextParams): ConsoleError =>
+  new ConsoleError('failed', key, params);
 
 export interface CommandErrorDescription {
   readonly outcome: CommandOutcome;
@@ -45,7 +53,11 @@ export interface CommandErrorDescription {
  * @param writeStarted Whether the failed command may have sent a write.
  * @throws The error itself if it is of an unexpected type, which indicates a bug.
  */
-export function describeCommandError(error: unknown, language: ConsoleLanguage, writeStarted = false): CommandErrorDescription {
+export function describeCommandError(
+  error: unknown,
+  language: ConsoleLanguage,
+  writeStarted = false,
+): CommandErrorDescription {
   if (error instanceof ConsoleError) {
     return {
       outcome: error.outcome,

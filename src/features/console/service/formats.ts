@@ -2,23 +2,30 @@
 
 import { toBase64 } from '../../../core/base/base64.ts';
 import { toHex } from '../../../core/base/bytes.ts';
-import { decodeUtf8Strict } from '../../../core/base/text.ts';
+import { decodeUtf8Strict } from '../../../core/base/utf8.ts';
 import type { ConsoleLineSegment } from '../contract.ts';
 import type { Stat } from '../../../core/model/stat.ts';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import type { ConsoleEnvironment } from './ports.ts';
 import type { JsonResultFields } from './ports.ts';
 
 /** Creates an output segment that refers to a znode. It shows `text`, which defaults to the path. */
-export const toPathSegment = (path: string, text = path): ConsoleLineSegment => ({ text: escapeForDisplay(text), path });
+export const toPathSegment = (path: string, text = path): ConsoleLineSegment => ({
+  text: escapeForDisplay(text),
+  path,
+});
 
 /** Formats the items as `[a, b]`. */
 export function formatSegmentList(items: readonly ConsoleLineSegment[]): ConsoleLineSegment[] {
   return [{ text: '[' }, ...items.flatMap((item, at) => (at === 0 ? [item] : [{ text: ', ' }, item])), { text: ']' }];
 }
 
-export const toStatJson = (stat: Stat): JsonResultFields => ({ ...stat, ctime: Number(stat.ctime), mtime: Number(stat.mtime) });
+export const toStatJson = (stat: Stat): JsonResultFields => ({
+  ...stat,
+  ctime: Number(stat.ctime),
+  mtime: Number(stat.mtime),
+});
 
 /** Formats a stat with the same lines as zkCli's StatPrinter. */
 export function formatZkCliStat(stat: Stat, machine: ConsoleEnvironment): string {

@@ -54,7 +54,11 @@ export function findDottedJsonKey(root: JsonNode, path: JsonPath): string | null
 }
 
 /** Removes items from an array. Each remaining item keeps the separator that was in front of it. */
-export function removeJsonItems(text: string, { children: items = [] }: JsonNode, removed: ReadonlySet<JsonNode>): string {
+export function removeJsonItems(
+  text: string,
+  { children: items = [] }: JsonNode,
+  removed: ReadonlySet<JsonNode>,
+): string {
   const first = items[0];
   if (first === undefined) return text;
   const remaining: string[] = [];

@@ -8,7 +8,7 @@ import type { JobSessionProvider } from '../../../core/transfer/endpoint.ts';
 import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
 import type { UndoJournal } from '../../../app/service/history/journal.ts';
 import type { ExportFileSystem, Sha1Hasher, LogFolder } from '../../../app/service/ports.ts';
-import type { ServerQueryContext } from '../../../app/service/server-queries/asking.ts';
+import type { ServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
 
 /** The console's dedicated session. As in zkCli, `close`, `addauth` and `removewatches` affect only this session. */
 export interface ConsoleSession {

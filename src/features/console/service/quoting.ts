@@ -1,7 +1,7 @@
 /** The rules by which the console splits lines into arguments. */
 
-import { tokenizeCommands, type TokenizedCommands } from '../../../core/model/command-words.ts';
-import { splitZkCliCommands } from '../core/zkcli-words.ts';
+import { tokenizeCommands, type TokenizedCommands } from '../../../core/model/command-tokenizer.ts';
+import { splitZkCliCommands } from '../core/zkcli-tokenizer.ts';
 
 /** `default` and `shell` follow the same rules, but only `default` warns where zkCli would write something else. */
 export const QUOTING_MODES = ['default', 'shell', 'zkcli'] as const;

@@ -7,7 +7,7 @@ import type { ZooKeeper } from '../../../core/client/api.ts';
 import { parseConnectString } from '../../../core/client/connect-string.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { isLoopback, isSameServer } from '../../../core/model/server-names.ts';
+import { isLoopback, isSameServer } from '../../../core/model/server-address.ts';
 import type { JobSessionProvider } from '../../../core/transfer/endpoint.ts';
 
 export const createSessionEndpointSource = (client: ZooKeeper, source: JobSessionProvider): JobSessionProvider => ({

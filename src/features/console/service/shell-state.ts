@@ -7,14 +7,14 @@ import { formatJsonLine } from '../../../core/model/report-json.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import { getWatchEventName } from '../../../core/model/watch.ts';
 import { withTimeout } from '../../../core/tasks/cancel.ts';
-import type { NodeToDelete } from '../../../app/service/nodes/delete-preview.ts';
-import { LruMap } from '../../../app/service/util/recent-map.ts';
+import type { NodeToDelete } from '../../../app/service/nodes/delete-scan.ts';
+import { LruMap } from '../../../app/service/util/lru-map.ts';
 import { ConsoleError } from './console-error.ts';
 import { toPathSegment } from './formats.ts';
 import type { ConsoleHost, ConsoleOutput, ConsoleSession } from './ports.ts';
 import type { QuotingMode } from './quoting.ts';
 import type { ConsoleLanguage, ConsoleTextKey } from './texts/texts.ts';
-import type { CommandHistory } from './typed-history.ts';
+import type { CommandHistory } from './command-history.ts';
 
 /** How long a command waits for a disconnected session to reconnect. */
 const CONNECT_TIMEOUT_MS = 10_000;

@@ -5,12 +5,12 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ConsoleCompletions } from '../contract.ts';
-import type { CommandToken } from '../../../core/model/command-words.ts';
+import type { CommandToken } from '../../../core/model/command-tokenizer.ts';
 import { formatJsonLine } from '../../../core/model/report-json.ts';
-import { toZkCliToken } from '../core/zkcli-words.ts';
+import { toZkCliToken } from '../core/zkcli-tokenizer.ts';
 import { throwIfCancelled } from '../../../core/tasks/cancel.ts';
 import { CommandArguments, parseUsage } from './arguments.ts';
-import { getConsoleCommand, formatUsageLine } from './commands/table.ts';
+import { getConsoleCommand, formatUsageLine } from './commands/registry.ts';
 import { ConsoleCompleter } from './completer.ts';
 import { ConsoleError, describeCommandError, createUsageError, type CommandOutcome } from './console-error.ts';
 import { CommandInvocation, type CommandInterpreter, type CommandScope } from './invocation.ts';
@@ -18,8 +18,8 @@ import type { ConsoleHost, ConsoleOutput } from './ports.ts';
 import { splitByQuotingMode } from './quoting.ts';
 import { ConsoleShellState } from './shell-state.ts';
 import { isConsoleTextKey, formatConsoleText, type ConsoleTextKey, type ConsoleTextParams } from './texts/texts.ts';
-import { CommandHistory } from './typed-history.ts';
-import { throwIfSessionReadOnly } from './writing/consent.ts';
+import { CommandHistory } from './command-history.ts';
+import { throwIfSessionReadOnly } from './writing/confirm-write.ts';
 import { findZkCliDifferences, type ZkCliDifference } from './zkcli-differences.ts';
 import { findArgumentsIgnoredByZkCli } from './zkcli-syntax.ts';
 
@@ -159,8 +159,12 @@ export class ConsoleShell implements CommandInterpreter {
     } catch (error) {
       const { outcome, code, message } = describeCommandError(error, language, this.state.writeStarted);
       if (outcome === 'cancelled' && output.piped) return outcome;
-      output.line({ kind: 'error', parts: [{ text: flags.json ? formatJsonLine({ error: code, message }) : message }] });
-      if (!flags.json && error instanceof ConsoleError && SYNTAX_ERROR_KEYS.includes(error.key)) this.#showUsage(error.key);
+      output.line({
+        kind: 'error',
+        parts: [{ text: flags.json ? formatJsonLine({ error: code, message }) : message }],
+      });
+      if (!flags.json && error instanceof ConsoleError && SYNTAX_ERROR_KEYS.includes(error.key))
+        this.#showUsage(error.key);
       return outcome;
     } finally {
       this.#completer.clearCache();

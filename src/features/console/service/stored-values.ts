@@ -4,12 +4,16 @@
  */
 
 import { EMPTY_BYTES } from '../../../core/base/bytes.ts';
-import { decodeUtf8, encodeUtf8 } from '../../../core/base/text.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../core/base/utf8.ts';
 import { tryDecodePlainText } from '../../../core/values/charsets/unicode.ts';
 import { openEditableText, type EditableValueText } from '../../../core/values/editable-text.ts';
 import { formatJson } from '../../../core/values/json-text.ts';
 import { VALUE_LAYER_CODECS } from '../../../core/values/layers.ts';
-import { findNonReproducibleLayers, decodeValueLayers, type DetectedValueLayer } from '../../../core/values/open-value.ts';
+import {
+  findNonReproducibleLayers,
+  decodeValueLayers,
+  type DetectedValueLayer,
+} from '../../../core/values/decode-value.ts';
 import { formatLayerChain, decodeValueAsText } from '../../../core/values/value-text.ts';
 import { createCommandError } from './console-error.ts';
 import { formatHexDump } from './formats.ts';
@@ -21,7 +25,10 @@ const isPlainText = (data: Uint8Array): boolean => tryDecodePlainText(data) !== 
 export function formatValueForDisplay(data: Uint8Array): { readonly text: string; readonly layers: string } {
   if (isPlainText(data)) return { text: decodeUtf8(data), layers: '' };
   const { text, labels, opened } = decodeValueAsText(data);
-  return { text: text ?? formatHexDump(opened.bytes), layers: formatLayerChain(text === null ? [...labels, 'hex'] : labels) };
+  return {
+    text: text ?? formatHexDump(opened.bytes),
+    layers: formatLayerChain(text === null ? [...labels, 'hex'] : labels),
+  };
 }
 
 /**
@@ -52,7 +59,8 @@ export function openValueForEditing(data: Uint8Array | null, path: string): Edit
   const editable = openEditableText(data ?? EMPTY_BYTES);
   if (editable === null) throw createCommandError('notText', { path });
   const [inexact] = findNonReproducibleLayers({ layers: findEncodingLayers(data) });
-  if (inexact !== undefined) throw createCommandError('encodingNotExact', { path, encoding: VALUE_LAYER_CODECS[inexact].label });
+  if (inexact !== undefined)
+    throw createCommandError('encodingNotExact', { path, encoding: VALUE_LAYER_CODECS[inexact].label });
   return editable;
 }
 
@@ -66,7 +74,9 @@ export function findGuessedEncoding(data: Uint8Array | null): string | null {
 }
 
 function findEncodingLayers(data: Uint8Array | null): DetectedValueLayer[] {
-  return decodeValueLayers(data ?? EMPTY_BYTES).layers.filter(({ name }) => VALUE_LAYER_CODECS[name].kind === 'encoding');
+  return decodeValueLayers(data ?? EMPTY_BYTES).layers.filter(
+    ({ name }) => VALUE_LAYER_CODECS[name].kind === 'encoding',
+  );
 }
 
 /**

@@ -3,14 +3,19 @@
 import { onCancel } from '../../../core/base/signal.ts';
 import { noCounts, type ScanCounts } from '../../../app/contract/scan.ts';
 import { CancelledError, isKeeperError } from '../../../core/model/errors.ts';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
-import { joinPath } from '../../../core/model/zpath.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
+import { joinPath } from '../../../core/model/znode-path.ts';
 import { JobController } from '../../../core/transfer/control.ts';
 import { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
-import { splitRelativePath, toRelativePath } from '../../../core/transfer/order.ts';
+import { splitRelativePath, toRelativePath } from '../../../core/transfer/relative-path.ts';
 import type { NodeRecord } from '../../../core/transfer/record.ts';
 import { isSkippedEntry } from '../../../core/transfer/source.ts';
-import { openLiveScanSource, recordUnreadablePath, scanSubtree, type ScanContext } from '../../../app/service/scan/ground.ts';
+import {
+  openLiveScanSource,
+  recordUnreadablePath,
+  scanSubtree,
+  type ScanContext,
+} from '../../../app/service/scan/scan-source.ts';
 import { createCommandError } from './console-error.ts';
 import type { CommandInvocation } from './invocation.ts';
 
@@ -21,7 +26,10 @@ export const MAX_CONCURRENT_READS = 32;
  *
  * @throws ConsoleError after the scan if some znodes were unreadable.
  */
-export async function runConsoleScan(call: CommandInvocation, work: (context: ScanContext) => Promise<void>): Promise<ScanCounts> {
+export async function runConsoleScan(
+  call: CommandInvocation,
+  work: (context: ScanContext) => Promise<void>,
+): Promise<ScanCounts> {
   const { clock } = call.host;
   const control = new JobController(clock, call.args.integer(1, '--rate') ?? null, () => undefined);
   const stop = onCancel(call.signal, () => control.cancel());
@@ -50,10 +58,14 @@ export async function runConsoleScan(call: CommandInvocation, work: (context: Sc
 
 function throwIfUnreadable({ unreadable, unreadablePaths }: ScanCounts): void {
   if (unreadable > 0)
-    throw createCommandError('unreadable', { nodes: unreadable, paths: unreadablePaths.map(escapeForDisplay).join(', ') });
+    throw createCommandError('unreadable', {
+      nodes: unreadable,
+      paths: unreadablePaths.map(escapeForDisplay).join(', '),
+    });
 }
 
-export const getRelativeDepth = (root: string, path: string): number => splitRelativePath(toRelativePath(root, path)).length;
+export const getRelativeDepth = (root: string, path: string): number =>
+  splitRelativePath(toRelativePath(root, path)).length;
 
 /**
  * Visits `root` and its descendants with their values or ACLs.

@@ -2,12 +2,12 @@
 /** The console panel. It shows earlier commands and their output, followed by the prompt. */
 import { Square } from '@lucide/vue';
 import { onMounted, useTemplateRef, watch } from 'vue';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useConsoleStore } from './store.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
-import ConsoleOutput from './ConsoleLines.vue';
+import ConsoleOutput from './ConsoleOutput.vue';
 import { useConsoleInput } from './use-console-input.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
@@ -36,9 +36,13 @@ watch(
   () => shouldAutoScroll && scrollToEnd(),
   { flush: 'post' },
 );
-watch([() => state.draft, () => state.question, () => state.failure, () => listedCompletions.value.length], scrollToEnd, {
-  flush: 'post',
-});
+watch(
+  [() => state.draft, () => state.question, () => state.failure, () => listedCompletions.value.length],
+  scrollToEnd,
+  {
+    flush: 'post',
+  },
+);
 
 function focus(): void {
   if (getSelection()?.isCollapsed !== false) input.value?.focus({ preventScroll: true });

@@ -6,7 +6,7 @@ import { MAX_CONSOLE_LINES, estimateConsoleLineCost, type ConsoleLine, type Cons
 import type { EventPayload } from '../../../app/contract/contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { maskEmbeddedPasswords } from '../../../core/model/connect-string.ts';
-import { escapeControlCharacters, escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeControlCharacters, escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { randomId } from '../../../app/view/base/random-id.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
@@ -88,7 +88,13 @@ async function runCommand(connectionId: string, state: ConsoleState, text: strin
   const running = new AbortController();
   Object.assign(state, { running, failure: null, typed: [...state.typed.filter((each) => each !== text), text] });
   print(state, [
-    { kind: 'typed', parts: [{ text: `${escapeForDisplay(state.directory)}> ` }, { text: escapeControlCharacters(maskPasswords(text)) }] },
+    {
+      kind: 'typed',
+      parts: [
+        { text: `${escapeForDisplay(state.directory)}> ` },
+        { text: escapeControlCharacters(maskPasswords(text)) },
+      ],
+    },
   ]);
   try {
     Object.assign(

@@ -19,8 +19,12 @@ function findCommonPrefix([first = '', ...others]: readonly string[]): string {
 function useCompletions(connectionId: string) {
   const store = useConsoleStore();
   const state = store.of(connectionId);
-  const completions = shallowRef<(ConsoleCompletions & { readonly text: string; readonly listed: boolean }) | null>(null);
-  const current = computed(() => (completions.value?.text === state.draft && state.running === null ? completions.value : null));
+  const completions = shallowRef<(ConsoleCompletions & { readonly text: string; readonly listed: boolean }) | null>(
+    null,
+  );
+  const current = computed(() =>
+    completions.value?.text === state.draft && state.running === null ? completions.value : null,
+  );
   /** The text that all completions have in common after the typed text. */
   const inlineCompletion = computed(() =>
     current.value === null ? '' : findCommonPrefix(current.value.words).slice(state.draft.length - current.value.start),

@@ -3,7 +3,7 @@
  */
 
 import type * as en from './en.ts';
-import type { TranslationOf } from '../../../app/view/i18n/same.ts';
+import type { TranslationOf } from '../../../app/view/i18n/message-types.ts';
 
 export const consolePanelMessages: TranslationOf<typeof en.consolePanelMessages> = {
   welcome: '支持 zkCli 和 zk_shell 的命令，使用独立会话。按 Tab 补全。试试',

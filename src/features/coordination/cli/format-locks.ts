@@ -6,11 +6,11 @@
 import type { DetectedRecipe, RecipeReport, RecipeParticipantInfo } from '../contract.ts';
 import type { Finding } from '../../../app/contract/finding.ts';
 import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
-import { nodeName } from '../../../core/model/zpath.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
+import { nodeName } from '../../../core/model/znode-path.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { formatCount, formatCoarseDuration } from '../../../app/cli/text-format.ts';
-import { describeConnectionListGap } from '../../sessions/cli/text.ts';
+import { describeConnectionListGap } from '../../sessions/cli/format-sessions.ts';
 import { table } from '../../../app/cli/table.ts';
 
 const KIND_LABELS: Readonly<Record<DetectedRecipe['kind'], string>> = {
@@ -164,40 +164,43 @@ const formatValue = (facts: FindingValues, name: string): string => escapeForDis
 const formatAgeValue = (facts: FindingValues, name: string): string => formatCoarseDuration(Number(facts[name] ?? 0));
 
 /** Maps each finding code to a function that formats its message. `nowMs` is the time of the report. */
-const FINDING_FORMATTERS: Readonly<Record<string, (facts: FindingValues, finding: Finding, nowMs: number) => string>> = {
-  holderGone: (facts, _finding, nowMs) => {
-    const end =
-      facts['expiresAtMs'] === undefined ? 'at its timeout' : `in ${formatCoarseDuration(Number(facts['expiresAtMs']) - nowMs)}`;
-    const next = facts['next'] === undefined ? '' : `, then ${formatValue(facts, 'next')} gets it`;
-    return `${formatValue(facts, 'path')}: ${formatValue(facts, 'who')} holds it but is not connected to any server; unless it reconnects, its session expires ${end}${next}`;
-  },
-  lastingNode: (facts, { subject }) =>
-    `${subject.kind === 'node' ? escapeForDisplay(subject.path) : ''} is persistent, so it stays after its client has ended; waiting: ${formatCount(Number(facts['waiting'] ?? 0))}`,
-  lastingInstance: (_facts, { subject }) =>
-    `${subject.kind === 'node' ? escapeForDisplay(subject.path) : ''} is persistent, so it stays registered when the instance stops`,
-  twoHolders: (facts) =>
-    `${formatValue(facts, 'path')}: ${formatValue(facts, 'who')} and ${formatValue(facts, 'other')} may both hold it: their libraries ignore each other's znodes by default (${formatValue(facts, 'madeBy')})`,
-  heldLong: (facts) =>
-    `${formatValue(facts, 'path')}: ${formatValue(facts, 'who')} holds it and requested it ${formatAgeValue(facts, 'heldMs')} ago; the average is ${formatAgeValue(facts, 'usualMs')}; waiting: ${formatCount(Number(facts['waiting'] ?? 0))}`,
-  deadlock: (facts, { paths }) =>
-    `deadlock: ${formatValue(facts, 'who')} and ${formatValue(facts, 'other')}${Number(facts['clients'] ?? 2) > 2 ? ' and others' : ''} wait for each other at ${paths.map(escapeForDisplay).join(', ')}`,
-  emptyFolders: (facts) =>
-    `${formatCount(Number(facts['count'] ?? 0))} empty znodes below ${formatValue(facts, 'path')} may be left over from locks`,
-  twoLeaders: (facts) =>
-    `${formatValue(facts, 'path')}: ${formatValue(facts, 'who')} and ${formatValue(facts, 'other')} both claim to be the leader`,
-  registeredTwice: (facts) =>
-    `${formatValue(facts, 'path')}: ${formatValue(facts, 'address')} is registered ${formatValue(facts, 'count')} times`,
-  noProvider: (facts) => {
-    const who = `${formatValue(facts, 'who')}${Number(facts['count']) > 1 ? ' and others' : ''}`;
-    return facts['reason'] === 'interfaceOnly'
-      ? `${formatValue(facts, 'path')}: only application instances are available, but a provider URL is needed by ${who}`
-      : `${formatValue(facts, 'path')}: no provider has the version, group and protocol requested by ${who}`;
-  },
-  unverifiedProvider: (facts) =>
-    `${formatValue(facts, 'path')}${Number(facts['count']) > 1 ? ` and ${formatCount(Number(facts['count']) - 1)} more` : ''}: could not determine whether an application instance exports the interface`,
-  noInstance: (facts) => `${formatValue(facts, 'path')}: no instance is registered`,
-  noServingInstance: (facts) => `${formatValue(facts, 'path')}: all instances are out of service`,
-};
+const FINDING_FORMATTERS: Readonly<Record<string, (facts: FindingValues, finding: Finding, nowMs: number) => string>> =
+  {
+    holderGone: (facts, _finding, nowMs) => {
+      const end =
+        facts['expiresAtMs'] === undefined
+          ? 'at its timeout'
+          : `in ${formatCoarseDuration(Number(facts['expiresAtMs']) - nowMs)}`;
+      const next = facts['next'] === undefined ? '' : `, then ${formatValue(facts, 'next')} gets it`;
+      return `${formatValue(facts, 'path')}: ${formatValue(facts, 'who')} holds it but is not connected to any server; unless it reconnects, its session expires ${end}${next}`;
+    },
+    lastingNode: (facts, { subject }) =>
+      `${subject.kind === 'node' ? escapeForDisplay(subject.path) : ''} is persistent, so it stays after its client has ended; waiting: ${formatCount(Number(facts['waiting'] ?? 0))}`,
+    lastingInstance: (_facts, { subject }) =>
+      `${subject.kind === 'node' ? escapeForDisplay(subject.path) : ''} is persistent, so it stays registered when the instance stops`,
+    twoHolders: (facts) =>
+      `${formatValue(facts, 'path')}: ${formatValue(facts, 'who')} and ${formatValue(facts, 'other')} may both hold it: their libraries ignore each other's znodes by default (${formatValue(facts, 'madeBy')})`,
+    heldLong: (facts) =>
+      `${formatValue(facts, 'path')}: ${formatValue(facts, 'who')} holds it and requested it ${formatAgeValue(facts, 'heldMs')} ago; the average is ${formatAgeValue(facts, 'usualMs')}; waiting: ${formatCount(Number(facts['waiting'] ?? 0))}`,
+    deadlock: (facts, { paths }) =>
+      `deadlock: ${formatValue(facts, 'who')} and ${formatValue(facts, 'other')}${Number(facts['clients'] ?? 2) > 2 ? ' and others' : ''} wait for each other at ${paths.map(escapeForDisplay).join(', ')}`,
+    emptyFolders: (facts) =>
+      `${formatCount(Number(facts['count'] ?? 0))} empty znodes below ${formatValue(facts, 'path')} may be left over from locks`,
+    twoLeaders: (facts) =>
+      `${formatValue(facts, 'path')}: ${formatValue(facts, 'who')} and ${formatValue(facts, 'other')} both claim to be the leader`,
+    registeredTwice: (facts) =>
+      `${formatValue(facts, 'path')}: ${formatValue(facts, 'address')} is registered ${formatValue(facts, 'count')} times`,
+    noProvider: (facts) => {
+      const who = `${formatValue(facts, 'who')}${Number(facts['count']) > 1 ? ' and others' : ''}`;
+      return facts['reason'] === 'interfaceOnly'
+        ? `${formatValue(facts, 'path')}: only application instances are available, but a provider URL is needed by ${who}`
+        : `${formatValue(facts, 'path')}: no provider has the version, group and protocol requested by ${who}`;
+    },
+    unverifiedProvider: (facts) =>
+      `${formatValue(facts, 'path')}${Number(facts['count']) > 1 ? ` and ${formatCount(Number(facts['count']) - 1)} more` : ''}: could not determine whether an application instance exports the interface`,
+    noInstance: (facts) => `${formatValue(facts, 'path')}: no instance is registered`,
+    noServingInstance: (facts) => `${formatValue(facts, 'path')}: all instances are out of service`,
+  };
 
 /** Describes what a report on the whole tree may have missed. */
 function describeCoverage({ coverage, places }: RecipeReport): string[] {
@@ -228,7 +231,9 @@ export function formatLocksNotes(report: RecipeReport): string {
     ...describeConnectionListGap(gap),
     ...(unreadableTotal === 0
       ? []
-      : [`may not be read: ${unreadable.map(escapeForDisplay).join(', ')}${omitted > 0 ? ` and ${formatCount(omitted)} more` : ''}`]),
+      : [
+          `may not be read: ${unreadable.map(escapeForDisplay).join(', ')}${omitted > 0 ? ` and ${formatCount(omitted)} more` : ''}`,
+        ]),
     ...(setting === null
       ? []
       : [`to see where holders are and whether they live, in zoo.cfg of each server: ${setting}`]),

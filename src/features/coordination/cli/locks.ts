@@ -1,22 +1,27 @@
 /** Runs `zooscope locks`, which lists the holders and waiters of the locks in one ensemble. */
 
-import { znodeExists } from '../../../core/client/presence.ts';
+import { znodeExists } from '../../../core/client/znode-existence.ts';
 import type { RecipeReport } from '../contract.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import { createCustomLensFolder } from '../../lenses/node/lens-folder.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
-import { findRecipesWithinBudget, readRecipeAtPath, scanForAllRecipes, type RecipeSearchContext } from '../service/finder.ts';
-import { createEndpointNodeReads } from '../../../app/service/scan/nodes.ts';
-import { loadLenses } from '../../lenses/service/shelf.ts';
-import { listEphemeralPaths } from '../../sessions/service/client-book.ts';
+import {
+  findRecipesWithinBudget,
+  readRecipeAtPath,
+  scanForAllRecipes,
+  type RecipeSearchContext,
+} from '../service/recipe-finder.ts';
+import { createEndpointNodeReads } from '../../../app/service/scan/budgeted-reader.ts';
+import { loadLenses } from '../../lenses/service/lens-registry.ts';
+import { listEphemeralPaths } from '../../sessions/service/client-registry.ts';
 import { lookUpSessions } from '../../sessions/service/find-sessions.ts';
 import type { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
 import { formatCount } from '../../../app/cli/text-format.ts';
-import { toTransferEndpoint } from '../../../app/cli/endpoint-of.ts';
+import { toTransferEndpoint } from '../../../app/cli/session-endpoint.ts';
 import { jsonLine } from '../../../app/cli/json.ts';
-import { toLockJson, formatLocksNotes, formatLocksTable, formatLockQueueTable } from './locks-text.ts';
-import { describeSessionFailure } from '../../../app/cli/one-ensemble.ts';
+import { toLockJson, formatLocksNotes, formatLocksTable, formatLockQueueTable } from './format-locks.ts';
+import { describeSessionFailure } from '../../../app/cli/ensemble-connection.ts';
 import { EXIT_UNKNOWN, runQuery, type QueryDeps } from '../../../app/cli/run-query.ts';
 import { openEnsembleOrFiles, type EnsembleOrFiles } from '../../data-dir/cli/ensemble-or-files.ts';
 import type { LocksCommand } from './command.ts';
@@ -79,7 +84,8 @@ async function listLocks(ensemble: EnsembleOrFiles, options: ListLocksOptions): 
         };
   const listEphemerals = (): Promise<string[] | null> =>
     listEphemeralPaths(ensemble.asking, ensemble.client.chroot, signal);
-  const singleReport = path === null ? null : await readRecipeAtPath(createEndpointNodeReads(endpoint), path, false, context);
+  const singleReport =
+    path === null ? null : await readRecipeAtPath(createEndpointNodeReads(endpoint), path, false, context);
   const report =
     singleReport ??
     (path === null

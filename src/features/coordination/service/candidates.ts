@@ -1,9 +1,9 @@
 /** Decides from a znode's path and stat which znodes are worth inspecting as recipes. It reads nothing. */
 
-import { nodeName, parentPath } from '../../../core/model/zpath.ts';
-import { LEADER_NODE_PATTERNS, parseRecipeNodeName } from '../../../core/recipes/names.ts';
-import { isUnderNamingServicePath } from '../../../core/recipes/naming.ts';
-import { isServiceParentPath } from './places.ts';
+import { nodeName, parentPath } from '../../../core/model/znode-path.ts';
+import { LEADER_NODE_PATTERNS, parseRecipeNodeName } from '../../../core/recipes/node-names.ts';
+import { isUnderNamingServicePath } from '../../../core/recipes/recognize-naming.ts';
+import { isServiceParentPath } from './well-known-paths.ts';
 
 /** Curator's semaphore, kazoo's queue and Dubbo keep their participants in children with these names. */
 const NESTED_PARENT = /\/(?:leases|locks|entries|taken|providers|consumers)$/;

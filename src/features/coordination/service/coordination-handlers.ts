@@ -11,15 +11,21 @@ import { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
 import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
 import type { OpenConnection } from '../../../app/service/connections/open-connection.ts';
 import type { HandlersOf, EmitEvent } from '../../../app/service/context.ts';
-import { loadLenses, type CustomLensFolder } from '../../lenses/service/shelf.ts';
+import { loadLenses, type CustomLensFolder } from '../../lenses/service/lens-registry.ts';
 import type { ServerCommandSender } from '../../../app/service/ports.ts';
-import { createServerQueryContext } from '../../../app/service/server-queries/asking.ts';
-import { listEphemeralPaths } from '../../sessions/service/client-book.ts';
+import { createServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
+import { listEphemeralPaths } from '../../sessions/service/client-registry.ts';
 import { lookUpSessions } from '../../sessions/service/find-sessions.ts';
-import type { NodeSourceRegistry } from '../../../app/service/sources/sources.ts';
+import type { NodeSourceRegistry } from '../../../app/service/sources/source-registry.ts';
 import { createJobEndpointSource, type JobSessionDeps } from '../../../app/service/jobs/job-sessions.ts';
-import { findAllRecipesInMemory, findRecipesWithinBudget, readRecipeAtPath, scanForAllRecipes, type RecipeSearchContext } from './finder.ts';
-import { createSourceNodeReads, type NodeReadOperations } from '../../../app/service/scan/nodes.ts';
+import {
+  findAllRecipesInMemory,
+  findRecipesWithinBudget,
+  readRecipeAtPath,
+  scanForAllRecipes,
+  type RecipeSearchContext,
+} from './recipe-finder.ts';
+import { createSourceNodeReads, type NodeReadOperations } from '../../../app/service/scan/budgeted-reader.ts';
 
 const PROGRESS_INTERVAL_MS = 250;
 
@@ -66,7 +72,11 @@ export function createCoordinationHandlers(deps: CoordinationDeps): HandlersOf<C
       const listEphemerals = async (): Promise<string[] | null> =>
         connection === undefined
           ? null
-          : listEphemeralPaths(createServerQueryContext(connection, askServer, clock, askAdmin), connection.state().chroot, signal);
+          : listEphemeralPaths(
+              createServerQueryContext(connection, askServer, clock, askAdmin),
+              connection.state().chroot,
+              signal,
+            );
       return findRecipesWithinBudget(openNodes(connectionId, signal), path, await createContext(connectionId, signal), {
         also,
         listEphemerals,

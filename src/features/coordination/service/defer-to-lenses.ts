@@ -3,17 +3,21 @@
 import type { DetectedRecipe } from '../contract.ts';
 import type { DetectedProduct } from '../../lenses/contract.ts';
 import type { ProductOwnershipResolver } from '../../lenses/core/ownership.ts';
-import type { RecipeMatch } from './look.ts';
+import type { RecipeMatch } from './inspect-recipe.ts';
 
 /** Marks the recipes that a product owns, and corrects or removes those that were only guessed. */
-export async function applyLensOwnership(found: readonly RecipeMatch[], ownership: ProductOwnershipResolver): Promise<RecipeMatch[]> {
+export async function applyLensOwnership(
+  found: readonly RecipeMatch[],
+  ownership: ProductOwnershipResolver,
+): Promise<RecipeMatch[]> {
   const results: RecipeMatch[] = [];
   // The request budget may run out, so the recipes that a lens is most likely to correct come first.
   for (const match of found.toSorted((a, b) => Number(isDoubtful(b)) - Number(isDoubtful(a)))) {
     const { path, holders, waiting } = match.coordination;
     const participants = [...holders.slice(0, 1), ...waiting.slice(0, 1)].map(({ node }) => node);
     const product = await ownership.findOwner(path, participants);
-    const result = product === null ? match : product === undefined ? markUnverified(match) : assignProduct(match, product);
+    const result =
+      product === null ? match : product === undefined ? markUnverified(match) : assignProduct(match, product);
     if (result !== null) results.push(result);
   }
   return results;

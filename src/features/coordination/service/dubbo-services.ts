@@ -1,13 +1,22 @@
 /** Adds the Dubbo lens's details to each Dubbo interface, so that the Services view and the lens agree. */
 
 import type { DetectedRecipe } from '../contract.ts';
-import { DubboRegistryReader, type DubboInterfaceListing, type DubboService } from '../../lenses/core/dubbo/registry.ts';
-import { consumerAcceptsOffer, getDubboUrlParam, parseDubboRegistryUrl, toDubboServiceOffer } from '../../lenses/core/dubbo/url.ts';
+import {
+  DubboRegistryReader,
+  type DubboInterfaceListing,
+  type DubboService,
+} from '../../lenses/core/dubbo/registry.ts';
+import {
+  consumerAcceptsOffer,
+  getDubboUrlParam,
+  parseDubboRegistryUrl,
+  toDubboServiceOffer,
+} from '../../lenses/core/dubbo/url.ts';
 import type { LensReader } from '../../lenses/core/kit/reader.ts';
 import { LensTree } from '../../lenses/core/kit/tree.ts';
-import { nodeName, parentPath } from '../../../core/model/zpath.ts';
+import { nodeName, parentPath } from '../../../core/model/znode-path.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
-import type { RecipeMatch } from './look.ts';
+import type { RecipeMatch } from './inspect-recipe.ts';
 
 const MAX_CONCURRENCY = 4;
 
@@ -24,7 +33,9 @@ const toListing = ({ recipe }: RecipeMatch) =>
 function hasUnmatchedConsumer(found: RecipeMatch): boolean {
   const { providers, consumers } = toListing(found);
   const offers = providers.flatMap((name) => parseDubboRegistryUrl(name) ?? []).map(toDubboServiceOffer);
-  return consumers.flatMap((name) => parseDubboRegistryUrl(name) ?? []).some((url) => !offers.some((each) => consumerAcceptsOffer(url, each)));
+  return consumers
+    .flatMap((name) => parseDubboRegistryUrl(name) ?? [])
+    .some((url) => !offers.some((each) => consumerAcceptsOffer(url, each)));
 }
 
 /**

@@ -6,10 +6,10 @@
 import type { DetectedRecipe, RecipeParticipantInfo } from '../contract.ts';
 import type { Finding } from '../../../app/contract/finding.ts';
 import { allowsDestructiveAdvice } from '../../../core/model/confidence.ts';
-import { nodeName, parentPath } from '../../../core/model/zpath.ts';
+import { nodeName, parentPath } from '../../../core/model/znode-path.ts';
 import { findDeadlocks, type LockSessions, type DeadlockEdge } from '../../../core/recipes/deadlock.ts';
-import { pathSuggestsLock } from '../../../core/recipes/line.ts';
-import type { RecipeMatch } from './look.ts';
+import { pathSuggestsLock } from '../../../core/recipes/recognize-lock.ts';
+import type { RecipeMatch } from './inspect-recipe.ts';
 import { collectServiceFindings } from './service-findings.ts';
 
 /**
@@ -86,7 +86,14 @@ export const formatParticipantName = ({ who, address, session, node }: RecipePar
   who ?? address ?? (session === null ? node : `0x${BigInt.asUintN(64, session).toString(16)}`);
 
 /** Finds holders whose session has no connection to any server. Their znodes disappear when the session expires. */
-function findDisconnectedHolders({ path, kind, confidence, holders, waiting, waitingTotal }: DetectedRecipe): Finding[] {
+function findDisconnectedHolders({
+  path,
+  kind,
+  confidence,
+  holders,
+  waiting,
+  waitingTotal,
+}: DetectedRecipe): Finding[] {
   if (!EXCLUSIVE_KINDS.includes(kind)) return [];
   return holders
     .filter(({ connected }) => connected === false)
@@ -163,7 +170,15 @@ function findLongHolds({ path, holders, waiting, waitingTotal, usualMs }: Detect
   // The age of the holder's znode includes its time in the wait queue, which is assumed to have been about as long as
   // it is now.
   if (heldMs < Math.max(MIN_LONG_HOLD_MS, usualMs * (LONG_HOLD_FACTOR + waitingTotal))) return [];
-  return [createFinding('heldLong', 'risky', path, { path, who: formatParticipantName(holder), heldMs, usualMs, waiting: waitingTotal })];
+  return [
+    createFinding('heldLong', 'risky', path, {
+      path,
+      who: formatParticipantName(holder),
+      heldMs,
+      usualMs,
+      waiting: waitingTotal,
+    }),
+  ];
 }
 
 /**

@@ -4,18 +4,18 @@
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import { isInSubtree, joinPath } from '../../../core/model/zpath.ts';
-import { recognizeIdSequence } from '../../../core/recipes/naming.ts';
+import { isInSubtree, joinPath } from '../../../core/model/znode-path.ts';
+import { recognizeIdSequence } from '../../../core/recipes/recognize-naming.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import type { JobController } from '../../../core/transfer/control.ts';
 import type { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
 import { isSkippedEntry, type NodeStreamEntry } from '../../../core/transfer/source.ts';
 import { LiveSubtreeWalker } from '../../../core/transfer/walk/live-walk.ts';
 import { findRecipeCandidates } from './candidates.ts';
-import type { RecipeScanResult } from './find.ts';
-import { inspectRecipeNode, type RecipeMatch, type RecipeInspectOptions } from './look.ts';
-import type { BudgetedNodeReader } from '../../../app/service/scan/nodes.ts';
-import { isEmptyRecipeParent } from './places.ts';
+import type { RecipeScanResult } from './find-below.ts';
+import { inspectRecipeNode, type RecipeMatch, type RecipeInspectOptions } from './inspect-recipe.ts';
+import type { BudgetedNodeReader } from '../../../app/service/scan/budgeted-reader.ts';
+import { isEmptyRecipeParent } from './well-known-paths.ts';
 
 /** The scan stops after finding this many recipes. */
 export const MAX_FOUND_RECIPES = 10_000;
@@ -50,10 +50,15 @@ export async function scanSubtreeForRecipes(
   const tracker = new CandidateTracker();
   let nodes = 0;
   const inspect = async (paths: readonly string[]): Promise<void> => {
-    await mapWithConcurrency(paths.slice(0, MAX_FOUND_RECIPES - found.length), MAX_CONCURRENCY, signal, async (path) => {
-      const inspection = await inspectRecipeNode(reader, path, options);
-      if (inspection?.kind === 'found') found.push(inspection.found);
-    });
+    await mapWithConcurrency(
+      paths.slice(0, MAX_FOUND_RECIPES - found.length),
+      MAX_CONCURRENCY,
+      signal,
+      async (path) => {
+        const inspection = await inspectRecipeNode(reader, path, options);
+        if (inspection?.kind === 'found') found.push(inspection.found);
+      },
+    );
   };
   for await (const batch of walk.read(null)) {
     for (let granted = 0; granted < batch.length;) granted += await control.acquire(batch.length - granted);

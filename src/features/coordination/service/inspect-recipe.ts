@@ -7,13 +7,18 @@ import type { DetectedRecipe, RecipeParticipantInfo } from '../contract.ts';
 import type { DubboService } from '../../lenses/core/dubbo/registry.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
-import { nodeName } from '../../../core/model/zpath.ts';
-import { parseServiceInstance } from '../../../core/recipes/instance.ts';
-import { LEADER_NODE_PATTERNS } from '../../../core/recipes/names.ts';
-import { parseAddressList } from '../../../core/recipes/naming.ts';
-import type { RecipeParentNode, RecognizedParticipant, RecognizedRecipe, RecipeChildNode } from '../../../core/recipes/node.ts';
-import { recognizeRecipe } from '../../../core/recipes/recognise.ts';
-import type { NodeChildListing, BudgetedNodeReader } from '../../../app/service/scan/nodes.ts';
+import { nodeName } from '../../../core/model/znode-path.ts';
+import { parseServiceInstance } from '../../../core/recipes/service-instance.ts';
+import { LEADER_NODE_PATTERNS } from '../../../core/recipes/node-names.ts';
+import { parseAddressList } from '../../../core/recipes/recognize-naming.ts';
+import type {
+  RecipeParentNode,
+  RecognizedParticipant,
+  RecognizedRecipe,
+  RecipeChildNode,
+} from '../../../core/recipes/types.ts';
+import { recognizeRecipe } from '../../../core/recipes/recognize.ts';
+import type { NodeChildListing, BudgetedNodeReader } from '../../../app/service/scan/budgeted-reader.ts';
 
 export interface RecipeInspectOptions {
   /** The maximum number of holders whose znodes are read. `waitingMax` is the same limit for waiters. */
@@ -50,7 +55,11 @@ const MAX_SEQUENCE_NODES_SHOWN = 5;
  *
  * @returns Null if the znode does not exist or is unreadable, or the request budget is spent.
  */
-export async function inspectRecipeNode(reader: BudgetedNodeReader, path: string, options: RecipeInspectOptions): Promise<RecipeInspectResult | null> {
+export async function inspectRecipeNode(
+  reader: BudgetedNodeReader,
+  path: string,
+  options: RecipeInspectOptions,
+): Promise<RecipeInspectResult | null> {
   const listed = await reader.list(path, options.watch);
   if (listed === null) return null;
   const { stat, names } = listed;
@@ -93,8 +102,10 @@ function listOtherChildren({ kind, holders, waiting }: RecognizedRecipe, { child
   return children.map(({ name }) => name).filter((name) => !participants.has(`/${name}`));
 }
 
-const selectHolders = ({ kind, holders }: RecognizedRecipe, { holdersMax }: RecipeInspectOptions): readonly RecognizedParticipant[] =>
-  holders.slice(0, kind === 'sequence' ? MAX_SEQUENCE_NODES_SHOWN : holdersMax);
+const selectHolders = (
+  { kind, holders }: RecognizedRecipe,
+  { holdersMax }: RecipeInspectOptions,
+): readonly RecognizedParticipant[] => holders.slice(0, kind === 'sequence' ? MAX_SEQUENCE_NODES_SHOWN : holdersMax);
 const selectParticipants = (recipe: RecognizedRecipe, options: RecipeInspectOptions): RecognizedParticipant[] => [
   ...selectHolders(recipe, options),
   ...recipe.waiting.slice(0, options.waitingMax),
@@ -135,7 +146,10 @@ async function readParentNode(
  * Classifies a parent by reading its first child and assuming that the others are alike. Group members and service
  * instances cannot be recognized by name alone.
  */
-async function classifyByFirstChild(reader: BudgetedNodeReader, folder: RecipeParentNode): Promise<RecipeParentNode | null> {
+async function classifyByFirstChild(
+  reader: BudgetedNodeReader,
+  folder: RecipeParentNode,
+): Promise<RecipeParentNode | null> {
   const [first] = folder.children;
   const read = first && (await reader.read(`${folder.path === '/' ? '' : folder.path}/${first.name}`));
   if (first == null || read == null || read.stat.numChildren > 0) return null;
@@ -149,7 +163,11 @@ async function classifyByFirstChild(reader: BudgetedNodeReader, folder: RecipePa
 
 type NodeValues = ReadonlyMap<string, { readonly stat: Stat; readonly data: Uint8Array | null }>;
 
-async function readParticipants(reader: BudgetedNodeReader, path: string, participants: readonly RecognizedParticipant[]): Promise<NodeValues> {
+async function readParticipants(
+  reader: BudgetedNodeReader,
+  path: string,
+  participants: readonly RecognizedParticipant[],
+): Promise<NodeValues> {
   const pathPrefix = path === '/' ? '' : path;
   const wanted = participants.filter(({ node }) => node !== '');
   const read = await mapWithConcurrency(
@@ -171,7 +189,11 @@ function withValues(folder: RecipeParentNode, values: NodeValues): RecipeParentN
   const related = Object.fromEntries(
     Object.entries(folder.beside ?? {}).map(([suffix, children]) => [suffix, children.map(fill(suffix))]),
   );
-  return { ...folder, children: folder.children.map(fill('')), ...(folder.beside === undefined ? {} : { beside: related }) };
+  return {
+    ...folder,
+    children: folder.children.map(fill('')),
+    ...(folder.beside === undefined ? {} : { beside: related }),
+  };
 }
 
 interface Parent {
@@ -181,7 +203,12 @@ interface Parent {
   readonly made: number | null;
 }
 
-function toDetectedRecipe({ path, stat, made: createdCount }: Parent, recipe: RecognizedRecipe, read: NodeValues, options: RecipeInspectOptions): DetectedRecipe {
+function toDetectedRecipe(
+  { path, stat, made: createdCount }: Parent,
+  recipe: RecognizedRecipe,
+  read: NodeValues,
+  options: RecipeInspectOptions,
+): DetectedRecipe {
   const { waitingMax, nowMs } = options;
   const { kind, confidence, madeBy, holders, waiting, limit, untilMs } = recipe;
   const participant = createParticipantMapper(path === '/' ? '' : path, read, kind);
@@ -199,7 +226,9 @@ function toDetectedRecipe({ path, stat, made: createdCount }: Parent, recipe: Re
     waiting: waiting.slice(0, waitingMax).map(participant),
     waitingTotal: waiting.length,
     usualMs:
-      hasWaitQueue && createdCount !== null && createdCount >= MIN_SAMPLES_FOR_HOLD_TIME ? Math.max(0, Math.round((nowMs - Number(stat.ctime)) / createdCount)) : null,
+      hasWaitQueue && createdCount !== null && createdCount >= MIN_SAMPLES_FOR_HOLD_TIME
+        ? Math.max(0, Math.round((nowMs - Number(stat.ctime)) / createdCount))
+        : null,
     ...(kind === 'sequence' && createdCount !== null ? { nextNumber: createdCount } : {}),
   };
 }

@@ -4,18 +4,22 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import { onCancel } from '../../../core/base/signal.ts';
 import type { RecipeReport } from '../contract.ts';
 import type { Lens } from '../../lenses/core/kit/lens.ts';
-import { isInSubtree, nodeName, parentPath } from '../../../core/model/zpath.ts';
-import { parseRecipeNodeName } from '../../../core/recipes/names.ts';
+import { isInSubtree, nodeName, parentPath } from '../../../core/model/znode-path.ts';
+import { parseRecipeNodeName } from '../../../core/recipes/node-names.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import { JobController } from '../../../core/transfer/control.ts';
 import type { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
 import { findRecipeCandidates } from './candidates.ts';
-import { findRecipesBelow, type RecipeScanResult } from './find.ts';
-import { inspectRecipeNode, type RecipeInspectOptions } from './look.ts';
-import { BudgetedNodeReader, createEndpointNodeReads, type NodeReadOperations } from '../../../app/service/scan/nodes.ts';
-import { findWellKnownRecipePaths } from './places.ts';
+import { findRecipesBelow, type RecipeScanResult } from './find-below.ts';
+import { inspectRecipeNode, type RecipeInspectOptions } from './inspect-recipe.ts';
+import {
+  BudgetedNodeReader,
+  createEndpointNodeReads,
+  type NodeReadOperations,
+} from '../../../app/service/scan/budgeted-reader.ts';
+import { findWellKnownRecipePaths } from './well-known-paths.ts';
 import { buildRecipeReport, REQUESTS_RESERVED_FOR_REPORT, type SessionLocator } from './report.ts';
-import { scanSubtreeForRecipes } from './search.ts';
+import { scanSubtreeForRecipes } from './full-scan.ts';
 import { scanSmallTreeForRecipes } from './small-tree.ts';
 
 /** The request budget of the automatic search, which runs without the user's confirmation. */
@@ -67,7 +71,8 @@ export async function findRecipesWithinBudget(
   hints: RecipeSearchHints = {},
 ): Promise<RecipeReport> {
   const reader = new BudgetedNodeReader(nodes, MAX_RECIPE_FIND_REQUESTS - REQUESTS_RESERVED_FOR_REPORT);
-  const roots = path === null ? [...new Set([...(await findWellKnownRecipePaths(reader)), ...(hints.also ?? [])])] : [path];
+  const roots =
+    path === null ? [...new Set([...(await findWellKnownRecipePaths(reader)), ...(hints.also ?? [])])] : [path];
   const known = await findRecipesBelow(reader, roots, createInspectOptions(context.nowMs), MAX_DEPTH, context.signal);
   if (path !== null) return buildRecipeReport(known, { ...context, reader, places: roots });
   const { found, coverage } = await findElsewhere(reader, roots, context, hints);
@@ -96,7 +101,8 @@ async function findElsewhere(
   const scan = await scanSmallTreeForRecipes(reader.fork(scanBudget), new Set(roots), signal);
   const ephemerals = scan.isComplete || reader.isBudgetSpent ? null : ((await listEphemerals?.()) ?? null);
   // A registry may have thousands of parents, so the znodes that are named like locks come first.
-  const toCandidates = (paths: readonly string[]): string[] => paths.flatMap((path) => findRecipeCandidates(path, true));
+  const toCandidates = (paths: readonly string[]): string[] =>
+    paths.flatMap((path) => findRecipeCandidates(path, true));
   const listed = [...toCandidates(ephemerals?.filter(isLockName) ?? []), ...toCandidates(ephemerals ?? [])];
   // A well-known path such as /app/leases may be one half of a semaphore.
   const semaphores = roots.filter((root) => root.endsWith('/leases')).map((root) => parentPath(root) ?? '/');
@@ -104,8 +110,11 @@ async function findElsewhere(
     (candidate) => !roots.some((root) => isInSubtree(candidate, root)),
   );
   const inspector = reader.fork(reader.remaining);
-  const inspected = await mapWithConcurrency(candidates.slice(0, inspector.remaining), MAX_CONCURRENCY, signal, (path) =>
-    inspectRecipeNode(inspector, path, createInspectOptions(nowMs)),
+  const inspected = await mapWithConcurrency(
+    candidates.slice(0, inspector.remaining),
+    MAX_CONCURRENCY,
+    signal,
+    (path) => inspectRecipeNode(inspector, path, createInspectOptions(nowMs)),
   );
   const found = inspected.flatMap((result) => (result?.kind === 'found' ? [result.found] : []));
   const hasUnlisted = inspected.some((result) => result?.names === null);
@@ -142,13 +151,20 @@ export async function readRecipeAtPath(
 }
 
 /** Finds all recipes below a path in an in-memory tree, without a request budget. */
-export async function findAllRecipesInMemory(nodes: NodeReadOperations, path: string, context: RecipeSearchContext): Promise<RecipeReport> {
+export async function findAllRecipesInMemory(
+  nodes: NodeReadOperations,
+  path: string,
+  context: RecipeSearchContext,
+): Promise<RecipeReport> {
   const reader = new BudgetedNodeReader(nodes, Infinity);
-  return buildRecipeReport(await findRecipesBelow(reader, [path], createInspectOptions(context.nowMs), Infinity, context.signal), {
-    ...context,
-    reader,
-    places: [path],
-  });
+  return buildRecipeReport(
+    await findRecipesBelow(reader, [path], createInspectOptions(context.nowMs), Infinity, context.signal),
+    {
+      ...context,
+      reader,
+      places: [path],
+    },
+  );
 }
 
 export interface RecipeScanOptions {

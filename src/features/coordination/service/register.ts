@@ -1,6 +1,6 @@
 import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
 import { coordinationCommands, coordinationEvents } from '../contract.ts';
-import { LENS_FOLDER } from '../../lenses/service/shelf.ts';
+import { LENS_FOLDER } from '../../lenses/service/lens-registry.ts';
 import { createCoordinationHandlers } from './coordination-handlers.ts';
 
 export function createCoordinationFeature(): BackendFeature {

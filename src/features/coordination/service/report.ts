@@ -5,17 +5,17 @@ import type { DetectedRecipe, RecipeReport, RecipeParticipantInfo } from '../con
 import { BUILT_IN_LENSES } from '../../lenses/core/built-in.ts';
 import type { Lens } from '../../lenses/core/kit/lens.ts';
 import { ProductOwnershipResolver } from '../../lenses/core/ownership.ts';
-import { parentPath } from '../../../core/model/zpath.ts';
-import { RECIPE_DEFAULTS } from '../../../core/recipes/node.ts';
+import { parentPath } from '../../../core/model/znode-path.ts';
+import { RECIPE_DEFAULTS } from '../../../core/recipes/types.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import type { SessionLocation, SessionLookupResult } from '../../sessions/service/find-sessions.ts';
 import { applyLensOwnership } from './defer-to-lenses.ts';
 import { isDubboInterface, resolveDubboServices } from './dubbo-services.ts';
-import type { RecipeScanResult } from './find.ts';
+import type { RecipeScanResult } from './find-below.ts';
 import { collectRecipeFindings } from './findings.ts';
-import type { RecipeMatch } from './look.ts';
-import type { BudgetedNodeReader } from '../../../app/service/scan/nodes.ts';
-import { isServiceParentPath } from './places.ts';
+import type { RecipeMatch } from './inspect-recipe.ts';
+import type { BudgetedNodeReader } from '../../../app/service/scan/budgeted-reader.ts';
+import { isServiceParentPath } from './well-known-paths.ts';
 import { openLensReader } from '../../lenses/service/lens-reads.ts';
 
 /** Looks up the client address and server of each session. For a file, the result is always empty. */
@@ -43,7 +43,10 @@ export interface RecipeReportDeps {
   readonly signal: CancelSignal;
 }
 
-export async function buildRecipeReport({ found: all, empty, more }: RecipeScanResult, parts: RecipeReportDeps): Promise<RecipeReport> {
+export async function buildRecipeReport(
+  { found: all, empty, more }: RecipeScanResult,
+  parts: RecipeReportDeps,
+): Promise<RecipeReport> {
   const { reader, places, coverage = null, lenses = BUILT_IN_LENSES, nowMs } = parts;
   const covered = new Set(all.flatMap(({ covers }) => covers));
   const outermost = all.filter(({ coordination }) => !covered.has(coordination.path));
@@ -65,7 +68,11 @@ export async function buildRecipeReport({ found: all, empty, more }: RecipeScanR
     .sort((a, b) => (a.coordination.path < b.coordination.path ? -1 : 1));
   return {
     found: found.map(({ coordination }) => coordination),
-    findings: collectRecipeFindings({ found, empty: empty.filter((path) => !idle.has(path) && !covered.has(path)), nowMs }),
+    findings: collectRecipeFindings({
+      found,
+      empty: empty.filter((path) => !idle.has(path) && !covered.has(path)),
+      nowMs,
+    }),
     places: [...places],
     unreadable: [...reader.unreadable],
     unreadableTotal: reader.unreadableTotal,

@@ -6,8 +6,8 @@ import { SESSION_EXPIRY_GRACE_MS, type DubboService } from '../../lenses/core/du
 import { getDubboUrlParam } from '../../lenses/core/dubbo/url.ts';
 import { groupByKeys } from '../../lenses/core/kit/report.ts';
 import { weakestConfidence } from '../../../core/model/confidence.ts';
-import { nodeName, parentPath } from '../../../core/model/zpath.ts';
-import type { RecipeMatch } from './look.ts';
+import { nodeName, parentPath } from '../../../core/model/znode-path.ts';
+import type { RecipeMatch } from './inspect-recipe.ts';
 
 const MAX_PATHS = 100;
 
@@ -112,7 +112,9 @@ function checkDubboInterface(service: DetectedRecipe, dubbo: DubboService): Find
   // Dubbo keeps the znodes of an interface after its last provider and consumer have gone.
   const isUnused = isComplete && providers.length + consumers.length + instances.length === 0;
   const failures = [...groupByKeys(unserved, ({ reason }) => reason)].map(([reason, same]) => {
-    const [who = ''] = same.map(({ consumer }) => `${getDubboUrlParam(consumer, 'application')} ${consumer.address}`.trim());
+    const [who = ''] = same.map(({ consumer }) =>
+      `${getDubboUrlParam(consumer, 'application')} ${consumer.address}`.trim(),
+    );
     return createFinding(
       'noProvider',
       'wrong',

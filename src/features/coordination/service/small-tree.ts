@@ -1,10 +1,10 @@
 /** Scans a whole tree for recipes if it fits into the request budget. It reads no values. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import { joinPath } from '../../../core/model/zpath.ts';
+import { joinPath } from '../../../core/model/znode-path.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import { findRecipeCandidates } from './candidates.ts';
-import type { BudgetedNodeReader } from '../../../app/service/scan/nodes.ts';
+import type { BudgetedNodeReader } from '../../../app/service/scan/budgeted-reader.ts';
 
 const MAX_CONCURRENCY = 16;
 

@@ -4,10 +4,10 @@
  */
 
 import type { Stat } from '../../../core/model/stat.ts';
-import { NAME_TABLE_PARENT_NAMES, ID_SEQUENCE_PARENT_NAMES } from '../../../core/recipes/naming.ts';
+import { NAME_TABLE_PARENT_NAMES, ID_SEQUENCE_PARENT_NAMES } from '../../../core/recipes/recognize-naming.ts';
 import { findPathsInNamespaces, MAX_NAMESPACE_CHILDREN } from '../../../app/core/discovery/namespaces.ts';
 import { WELL_KNOWN_NODE_NAMES } from '../../../app/core/discovery/well-known.ts';
-import type { BudgetedNodeReader } from '../../../app/service/scan/nodes.ts';
+import type { BudgetedNodeReader } from '../../../app/service/scan/budgeted-reader.ts';
 
 /** The paths that known products use, relative to the root. A path is inspected only if its first segment exists. */
 const PRODUCT_PATHS = [
@@ -45,7 +45,12 @@ const APPLICATION_PATHS = [
   'barrier',
   'barriers',
 ];
-const ALL_PATHS: readonly string[] = [...APPLICATION_PATHS, ...PRODUCT_PATHS, ...NAME_TABLE_PARENT_NAMES, ...ID_SEQUENCE_PARENT_NAMES];
+const ALL_PATHS: readonly string[] = [
+  ...APPLICATION_PATHS,
+  ...PRODUCT_PATHS,
+  ...NAME_TABLE_PARENT_NAMES,
+  ...ID_SEQUENCE_PARENT_NAMES,
+];
 
 /** Returns the well-known paths that are worth inspecting in this tree, judged by its top-level znodes. */
 export async function findWellKnownRecipePaths(reader: BudgetedNodeReader): Promise<string[]> {
@@ -53,7 +58,9 @@ export async function findWellKnownRecipePaths(reader: BudgetedNodeReader): Prom
   const listChildren = async (path: string): Promise<readonly string[] | null | undefined> =>
     (await reader.list(path, false, MAX_NAMESPACE_CHILDREN))?.names;
   return [
-    ...ALL_PATHS.filter((candidate) => names.includes(candidate.split('/', 1)[0] as string)).map((candidate) => `/${candidate}`),
+    ...ALL_PATHS.filter((candidate) => names.includes(candidate.split('/', 1)[0] as string)).map(
+      (candidate) => `/${candidate}`,
+    ),
     ...(await findPathsInNamespaces(
       names.filter((name) => !ALL_PATHS.includes(name)),
       APPLICATION_PATHS,
@@ -71,5 +78,8 @@ export const isServiceParentPath = (path: string): boolean => SERVICE_PARENT_PAT
  * Returns whether a znode is an empty parent: it once had children, or it belongs to a service that has never had an
  * instance.
  */
-export const isEmptyRecipeParent = (path: string, { numChildren, ephemeralOwner, cversion, dataLength }: Stat): boolean =>
+export const isEmptyRecipeParent = (
+  path: string,
+  { numChildren, ephemeralOwner, cversion, dataLength }: Stat,
+): boolean =>
   numChildren === 0 && ephemeralOwner === 0n && (cversion > 0 || (dataLength === 0 && isServiceParentPath(path)));

@@ -7,9 +7,9 @@ import { defineStore } from 'pinia';
 import { onScopeDispose, shallowRef, watch, type ShallowRef } from 'vue';
 import type { DetectedRecipe, RecipeReport } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
-import { isInSubtree } from '../../../core/model/zpath.ts';
+import { isInSubtree } from '../../../core/model/znode-path.ts';
 import { randomId } from '../../../app/view/base/random-id.ts';
-import { isWindowVisible } from '../../../app/view/base/window-shown.ts';
+import { isWindowVisible } from '../../../app/view/base/window-visibility.ts';
 import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
 import { useConnectionState } from '../../../app/view/stores/connection-state.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
@@ -62,7 +62,10 @@ export const useCoordinationStore = defineStore('coordination', () => {
   const poller = createPoller(refresh, (connectionId) => {
     const { report } = of(connectionId);
     const isLocal = connections.byId.get(connectionId)?.environment === 'local';
-    return Math.max(isLocal ? LOCAL_POLL_INTERVAL_MS : POLL_INTERVAL_MS, (report?.requests ?? 0) * (isLocal ? LOCAL_POLL_DELAY_PER_REQUEST_MS : POLL_DELAY_PER_REQUEST_MS));
+    return Math.max(
+      isLocal ? LOCAL_POLL_INTERVAL_MS : POLL_INTERVAL_MS,
+      (report?.requests ?? 0) * (isLocal ? LOCAL_POLL_DELAY_PER_REQUEST_MS : POLL_DELAY_PER_REQUEST_MS),
+    );
   });
 
   /**
@@ -81,7 +84,17 @@ export const useCoordinationStore = defineStore('coordination', () => {
     void refresh(connectionId);
   }
 
-  return { of, update, subscribe: poller.subscribe, unsubscribe: poller.unsubscribe, refresh, countNodes, search, stopSearch, clearSearch };
+  return {
+    of,
+    update,
+    subscribe: poller.subscribe,
+    unsubscribe: poller.unsubscribe,
+    refresh,
+    countNodes,
+    search,
+    stopSearch,
+    clearSearch,
+  };
 });
 
 /** Runs at most one subtree search per connection, and stores its progress and result through `update`. */
@@ -127,7 +140,11 @@ function createSubtreeSearches(
 }
 
 /** Selects the message for an empty list. `none` is used only if every znode in the scope was examined. */
-export function getEmptyRecipeListReason({ search, searched, report }: RecipeScanState): 'reading' | 'none' | 'noneUsual' {
+export function getEmptyRecipeListReason({
+  search,
+  searched,
+  report,
+}: RecipeScanState): 'reading' | 'none' | 'noneUsual' {
   if (search !== null) return 'reading';
   return searched !== null || report?.coverage === 'tree' ? 'none' : 'noneUsual';
 }
@@ -214,7 +231,10 @@ const RELOAD_DELAY_PER_REQUEST_MS = 10;
  * @param getListedLock Returns the lock's row in the table; its path must not change. A disconnect changes no znode and
  *   fires no watch, so it is detected from this row.
  */
-export function useLiveLock(connectionId: string, getListedLock: () => DetectedRecipe): ShallowRef<DetectedRecipe | null> {
+export function useLiveLock(
+  connectionId: string,
+  getListedLock: () => DetectedRecipe,
+): ShallowRef<DetectedRecipe | null> {
   const { path } = getListedLock();
   const recipe = shallowRef<DetectedRecipe | null>(null);
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -226,9 +246,16 @@ export function useLiveLock(connectionId: string, getListedLock: () => DetectedR
     stale = false;
     try {
       const report = await getBackend().call('coordination.read', { connectionId, path, watch: true });
-      recipe.value = report?.found[0] ?? { ...getListedLock(), holders: [], holdersTotal: 0, waiting: [], waitingTotal: 0 };
+      recipe.value = report?.found[0] ?? {
+        ...getListedLock(),
+        holders: [],
+        holdersTotal: 0,
+        waiting: [],
+        waitingTotal: 0,
+      };
       requests = report?.requests ?? 0;
-      if (recipe.value.holders[0]?.node !== getListedLock().holders[0]?.node) updateTableRow(connectionId, recipe.value);
+      if (recipe.value.holders[0]?.node !== getListedLock().holders[0]?.node)
+        updateTableRow(connectionId, recipe.value);
     } catch {
       // The main view reports the failure. This panel keeps the last result.
     }

@@ -1,7 +1,12 @@
 /** Messages for the Locks and Services views, and for the problems that they report. */
 
-import type { TranslationOf } from '../../../app/view/i18n/same.ts';
-import type { coordination as en, coordinationFindingMessages as enFinding, lockMessages as enLocks, serviceRegistryMessages as enServices } from './en.ts';
+import type { TranslationOf } from '../../../app/view/i18n/message-types.ts';
+import type {
+  coordination as en,
+  coordinationFindingMessages as enFinding,
+  lockMessages as enLocks,
+  serviceRegistryMessages as enServices,
+} from './en.ts';
 
 const lockMessages: TranslationOf<typeof enLocks> = {
   title: {

@@ -3,7 +3,11 @@
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { TXN_CHANGE_KINDS, type TxnChangeKind, type TxnSearchFilter } from '../contract.ts';
 import { parseByteLimitArgument, parsePathArgument } from '../../../app/cli/arguments.ts';
-import { parsePointInTimeArgument, parseSessionIdArgument, type PointInTimeArgument } from '../../../app/cli/server-files/words.ts';
+import {
+  parsePointInTimeArgument,
+  parseSessionIdArgument,
+  type PointInTimeArgument,
+} from '../../../app/cli/server-files/data-dir-arguments.ts';
 
 export const DATA_DIR_COMMAND_NAMES = ['log', 'inspect'] as const;
 
@@ -59,9 +63,15 @@ export function addDataDirCommands(program: Command, onParsed: (command: DataDir
     .option('--deletions', 'list what was deleted, the largest first, and how to put it back')
     .option('--path <path>', 'changes at or below this node', parsePathArgument)
     .addOption(
-      new Option('--node <path>', 'the life of this node alone').argParser(parsePathArgument).conflicts(['path', 'deletions']),
+      new Option('--node <path>', 'the life of this node alone')
+        .argParser(parsePathArgument)
+        .conflicts(['path', 'deletions']),
     )
-    .option('--since <moment>', "a zxid or a time: '2026-01-31 14:05', 14:05, yesterday, '2h ago'", parsePointInTimeArgument)
+    .option(
+      '--since <moment>',
+      "a zxid or a time: '2026-01-31 14:05', 14:05, yesterday, '2h ago'",
+      parsePointInTimeArgument,
+    )
     .option('--until <moment>', 'the same', parsePointInTimeArgument)
     .option('--session <id>', 'changes by this session', parseSessionIdArgument)
     .addOption(
@@ -89,7 +99,11 @@ export function addDataDirCommands(program: Command, onParsed: (command: DataDir
     .description("check a server's snapshots and logs: what they cover, and whether it would start on them")
     .argument('<files>', FILES_ARGUMENT_HELP)
     .option('--repair-to <folder>', 'write the last recoverable state into this new folder, for a server to start on')
-    .option('--jute-maxbuffer <bytes>', "the server's jute.maxbuffer, which the files do not show", parseByteLimitArgument)
+    .option(
+      '--jute-maxbuffer <bytes>',
+      "the server's jute.maxbuffer, which the files do not show",
+      parseByteLimitArgument,
+    )
     .option('--json', 'print JSON')
     .allowExcessArguments(false)
     .addHelpText('after', formatHelpFooter('0 a server starts on them (or the copy is written), 1 it does not'))

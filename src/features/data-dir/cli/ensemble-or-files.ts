@@ -3,11 +3,16 @@
 import { UsageError } from '../../../core/model/errors.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import type { EnsembleTargetArguments } from '../../../app/cli/one-ensemble-options.ts';
-import { connectEnsemble, openEnsemble, type CliEnsembleConnection, type OpenEnsembleDeps } from '../../../app/cli/one-ensemble.ts';
-import { isDataDirSource } from '../../../app/cli/server-files/words.ts';
-import type { ServerQueryContext } from '../../../app/service/server-queries/asking.ts';
-import type { ReplayedTree } from '../core/past-tree.ts';
-import type { OpenDataDirDeps } from './open-files.ts';
+import {
+  connectEnsemble,
+  openEnsemble,
+  type CliEnsembleConnection,
+  type OpenEnsembleDeps,
+} from '../../../app/cli/ensemble-connection.ts';
+import { isDataDirSource } from '../../../app/cli/server-files/data-dir-arguments.ts';
+import type { ServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
+import type { ReplayedTree } from '../core/replayed-tree.ts';
+import type { OpenDataDirDeps } from './open-data-dir.ts';
 
 export interface EnsembleOrFiles extends CliEnsembleConnection {
   /**
@@ -22,11 +27,16 @@ export const openEnsembleOrFiles = (at: EnsembleTargetArguments, deps: OpenEnsem
   isDataDirSource(at.connect) ? openFiles(at, deps) : openEnsemble(at, deps);
 
 /** Like `connectEnsemble`, but also opens a data directory. */
-export const connectEnsembleOrFiles = (at: EnsembleTargetArguments, deps: OpenEnsembleDeps): Promise<EnsembleOrFiles> =>
-  isDataDirSource(at.connect) ? openFiles(at, deps) : connectEnsemble(at, deps);
+export const connectEnsembleOrFiles = (
+  at: EnsembleTargetArguments,
+  deps: OpenEnsembleDeps,
+): Promise<EnsembleOrFiles> => (isDataDirSource(at.connect) ? openFiles(at, deps) : connectEnsemble(at, deps));
 
-async function openFiles({ connect, moment }: EnsembleTargetArguments, deps: OpenDataDirDeps): Promise<EnsembleOrFiles> {
-  const { readTreeFromDataDir, toReplayedSubtreeRef } = await import('./open-files.ts');
+async function openFiles(
+  { connect, moment }: EnsembleTargetArguments,
+  deps: OpenDataDirDeps,
+): Promise<EnsembleOrFiles> {
+  const { readTreeFromDataDir, toReplayedSubtreeRef } = await import('./open-data-dir.ts');
   const past = await readTreeFromDataDir(connect, moment, deps);
   const { source } = toReplayedSubtreeRef(connect, past, '/');
   const client = await source.open();

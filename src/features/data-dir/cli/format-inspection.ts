@@ -2,13 +2,18 @@
 
 import type { DataDirInspection, ContiguousTxnRange, SkippedFile } from '../contract.ts';
 import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
-import { DATA_DIR_PROBLEMS, RECOVERY_ADVICE_MESSAGES, SKIPPED_FILE_MESSAGES, STARTUP_VERDICT_DISCLAIMER } from '../contract/file-problems.ts';
+import {
+  DATA_DIR_PROBLEMS,
+  RECOVERY_ADVICE_MESSAGES,
+  SKIPPED_FILE_MESSAGES,
+  STARTUP_VERDICT_DISCLAIMER,
+} from '../contract/file-problems.ts';
 import { SUSPECT_LOG_TEXTS, type SuspectTxnLog } from '../core/suspect-logs.ts';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { formatByteSize, formatCount, formatNodeCount } from '../../../app/cli/text-format.ts';
 import { table } from '../../../app/cli/table.ts';
-import { formatZxidWithTime, formatLogSpans } from './report-text.ts';
+import { formatZxidWithTime, formatLogSpans } from './format-log.ts';
 
 const MAX_SKIPPED_FILES_SHOWN = 20;
 
@@ -19,7 +24,10 @@ const fillPlaceholders = (text: string, values: Readonly<Record<string, string |
 export function formatSkippedFiles(skipped: readonly SkippedFile[]): string {
   const lines = skipped
     .slice(0, MAX_SKIPPED_FILES_SHOWN)
-    .map((file) => `${fillPlaceholders(SKIPPED_FILE_MESSAGES[file.reason], file)}${formatConfidenceLabel(file.confidence)}\n`);
+    .map(
+      (file) =>
+        `${fillPlaceholders(SKIPPED_FILE_MESSAGES[file.reason], file)}${formatConfidenceLabel(file.confidence)}\n`,
+    );
   const more = skipped.length - lines.length;
   return (
     lines.join('') + (more === 0 ? '' : `Skipped ${formatCount(more)} more; zooscope inspect --json lists them all\n`)
@@ -28,7 +36,12 @@ export function formatSkippedFiles(skipped: readonly SkippedFile[]): string {
 
 /** Formats a warning about a transaction log that may come from another server or ensemble. */
 export function formatSuspectLog(log: SuspectTxnLog, text: keyof typeof SUSPECT_LOG_TEXTS): string {
-  const values = { name: log.name, other: log.other, first: formatHexId(log.firstZxid), last: formatHexId(log.lastZxid) };
+  const values = {
+    name: log.name,
+    other: log.other,
+    first: formatHexId(log.firstZxid),
+    last: formatHexId(log.lastZxid),
+  };
   return `warning: ${fillPlaceholders(SUSPECT_LOG_TEXTS[text], values)}${formatConfidenceLabel(log.confidence)}\n`;
 }
 
@@ -40,7 +53,14 @@ function formatVerdict({ starts, confidence }: DataDirInspection): string {
     : `A server does not start on these files, or starts with changes missing.${label}\n`;
 }
 
-function formatProblem({ reason, fatal, file, bytes, detail, confidence }: DataDirInspection['problems'][number]): string {
+function formatProblem({
+  reason,
+  fatal,
+  file,
+  bytes,
+  detail,
+  confidence,
+}: DataDirInspection['problems'][number]): string {
   const severity = fatal && confidence !== 'unknown' ? 'error' : 'note';
   const text = fillPlaceholders(DATA_DIR_PROBLEMS[reason].text, { file, bytes });
   return `${severity}: ${text}${detail === '' ? '' : ` (${escapeForDisplay(detail)})`}${formatConfidenceLabel(confidence)}\n`;
@@ -71,5 +91,8 @@ export function formatDataDirInspection(inspection: DataDirInspection, spans: re
 /** Formats the recommended repairs. Returns an empty string if there are none. */
 export const formatInspectionRemedies = ({ remedies }: DataDirInspection): string =>
   remedies
-    .map((remedy) => `\n${RECOVERY_ADVICE_MESSAGES[remedy]}${remedy === 'repairedCopy' ? ' Use --repair-to NEW-FOLDER.' : ''}\n`)
+    .map(
+      (remedy) =>
+        `\n${RECOVERY_ADVICE_MESSAGES[remedy]}${remedy === 'repairedCopy' ? ' Use --repair-to NEW-FOLDER.' : ''}\n`,
+    )
     .join('');

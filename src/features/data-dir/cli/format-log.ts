@@ -1,7 +1,7 @@
 /** Formats the text output of `zooscope log`. Some of these functions are also used by `zooscope inspect`. */
 
 import type { DeletionBurst, ContiguousTxnRange, PastSessionInfo, SessionChangeCounts } from '../contract.ts';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { formatLocalIsoTime } from '../../../platform/runtime/local-time.ts';
 import { quoteFileArgument, quoteZnodePath } from '../../../app/cli/shell-quoting.ts';
@@ -30,7 +30,9 @@ export const formatLogSpans = (spans: readonly ContiguousTxnRange[]): string =>
 /**
  * Formats a table of deletions. The BEFORE column shows the last zxid at which all the deleted znodes still existed.
  */
-export const formatDeletionsTable = (runs: readonly (DeletionBurst & ClientIdentity & { readonly suspectLog?: string })[]): string =>
+export const formatDeletionsTable = (
+  runs: readonly (DeletionBurst & ClientIdentity & { readonly suspectLog?: string })[],
+): string =>
   table(
     ['NODES', 'AT OR BELOW', 'WHEN', 'TOOK', 'SESSION', 'CLIENT', 'BEFORE', 'NOTE'],
     runs.map((run) => [
@@ -54,7 +56,11 @@ export const formatSessionChangeCounts = (session: bigint, { kinds, more }: Sess
  *
  * @param mayOverwrite Whether to also suggest the command that can overwrite later changes.
  */
-export function formatRestoreHint(files: string, { path, firstZxid, session }: DeletionBurst, mayOverwrite = true): string {
+export function formatRestoreHint(
+  files: string,
+  { path, firstZxid, session }: DeletionBurst,
+  mayOverwrite = true,
+): string {
   const args = `${quoteFileArgument(files)} ${quoteZnodePath(path)} HOST:PORT ${quoteZnodePath(path)} --undo-session ${formatHexId(session)} --at ${formatHexId(firstZxid - 1n)}`;
   const restore = `
 To see what putting the first back would do (without --dry-run it is done):

@@ -1,22 +1,22 @@
 /** Opens a server's snapshots and transaction logs for the duration of one CLI command. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { DataDir } from '../core/data-dir.ts';
 import { countTransactionsAfter } from '../core/inspect.ts';
-import { rebuildLatestTree, rebuildTreeAtZxid, findZxidAtTime } from '../core/moments.ts';
-import type { ReplayedTree } from '../core/past-tree.ts';
+import { rebuildLatestTree, rebuildTreeAtZxid, findZxidAtTime } from '../core/point-in-time.ts';
+import type { ReplayedTree } from '../core/replayed-tree.ts';
 import type { DataDirReadOptions } from '../core/ports.ts';
 import { createTreeJobSource } from '../core/tree-session.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../../platform/runtime/node-random.ts';
 import { nodeTransferTools } from '../../../platform/transfer/tools.ts';
 import type { LiveSubtreeRef } from '../../../core/transfer/api.ts';
-import { createAppDataDirFileSystem } from '../node/app-data-disk.ts';
+import { createAppDataDirFileSystem } from '../node/app-data-dir-file-system.ts';
 import { formatNodeCount } from '../../../app/cli/text-format.ts';
-import { formatSkippedFiles, formatSuspectLog } from './inspection-text.ts';
-import { formatZxidWithTime } from './report-text.ts';
-import type { PointInTimeArgument } from '../../../app/cli/server-files/words.ts';
+import { formatSkippedFiles, formatSuspectLog } from './format-inspection.ts';
+import { formatZxidWithTime } from './format-log.ts';
+import type { PointInTimeArgument } from '../../../app/cli/server-files/data-dir-arguments.ts';
 
 const PROGRESS_INTERVAL_MS = 5_000;
 
@@ -63,8 +63,11 @@ export async function withDataDir<T>(
  *
  * @throws UsageError with code NoSuchMoment if the files do not cover that time.
  */
-export const resolvePointInTimeToZxid = async (dir: DataDir, at: PointInTimeArgument, readOptions: DataDirReadOptions): Promise<bigint> =>
-  'zxid' in at ? at.zxid : await findZxidAtTime(dir, at.atMs, readOptions);
+export const resolvePointInTimeToZxid = async (
+  dir: DataDir,
+  at: PointInTimeArgument,
+  readOptions: DataDirReadOptions,
+): Promise<bigint> => ('zxid' in at ? at.zxid : await findZxidAtTime(dir, at.atMs, readOptions));
 
 /**
  * Rebuilds the tree at the given point in time, or the latest tree if `at` is undefined. Prints the zxid of the tree
@@ -72,7 +75,11 @@ export const resolvePointInTimeToZxid = async (dir: DataDir, at: PointInTimeArgu
  *
  * @throws UsageError if the files cannot be opened or do not cover that point in time.
  */
-export function readTreeFromDataDir(path: string, at: PointInTimeArgument | undefined, deps: OpenDataDirDeps): Promise<ReplayedTree> {
+export function readTreeFromDataDir(
+  path: string,
+  at: PointInTimeArgument | undefined,
+  deps: OpenDataDirDeps,
+): Promise<ReplayedTree> {
   return withDataDir(path, deps, async (dir, readOptions) => {
     const tree = await (at === undefined
       ? rebuildLatestTree(dir, readOptions)
@@ -93,4 +100,8 @@ export function readTreeFromDataDir(path: string, at: PointInTimeArgument | unde
 
 /** Wraps a subtree of a replayed tree so that transfer jobs can read it like a live ensemble. */
 export const toReplayedSubtreeRef = (name: string, tree: ReplayedTree, path: string): LiveSubtreeRef =>
-  createTreeJobSource(name, tree, path, { clock: nodeClock, random: nodeRandom, yieldToEventLoop: nodeTransferTools.yieldToEventLoop });
+  createTreeJobSource(name, tree, path, {
+    clock: nodeClock,
+    random: nodeRandom,
+    yieldToEventLoop: nodeTransferTools.yieldToEventLoop,
+  });

@@ -11,30 +11,41 @@ import type { TxnSearchFilter } from '../contract.ts';
 import { formatAcl } from '../../../core/model/acl.ts';
 import { CancelledError, KeeperError, UsageError, ZooError } from '../../../core/model/errors.ts';
 import { findSuspectLog } from '../core/suspect-logs.ts';
-import { escapeControlCharacters, toSingleLine, escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeControlCharacters, toSingleLine, escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
-import { searchTxnLogs, toLoggedChangeHeader } from '../core/changes.ts';
+import { searchTxnLogs, toLoggedChangeHeader } from '../core/log-search.ts';
 import { MAX_ZXID, type DataDir } from '../core/data-dir.ts';
 import { countTransactionsAfter, inspectDataDir } from '../core/inspect.ts';
-import { createsEphemeral, type TxnOperation } from '../core/log/parts.ts';
-import { rebuildLatestTree } from '../core/moments.ts';
+import { createsEphemeral, type TxnOperation } from '../core/log/txn-operations.ts';
+import { rebuildLatestTree } from '../core/point-in-time.ts';
 import { createRepairedDataDirFiles } from '../core/new-data-dir.ts';
 import type { DataDirReadOptions } from '../core/ports.ts';
-import { findLargestDeletionRuns, listContiguousLogSpans, summarizeTxnLogs, summarizeSessionChanges } from '../core/summary.ts';
+import {
+  findLargestDeletionRuns,
+  listContiguousLogSpans,
+  summarizeTxnLogs,
+  summarizeSessionChanges,
+} from '../core/summary.ts';
 import { formatLocalIsoTime } from '../../../platform/runtime/local-time.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../../platform/runtime/node-random.ts';
 import { installNodeTextRoutines } from '../../../platform/runtime/node-text.ts';
 import { createNodeLogFolder } from '../../../platform/transfer/log-folder.ts';
 import { PastSessionResolver } from '../service/past-sessions.ts';
-import { SessionHistory } from '../../sessions/service/remembered.ts';
-import { createAppDataDirFileSystem } from '../node/app-data-disk.ts';
+import { SessionHistory } from '../../sessions/service/session-history.ts';
+import { createAppDataDirFileSystem } from '../node/app-data-dir-file-system.ts';
 import { EXIT_USAGE, signalExitCode } from '../../../app/node/exit-codes.ts';
 import { jsonLine } from '../../../app/cli/json.ts';
 import type { DataDirCommand, InspectDataDirTask, TxnLogSearchTask } from './command.ts';
-import { formatDataDirInspection, formatInspectionRemedies, formatSuspectLog } from './inspection-text.ts';
-import { withDataDir, type OpenDataDirDeps } from './open-files.ts';
-import { formatClientIdentity, formatDeletionsTable, formatRestoreHint, formatLogSpans, formatSessionChangeCounts } from './report-text.ts';
+import { formatDataDirInspection, formatInspectionRemedies, formatSuspectLog } from './format-inspection.ts';
+import { withDataDir, type OpenDataDirDeps } from './open-data-dir.ts';
+import {
+  formatClientIdentity,
+  formatDeletionsTable,
+  formatRestoreHint,
+  formatLogSpans,
+  formatSessionChangeCounts,
+} from './format-log.ts';
 
 const EXIT_DOES_NOT_START = 1;
 const FLUSH_LENGTH = 32 * 1024;
@@ -72,7 +83,9 @@ export async function runDataDirCommand(options: RunDataDirOptions): Promise<num
   } = options;
   installNodeTextRoutines();
   const print = (text: string): Promise<void> =>
-    new Promise((done, fail) => stdout.write(escapeControlCharacters(text), (error) => (error ? fail(new CancelledError()) : done())));
+    new Promise((done, fail) =>
+      stdout.write(escapeControlCharacters(text), (error) => (error ? fail(new CancelledError()) : done())),
+    );
   const rememberedSessions = new SessionHistory({
     folder: createNodeLogFolder(join(dataDirectory, 'sessions')),
     clock: nodeClock,
@@ -86,7 +99,13 @@ export async function runDataDirCommand(options: RunDataDirOptions): Promise<num
         `${task.verb} reads a server's files, not its port: name its dataDir, or a copy of it`,
       );
     return await withDataDir(path, { ...options, listsSkipped: task.verb === 'inspect' }, async (dir, readOptions) => {
-      const run = { ...options, dir, watch: readOptions, print, sessions: new PastSessionResolver(dir, rememberedSessions) };
+      const run = {
+        ...options,
+        dir,
+        watch: readOptions,
+        print,
+        sessions: new PastSessionResolver(dir, rememberedSessions),
+      };
       if (task.verb === 'inspect') return inspect(task, { ...run, dir: dir.withoutIndexes() });
       if (dir.logs.length + dir.unusedLogs.length === 0)
         throw new UsageError(
@@ -94,7 +113,10 @@ export async function runDataDirCommand(options: RunDataDirOptions): Promise<num
           `${path} has no transaction log: if dataLogDir is elsewhere, name zoo.cfg or the folder above dataDir and dataLogDir`,
         );
       const found = await (task.deletions ? listDeletions(task, run) : listChanges(task, run));
-      if (found === 0) stderr(`nothing found in\n${formatLogSpans(await listContiguousLogSpans(dir, readOptions)) || '0 transactions\n'}`);
+      if (found === 0)
+        stderr(
+          `nothing found in\n${formatLogSpans(await listContiguousLogSpans(dir, readOptions)) || '0 transactions\n'}`,
+        );
       if (found < task.limit) await reportLogGaps(task.query, run);
       return 0;
     });
@@ -168,7 +190,9 @@ async function listDeletions(
   { command, dir, watch: readOptions, sessions, print, stderr }: CommandContext,
 ): Promise<number> {
   const hasFilter = Object.values(query).some((value) => value !== undefined && value !== false);
-  const all = hasFilter ? await findLargestDeletionRuns(dir, query, readOptions) : (await summarizeTxnLogs(dir, readOptions)).deletions;
+  const all = hasFilter
+    ? await findLargestDeletionRuns(dir, query, readOptions)
+    : (await summarizeTxnLogs(dir, readOptions)).deletions;
   const runs = [];
   for (const run of all.slice(0, limit === Infinity && !command.json ? DEFAULT_DELETIONS_SHOWN : limit))
     runs.push({

@@ -17,7 +17,7 @@ import { IndexedTxnLog } from './log/indexed-log.ts';
 import { probeLogRange, readFirstTxnHeader } from './log/log-range.ts';
 import { resolveLogOverlaps, type TxnLogWithRange } from './log/overlaps.ts';
 import type { DataDirFile, DataDirFileSet } from './ports.ts';
-import { parseCompressionSuffix, parseZxidFromFileName } from './server-names.ts';
+import { parseCompressionSuffix, parseZxidFromFileName } from './data-file-names.ts';
 
 export interface SnapshotFile {
   readonly file: DataDirFile;
@@ -42,7 +42,8 @@ export interface DataDirCatalog {
 
 const MAX_CONCURRENCY = 8;
 /** Matches the server files that hold no znodes. */
-const METADATA_FILE_PATTERN = /^(?:myid|(?:current|accepted)Epoch(?:\.tmp)?|updatingEpoch|initialize|zookeeper_server\.pid)$/;
+const METADATA_FILE_PATTERN =
+  /^(?:myid|(?:current|accepted)Epoch(?:\.tmp)?|updatingEpoch|initialize|zookeeper_server\.pid)$/;
 
 const ignore = (): void => undefined;
 export const NOOP_SNAPSHOT_TARGET: SnapshotTarget = {
@@ -103,7 +104,11 @@ function ignoreFileFailure(error: unknown): null {
   throw error;
 }
 
-async function identifyLogs(candidates: readonly DataDirFile[], snapshots: readonly SnapshotFile[], signal: CancelSignal) {
+async function identifyLogs(
+  candidates: readonly DataDirFile[],
+  snapshots: readonly SnapshotFile[],
+  signal: CancelSignal,
+) {
   const probed = await mapWithConcurrency(candidates, MAX_CONCURRENCY, signal, async (file) => {
     const first = await readFirstTxnHeader(file).catch(ignoreFileFailure);
     const log = new IndexedTxnLog(file, first?.zxid ?? parseZxidFromFileName(file.name, 'log') ?? 0n, first !== null);

@@ -1,6 +1,6 @@
 /** Gives ordered access to the snapshots and logs of one server. Logs are indexed only when they are needed. */
 
-import { decodeUtf8 } from '../../../core/base/text.ts';
+import { decodeUtf8 } from '../../../core/base/utf8.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { SkippedFile } from '../contract.ts';
 import { isConsecutiveZxid } from '../../../server/log/log-format.ts';
@@ -10,7 +10,13 @@ import type { SnapshotNode, SnapshotTarget } from '../../../server/txn/snapshot-
 import type { SuspectTxnLog } from './suspect-logs.ts';
 import { getZxidCounter } from '../../../core/model/zxid.ts';
 import { throwIfCancelled } from '../../../core/tasks/cancel.ts';
-import { NOOP_SNAPSHOT_TARGET, identifyDataDirFiles, decompressSnapshot, type DataDirCatalog, type SnapshotFile } from './catalog.ts';
+import {
+  NOOP_SNAPSHOT_TARGET,
+  identifyDataDirFiles,
+  decompressSnapshot,
+  type DataDirCatalog,
+  type SnapshotFile,
+} from './catalog.ts';
 import type { LogBlock } from './log/index-format.ts';
 import { readDataFileRange, type IndexedTxnLog } from './log/indexed-log.ts';
 import type { DataDirFileSet, DataDirReadOptions } from './ports.ts';

@@ -14,7 +14,7 @@ import { checkMyidAndEpochFiles } from './inspect/member-files.ts';
 import { createDataDirProblem, type DataDirCheckContext, type DataDirCheckProblem } from './inspect/problem.ts';
 import { checkSnapshots } from './inspect/snapshots.ts';
 import { decideStartupVerdict, mayLackDataDirFiles } from './inspect/verdict.ts';
-import { rebuildLatestTree } from './moments.ts';
+import { rebuildLatestTree } from './point-in-time.ts';
 import type { DataDirReadOptions } from './ports.ts';
 import { listContiguousLogSpans } from './summary.ts';
 
@@ -50,7 +50,12 @@ export async function inspectDataDir(
   const whole =
     past === null || past.precision === 'partial'
       ? null
-      : { zxid: past.zxid, atMs: past.atMs, nodes: past.nodes, lost: await countTransactionsAfter(dir, past.zxid, readOptions) };
+      : {
+          zxid: past.zxid,
+          atMs: past.atMs,
+          nodes: past.nodes,
+          lost: await countTransactionsAfter(dir, past.zxid, readOptions),
+        };
   return {
     files: [...snapshots.files, ...logs.files],
     problems: problems.map(({ castsDoubt: _internal, ...problem }) => problem),
@@ -67,7 +72,10 @@ function checkSuspectLogs({ dir, baseZxid }: DataDirCheckContext): DataDirCheckP
   );
 }
 
-function checkGaps({ dir, past, baseZxid }: DataDirCheckContext, spans: readonly ContiguousTxnRange[]): DataDirCheckProblem[] {
+function checkGaps(
+  { dir, past, baseZxid }: DataDirCheckContext,
+  spans: readonly ContiguousTxnRange[],
+): DataDirCheckProblem[] {
   return spans.flatMap(({ firstZxid }, at) => {
     const before = spans[at - 1]?.lastZxid ?? past?.snapshot?.zxid;
     if (before === undefined || dir.hasNoGapBetween(before, firstZxid)) return [];
@@ -92,7 +100,8 @@ function checkTree(context: DataDirCheckContext): DataDirCheckProblem[] {
     else if (hasFullLog && dir.files.scope !== 'file')
       problems.push(createDataDirProblem('noSnapshotFullLog', { fatal: true, confidence }));
     else problems.push(createDataDirProblem('snapshotsElsewhere', { fatal: true, confidence: 'unknown' }));
-  } else if (isIncomplete && dir.logs.length === 0) problems.push(createDataDirProblem('noLogs', { confidence: 'unknown' }));
+  } else if (isIncomplete && dir.logs.length === 0)
+    problems.push(createDataDirProblem('noLogs', { confidence: 'unknown' }));
   if (past?.precision !== 'about') return problems;
   const file = past.snapshot?.file.name ?? dir.logs[0]?.file.name ?? '';
   if (past.zxid < past.horizon) return [...problems, createDataDirProblem('logsEndEarly', { fatal: true, file })];
@@ -105,7 +114,11 @@ function checkTree(context: DataDirCheckContext): DataDirCheckProblem[] {
 }
 
 /** Counts the logged transactions after a zxid, including damaged ones. */
-export async function countTransactionsAfter(dir: DataDir, zxid: bigint, { signal }: DataDirReadOptions): Promise<number> {
+export async function countTransactionsAfter(
+  dir: DataDir,
+  zxid: bigint,
+  { signal }: DataDirReadOptions,
+): Promise<number> {
   let lost = 0;
   for (const log of dir.logsFrom(zxid)) {
     const {

@@ -5,13 +5,13 @@
 
 import { TXN_CHANGE_KINDS, type TxnSearchFilter, type LoggedTransaction } from '../contract.ts';
 import type { TxnHeader } from '../../../server/txn/transaction.ts';
-import { isInSubtree } from '../../../core/model/zpath.ts';
+import { isInSubtree } from '../../../core/model/znode-path.ts';
 import { OpCode } from '../../../core/wire/operations.ts';
 import { MAX_ZXID, type DataDir } from './data-dir.ts';
 import { BloomKeyRole, bloomMayContain, toPathBloomKey, toSessionBloomKey } from './log/bloom.ts';
 import { getChangeKindBit } from './log/index-builder.ts';
 import type { LogBlock } from './log/index-format.ts';
-import { createsEphemeral, listTxnOperations, type TxnOperation } from './log/parts.ts';
+import { createsEphemeral, listTxnOperations, type TxnOperation } from './log/txn-operations.ts';
 import type { DataDirReadOptions } from './ports.ts';
 
 export interface MatchedTransaction {
@@ -34,7 +34,11 @@ export interface TxnLogSearchOptions extends TxnSearchFilter {
  * @throws UsageError FileFailed if a log cannot be read.
  * @throws CancelledError if the signal is cancelled.
  */
-export async function* searchTxnLogs(dir: DataDir, query: TxnLogSearchOptions, readOptions: DataDirReadOptions): AsyncGenerator<MatchedTransaction, void> {
+export async function* searchTxnLogs(
+  dir: DataDir,
+  query: TxnLogSearchOptions,
+  readOptions: DataDirReadOptions,
+): AsyncGenerator<MatchedTransaction, void> {
   const { session, sinceMs = -Infinity, untilMs = Infinity, back = false } = query;
   let { firstZxid = 0n, lastZxid = MAX_ZXID } = query;
   const mayMatch = createBlockFilter(query);
@@ -62,7 +66,11 @@ export async function* searchTxnLogs(dir: DataDir, query: TxnLogSearchOptions, r
 }
 
 /** Returns the first result of `searchTxnLogs`, or null if there is none. */
-export async function findFirstTransaction(dir: DataDir, query: TxnLogSearchOptions, readOptions: DataDirReadOptions): Promise<MatchedTransaction | null> {
+export async function findFirstTransaction(
+  dir: DataDir,
+  query: TxnLogSearchOptions,
+  readOptions: DataDirReadOptions,
+): Promise<MatchedTransaction | null> {
   return (await searchTxnLogs(dir, query, readOptions).next()).value ?? null;
 }
 
@@ -104,4 +112,8 @@ export const toLoggedChangeHeader = ({
   zxid,
   timeMs,
   sessionId,
-}: TxnHeader): Pick<LoggedTransaction, 'zxid' | 'atMs' | 'session'> => ({ zxid, atMs: Number(timeMs), session: sessionId });
+}: TxnHeader): Pick<LoggedTransaction, 'zxid' | 'atMs' | 'session'> => ({
+  zxid,
+  atMs: Number(timeMs),
+  session: sessionId,
+});

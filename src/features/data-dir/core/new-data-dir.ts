@@ -3,14 +3,14 @@
  * not fuzzy.
  */
 
-import { encodeUtf8 } from '../../../core/base/text.ts';
+import { encodeUtf8 } from '../../../core/base/utf8.ts';
 import { formatSnapshotFileName } from '../../../server/log/file-names.ts';
 import { serializeSnapshotFile } from '../../../server/log/snapshot-writer.ts';
 import type { ByteChunks } from '../../../server/log/stream-codec.ts';
 import { getZxidEpoch } from '../../../core/model/zxid.ts';
 import type { DataDir } from './data-dir.ts';
-import { throwIfPartialTree } from './moments.ts';
-import type { ReplayedTree } from './past-tree.ts';
+import { throwIfPartialTree } from './point-in-time.ts';
+import type { ReplayedTree } from './replayed-tree.ts';
 import type { NewDataDirFiles } from './ports.ts';
 
 /**

@@ -1,17 +1,23 @@
 /** Reconstructs the history of a single znode without building the whole tree. */
 
 import { equalBytes } from '../../../core/base/bytes.ts';
-import { decodeUtf8, encodeUtf8 } from '../../../core/base/text.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../core/base/utf8.ts';
 import type { TxnChangeKind, DeletionBurst, NodeHistoryEvent } from '../contract.ts';
 import type { TransferNode } from '../../../app/contract/jobs.ts';
 import { getStoredEphemeralOwner } from '../../../server/tree/data-tree.ts';
 import type { TxnBody, TxnHeader } from '../../../server/txn/transaction.ts';
 import { OPEN_ACL, type Acl } from '../../../core/model/acl.ts';
 import { classifyEphemeralOwner, decodeTtlFromOwner } from '../../../core/model/create-mode.ts';
-import { parseJsonObject } from '../../../core/recipes/who.ts';
-import { searchTxnLogs, findFirstTransaction, toLoggedChangeHeader, type MatchedTransaction, type TxnLogSearchOptions } from './changes.ts';
+import { parseJsonObject } from '../../../core/recipes/participant-identity.ts';
+import {
+  searchTxnLogs,
+  findFirstTransaction,
+  toLoggedChangeHeader,
+  type MatchedTransaction,
+  type TxnLogSearchOptions,
+} from './log-search.ts';
 import type { DataDir } from './data-dir.ts';
-import { createsEphemeral, type TxnOperation } from './log/parts.ts';
+import { createsEphemeral, type TxnOperation } from './log/txn-operations.ts';
 import type { DataDirReadOptions } from './ports.ts';
 import { listContiguousLogSpans } from './summary.ts';
 
@@ -67,7 +73,8 @@ export async function readNodeHistoryPage(
   let newer: { readonly event: NodeHistoryEvent; readonly data: Uint8Array | null } | null = null;
   for await (const { header, parts } of changes) {
     const { kind, body } = parts.at(-1) as TxnOperation;
-    if ('data' in body && newer?.event.kind === 'setData') newer.event.fields = findChangedFields(body.data, newer.data);
+    if ('data' in body && newer?.event.kind === 'setData')
+      newer.event.fields = findChangedFields(body.data, newer.data);
     if (events.length === limit) return { events, more: true };
     const deletion =
       deletions.find(
@@ -111,7 +118,12 @@ interface KnownNodeState {
  * Returns a znode as it was after the given transaction. Returns null if it did not exist then, or if its value is
  * unknown.
  */
-export async function readNodeAtZxid(dir: DataDir, path: string, zxid: bigint, readOptions: DataDirReadOptions): Promise<TransferNode | null> {
+export async function readNodeAtZxid(
+  dir: DataDir,
+  path: string,
+  zxid: bigint,
+  readOptions: DataDirReadOptions,
+): Promise<TransferNode | null> {
   const span = (await listContiguousLogSpans(dir, readOptions, zxid + 1n)).at(-1);
   const firstZxid = span?.firstZxid ?? 0n;
   const last = async (...kinds: TxnChangeKind[]): Promise<{ header: TxnHeader; body: TxnBody } | null> => {
@@ -125,7 +137,11 @@ export async function readNodeAtZxid(dir: DataDir, path: string, zxid: bigint, r
   const lastLifecycleTxn = await last('delete', 'closeSession');
   let known: KnownNodeState | null;
   if (lastLifecycleTxn === null) known = await readNodeFromSnapshot(dir, path, firstZxid - 1n, zxid, readOptions);
-  else if ('parentCVersion' in lastLifecycleTxn.body) known = { ...lastLifecycleTxn.body, owner: getStoredEphemeralOwner(lastLifecycleTxn.header, lastLifecycleTxn.body) };
+  else if ('parentCVersion' in lastLifecycleTxn.body)
+    known = {
+      ...lastLifecycleTxn.body,
+      owner: getStoredEphemeralOwner(lastLifecycleTxn.header, lastLifecycleTxn.body),
+    };
   else return null;
   const value = (await last('setData', 'reconfig'))?.body;
   const aclChange = (await last('setACL'))?.body;
@@ -156,7 +172,9 @@ async function readNodeFromSnapshot(
   readOptions: DataDirReadOptions,
 ): Promise<KnownNodeState | null> {
   const wanted = encodeUtf8(path === '/' ? '' : path);
-  for (const snapshot of dir.snapshots.filter(({ zxid }) => dir.hasNoGapBetween(zxid, firstZxid + 1n) && zxid <= lastZxid)) {
+  for (const snapshot of dir.snapshots.filter(
+    ({ zxid }) => dir.hasNoGapBetween(zxid, firstZxid + 1n) && zxid <= lastZxid,
+  )) {
     const acls = new Map<bigint, readonly Acl[]>([[-1n, OPEN_ACL]]);
     let known: KnownNodeState | null = null;
     const problem = await dir.readSnapshot(

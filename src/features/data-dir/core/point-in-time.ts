@@ -2,9 +2,9 @@
 
 import { UsageError } from '../../../core/model/errors.ts';
 import { getZxidCounter, formatHexId } from '../../../core/model/zxid.ts';
-import { findFirstTransaction } from './changes.ts';
+import { findFirstTransaction } from './log-search.ts';
 import { MAX_ZXID, type DataDir } from './data-dir.ts';
-import { ReplayedTree } from './past-tree.ts';
+import { ReplayedTree } from './replayed-tree.ts';
 import type { DataDirReadOptions } from './ports.ts';
 import { listContiguousLogSpans } from './summary.ts';
 
@@ -41,7 +41,8 @@ export async function findZxidAtTime(dir: DataDir, atMs: number, readOptions: Da
  */
 export async function rebuildLatestTree(dir: DataDir, readOptions: DataDirReadOptions): Promise<ReplayedTree> {
   let past: ReplayedTree | null = null;
-  for (const snapshot of dir.snapshots.toReversed()) past ??= await ReplayedTree.fromSnapshot(dir, snapshot, readOptions);
+  for (const snapshot of dir.snapshots.toReversed())
+    past ??= await ReplayedTree.fromSnapshot(dir, snapshot, readOptions);
   if (past === null) {
     const first = await dir.blocks(0n, MAX_ZXID, false, readOptions).next();
     if (first.done === true)
@@ -61,12 +62,17 @@ export async function rebuildLatestTree(dir: DataDir, readOptions: DataDirReadOp
  * @throws UsageError NoSuchMoment if the files lack the zxid, or FileFailed if a file cannot be read.
  * @throws CancelledError if the signal is cancelled.
  */
-export async function rebuildTreeAtZxid(dir: DataDir, wanted: bigint, readOptions: DataDirReadOptions): Promise<ReplayedTree> {
+export async function rebuildTreeAtZxid(
+  dir: DataDir,
+  wanted: bigint,
+  readOptions: DataDirReadOptions,
+): Promise<ReplayedTree> {
   const zxid = await findZxidAtOrBefore(dir, wanted, readOptions);
   if (zxid === null && getZxidCounter(wanted) === 0 && dir.logs[0]?.zxid === wanted + 1n)
     return ReplayedTree.createEmptyBefore(wanted + 1n);
   // A zxid with counter 0 is not a transaction. It represents the state at the start of its epoch.
-  const beginsEpoch = getZxidCounter(wanted) === 0 && (await findZxidAtOrBefore(dir, wanted + 1n, readOptions)) === wanted + 1n;
+  const beginsEpoch =
+    getZxidCounter(wanted) === 0 && (await findZxidAtOrBefore(dir, wanted + 1n, readOptions)) === wanted + 1n;
   if (zxid === null || (zxid !== wanted && !beginsEpoch)) throw createZxidNotFoundError(wanted, zxid);
   let inexact: ReplayedTree | null = null;
   for (const snapshot of dir.snapshots.filter((each) => each.zxid <= zxid).reverse()) {

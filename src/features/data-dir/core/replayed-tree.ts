@@ -8,13 +8,13 @@ import type { DataTree } from '../../../server/tree/data-tree.ts';
 import { ZkDatabase } from '../../../server/tree/zk-database.ts';
 import type { Transaction } from '../../../server/txn/transaction.ts';
 import { findSuspectLog, type SuspectTxnLog } from './suspect-logs.ts';
-import { listPathsFromRoot } from '../../../core/model/zpath.ts';
+import { listPathsFromRoot } from '../../../core/model/znode-path.ts';
 import { getZxidCounter, getZxidEpoch } from '../../../core/model/zxid.ts';
 import type { SnapshotFile } from './catalog.ts';
 import { MAX_ZXID, type DataDir } from './data-dir.ts';
-import { listTxnOperations } from './log/parts.ts';
+import { listTxnOperations } from './log/txn-operations.ts';
 import type { DataDirReadOptions } from './ports.ts';
-import { parseZxidFromFileName } from './server-names.ts';
+import { parseZxidFromFileName } from './data-file-names.ts';
 
 /**
  * An upper bound on the time needed to write a snapshot. Before 3.6, a snapshot does not record when it was finished,
@@ -44,7 +44,11 @@ export class ReplayedTree {
   #last: Transaction | null = null;
 
   /** Returns null if the snapshot is damaged. Throws the same errors as `DataDir.readSnapshot`. */
-  static async fromSnapshot(dir: DataDir, snapshot: SnapshotFile, readOptions: DataDirReadOptions): Promise<ReplayedTree | null> {
+  static async fromSnapshot(
+    dir: DataDir,
+    snapshot: SnapshotFile,
+    readOptions: DataDirReadOptions,
+  ): Promise<ReplayedTree | null> {
     const past = new ReplayedTree();
     const { database } = past;
     let newest = snapshot.zxid;
@@ -133,7 +137,12 @@ export class ReplayedTree {
    *
    * @param onBeforeApply Called with each transaction before it is applied.
    */
-  async advance(dir: DataDir, zxid: bigint, readOptions: DataDirReadOptions, onBeforeApply?: (txn: Transaction) => void): Promise<void> {
+  async advance(
+    dir: DataDir,
+    zxid: bigint,
+    readOptions: DataDirReadOptions,
+    onBeforeApply?: (txn: Transaction) => void,
+  ): Promise<void> {
     for await (const [block, log] of dir.blocks(this.zxid, zxid, false, readOptions)) {
       if (!dir.hasNoGapBetween(this.zxid, block.firstZxid)) return;
       for (const txn of await log.read(block)) {

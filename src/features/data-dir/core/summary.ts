@@ -1,14 +1,21 @@
 /** Summarizes all logs from their indexes: the zxid ranges that they cover, large deletions, and activity over time. */
 
-import type { TxnSearchFilter, DeletionBurst, ContiguousTxnRange, TxnLogSummary, SessionChangeCounts, TxnHistogramBucket } from '../contract.ts';
-import { nodeName } from '../../../core/model/zpath.ts';
+import type {
+  TxnSearchFilter,
+  DeletionBurst,
+  ContiguousTxnRange,
+  TxnLogSummary,
+  SessionChangeCounts,
+  TxnHistogramBucket,
+} from '../contract.ts';
+import { nodeName } from '../../../core/model/znode-path.ts';
 import { getZxidCounter, getZxidEpoch } from '../../../core/model/zxid.ts';
-import { parseRecipeNodeName } from '../../../core/recipes/names.ts';
+import { parseRecipeNodeName } from '../../../core/recipes/node-names.ts';
 import { OpCode } from '../../../core/wire/operations.ts';
-import { searchTxnLogs, toLoggedChangeHeader } from './changes.ts';
+import { searchTxnLogs, toLoggedChangeHeader } from './log-search.ts';
 import { MAX_ZXID, type DataDir } from './data-dir.ts';
 import { getCommonAncestorPath, DeletionRunCollector } from './log/deletion-runs.ts';
-import { listTxnOperations } from './log/parts.ts';
+import { listTxnOperations } from './log/txn-operations.ts';
 import type { DataDirReadOptions } from './ports.ts';
 
 const HISTOGRAM_BUCKETS = 200;
@@ -20,7 +27,11 @@ const MAX_COUNTED_TXNS = 100_000;
  * @throws UsageError FileFailed if a log cannot be read.
  * @throws CancelledError if the signal is cancelled.
  */
-export async function listContiguousLogSpans(dir: DataDir, readOptions: DataDirReadOptions, upTo = MAX_ZXID): Promise<ContiguousTxnRange[]> {
+export async function listContiguousLogSpans(
+  dir: DataDir,
+  readOptions: DataDirReadOptions,
+  upTo = MAX_ZXID,
+): Promise<ContiguousTxnRange[]> {
   const spans: ContiguousTxnRange[] = [];
   for await (const [{ firstZxid, lastZxid, firstMs, lastMs, count }] of dir.blocks(0n, upTo, false, readOptions)) {
     const span = spans.at(-1);
@@ -48,7 +59,9 @@ export async function summarizeTxnLogs(dir: DataDir, readOptions: DataDirReadOpt
   }
   // If a lock znode was created in one log and deleted in the next, the index does not know that it was ephemeral.
   // Recognize it by its name.
-  const deletions = runs.getLargestRuns().filter(({ nodes, path }) => nodes > 1 || parseRecipeNodeName(nodeName(path))?.row == null);
+  const deletions = runs
+    .getLargestRuns()
+    .filter(({ nodes, path }) => nodes > 1 || parseRecipeNodeName(nodeName(path))?.row == null);
   return { spans, deletions, electionsMs };
 }
 
@@ -56,7 +69,11 @@ export async function summarizeTxnLogs(dir: DataDir, readOptions: DataDirReadOpt
  * Returns the largest deletion runs that match a query. It reads the logs themselves, because the indexes omit small
  * runs.
  */
-export async function findLargestDeletionRuns(dir: DataDir, query: TxnSearchFilter, readOptions: DataDirReadOptions): Promise<DeletionBurst[]> {
+export async function findLargestDeletionRuns(
+  dir: DataDir,
+  query: TxnSearchFilter,
+  readOptions: DataDirReadOptions,
+): Promise<DeletionBurst[]> {
   const runs = new DeletionRunCollector();
   for await (const { header, parts } of searchTxnLogs(dir, { ...query, kinds: ['delete'] }, readOptions)) {
     const { zxid, atMs, session } = toLoggedChangeHeader(header);
@@ -67,7 +84,11 @@ export async function findLargestDeletionRuns(dir: DataDir, query: TxnSearchFilt
 }
 
 /** Counts a session's changes by kind, so that a single overwritten value stands out among thousands of deletes. */
-export async function summarizeSessionChanges(dir: DataDir, session: bigint, readOptions: DataDirReadOptions): Promise<SessionChangeCounts> {
+export async function summarizeSessionChanges(
+  dir: DataDir,
+  session: bigint,
+  readOptions: DataDirReadOptions,
+): Promise<SessionChangeCounts> {
   const kinds: SessionChangeCounts['kinds'] = [];
   let txns = 0;
   for await (const { parts } of searchTxnLogs(
@@ -89,7 +110,12 @@ export async function summarizeSessionChanges(dir: DataDir, session: bigint, rea
  * Counts the transactions of a time range in buckets of equal width. Only blocks that span a bucket boundary are read;
  * the index covers the rest.
  */
-export async function buildActivityHistogram(dir: DataDir, sinceMs: number, untilMs: number, readOptions: DataDirReadOptions): Promise<TxnHistogramBucket[]> {
+export async function buildActivityHistogram(
+  dir: DataDir,
+  sinceMs: number,
+  untilMs: number,
+  readOptions: DataDirReadOptions,
+): Promise<TxnHistogramBucket[]> {
   const bars = Array.from({ length: HISTOGRAM_BUCKETS }, () => ({ count: 0, deleted: 0, closed: 0 }));
   const barAt = (atMs: number): number => Math.floor(((atMs - sinceMs) * HISTOGRAM_BUCKETS) / (untilMs + 1 - sinceMs));
   const add = (atMs: number, { count, deleted, closed }: TxnHistogramBucket): void => {

@@ -19,8 +19,8 @@ import { OpCode, OPERATIONS_BY_CODE } from '../../../core/wire/operations.ts';
 import { MultiReadRequest } from '../../../core/wire/operations/multi.ts';
 import { ConnectResponse, SESSION_PASSWORD_BYTES } from '../../../core/wire/records/connect.ts';
 import { RequestHeader } from '../../../core/wire/records/headers.ts';
-import { getNodeKindFromOwner } from './life.ts';
-import type { ReplayedTree } from './past-tree.ts';
+import { getNodeKindFromOwner } from './node-history.ts';
+import type { ReplayedTree } from './replayed-tree.ts';
 
 /** The in-process connection cannot fail, so the session never needs to time out. */
 const SESSION_TIMEOUT_MS = 86_400_000;

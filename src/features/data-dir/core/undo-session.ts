@@ -6,15 +6,15 @@
 import type { SessionChangeSelector } from '../../../app/contract/jobs.ts';
 import type { DataTree } from '../../../server/tree/data-tree.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { isInSubtree, listPathsFromRoot } from '../../../core/model/zpath.ts';
+import { isInSubtree, listPathsFromRoot } from '../../../core/model/znode-path.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import type { NodeSelection } from '../../../core/transfer/api.ts';
-import { toRelativePath } from '../../../core/transfer/order.ts';
-import { findFirstTransaction, operationMatchesQuery, type TxnLogSearchOptions } from './changes.ts';
+import { toRelativePath } from '../../../core/transfer/relative-path.ts';
+import { findFirstTransaction, operationMatchesQuery, type TxnLogSearchOptions } from './log-search.ts';
 import { MAX_ZXID, type DataDir } from './data-dir.ts';
-import { createsEphemeral, listTxnOperations } from './log/parts.ts';
-import { throwIfPartialTree, rebuildTreeAtZxid } from './moments.ts';
-import { ReplayedTree } from './past-tree.ts';
+import { createsEphemeral, listTxnOperations } from './log/txn-operations.ts';
+import { throwIfPartialTree, rebuildTreeAtZxid } from './point-in-time.ts';
+import { ReplayedTree } from './replayed-tree.ts';
 import type { DataDirReadOptions } from './ports.ts';
 
 /** The maximum number of individual znodes that can be passed to a job. */
@@ -32,7 +32,11 @@ export interface SessionUndoState {
  *   or FileFailed if a file cannot be read.
  * @throws CancelledError if the signal is cancelled.
  */
-export async function rebuildStateBeforeSession(dir: DataDir, sessionChanges: SessionChangeSelector, readOptions: DataDirReadOptions): Promise<SessionUndoState> {
+export async function rebuildStateBeforeSession(
+  dir: DataDir,
+  sessionChanges: SessionChangeSelector,
+  readOptions: DataDirReadOptions,
+): Promise<SessionUndoState> {
   const query: TxnLogSearchOptions = {
     ...sessionChanges,
     kinds: sessionChanges.onlyDeletions ? ['delete'] : ['create', 'setData', 'setACL', 'delete'],
@@ -99,5 +103,9 @@ export function toRestoreSelections(root: string, paths: ReadonlySet<string>, be
   const all = new Set([...paths].flatMap((path) => listPathsFromRoot(path)));
   return [...all]
     .filter((path) => isInSubtree(path, root))
-    .map((path) => ({ path: toRelativePath(root, path), below: below && paths.has(path), ifMissing: !paths.has(path) }));
+    .map((path) => ({
+      path: toRelativePath(root, path),
+      below: below && paths.has(path),
+      ifMissing: !paths.has(path),
+    }));
 }

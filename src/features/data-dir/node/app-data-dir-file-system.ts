@@ -1,18 +1,21 @@
 /** Opens servers' data directories for the app and the CLI, which share the same index cache. */
 
 import { join, resolve } from 'node:path';
-import { parseJavaProperties } from '../../../server/config/properties.ts';
+import { parseJavaProperties } from '../../../server/config/java-properties.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { DataDirFileSystem } from '../core/ports.ts';
-import { createNodeDataDirFileSystem } from './data-disk.ts';
+import { createNodeDataDirFileSystem } from './data-dir-file-system.ts';
 import { readTextFile } from '../../../platform/files/text-files.ts';
 
 /** @param dataDirectory The app's own data directory, in which the indexes are cached. */
-export const createAppDataDirFileSystem = (dataDirectory: string): DataDirFileSystem => createNodeDataDirFileSystem(join(dataDirectory, 'indexes'), readConfiguredFolders);
+export const createAppDataDirFileSystem = (dataDirectory: string): DataDirFileSystem =>
+  createNodeDataDirFileSystem(join(dataDirectory, 'indexes'), readConfiguredFolders);
 
 async function readConfiguredFolders(zooCfg: string): Promise<readonly string[]> {
   const properties = parseJavaProperties(await readTextFile(zooCfg));
-  const folders = ['dataDir', 'dataLogDir'].map((key) => properties.get(key)?.trim() ?? '').filter((folder) => folder !== '');
+  const folders = ['dataDir', 'dataLogDir']
+    .map((key) => properties.get(key)?.trim() ?? '')
+    .filter((folder) => folder !== '');
   if (folders.length === 0) throw new UsageError('BadDataDirectory', `${zooCfg} names no dataDir`);
   return [...new Set(folders.map((folder) => resolve(folder)))];
 }

@@ -15,8 +15,13 @@ import yauzl from 'yauzl';
 import { concatBytes, EMPTY_BYTES } from '../../../core/base/bytes.ts';
 import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';
 import { CancelledError, UsageError } from '../../../core/model/errors.ts';
-import { toFileError } from '../../../platform/files/file-failure.ts';
-import { detectFileType, detectFileTypeFromBytes, FILE_TYPE_PROBE_BYTES, toFileContent } from '../../../platform/files/file-content.ts';
+import { toFileError } from '../../../platform/files/file-error.ts';
+import {
+  detectFileType,
+  detectFileTypeFromBytes,
+  FILE_TYPE_PROBE_BYTES,
+  toFileContent,
+} from '../../../platform/files/file-content.ts';
 import { isServerFileName, MAX_UNRECOGNIZED_FILES_TO_EXAMINE, type DataDirFileEntry } from './find-files.ts';
 
 const MAX_ARCHIVE_FILES = 100_000;
@@ -112,7 +117,8 @@ function untar(archive: string, isGzipped: boolean, unpacker: Unpacker, signal: 
     entries.on('entry', ({ name, type, size = 0 }, content, next) => {
       content.on('error', fail);
       const isRegularFile = type === 'file' && !name.includes('GNUSparseFile');
-      const isUnsupported = !isRegularFile && type !== 'directory' && type !== 'symlink' && isServerFileName(basename(name));
+      const isUnsupported =
+        !isRegularFile && type !== 'directory' && type !== 'symlink' && isServerFileName(basename(name));
       if (!unpacker.shouldUnpack(name) || (!isRegularFile && !isUnsupported)) content.on('end', () => next()).resume();
       else if (isRegularFile) {
         const stream = (content as unknown as Readable).pipe(new PassThrough());

@@ -7,7 +7,7 @@ import { createHash } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { getSystemErrorCode } from '../../../core/base/thrown.ts';
+import { getSystemErrorCode } from '../../../core/base/error-info.ts';
 import type { DataDirFile } from '../core/ports.ts';
 
 const INDEX_RETENTION_MS = 30 * 86_400_000;
@@ -19,13 +19,19 @@ const sha256 = (text: string): Buffer => createHash('sha256').update(text).diges
  * Returns functions that load and save the cached index of a file. There is one cache file for each source path. It
  * starts with the hash of `stamp`, so an index is ignored after its source has changed.
  */
-export function createFileIndexCache(cacheFolder: string, sourcePath: string, stamp: string): Pick<DataDirFile, 'loadCachedIndex' | 'saveCachedIndex'> {
+export function createFileIndexCache(
+  cacheFolder: string,
+  sourcePath: string,
+  stamp: string,
+): Pick<DataDirFile, 'loadCachedIndex' | 'saveCachedIndex'> {
   const file = join(cacheFolder, `${sha256(sourcePath).toString('hex', 0, 16)}.index`);
   const stampHash = sha256(stamp);
   return {
     async loadCachedIndex() {
       const cached = await readFile(file).catch(() => null);
-      return cached?.subarray(0, stampHash.length).equals(stampHash) === true ? new Uint8Array(cached.subarray(stampHash.length)) : null;
+      return cached?.subarray(0, stampHash.length).equals(stampHash) === true
+        ? new Uint8Array(cached.subarray(stampHash.length))
+        : null;
     },
     saveCachedIndex: (index) =>
       mkdir(cacheFolder, OWNER_ONLY)

@@ -11,7 +11,7 @@ import type { DataDirFileSystem, DataDirFile, DataDirFileSet, NewDataDirFiles } 
 import { getLocalServerPaths } from '../../local-ensemble/node/layout.ts';
 import { nodeGzip } from '../../../platform/runtime/node-gzip.ts';
 import { openNodeStorage } from '../../../platform/server/node-storage.ts';
-import { toFileError } from '../../../platform/files/file-failure.ts';
+import { toFileError } from '../../../platform/files/file-error.ts';
 import { createFileIndexCache, removeStaleDataDirCache, createUnpackFolder } from './cache.ts';
 import { detectFileType, isServerDataOrArchiveFile } from '../../../platform/files/file-content.ts';
 import {
@@ -46,7 +46,9 @@ async function findArchive(path: string): Promise<string | null> {
   const { kind } = detectFileType(file);
   if (kind === 'tar' || kind === 'zip') return file;
   // Old tar files have no magic number.
-  return ARCHIVE_PATH_PATTERN.test(path) && kind !== 'snapshot' && kind !== 'log' && (await stat(file)).isFile() ? file : null;
+  return ARCHIVE_PATH_PATTERN.test(path) && kind !== 'snapshot' && kind !== 'log' && (await stat(file)).isFile()
+    ? file
+    : null;
 }
 
 /**
@@ -55,9 +57,13 @@ async function findArchive(path: string): Promise<string | null> {
  * @param cacheFolder The directory for cached indexes and unpacked archives.
  * @param readConfiguredFolders Returns the dataDir and dataLogDir of a zoo.cfg.
  */
-export function createNodeDataDirFileSystem(cacheFolder: string, readConfiguredFolders: (zooCfg: string) => Promise<readonly string[]>): DataDirFileSystem {
+export function createNodeDataDirFileSystem(
+  cacheFolder: string,
+  readConfiguredFolders: (zooCfg: string) => Promise<readonly string[]>,
+): DataDirFileSystem {
   async function listFiles(path: string): Promise<Listing> {
-    if ((await stat(path)).isDirectory()) return { scope: 'folder', found: await findServerFiles(path), configured: [] };
+    if ((await stat(path)).isDirectory())
+      return { scope: 'folder', found: await findServerFiles(path), configured: [] };
     if (!isConfigFileName(path)) return { scope: 'file', found: await examineDataDirFile(path), configured: [] };
     const configured = await readConfiguredFolders(path);
     const all = (await Promise.all(configured.map(findServerFiles))).flat();
@@ -66,7 +72,9 @@ export function createNodeDataDirFileSystem(cacheFolder: string, readConfiguredF
   }
   return {
     recognises: async (path) =>
-      hasKnownFileName(path) || isServerDataOrArchiveFile(path) || (await stat(path).catch(() => null))?.isDirectory() === true,
+      hasKnownFileName(path) ||
+      isServerDataOrArchiveFile(path) ||
+      (await stat(path).catch(() => null))?.isDirectory() === true,
     async open(inputPath, signal) {
       const path = resolve(inputPath);
       let close = (): Promise<void> => Promise.resolve();

@@ -2,9 +2,9 @@
 
 import { readdir, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { getSystemErrorCode } from '../../../core/base/thrown.ts';
+import { getSystemErrorCode } from '../../../core/base/error-info.ts';
 import type { DataFileFormat } from '../core/ports.ts';
-import { toFileError } from '../../../platform/files/file-failure.ts';
+import { toFileError } from '../../../platform/files/file-error.ts';
 import { detectFileType, toFileContent } from '../../../platform/files/file-content.ts';
 
 export interface DataDirFileEntry {
@@ -86,7 +86,8 @@ export async function findServerFiles(root: string): Promise<DataDirFileEntry[]>
   const dataFolders = new Set(named.map(({ place }) => dirname(place)));
   const hasBothKinds = new Set(named.map(({ place }) => basename(place).split('.')[0])).size > 1;
   const examined = others.filter((path) => !hasBothKinds || dataFolders.has(dirname(path)));
-  for (const path of examined.slice(0, MAX_UNRECOGNIZED_FILES_TO_EXAMINE)) found.push(...(await examineDataDirFile(path).catch(() => [])));
+  for (const path of examined.slice(0, MAX_UNRECOGNIZED_FILES_TO_EXAMINE))
+    found.push(...(await examineDataDirFile(path).catch(() => [])));
   return found;
 }
 

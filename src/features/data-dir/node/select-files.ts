@@ -2,7 +2,12 @@
 
 import { basename, dirname, join } from 'node:path';
 import { UsageError } from '../../../core/model/errors.ts';
-import { SNAPSHOT_OR_LOG_NAME_PATTERN, MYID_OR_EPOCH_NAME_PATTERN, TEXT_LOG_NAME_PATTERN, type DataDirFileEntry } from './find-files.ts';
+import {
+  SNAPSHOT_OR_LOG_NAME_PATTERN,
+  MYID_OR_EPOCH_NAME_PATTERN,
+  TEXT_LOG_NAME_PATTERN,
+  type DataDirFileEntry,
+} from './find-files.ts';
 
 export interface SelectedServerFiles {
   /** The `myid` file and all files in the selected directories, except the text logs in `texts`. */
@@ -19,7 +24,9 @@ type Kind = (typeof KINDS)[number];
 
 const hasName = (pattern: RegExp, { place }: DataDirFileEntry): boolean => pattern.test(basename(place));
 const hasPrefix = (kind: Kind, { place }: DataDirFileEntry): boolean => basename(place).startsWith(`${kind}.`);
-const listFolders = (files: readonly DataDirFileEntry[]): string[] => [...new Set(files.map(({ place }) => dirname(place)))];
+const listFolders = (files: readonly DataDirFileEntry[]): string[] => [
+  ...new Set(files.map(({ place }) => dirname(place))),
+];
 
 /**
  * Returns the directory that holds the server's files of this kind, or null if there are no such files.
@@ -62,7 +69,9 @@ export function selectServerFiles(
   for (const file of found) {
     const folder = dirname(file.place);
     const kind = KINDS.find((each) => each === file.content?.kind) ?? KINDS.find((each) => hasPrefix(each, file));
-    const isOwnMyid = hasName(MYID_OR_EPOCH_NAME_PATTERN, file) && selected.some((preferred) => file.place === join(preferred, '..', 'myid'));
+    const isOwnMyid =
+      hasName(MYID_OR_EPOCH_NAME_PATTERN, file) &&
+      selected.some((preferred) => file.place === join(preferred, '..', 'myid'));
     if (kind === undefined && hasName(TEXT_LOG_NAME_PATTERN, file)) result.texts.push(file);
     else if (kind === undefined ? isOwnMyid || selected.includes(folder) : folder === (folders[kind] ?? selected[0]))
       result.files.push(file);

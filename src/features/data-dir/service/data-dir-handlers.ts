@@ -6,20 +6,20 @@ import type { dataDirCommands, LoggedTransaction } from '../contract.ts';
 import type { LocalEnsembleOptions } from '../../local-ensemble/contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
-import { searchTxnLogs, toLoggedChangeHeader, type MatchedTransaction } from '../core/changes.ts';
+import { searchTxnLogs, toLoggedChangeHeader, type MatchedTransaction } from '../core/log-search.ts';
 import { MAX_ZXID } from '../core/data-dir.ts';
 import { inspectDataDir } from '../core/inspect.ts';
-import { searchNodeChanges, readNodeHistoryPage, readNodeAtZxid } from '../core/life.ts';
-import { rebuildLatestTree, rebuildTreeAtZxid } from '../core/moments.ts';
+import { searchNodeChanges, readNodeHistoryPage, readNodeAtZxid } from '../core/node-history.ts';
+import { rebuildLatestTree, rebuildTreeAtZxid } from '../core/point-in-time.ts';
 import { createDataDirFiles, createRepairedDataDirFiles } from '../core/new-data-dir.ts';
 import type { DataDirReadOptions } from '../core/ports.ts';
 import { summarizeTxnLogs, summarizeSessionChanges, buildActivityHistogram } from '../core/summary.ts';
 import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
 import type { HandlersOf, EmitEvent } from '../../../app/service/context.ts';
-import type { LocalEnsembleService } from '../../local-ensemble/service/local-ensembles.ts';
-import type { NodeSourceRegistry } from '../../../app/service/sources/sources.ts';
+import type { LocalEnsembleService } from '../../local-ensemble/service/local-ensemble-service.ts';
+import type { NodeSourceRegistry } from '../../../app/service/sources/source-registry.ts';
 import type { OpenDataDir } from './open-data-dir.ts';
-import { planRestore } from './plan-put-back.ts';
+import { planRestore } from './plan-restore.ts';
 import { DataDirProvider, type DataDirProviderPorts } from './data-dir-provider.ts';
 
 const PAGE_SIZE = 200;
@@ -75,23 +75,41 @@ export function createDataDirHandlers({
       readChangesPage(searchTxnLogs(getOpenDataDir(connectionId).dir, { ...query, back: true }, call)),
     async 'dataDir.life'({ connectionId, path, lastZxid = MAX_ZXID }, call) {
       const { dir } = getOpenDataDir(connectionId);
-      return readNodeHistoryPage(searchNodeChanges(dir, path, lastZxid, call), (await summarizeTxnLogs(dir, call)).deletions, PAGE_SIZE);
+      return readNodeHistoryPage(
+        searchNodeChanges(dir, path, lastZxid, call),
+        (await summarizeTxnLogs(dir, call)).deletions,
+        PAGE_SIZE,
+      );
     },
     async 'dataDir.difference'({ connectionId, path, zxid }, call) {
       const { dir } = getOpenDataDir(connectionId);
-      return { before: await readNodeAtZxid(dir, path, zxid - 1n, call), after: await readNodeAtZxid(dir, path, zxid, call) };
+      return {
+        before: await readNodeAtZxid(dir, path, zxid - 1n, call),
+        after: await readNodeAtZxid(dir, path, zxid, call),
+      };
     },
-    'dataDir.session': ({ connectionId, session }, call) => getOpenDataDir(connectionId).sessions.describe(session, call),
-    'dataDir.tally': ({ connectionId, session }, call) => summarizeSessionChanges(getOpenDataDir(connectionId).dir, session, call),
+    'dataDir.session': ({ connectionId, session }, call) =>
+      getOpenDataDir(connectionId).sessions.describe(session, call),
+    'dataDir.tally': ({ connectionId, session }, call) =>
+      summarizeSessionChanges(getOpenDataDir(connectionId).dir, session, call),
     'dataDir.inspect': ({ connectionId }, { signal }) =>
       inspectDataDir(getOpenDataDir(connectionId).dir.withoutIndexes(), withProgress(connectionId, signal)),
     'dataDir.planPutBack': ({ connectionId, targetId, wish: request }, call) =>
-      planRestore(getOpenDataDir(connectionId), request, { connectionId: targetId, client: connections.get(targetId).client }, call),
+      planRestore(
+        getOpenDataDir(connectionId),
+        request,
+        { connectionId: targetId, client: connections.get(targetId).client },
+        call,
+      ),
     async 'dataDir.repair'({ connectionId, folder }, call) {
       if (!ports.transfer.files.isAbsolute(folder))
         throw new UsageError('BadFileName', `${folder} is no absolute path: it has to begin at the root of the disk`);
       const { dir } = getOpenDataDir(connectionId);
-      await provider.dataDisk.write(folder, await createRepairedDataDirFiles(dir, await rebuildLatestTree(dir, call)), dir.files.path);
+      await provider.dataDisk.write(
+        folder,
+        await createRepairedDataDirFiles(dir, await rebuildLatestTree(dir, call)),
+        dir.files.path,
+      );
       return null;
     },
     async 'dataDir.startLocal'({ connectionId }, call) {
@@ -102,7 +120,9 @@ export function createDataDirHandlers({
       const name = `${files.find(connectionId)?.state.name.slice(0, 60)} ${formatHexId(zxid)}`;
       const seed = createDataDirFiles(await rebuildTreeAtZxid(dir, zxid, call));
       const options = { ...SINGLE_SERVER, name };
-      const { profileId } = await localEnsembles.create(options, (directory) => provider.dataDisk.seed(directory, seed));
+      const { profileId } = await localEnsembles.create(options, (directory) =>
+        provider.dataDisk.seed(directory, seed),
+      );
       return { profileId };
     },
   };

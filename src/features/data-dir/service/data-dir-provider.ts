@@ -8,10 +8,10 @@ import type { HistoricalTree, PointInTime, SourceProvider } from '../../../app/s
 import { createRandomId } from '../../../app/service/util/ids.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { SessionHistory } from '../../sessions/service/remembered.ts';
+import { SessionHistory } from '../../sessions/service/session-history.ts';
 import { DataDir } from '../core/data-dir.ts';
-import { rebuildLatestTree } from '../core/moments.ts';
-import type { ReplayedTree } from '../core/past-tree.ts';
+import { rebuildLatestTree } from '../core/point-in-time.ts';
+import type { ReplayedTree } from '../core/replayed-tree.ts';
 import type { DataDirFileSystem, DataDirReadOptions } from '../core/ports.ts';
 import { describeDataDirSource, createDataDirSource } from './data-dir-source.ts';
 import { toHistoricalTree } from './historical-tree.ts';
@@ -66,7 +66,10 @@ export class DataDirProvider implements SourceProvider {
     });
     const [formerId, former] = this.#dataDirAt(dir.files.path) ?? [];
     void former?.dir.files.close();
-    const sessions = new PastSessionResolver(dir, new SessionHistory({ folder: sessionsFolder, clock, random, logger }));
+    const sessions = new PastSessionResolver(
+      dir,
+      new SessionHistory({ folder: sessionsFolder, clock, random, logger }),
+    );
     return this.showDataDir(formerId ?? createRandomId(random), new OpenDataDir(dir, shown, sessions, clock.wallMs()));
   }
 

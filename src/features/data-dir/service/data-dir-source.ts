@@ -5,12 +5,12 @@ import type { FileSourceInfo } from '../../../app/contract/sources.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
-import type { ReplayedTree } from '../core/past-tree.ts';
-import { toRelativePath } from '../../../core/transfer/order.ts';
+import type { ReplayedTree } from '../core/replayed-tree.ts';
+import { toRelativePath } from '../../../core/transfer/relative-path.ts';
 import type { OpenDataDir } from './open-data-dir.ts';
 import { asContractData } from '../../../app/service/util/plain-bytes.ts';
 import { encodeChildNames, UNKNOWN_RIGHTS } from '../../../app/service/sources/file-source.ts';
-import type { NodeSource } from '../../../app/service/sources/source.ts';
+import type { NodeSource } from '../../../app/service/sources/node-source.ts';
 
 /** @param name The name that is reported in place of a server for each read. */
 export function createDataDirSource(name: string, open: OpenDataDir): NodeSource {
@@ -57,7 +57,12 @@ export function createDataDirSource(name: string, open: OpenDataDir): NodeSource
         masked: false,
         ...found,
       })),
-    side: (path) => ({ kind: 'file', file: open.dir.files.path, below: toRelativePath('/', path), at: open.shown.zxid }),
+    side: (path) => ({
+      kind: 'file',
+      file: open.dir.files.path,
+      below: toRelativePath('/', path),
+      at: open.shown.zxid,
+    }),
   };
 }
 

@@ -1,13 +1,13 @@
 /** Adapts a data directory's tree to the interface that jobs and scans read. */
 
-import { toTransferNode } from '../../../app/service/jobs/difference.ts';
+import { toTransferNode } from '../../../app/service/jobs/node-difference.ts';
 import type { PlatformPorts } from '../../../app/service/ports.ts';
 import type { HistoricalTree } from '../../../app/service/sources/source-provider.ts';
-import { getNodeKindFromOwner } from '../core/life.ts';
-import { throwIfPartialTree } from '../core/moments.ts';
-import type { ReplayedTree } from '../core/past-tree.ts';
+import { getNodeKindFromOwner } from '../core/node-history.ts';
+import { throwIfPartialTree } from '../core/point-in-time.ts';
+import type { ReplayedTree } from '../core/replayed-tree.ts';
 import { createTreeJobSource } from '../core/tree-session.ts';
-import { createTreeScanSource } from './tree-ground.ts';
+import { createTreeScanSource } from './tree-scan-source.ts';
 
 export function toHistoricalTree(
   file: string,
@@ -29,7 +29,8 @@ export function toHistoricalTree(
           });
     },
     requireComplete: () => throwIfPartialTree(past),
-    toJobSide: (path) => createTreeJobSource(file, past, path, { clock, random, yieldToEventLoop: tools.yieldToEventLoop }),
+    toJobSide: (path) =>
+      createTreeJobSource(file, past, path, { clock, random, yieldToEventLoop: tools.yieldToEventLoop }),
     toScanSource: () => createTreeScanSource(past, tools),
   };
 }

@@ -5,12 +5,12 @@
 
 import type { PointInTimeRequest } from '../contract.ts';
 import type { SessionChangeSelector } from '../../../app/contract/jobs.ts';
-import { findFirstTransaction } from '../core/changes.ts';
+import { findFirstTransaction } from '../core/log-search.ts';
 import { MAX_ZXID, type DataDir } from '../core/data-dir.ts';
-import { rebuildLatestTree, rebuildTreeAtZxid, findZxidAtTime } from '../core/moments.ts';
-import type { ReplayedTree } from '../core/past-tree.ts';
+import { rebuildLatestTree, rebuildTreeAtZxid, findZxidAtTime } from '../core/point-in-time.ts';
+import type { ReplayedTree } from '../core/replayed-tree.ts';
 import type { DataDirReadOptions } from '../core/ports.ts';
-import { rebuildStateBeforeSession, type SessionUndoState } from '../core/put-back.ts';
+import { rebuildStateBeforeSession, type SessionUndoState } from '../core/undo-session.ts';
 import { createCancelSource, throwIfCancelled } from '../../../core/tasks/cancel.ts';
 import type { PastSessionResolver } from './past-sessions.ts';
 
@@ -60,9 +60,12 @@ export class OpenDataDir {
       throwIfCancelled(readOptions.signal);
       const zxid = await this.#resolveZxid(target, readOptions);
       if (zxid === null) return false;
-      if (await this.#canReplayInPlace(zxid, readOptions)) await shown.advance(this.dir, zxid, { signal: createCancelSource().signal });
+      if (await this.#canReplayInPlace(zxid, readOptions))
+        await shown.advance(this.dir, zxid, { signal: createCancelSource().signal });
       if (shown.zxid === zxid) return true;
-      this.#shown = await (target.to === 'newest' ? rebuildLatestTree(this.dir, readOptions) : rebuildTreeAtZxid(this.dir, zxid, readOptions));
+      this.#shown = await (target.to === 'newest'
+        ? rebuildLatestTree(this.dir, readOptions)
+        : rebuildTreeAtZxid(this.dir, zxid, readOptions));
       this.#isTreeShared = false;
       return true;
     });
@@ -81,14 +84,16 @@ export class OpenDataDir {
       }
       const key =
         typeof at === 'bigint' ? String(at) : [at.session, at.firstZxid, at.lastZxid, at.onlyDeletions, at.path].join();
-      if (this.#cachedTree?.key !== key) this.#cachedTree = { key, found: await loadTreeForJob(this.dir, at, readOptions) };
+      if (this.#cachedTree?.key !== key)
+        this.#cachedTree = { key, found: await loadTreeForJob(this.dir, at, readOptions) };
       return this.#cachedTree.found;
     });
   }
 
   async #canReplayInPlace(zxid: bigint, readOptions: DataDirReadOptions): Promise<boolean> {
     const ahead = zxid - this.#shown.zxid;
-    if (this.#isTreeShared || this.#shown.precision !== 'exact' || ahead <= 0n || ahead > MAX_IN_PLACE_REPLAY_TXNS) return false;
+    if (this.#isTreeShared || this.#shown.precision !== 'exact' || ahead <= 0n || ahead > MAX_IN_PLACE_REPLAY_TXNS)
+      return false;
     let reached = this.#shown.zxid;
     for await (const [block] of this.dir.blocks(reached, zxid, false, readOptions))
       if (block.firstZxid <= reached + 1n) reached = block.lastZxid;
@@ -101,7 +106,9 @@ export class OpenDataDir {
     if (target.to === 'time') return findZxidAtTime(this.dir, target.atMs, readOptions);
     const { back, path } = target;
     const range = back ? { lastZxid: this.#shown.zxid - 1n } : { firstZxid: this.#shown.zxid + 1n };
-    return (await findFirstTransaction(this.dir, { ...range, back, path, exact: true }, readOptions))?.header.zxid ?? null;
+    return (
+      (await findFirstTransaction(this.dir, { ...range, back, path, exact: true }, readOptions))?.header.zxid ?? null
+    );
   }
 }
 
@@ -110,7 +117,11 @@ export class OpenDataDir {
  *
  * @throws UsageError if that state cannot be reconstructed, or CancelledError.
  */
-export async function loadTreeForJob(dir: DataDir, at: bigint | SessionChangeSelector, readOptions: DataDirReadOptions): Promise<SessionUndoState> {
+export async function loadTreeForJob(
+  dir: DataDir,
+  at: bigint | SessionChangeSelector,
+  readOptions: DataDirReadOptions,
+): Promise<SessionUndoState> {
   return typeof at === 'bigint'
     ? { past: await rebuildTreeAtZxid(dir, at, readOptions), touched: new Set() }
     : rebuildStateBeforeSession(dir, at, readOptions);

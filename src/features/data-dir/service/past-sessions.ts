@@ -3,15 +3,15 @@
  * the server's text logs, from sessions that the app has seen, or from the session's own znodes.
  */
 
-import { decodeUtf8, encodeUtf8 } from '../../../core/base/text.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../core/base/utf8.ts';
 import type { TxnChangeKind, PastSessionInfo } from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { parseHexId } from '../../../core/model/zxid.ts';
-import { findFirstTransaction } from '../core/changes.ts';
+import { findFirstTransaction } from '../core/log-search.ts';
 import type { DataDir } from '../core/data-dir.ts';
 import type { DataDirFile, DataDirReadOptions } from '../core/ports.ts';
-import type { SessionHistory } from '../../sessions/service/remembered.ts';
-import { parseClientIdentityHint, guessClientName } from '../../sessions/service/who-of.ts';
+import type { SessionHistory } from '../../sessions/service/session-history.ts';
+import { parseClientIdentityHint, guessClientName } from '../../sessions/service/client-name.ts';
 
 type SessionIdentity = Pick<PastSessionInfo, 'address' | 'who' | 'toldBy'>;
 
@@ -74,18 +74,27 @@ export class PastSessionResolver {
     if (logged !== undefined) return logged;
     const seen = await this.#memory.findAnywhere(session);
     if (seen !== null) return { address: seen.address, who: seen.who, toldBy: 'seen' };
-    const body = (await findFirstTransaction(this.#dir, { session, introductions: true, kinds: ['create'] }, readOptions))?.parts[0]
-      ?.body;
+    const body = (
+      await findFirstTransaction(this.#dir, { session, introductions: true, kinds: ['create'] }, readOptions)
+    )?.parts[0]?.body;
     if (body === undefined || !('data' in body)) return { address: null, who: null, toldBy: null };
     const selfDescription = parseClientIdentityHint(body.data);
-    return { address: selfDescription.machine, who: guessClientName([body.path], selfDescription) ?? body.path, toldBy: 'node' };
+    return {
+      address: selfDescription.machine,
+      who: guessClientName([body.path], selfDescription) ?? body.path,
+      toldBy: 'node',
+    };
   }
 }
 
 async function readServerLogs(files: readonly DataDirFile[]): Promise<ReadonlyMap<bigint, SessionIdentity>> {
   const known = new Map<bigint, SessionIdentity>();
   const parseLine = (line: string): void => {
-    const { id = '', user = '', address = '' } = SESSION_LOG_PATTERNS.map((pattern) => pattern.exec(line)?.groups).find(Boolean) ?? {};
+    const {
+      id = '',
+      user = '',
+      address = '',
+    } = SESSION_LOG_PATTERNS.map((pattern) => pattern.exec(line)?.groups).find(Boolean) ?? {};
     const session = parseHexId(id);
     // A connection that never had a session is logged as 0x0.
     if (session === null || session === 0n || address === 'null') return;

@@ -4,17 +4,17 @@
  */
 
 import type { ZooKeeper } from '../../../core/client/api.ts';
-import { znodeExists } from '../../../core/client/presence.ts';
+import { znodeExists } from '../../../core/client/znode-existence.ts';
 import type { CommandResult } from '../../../app/contract/contract.ts';
 import type { RestoreRequest } from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { isInSubtree, listPathsFromRoot } from '../../../core/model/zpath.ts';
+import { isInSubtree, listPathsFromRoot } from '../../../core/model/znode-path.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { getCommonAncestorPath } from '../core/log/deletion-runs.ts';
-import { throwIfPartialTree } from '../core/moments.ts';
+import { throwIfPartialTree } from '../core/point-in-time.ts';
 import type { DataDirReadOptions } from '../core/ports.ts';
-import { toRestoreSelections, MAX_SESSION_UNDO_NODES } from '../core/put-back.ts';
-import { toRelativePath } from '../../../core/transfer/order.ts';
+import { toRestoreSelections, MAX_SESSION_UNDO_NODES } from '../core/undo-session.ts';
+import { toRelativePath } from '../../../core/transfer/relative-path.ts';
 import type { OpenDataDir } from './open-data-dir.ts';
 
 /**
@@ -43,9 +43,14 @@ export async function planRestore(
   // Choose the deepest possible root. A job needs the parent of its root to exist, and any ancestor may have been
   // deleted.
   let root = chroot;
-  for (const path of listPathsFromRoot(sharedAncestor).filter((each) => each.length > chroot.length && past.tree.has(each))) {
+  for (const path of listPathsFromRoot(sharedAncestor).filter(
+    (each) => each.length > chroot.length && past.tree.has(each),
+  )) {
     root = path;
-    if (path === sharedAncestor || !(await znodeExists(target.client, `/${toRelativePath(chroot, path)}`, { signal: readOptions.signal })))
+    if (
+      path === sharedAncestor ||
+      !(await znodeExists(target.client, `/${toRelativePath(chroot, path)}`, { signal: readOptions.signal }))
+    )
       break;
   }
   const jobSpec = {
@@ -57,7 +62,12 @@ export async function planRestore(
     ephemerals: false,
   } as const;
   if (request.what === 'node')
-    return { ...jobSpec, policy: 'overwrite', removeExtra: false, only: toRestoreSelections(root, paths, request.below) };
+    return {
+      ...jobSpec,
+      policy: 'overwrite',
+      removeExtra: false,
+      only: toRestoreSelections(root, paths, request.below),
+    };
   const only = toRestoreSelections(root, paths, false);
   // This tree contains only the deleted znodes and their ancestors. A znode that has been recreated since is newer, so
   // it is skipped.
@@ -66,7 +76,10 @@ export async function planRestore(
       ...jobSpec,
       policy: 'skip',
       removeExtra: false,
-      only: [{ path: '', below: true }, ...only.filter(({ ifMissing }) => ifMissing).slice(0, MAX_SESSION_UNDO_NODES - 1)],
+      only: [
+        { path: '', below: true },
+        ...only.filter(({ ifMissing }) => ifMissing).slice(0, MAX_SESSION_UNDO_NODES - 1),
+      ],
     };
   if (only.length > MAX_SESSION_UNDO_NODES)
     throw new UsageError(

@@ -1,7 +1,7 @@
 import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
 import { dataDirCommands, dataDirEvents, dataDirFailures } from '../contract.ts';
-import { LOCAL_ENSEMBLES } from '../../local-ensemble/service/local-ensembles.ts';
-import { SESSIONS_FOLDER } from '../../sessions/service/remembered.ts';
+import { LOCAL_ENSEMBLES } from '../../local-ensemble/service/local-ensemble-service.ts';
+import { SESSIONS_FOLDER } from '../../sessions/service/session-history.ts';
 import type { DataDirFileSystem } from '../core/ports.ts';
 import { createDataDirHandlers } from './data-dir-handlers.ts';
 

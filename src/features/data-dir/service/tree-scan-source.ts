@@ -2,13 +2,13 @@
 
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
-import { joinPath } from '../../../core/model/zpath.ts';
-import { getNodeKindFromOwner } from '../core/life.ts';
-import type { ReplayedTree } from '../core/past-tree.ts';
-import { toRelativePath } from '../../../core/transfer/order.ts';
+import { joinPath } from '../../../core/model/znode-path.ts';
+import { getNodeKindFromOwner } from '../core/node-history.ts';
+import type { ReplayedTree } from '../core/replayed-tree.ts';
+import { toRelativePath } from '../../../core/transfer/relative-path.ts';
 import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
 import type { NodeRecord } from '../../../core/transfer/record.ts';
-import type { ScanSource } from '../../../app/service/scan/ground.ts';
+import type { ScanSource } from '../../../app/service/scan/scan-source.ts';
 
 const BATCH_SIZE = 512;
 

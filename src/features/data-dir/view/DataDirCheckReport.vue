@@ -3,7 +3,7 @@
 import { computed, ref, shallowRef } from 'vue';
 import type { DataDirInspection } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
@@ -85,7 +85,10 @@ async function repair(): Promise<void> {
         :tone="problem.fatal && problem.confidence !== 'unknown' ? 'wrong' : 'note'"
         :confidence="problem.confidence"
         :title="
-          t(`dataDir.health.problems.${problem.reason}`, { file: escapeForDisplay(problem.file), bytes: String(problem.bytes) })
+          t(`dataDir.health.problems.${problem.reason}`, {
+            file: escapeForDisplay(problem.file),
+            bytes: String(problem.bytes),
+          })
         "
         :text="cause(problem.detail)"
       />

@@ -4,7 +4,7 @@ import { computed, onBeforeUnmount, ref, shallowRef } from 'vue';
 import type { RestoreRequest } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { findSuspectLog } from '../core/suspect-logs.ts';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { toUiFailure } from '../../../app/view/stores/backend.ts';
 import { useCommandsStore } from '../../../app/view/stores/commands.ts';
@@ -14,8 +14,8 @@ import { useProfilesStore } from '../../../app/view/stores/profiles.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import Select from '../../../app/view/components/base/Select.vue';
-import NoticeBar from '../../../app/view/components/node/NoteBar.vue';
-import DetailSection from '../../../app/view/components/patterns/DetailPart.vue';
+import NoticeBar from '../../../app/view/components/node/NoticeBar.vue';
+import DetailSection from '../../../app/view/components/patterns/DetailSection.vue';
 
 const { connectionId, offers } = defineProps<{
   connectionId: string;
@@ -63,7 +63,11 @@ async function openPreview(request: RestoreRequest, at: number): Promise<void> {
 <template>
   <DetailSection :title="t('dataDir.putBack.title')">
     <div class="put-back">
-      <NoticeBar v-if="suspectLog" tone="warning" :text="t('dataDir.suspect.restore', { name: escapeForDisplay(suspectLog.name) })" />
+      <NoticeBar
+        v-if="suspectLog"
+        tone="warning"
+        :text="t('dataDir.suspect.restore', { name: escapeForDisplay(suspectLog.name) })"
+      />
       <p>{{ text }} {{ t(options.length > 0 ? 'dataDir.putBack.preview' : 'dataDir.putBack.noTarget') }}</p>
       <Select
         v-if="options.length > 0"

@@ -6,7 +6,7 @@
 import { ChevronLast, ChevronLeft, ChevronRight } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
 import type { FileSourceInfo } from '../../../app/contract/sources.ts';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
@@ -15,10 +15,10 @@ import { useToastsStore } from '../../../app/view/stores/toasts.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import IconButton from '../../../app/view/components/base/IconButton.vue';
 import Spinner from '../../../app/view/components/base/Spinner.vue';
-import SegmentedSwitch from '../../../app/view/components/base/Switch.vue';
-import NoticeBar from '../../../app/view/components/node/NoteBar.vue';
-import TxnHistogram from './TimeBars.vue';
-import { parsePointInTime } from './typed-moment.ts';
+import SegmentedSwitch from '../../../app/view/components/base/SegmentedSwitch.vue';
+import NoticeBar from '../../../app/view/components/node/NoticeBar.vue';
+import TxnHistogram from './TxnHistogram.vue';
+import { parsePointInTime } from './parse-point-in-time.ts';
 
 const { connectionId, source } = defineProps<{ connectionId: string; source: FileSourceInfo }>();
 const { t } = useText();

@@ -6,7 +6,7 @@
 import { computed, ref, watch } from 'vue';
 import type { DeletionBurst, RestoreRequest } from '../contract.ts';
 import type { FileSourceInfo } from '../../../app/contract/sources.ts';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useDataDirQuery, useDataDirStore } from './store.ts';
@@ -17,16 +17,16 @@ import Button from '../../../app/view/components/base/Button.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import ConfidenceBadge from '../../../app/view/components/patterns/ConfidenceBadge.vue';
 import DataTable from '../../../app/view/components/patterns/DataTable.vue';
-import DetailSection from '../../../app/view/components/patterns/DetailPart.vue';
-import DetailPane from '../../../app/view/components/patterns/SideDetail.vue';
+import DetailSection from '../../../app/view/components/patterns/DetailSection.vue';
+import DetailPane from '../../../app/view/components/patterns/DetailPane.vue';
 import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
 import type { TableColumn } from '../../../app/view/components/patterns/table-rows.ts';
-import DataDirCheckReport from './FileHealth.vue';
-import DataDirRestorePanel from './PutBack.vue';
-import TxnLogSessionInfo from './SessionName.vue';
-import SkippedDataFileList from './SkippedFiles.vue';
-import SuspectTxnLogList from './SuspectLogs.vue';
-import { createDeletionRestoreRequest, createSessionUndoRequest } from './put-back-wishes.ts';
+import DataDirCheckReport from './DataDirCheckReport.vue';
+import DataDirRestorePanel from './DataDirRestorePanel.vue';
+import TxnLogSessionInfo from './TxnLogSessionInfo.vue';
+import SkippedDataFileList from './SkippedDataFileList.vue';
+import SuspectTxnLogList from './SuspectTxnLogList.vue';
+import { createDeletionRestoreRequest, createSessionUndoRequest } from './restore-requests.ts';
 
 const { connectionId, source } = defineProps<{ connectionId: string; source: FileSourceInfo }>();
 const { t, count } = useText();
@@ -42,7 +42,9 @@ const MAX_AUTO_CHECK_BYTES = 1e9;
 const MAX_DELETIONS_SHOWN = 6;
 
 const isCheckEnabled = ref<boolean>(source.bytes <= MAX_AUTO_CHECK_BYTES);
-const health = useDataDirQuery('dataDir.inspect', () => (isCheckEnabled.value && !state.summary.busy ? { connectionId } : null));
+const health = useDataDirQuery('dataDir.inspect', () =>
+  isCheckEnabled.value && !state.summary.busy ? { connectionId } : null,
+);
 const spans = computed(() => state.summary.value?.spans ?? []);
 const deletions = computed(() => state.summary.value?.deletions ?? []);
 const showsAll = ref<boolean>(false);
@@ -59,7 +61,9 @@ const canOfferSessionUndo = ({ session, nodes }: DeletionBurst): boolean =>
   source.dataDir?.suspectLogs.length === 0 && session !== 0n && sessionChangeCount.value > nodes;
 const getRestoreOptions = (deletion: DeletionBurst): { label: string; wish: RestoreRequest }[] => [
   { label: count('dataDir.putBack.all', deletion.nodes), wish: createDeletionRestoreRequest(deletion) },
-  ...(canOfferSessionUndo(deletion) ? [{ label: t('dataDir.putBack.session'), wish: createSessionUndoRequest(deletion.session) }] : []),
+  ...(canOfferSessionUndo(deletion)
+    ? [{ label: t('dataDir.putBack.session'), wish: createSessionUndoRequest(deletion.session) }]
+    : []),
 ];
 const verdict = computed(() => {
   if (health.value === null) return 'title';
@@ -110,7 +114,9 @@ const columns = computed<TableColumn<DeletionBurst>[]>(() => [
 const starting = ref<boolean>(false);
 async function startLocal(): Promise<void> {
   starting.value = true;
-  await dataDirs.startLocalServer(connectionId).catch((thrown: unknown) => toasts.showError(t('dataDir.notStarted'), thrown));
+  await dataDirs
+    .startLocalServer(connectionId)
+    .catch((thrown: unknown) => toasts.showError(t('dataDir.notStarted'), thrown));
   starting.value = false;
 }
 
@@ -188,7 +194,12 @@ async function showTreeBeforeDeletion({ firstZxid, path }: DeletionBurst): Promi
       t('dataDir.health.check', { size: bytes(source.bytes) })
     }}</Button>
     <ErrorNote v-else-if="health.failure" :failure="health.failure" :title="t('dataDir.failed')" />
-    <DataDirCheckReport v-else-if="health.value" :connection-id="connectionId" :inspection="health.value" :path="source.file" />
+    <DataDirCheckReport
+      v-else-if="health.value"
+      :connection-id="connectionId"
+      :inspection="health.value"
+      :path="source.file"
+    />
     <p v-else class="line">
       {{ t('dataDir.health.checking', { part: Math.floor(100 * state.part) })
       }}<button type="button" class="link" @click="isCheckEnabled = false">{{ t('common.cancel') }}</button>
@@ -197,13 +208,19 @@ async function showTreeBeforeDeletion({ firstZxid, path }: DeletionBurst): Promi
       <DetailPane
         v-if="selectedDeletion"
         :key="String(selectedDeletion.firstZxid)"
-        :title="count('dataDir.deletions.one', selectedDeletion.nodes, { span: span(selectedDeletion.lastMs - selectedDeletion.firstMs) })"
+        :title="
+          count('dataDir.deletions.one', selectedDeletion.nodes, {
+            span: span(selectedDeletion.lastMs - selectedDeletion.firstMs),
+          })
+        "
         :address="escapeForDisplay(selectedDeletion.path)"
         @close="selected = null"
       >
         <DetailSection :title="dateTime(selectedDeletion.firstMs)">
           <p>
-            <button type="button" class="link" @click="showTreeBeforeDeletion(selectedDeletion)">{{ t('dataDir.treeBefore') }}</button>
+            <button type="button" class="link" @click="showTreeBeforeDeletion(selectedDeletion)">
+              {{ t('dataDir.treeBefore') }}
+            </button>
           </p>
           <p>
             <button
@@ -217,10 +234,17 @@ async function showTreeBeforeDeletion({ firstZxid, path }: DeletionBurst): Promi
         </DetailSection>
         <DataDirRestorePanel
           :connection-id="connectionId"
-          :text="t(canOfferSessionUndo(selectedDeletion) ? 'dataDir.putBack.didMoreText' : 'dataDir.putBack.deletionText')"
+          :text="
+            t(canOfferSessionUndo(selectedDeletion) ? 'dataDir.putBack.didMoreText' : 'dataDir.putBack.deletionText')
+          "
           :offers="getRestoreOptions(selectedDeletion)"
         />
-        <TxnLogSessionInfo whole :connection-id="connectionId" :session="selectedDeletion.session" @counted="sessionChangeCount = $event" />
+        <TxnLogSessionInfo
+          whole
+          :connection-id="connectionId"
+          :session="selectedDeletion.session"
+          @counted="sessionChangeCount = $event"
+        />
       </DetailPane>
     </template>
   </ViewPage>

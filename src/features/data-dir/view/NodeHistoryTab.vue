@@ -11,11 +11,11 @@ import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { useDataDirQuery, useDataDirStore } from './store.ts';
 import { useNodeStore } from '../../../app/view/stores/node.ts';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
-import LoadingIndicator from '../../../app/view/components/base/Waiting.vue';
-import NodeDiff from '../../../app/view/components/jobs/NodeSides.vue';
-import DataDirRestorePanel from './PutBack.vue';
-import TxnLogSessionInfo from './SessionName.vue';
-import { createDeletionRestoreRequest } from './put-back-wishes.ts';
+import LoadingIndicator from '../../../app/view/components/base/LoadingIndicator.vue';
+import NodeDiff from '../../../app/view/components/jobs/NodeDiff.vue';
+import DataDirRestorePanel from './DataDirRestorePanel.vue';
+import TxnLogSessionInfo from './TxnLogSessionInfo.vue';
+import { createDeletionRestoreRequest } from './restore-requests.ts';
 
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
 const { t, count } = useText();
@@ -42,7 +42,9 @@ const isDeletion = ({ kind }: NodeHistoryEvent): boolean => kind === 'delete' ||
  * znode existed.
  */
 const restoreZxid = computed(() =>
-  selectedEvent.value === undefined ? currentZxid.value : selectedEvent.value.zxid - BigInt(isDeletion(selectedEvent.value)),
+  selectedEvent.value === undefined
+    ? currentZxid.value
+    : selectedEvent.value.zxid - BigInt(isDeletion(selectedEvent.value)),
 );
 
 function formatEventTitle({ kind, fields, deletion }: NodeHistoryEvent): string {
@@ -122,7 +124,11 @@ const restoreOptions = computed(() => {
         >
           {{ t(isDeletion(selectedEvent) ? 'dataDir.treeBefore' : 'dataDir.treeAfter') }}
         </button>
-        <button type="button" class="link" @click="dataDirs.showChanges(connectionId, { session: selectedEvent.session })">
+        <button
+          type="button"
+          class="link"
+          @click="dataDirs.showChanges(connectionId, { session: selectedEvent.session })"
+        >
           {{ t('dataDir.who.all') }}
         </button>
       </header>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Lists the files of a data directory that were skipped, each with the reason. */
 import { computed, ref } from 'vue';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useDataDirQuery } from './store.ts';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
@@ -26,7 +26,9 @@ const limit = ref<number>(INITIAL_ROW_COUNT);
         :key="name"
         :tone="reason === 'conflict' ? 'risky' : 'note'"
         :confidence="confidence"
-        :title="t(`dataDir.skipped.reasons.${reason}`, { name: escapeForDisplay(name), other: escapeForDisplay(other) })"
+        :title="
+          t(`dataDir.skipped.reasons.${reason}`, { name: escapeForDisplay(name), other: escapeForDisplay(other) })
+        "
       />
     </ul>
     <button v-if="skipped.length > limit" type="button" class="link" @click="limit += ROW_COUNT_STEP">

@@ -2,7 +2,7 @@
 /** Lists the transaction logs in a data directory that may come from another server or ensemble. */
 import { computed } from 'vue';
 import type { FileSourceInfo } from '../../../app/contract/sources.ts';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';

@@ -10,7 +10,12 @@ import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useDataDirQuery, useDataDirStore } from './store.ts';
 import IconButton from '../../../app/view/components/base/IconButton.vue';
-import { toFractionOfTimeRange, computeHistogramMarkers, computeHistogramTicks, type TimeRange } from './time-marks.ts';
+import {
+  toFractionOfTimeRange,
+  computeHistogramMarkers,
+  computeHistogramTicks,
+  type TimeRange,
+} from './histogram-labels.ts';
 
 const { connectionId, summary, atMs } = defineProps<{ connectionId: string; summary: TxnLogSummary; atMs: number }>();
 const emit = defineEmits<{ step: [back: boolean] }>();
@@ -54,7 +59,8 @@ const handlePercent = computed(() => toPercent(dragMs.value ?? atMs));
 function zoom(factor: number): void {
   const width = Math.max(MIN_RANGE_MS, widthMs.value * factor);
   const sinceMs = Math.max(fullRange.value.sinceMs, Math.min(atMs - width / 2, fullRange.value.untilMs - width));
-  zoomed.value = width >= fullRange.value.untilMs - fullRange.value.sinceMs ? null : { sinceMs, untilMs: sinceMs + width };
+  zoomed.value =
+    width >= fullRange.value.untilMs - fullRange.value.sinceMs ? null : { sinceMs, untilMs: sinceMs + width };
 }
 watch(
   () => atMs,

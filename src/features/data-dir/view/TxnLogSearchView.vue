@@ -5,8 +5,8 @@
  */
 import { computed, reactive, ref, shallowRef, watch } from 'vue';
 import type { TxnSearchFilter, LoggedTransaction, RestoreRequest } from '../contract.ts';
-import { unescapeDisplayText, escapeForDisplay } from '../../../core/model/visible-text.ts';
-import { describeInvalidPath } from '../../../core/model/zpath.ts';
+import { unescapeDisplayText, escapeForDisplay } from '../../../core/model/display-escape.ts';
+import { describeInvalidPath } from '../../../core/model/znode-path.ts';
 import { formatHexId, parseHexId } from '../../../core/model/zxid.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
@@ -17,17 +17,17 @@ import EmptyState from '../../../app/view/components/base/EmptyState.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import Select from '../../../app/view/components/base/Select.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
-import { rememberNodeViewTab } from '../../../app/view/components/node/last-part.ts';
-import NodeDiff from '../../../app/view/components/jobs/NodeSides.vue';
+import { rememberNodeViewTab } from '../../../app/view/components/node/last-node-tab.ts';
+import NodeDiff from '../../../app/view/components/jobs/NodeDiff.vue';
 import DataTable from '../../../app/view/components/patterns/DataTable.vue';
-import DetailSection from '../../../app/view/components/patterns/DetailPart.vue';
-import DetailPane from '../../../app/view/components/patterns/SideDetail.vue';
+import DetailSection from '../../../app/view/components/patterns/DetailSection.vue';
+import DetailPane from '../../../app/view/components/patterns/DetailPane.vue';
 import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
 import type { TableColumn } from '../../../app/view/components/patterns/table-rows.ts';
-import DataDirRestorePanel from './PutBack.vue';
-import TxnLogSessionInfo from './SessionName.vue';
-import { createSessionUndoRequest } from './put-back-wishes.ts';
-import { parsePointInTime } from './typed-moment.ts';
+import DataDirRestorePanel from './DataDirRestorePanel.vue';
+import TxnLogSessionInfo from './TxnLogSessionInfo.vue';
+import { createSessionUndoRequest } from './restore-requests.ts';
+import { parsePointInTime } from './parse-point-in-time.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t, count } = useText();
@@ -48,7 +48,9 @@ const searchResult = useDataDirQuery('dataDir.changes', () => ({
 const rows = computed(() => searchResult.value?.changes ?? []);
 const selectedChange = computed(() => rows.value.find(({ zxid }) => String(zxid) === selected.value));
 /** The path that the selected transaction changed, or null unless it has exactly one operation. */
-const changedPath = computed(() => (selectedChange.value?.partsTotal === 1 ? (selectedChange.value.parts[0]?.path ?? null) : null));
+const changedPath = computed(() =>
+  selectedChange.value?.partsTotal === 1 ? (selectedChange.value.parts[0]?.path ?? null) : null,
+);
 const diff = useDataDirQuery('dataDir.difference', () =>
   selectedChange.value === undefined || changedPath.value === null
     ? null
@@ -68,7 +70,9 @@ function search(): void {
       .replace(/(.)\/$/, '$1')
       .replace(/^[^/]/, '/$&') || undefined;
   const session = form.session.trim() === '' ? undefined : parseHexId(form.session.trim().toLowerCase());
-  const [since, until] = [form.since, form.until].map((text) => (text.trim() === '' ? undefined : parsePointInTime(text)));
+  const [since, until] = [form.since, form.until].map((text) =>
+    text.trim() === '' ? undefined : parsePointInTime(text),
+  );
   problems.value = {
     ...(path !== undefined && describeInvalidPath(path) !== null && { path: t('dataDir.changes.badPath') }),
     ...(session === null && { session: t('dataDir.changes.badSession') }),
@@ -90,7 +94,13 @@ watch(
   () => state.sought,
   ({ path = '', session, firstZxid, lastZxid, kinds: [kind = 'all'] = [] }) => {
     const formatOptionalId = (value?: bigint): string => (value === undefined ? '' : formatHexId(value));
-    Object.assign(form, { path, kind, session: formatOptionalId(session), since: formatOptionalId(firstZxid), until: formatOptionalId(lastZxid) });
+    Object.assign(form, {
+      path,
+      kind,
+      session: formatOptionalId(session),
+      since: formatOptionalId(firstZxid),
+      until: formatOptionalId(lastZxid),
+    });
     search();
   },
   { immediate: true },
@@ -186,7 +196,9 @@ function openNodeHistory(path: string): void {
           <div class="parts">
             <p v-for="({ path, kind }, at) in selectedChange.parts" :key="at">
               {{ t(`dataDir.kinds.${kind}`) }}
-              <button v-if="path" type="button" class="link mono" @click="openNodeHistory(path)">{{ escapeForDisplay(path) }}</button>
+              <button v-if="path" type="button" class="link mono" @click="openNodeHistory(path)">
+                {{ escapeForDisplay(path) }}
+              </button>
             </p>
           </div>
           <p v-if="selectedChange.partsTotal > selectedChange.parts.length">
@@ -202,7 +214,11 @@ function openNodeHistory(path: string): void {
             </button>
           </p>
         </DetailSection>
-        <DataDirRestorePanel :connection-id="connectionId" :text="undoText" :offers="getRestoreOptions(selectedChange)" />
+        <DataDirRestorePanel
+          :connection-id="connectionId"
+          :text="undoText"
+          :offers="getRestoreOptions(selectedChange)"
+        />
         <TxnLogSessionInfo whole :connection-id="connectionId" :session="selectedChange.session" />
       </DetailPane>
     </template>

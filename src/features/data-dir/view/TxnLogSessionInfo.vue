@@ -1,12 +1,12 @@
 <script setup lang="ts">
 /** Identifies the client of a session in the transaction logs, either as a short label or with all known details. */
 import { computed, watch } from 'vue';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useDataDirQuery, useDataDirStore } from './store.ts';
-import DetailSection from '../../../app/view/components/patterns/DetailPart.vue';
+import DetailSection from '../../../app/view/components/patterns/DetailSection.vue';
 
 const {
   connectionId,
@@ -27,11 +27,14 @@ const client = computed(() =>
     : escapeForDisplay([sessionInfo.value?.who, sessionInfo.value?.address].filter(Boolean).join(', ')),
 );
 const sessionToCount = computed(() => (whole ? session : null));
-const tally = useDataDirQuery('dataDir.tally', () => (sessionToCount.value === null ? null : { connectionId, session: sessionToCount.value }));
+const tally = useDataDirQuery('dataDir.tally', () =>
+  sessionToCount.value === null ? null : { connectionId, session: sessionToCount.value },
+);
 watch(
   () => tally.value,
   (result) => {
-    if (result !== null) emit('counted', result.more ? Infinity : result.kinds.reduce((sum, { count }) => sum + count, 0));
+    if (result !== null)
+      emit('counted', result.more ? Infinity : result.kinds.reduce((sum, { count }) => sum + count, 0));
   },
 );
 const details = computed(() => {

@@ -58,7 +58,11 @@ export function computeHistogramMarkers(
   const candidates: TxnHistogramMarker[] = [
     ...deletions
       .filter(({ nodes }) => nodes > 1)
-      .map(({ nodes, lastMs }) => ({ kind: 'deleted' as const, count: nodes, place: toFractionOfTimeRange(lastMs, range) })),
+      .map(({ nodes, lastMs }) => ({
+        kind: 'deleted' as const,
+        count: nodes,
+        place: toFractionOfTimeRange(lastMs, range),
+      })),
     ...electionsMs.map((atMs) => ({ kind: 'election' as const, count: 1, place: toFractionOfTimeRange(atMs, range) })),
     ...findPeaks(
       'closed',
@@ -73,7 +77,8 @@ export function computeHistogramMarkers(
   for (const mark of candidates.filter(({ place }) => place >= 0 && place <= 1)) {
     if (
       !marks.some(
-        ({ kind, place }) => (kind === 'deleted') === (mark.kind === 'deleted') && Math.abs(place - mark.place) < MIN_MARKER_DISTANCE,
+        ({ kind, place }) =>
+          (kind === 'deleted') === (mark.kind === 'deleted') && Math.abs(place - mark.place) < MIN_MARKER_DISTANCE,
       )
     )
       marks.push(mark);

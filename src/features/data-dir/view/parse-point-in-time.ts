@@ -1,7 +1,7 @@
 /** Parses a zxid or a time that the user entered. */
 
 import type { PointInTimeRequest } from '../contract.ts';
-import { parseTimeInput } from '../../../core/filter/read-time.ts';
+import { parseTimeInput } from '../../../core/filter/parse-time.ts';
 import { parseHexId } from '../../../core/model/zxid.ts';
 
 /** Returns null if the text is neither a hexadecimal zxid nor a time. */

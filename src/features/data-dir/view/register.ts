@@ -8,7 +8,7 @@ import { nodeTabs } from '../../../app/view/components/node/extensions.ts';
 import { treeDecorators } from '../../../app/view/components/tree/decorations.ts';
 import { homePages, sourceBars } from '../../../app/view/components/workbench/extensions.ts';
 import { fileOpenedListeners } from '../../../app/view/stores/source-events.ts';
-import { useSinceThenDecorations } from './since-then.ts';
+import { useSinceThenDecorations } from './use-live-node-status.ts';
 import { useDataDirStore } from './store.ts';
 import './messages.ts';
 
@@ -21,7 +21,7 @@ declare module '../../../app/view/base/views.ts' {
 nodeTabs.add({
   id: 'life',
   label: 'dataDir.life.tab',
-  component: defineAsyncComponent(() => import('./LifeTab.vue')),
+  component: defineAsyncComponent(() => import('./NodeHistoryTab.vue')),
   when: ({ source }) => source?.dataDir !== undefined,
   isPreferred: true,
 });
@@ -39,11 +39,11 @@ registerView('changes', {
   icon: Clock,
   place: 'tab',
   isAvailable: isDataDir,
-  component: defineAsyncComponent(() => import('./ChangesView.vue')),
+  component: defineAsyncComponent(() => import('./TxnLogSearchView.vue')),
 });
 
 const DataDirView = defineAsyncComponent(() => import('./DataDirView.vue'));
-const TimeLine = defineAsyncComponent(() => import('./TimeLine.vue'));
+const TimeLine = defineAsyncComponent(() => import('./DataDirTimeline.vue'));
 
 homePages.add(({ connectionId, source }) => source && withProps(DataDirView, { connectionId, source }));
 sourceBars.add(TimeLine, { when: ({ source }) => source.dataDir !== undefined });

@@ -3,13 +3,23 @@
 import type { DeletionBurst, RestoreRequest } from '../contract.ts';
 
 /** Creates a request to restore all znodes that a burst of deletions removed. */
-export const createDeletionRestoreRequest = ({ session, path, firstZxid, lastZxid }: DeletionBurst): RestoreRequest => ({
+export const createDeletionRestoreRequest = ({
+  session,
+  path,
+  firstZxid,
+  lastZxid,
+}: DeletionBurst): RestoreRequest => ({
   what: 'deeds',
   deeds: { session, path, firstZxid, lastZxid, onlyDeletions: true },
 });
 
 /** Creates a request to undo all changes of a session at or below a path, optionally limited to a zxid range. */
-export const createSessionUndoRequest = (session: bigint, path = '/', firstZxid?: bigint, lastZxid?: bigint): RestoreRequest => ({
+export const createSessionUndoRequest = (
+  session: bigint,
+  path = '/',
+  firstZxid?: bigint,
+  lastZxid?: bigint,
+): RestoreRequest => ({
   what: 'deeds',
   deeds: { session, path, firstZxid, lastZxid, onlyDeletions: false },
 });

@@ -7,7 +7,13 @@ import { defineStore } from 'pinia';
 import { computed, effectScope, onScopeDispose, shallowReactive, watch, type EffectScope } from 'vue';
 import type { ConnectionState } from '../../../app/contract/connections.ts';
 import type { CommandName, CommandParams, CommandResult } from '../../../app/contract/contract.ts';
-import type { TxnSearchFilter, TxnLogSummary, PointInTimeRequest, PastSessionInfo, RestoreRequest } from '../contract.ts';
+import type {
+  TxnSearchFilter,
+  TxnLogSummary,
+  PointInTimeRequest,
+  PastSessionInfo,
+  RestoreRequest,
+} from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
@@ -35,11 +41,20 @@ export interface DataDirQueryState<T> {
  * Runs a query, and runs it again whenever its parameters change or the directory is reopened. If the parameters are
  * null, the query is cancelled. It stops when the current effect scope ends.
  */
-export function useDataDirQuery<N extends DataDirCallName>(name: N, getParams: () => CommandParams<N> | null): DataDirQueryState<CommandResult<N>> {
+export function useDataDirQuery<N extends DataDirCallName>(
+  name: N,
+  getParams: () => CommandParams<N> | null,
+): DataDirQueryState<CommandResult<N>> {
   const connections = useConnectionsStore();
-  const asked = shallowReactive({ value: null as CommandResult<N> | null, failure: null as Failure | null, busy: false });
+  const asked = shallowReactive({
+    value: null as CommandResult<N> | null,
+    failure: null as Failure | null,
+    busy: false,
+  });
   const currentParams = computed(getParams);
-  const openedMs = computed(() => connections.byId.get(currentParams.value?.connectionId ?? '')?.source?.dataDir?.openedMs);
+  const openedMs = computed(
+    () => connections.byId.get(currentParams.value?.connectionId ?? '')?.source?.dataDir?.openedMs,
+  );
   watch(
     [currentParams, openedMs],
     async (_now, _before, onCleanup) => {
@@ -206,7 +221,8 @@ export const useDataDirStore = defineStore('dataDir', () => {
    */
   async function previewRestore(connectionId: string, request: RestoreRequest, signal: AbortSignal): Promise<void> {
     const targetId =
-      getTargetConnection(connectionId)?.connectionId ?? (await connections.open(targetProfileId(connectionId) ?? '')).connectionId;
+      getTargetConnection(connectionId)?.connectionId ??
+      (await connections.open(targetProfileId(connectionId) ?? '')).connectionId;
     const ready = await getBackend().call('dataDir.planPutBack', { connectionId, targetId, wish: request }, { signal });
     useDialogsStore().open({ kind: 'transfer', what: 'copy', connectionId: targetId, path: ready.path, ready });
   }

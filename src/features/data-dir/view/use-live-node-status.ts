@@ -5,7 +5,7 @@
 
 import { computed, onScopeDispose, shallowRef, watch } from 'vue';
 import type { ConnectionState } from '../../../app/contract/connections.ts';
-import { parentPath } from '../../../core/model/zpath.ts';
+import { parentPath } from '../../../core/model/znode-path.ts';
 import type { TreeDecorations } from '../../../app/view/components/tree/decorations.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { getBackend } from '../../../app/view/stores/backend.ts';

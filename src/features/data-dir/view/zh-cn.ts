@@ -1,7 +1,7 @@
 /** Messages for an opened data directory: the timeline, transaction search, node history, restore and file checks. */
 
 import type { dataDirMessages as en } from './en.ts';
-import type { TranslationOf } from '../../../app/view/i18n/same.ts';
+import type { TranslationOf } from '../../../app/view/i18n/message-types.ts';
 
 export const dataDirMessages: TranslationOf<typeof en> = {
   title: '{span} 内有 {n} 个事务',

@@ -3,9 +3,15 @@
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { HealthCheckResult } from '../contract.ts';
 import type { AlertRulesConfig } from '../core/rules/rules.ts';
-import { HEALTH_CHECK_TITLES, type HealthCheckName } from '../core/messages/points.ts';
-import { formatHealthFinding, getFindingDocsUrl, formatUnknownCheckReason, formatHealthCheckReport, getHealthCheckDocsUrl } from '../core/messages/wording.ts';
-import { runHealthCheck } from '../service/run-checkup.ts';
+import { HEALTH_CHECK_TITLES, type HealthCheckName } from '../core/messages/health-checks.ts';
+import {
+  formatHealthFinding,
+  getFindingDocsUrl,
+  formatUnknownCheckReason,
+  formatHealthCheckReport,
+  getHealthCheckDocsUrl,
+} from '../core/messages/format-findings.ts';
+import { runHealthCheck } from '../service/run-health-check.ts';
 import { jsonLine } from '../../../app/cli/json.ts';
 import type { HealthCommandOptions } from './command.ts';
 import type { MonitoredEnsemble } from './monitored-ensemble.ts';

@@ -1,14 +1,18 @@
 /** Defines the command-line syntax of `zooscope check`, `watch` and `rules` and the result of parsing it. */
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
-import { splitAddress, type HostPort } from '../../../core/model/server-names.ts';
-import { HEALTH_CHECK_NAMES } from '../core/messages/points.ts';
+import { splitAddress, type HostPort } from '../../../core/model/server-address.ts';
+import { HEALTH_CHECK_NAMES } from '../core/messages/health-checks.ts';
 import { hasConnectionOption } from '../../../app/cli/access/access-options.ts';
-import { looksLikeDataDirPath } from '../../../app/cli/server-files/words.ts';
+import { looksLikeDataDirPath } from '../../../app/cli/server-files/data-dir-arguments.ts';
 import { parseByteLimitArgument, parsePathArgument, SAVED } from '../../../app/cli/arguments.ts';
 import { WEBHOOK_FORMATS, type WebhookFormat } from '../core/webhooks/webhook.ts';
 import type { EnvironmentVariables } from '../../../app/cli/access/passwords.ts';
-import { lookTextOf, createEnsembleTargetOptions, type EnsembleTargetArguments } from '../../../app/cli/one-ensemble-options.ts';
+import {
+  lookTextOf,
+  createEnsembleTargetOptions,
+  type EnsembleTargetArguments,
+} from '../../../app/cli/one-ensemble-options.ts';
 
 export const HEALTH_COMMAND_NAMES = ['check', 'watch', 'rules'] as const;
 
@@ -117,10 +121,19 @@ export function addHealthCommands(
   argv: readonly string[],
   env: EnvironmentVariables,
 ): void {
-  const add = (verb: HealthCommand['verb'], description: string, commandOptions: readonly Option[], helpFooter: string): void => {
+  const add = (
+    verb: HealthCommand['verb'],
+    description: string,
+    commandOptions: readonly Option[],
+    helpFooter: string,
+  ): void => {
     const command = program.command(verb === 'rules' || hasConnectionOption(argv) ? verb : `${verb} <connect>`);
     command.description(description).allowExcessArguments(false).addHelpText('after', `\n${helpFooter}\n`);
-    for (const option of [...commandOptions, ...createRuleOptions(), ...(verb === 'rules' ? [] : createEnsembleTargetOptions())])
+    for (const option of [
+      ...commandOptions,
+      ...createRuleOptions(),
+      ...(verb === 'rules' ? [] : createEnsembleTargetOptions()),
+    ])
       if (option.long !== '--at') command.addOption(option);
     command.action(() => {
       const options = command.opts<HealthCommandOptions & Parameters<typeof lookTextOf>[1]>();

@@ -6,15 +6,21 @@
 import type { HealthEvent } from '../contract.ts';
 import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
 import type { EnsembleHealth } from '../../../core/model/ensemble-health.ts';
-import { toSingleLine } from '../../../core/model/visible-text.ts';
-import { HEALTH_METRIC_NAMES, HEALTH_METRICS, aggregateAcrossServers, getSampleValue, type HealthMetricName } from '../core/metrics.ts';
-import type { AlertTracker } from '../core/rules/alarms.ts';
-import type { AlertRuleInput } from '../core/rules/breaches.ts';
+import { toSingleLine } from '../../../core/model/display-escape.ts';
+import {
+  HEALTH_METRIC_NAMES,
+  HEALTH_METRICS,
+  aggregateAcrossServers,
+  getSampleValue,
+  type HealthMetricName,
+} from '../core/metrics.ts';
+import type { AlertTracker } from '../core/rules/alert-tracker.ts';
+import type { AlertRuleInput } from '../core/rules/violations.ts';
 import { formatMetricValue, MS_PER_MINUTE } from '../core/units.ts';
 import { SERVER_STATE_LABELS } from '../../../app/core/server-states.ts';
 import { formatLocalDateTime } from '../../../platform/runtime/local-time.ts';
-import type { HealthPollResult } from '../service/monitor.ts';
-import { toAlertMessage, type AlertMessage } from '../service/outbox.ts';
+import type { HealthPollResult } from '../service/health-monitor.ts';
+import { toAlertMessage, type AlertMessage } from '../service/alert-outbox.ts';
 import { jsonLine } from '../../../app/cli/json.ts';
 
 const CLEAR_LINE = '\r\u001b[K';
@@ -125,7 +131,9 @@ export class HealthMonitorOutput {
     if (this.#stdout.writableLength > MAX_BUFFERED_OUTPUT_BYTES) return;
     const messages = outcome.news.map((change) => toAlertMessage(this.#ensemble.name, change));
     this.#stdout.write(
-      this.#json ? this.#formatJson(outcome, messages, alarms) : this.#formatText(outcome, messages, alarms, printEverySample),
+      this.#json
+        ? this.#formatJson(outcome, messages, alarms)
+        : this.#formatText(outcome, messages, alarms, printEverySample),
     );
   }
 
@@ -135,9 +143,17 @@ export class HealthMonitorOutput {
     this.#lineOpen = false;
   }
 
-  #formatText({ evidence, events }: HealthPollResult, messages: readonly AlertMessage[], alarms: AlertTracker, printEverySample: boolean): string {
+  #formatText(
+    { evidence, events }: HealthPollResult,
+    messages: readonly AlertMessage[],
+    alarms: AlertTracker,
+    printEverySample: boolean,
+  ): string {
     const { atMs } = evidence.sample;
-    const lines = [...events.flatMap((event) => formatEvent(event) ?? []).map(toSingleLine), ...messages.map(formatAlert)]
+    const lines = [
+      ...events.flatMap((event) => formatEvent(event) ?? []).map(toSingleLine),
+      ...messages.map(formatAlert),
+    ]
       .map((line) => `${formatLocalDateTime(atMs)} ${line}\n`)
       .join('');
     const standing = formatEnsembleState(evidence, alarms);
@@ -146,7 +162,12 @@ export class HealthMonitorOutput {
       this.#lineOpen = true;
       return CLEAR_LINE + lines + status.slice(11).slice(0, (this.#stdout.columns || 80) - 1);
     }
-    if (!printEverySample && standing === this.#lastPrinted.standing && Math.abs(atMs - this.#lastPrinted.atMs) < MS_PER_MINUTE) return lines;
+    if (
+      !printEverySample &&
+      standing === this.#lastPrinted.standing &&
+      Math.abs(atMs - this.#lastPrinted.atMs) < MS_PER_MINUTE
+    )
+      return lines;
     this.#lastPrinted = { standing, atMs };
     return `${lines}${status}\n`;
   }
@@ -178,6 +199,8 @@ export class HealthMonitorOutput {
       servers,
     };
     const eventRecords = events.filter((event) => !('finding' in event)).map((event) => ({ type: 'event', ...event }));
-    return [sampleRecord, ...eventRecords, ...messages.map((message) => ({ type: 'alarm', ...message }))].map(jsonLine).join('');
+    return [sampleRecord, ...eventRecords, ...messages.map((message) => ({ type: 'alarm', ...message }))]
+      .map(jsonLine)
+      .join('');
   }
 }

@@ -4,19 +4,26 @@ import { createServer, type Server } from 'node:http';
 import type { Logger } from '../../../core/base/logger.ts';
 import type { HealthFinding } from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { formatAddress, type HostPort } from '../../../core/model/server-names.ts';
+import { formatAddress, type HostPort } from '../../../core/model/server-address.ts';
 import { formatHealthMetricsPage } from '../core/exports/metrics-page.ts';
-import { createHealthFinding, tagKeeperFinding, type AlertRuleInput } from '../core/rules/breaches.ts';
-import { formatHealthFinding, KEEPER_MONITORING_COMMANDS } from '../core/messages/wording.ts';
+import { createHealthFinding, tagKeeperFinding, type AlertRuleInput } from '../core/rules/violations.ts';
+import { formatHealthFinding, KEEPER_MONITORING_COMMANDS } from '../core/messages/format-findings.ts';
 import { WHITELIST } from '../../../app/core/cluster/whitelist.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { listenExclusively } from '../../../platform/network/listen-exclusively.ts';
-import { createNodeAlertSender, runProgramWithStdin } from '../node/node-messenger.ts';
-import { HealthMonitor } from '../service/monitor.ts';
-import { toAlertEnvironment, toAlertMessage, AlertOutbox, createAlertReceivers, sendTestAlerts, type AlertReceiver } from '../service/outbox.ts';
+import { createNodeAlertSender, runProgramWithStdin } from '../node/alert-sender.ts';
+import { HealthMonitor } from '../service/health-monitor.ts';
+import {
+  toAlertEnvironment,
+  toAlertMessage,
+  AlertOutbox,
+  createAlertReceivers,
+  sendTestAlerts,
+  type AlertReceiver,
+} from '../service/alert-outbox.ts';
 import { cancellableSleep } from '../../../core/tasks/cancel.ts';
 import type { HealthCheckDeps } from './check.ts';
-import { HealthMonitorOutput } from './follow-output.ts';
+import { HealthMonitorOutput } from './monitor-output.ts';
 import type { MonitoredEnsemble } from './monitored-ensemble.ts';
 
 const DEFAULT_POLL_INTERVAL_MS = 5_000;
@@ -86,7 +93,9 @@ export async function runHealthMonitor(ensemble: MonitoredEnsemble, deps: Health
   try {
     for (let sampleNumber = 1; ; sampleNumber++) {
       const outcome = await monitor.processPoll(await ensemble.round());
-      for (const finding of findMonitoringGaps(monitor, outcome.evidence).filter(({ code }) => !reportedCodes.has(code))) {
+      for (const finding of findMonitoringGaps(monitor, outcome.evidence).filter(
+        ({ code }) => !reportedCodes.has(code),
+      )) {
         const { title, why, next } = formatHealthFinding(finding);
         printMessage(`${title}. ${why} ${next}`);
         reportedCodes.add(finding.code);
@@ -108,11 +117,16 @@ export async function runHealthMonitor(ensemble: MonitoredEnsemble, deps: Health
 }
 
 /** Returns the problems that prevent alerts from firing. The user must be told about them immediately. */
-function findMonitoringGaps({ serversWithoutMetrics, alarms }: HealthMonitor, { status }: AlertRuleInput): HealthFinding[] {
+function findMonitoringGaps(
+  { serversWithoutMetrics, alarms }: HealthMonitor,
+  { status }: AlertRuleInput,
+): HealthFinding[] {
   const { members, servers } = status;
   const setting = status.isKeeper === true ? KEEPER_MONITORING_COMMANDS : WHITELIST;
   return [
-    ...(serversWithoutMetrics.length > 0 ? [tagKeeperFinding(createHealthFinding('words', 'note', serversWithoutMetrics, { setting }), status)] : []),
+    ...(serversWithoutMetrics.length > 0
+      ? [tagKeeperFinding(createHealthFinding('words', 'note', serversWithoutMetrics, { setting }), status)]
+      : []),
     ...(members !== null && members.length > servers.length
       ? [createHealthFinding('unlisted', 'note', [], { value: servers.length, all: members.length })]
       : []),
@@ -125,7 +139,11 @@ function findMonitoringGaps({ serversWithoutMetrics, alarms }: HealthMonitor, { 
  *
  * @throws UsageError with code PortTaken if the address cannot be bound.
  */
-export async function startMetricsServer(address: HostPort, monitor: HealthMonitor, printMessage: HealthMonitorCommandDeps['printMessage']): Promise<Server> {
+export async function startMetricsServer(
+  address: HostPort,
+  monitor: HealthMonitor,
+  printMessage: HealthMonitorCommandDeps['printMessage'],
+): Promise<Server> {
   const server = createServer(({ url = '' }, response) => {
     const { rules, last, alarms } = monitor;
     response.setHeader('content-type', 'text/plain; version=0.0.4; charset=utf-8');

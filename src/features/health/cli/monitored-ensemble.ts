@@ -1,19 +1,23 @@
 /** The ensemble that `check` and `watch` poll. Its session is replaced after it expires. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import { decodeUtf8 } from '../../../core/base/text.ts';
+import { decodeUtf8 } from '../../../core/base/utf8.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import { formatConnectString } from '../../../core/client/connect-string.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
 import type { ClusterStatus } from '../../../app/contract/cluster.ts';
 import { ZooError } from '../../../core/model/errors.ts';
 import { MS_PER_MINUTE } from '../core/units.ts';
-import { pollAllServers, createClusterPollState, type ClusterPollState } from '../../../app/service/cluster/cluster-round.ts';
-import { isClientConnected, type MonitorTarget } from '../service/target.ts';
+import {
+  pollAllServers,
+  createClusterPollState,
+  type ClusterPollState,
+} from '../../../app/service/cluster/cluster-poll.ts';
+import { isClientConnected, type MonitorTarget } from '../service/monitor-target.ts';
 import type { ServerCommandSender } from '../../../app/service/ports.ts';
-import type { ServerQueryContext } from '../../../app/service/server-queries/asking.ts';
+import type { ServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
 import { createCancelSource } from '../../../core/tasks/cancel.ts';
-import type { CliEnsembleConnection } from '../../../app/cli/one-ensemble.ts';
+import type { CliEnsembleConnection } from '../../../app/cli/ensemble-connection.ts';
 import type { HealthCommandOptions } from './command.ts';
 
 export class MonitoredEnsemble implements MonitorTarget {
@@ -74,7 +78,9 @@ export class MonitoredEnsemble implements MonitorTarget {
     // as expired. So the session is also replaced after a minute without a connection.
     else if (
       this.client.state === 'expired' ||
-      (this.client.state !== 'authFailed' && !this.lacksLogin && clock.monotonicMs() - this.#connectedMs > MS_PER_MINUTE)
+      (this.client.state !== 'authFailed' &&
+        !this.lacksLogin &&
+        clock.monotonicMs() - this.#connectedMs > MS_PER_MINUTE)
     ) {
       this.client.abandon();
       this.client = this.#countRequests(await this.#ensemble.openSession(connect));

@@ -11,7 +11,7 @@ export const healthCli: CliRegistration<HealthCommand> = {
   order: 400,
   define: addHealthCommands,
   async run(command, context) {
-    const { runHealthCommand } = await import('./run-monitoring.ts');
+    const { runHealthCommand } = await import('./run-health.ts');
     return runHealthCommand({ ...createClientDeps(context), command, stdout: process.stdout, signal: endSignal() });
   },
 };

@@ -4,20 +4,25 @@ import { setMaxListeners } from 'node:events';
 import { createReadStream } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
 import { CancelledError, UsageError, ZooError } from '../../../core/model/errors.ts';
-import { toSingleLine } from '../../../core/model/visible-text.ts';
+import { toSingleLine } from '../../../core/model/display-escape.ts';
 import { buildGrafanaDashboard } from '../core/exports/grafana-dashboard.ts';
 import { formatPrometheusRules } from '../core/exports/prometheus-rules.ts';
-import { formatAlertRules, parseAlertRulesFile, formatRuleParseProblem, MAX_RULES_FILE_BYTES } from '../core/rules/rules-file.ts';
+import {
+  formatAlertRules,
+  parseAlertRulesFile,
+  formatRuleParseProblem,
+  MAX_RULES_FILE_BYTES,
+} from '../core/rules/rules-file.ts';
 import { DEFAULT_ALERT_RULES, type AlertRulesConfig } from '../core/rules/rules.ts';
 import { formatWebhook, isWebhookUrl } from '../core/webhooks/webhook.ts';
 import { installNodeTextRoutines } from '../../../platform/runtime/node-text.ts';
-import { toFileError } from '../../../platform/files/file-failure.ts';
+import { toFileError } from '../../../platform/files/file-error.ts';
 import { DEFAULT_JUTE_MAX_BUFFER } from '../../../core/wire/framing.ts';
 import { EXIT_USAGE, signalExitCode } from '../../../app/node/exit-codes.ts';
-import { openEnsemble, type OpenEnsembleDeps } from '../../../app/cli/one-ensemble.ts';
+import { openEnsemble, type OpenEnsembleDeps } from '../../../app/cli/ensemble-connection.ts';
 import { check } from './check.ts';
 import type { HealthCommand, HealthCommandOptions } from './command.ts';
-import { runHealthMonitor, sendTestAlert } from './follow.ts';
+import { runHealthMonitor, sendTestAlert } from './monitor.ts';
 import { MonitoredEnsemble } from './monitored-ensemble.ts';
 
 /**
@@ -64,7 +69,8 @@ export async function runHealthCommand(run: RunHealthOptions): Promise<number> {
       return await sendTestAlert(options.name ?? command.at.access?.connection ?? command.at.connect, deps);
     const opened = await openEnsemble(command.at, run);
     const ensemble = new MonitoredEnsemble(opened, options, signal);
-    if (!opened.stands) printMessage(`no session, so no node can be read: ${opened.describeFailure() ?? 'no server took one in time'}`);
+    if (!opened.stands)
+      printMessage(`no session, so no node can be read: ${opened.describeFailure() ?? 'no server took one in time'}`);
     return await (command.verb === 'check' ? check : runHealthMonitor)(ensemble, deps).finally(() => ensemble.close());
   } catch (error) {
     if (error instanceof CancelledError || (signal.aborted && error instanceof ZooError))
@@ -80,7 +86,12 @@ export async function runHealthCommand(run: RunHealthOptions): Promise<number> {
  *
  * @throws UsageError if the file or an option is invalid.
  */
-async function loadRules({ rules: file, probe, webhook: url, webhookFormat }: HealthCommandOptions): Promise<AlertRulesConfig> {
+async function loadRules({
+  rules: file,
+  probe,
+  webhook: url,
+  webhookFormat,
+}: HealthCommandOptions): Promise<AlertRulesConfig> {
   if (url !== undefined && !isWebhookUrl(url))
     throw new UsageError('InvalidParams', '--webhook: expected a URL that begins with https:// or http://');
   if (url === undefined && webhookFormat !== undefined)

@@ -6,7 +6,11 @@
 import type { ClusterStatus, ServerStatus } from '../../../app/contract/cluster.ts';
 import type { HealthEvent } from '../contract.ts';
 import type { EnsembleHealth } from '../../../core/model/ensemble-health.ts';
-import { isServerUnavailable, isEnsembleLeaderless, type EnsembleStatus } from '../../../app/core/cluster/ensemble-status.ts';
+import {
+  isServerUnavailable,
+  isEnsembleLeaderless,
+  type EnsembleStatus,
+} from '../../../app/core/cluster/ensemble-status.ts';
 import { HEALTH_METRIC_NAMES, roundMetricValue, type HealthMetricName, type HealthSample } from './metrics.ts';
 import { MS_PER_SECOND } from './units.ts';
 import { ERROR_METRICS, LATENCY_METRICS, SIZE_METRICS } from '../../../app/core/cluster/figures.ts';
@@ -42,7 +46,11 @@ function computeMean(names: readonly string[], read: (name: string) => number): 
   return count > 0 ? sumOrNaN(names.map((name) => read(`sum_${name}`))) / count : NaN;
 }
 
-function computeMetricValues(now: ServerStatus, before: ServerStatus | undefined, packetBytesMax: number): ServerMetricValues {
+function computeMetricValues(
+  now: ServerStatus,
+  before: ServerStatus | undefined,
+  packetBytesMax: number,
+): ServerMetricValues {
   const getMetric = (name: string): number => getMntrMetric(now, name);
   const getIncrease = (name: string): number => getCounterIncrease(getMetric(name), getMntrMetric(before, name));
   // The maximum size persists until a server restarts, and the last size persists while it is idle. A size therefore
@@ -77,7 +85,8 @@ export function computeLifetimeMetrics(status: ServerStatus, packetBytesMax: num
   return {
     latency: status.latencyMs?.avg ?? NaN,
     fsync: computeMean(['fsynctime'], (name) => getMntrMetric(status, name)),
-    packet: (100 * maxOrNaN(withoutNaN(SIZE_METRICS.map((name) => getMntrMetric(status, `max_${name}`))))) / packetBytesMax,
+    packet:
+      (100 * maxOrNaN(withoutNaN(SIZE_METRICS.map((name) => getMntrMetric(status, `max_${name}`))))) / packetBytesMax,
   };
 }
 
@@ -98,7 +107,10 @@ export class HealthSampler {
     readonly events: HealthEvent[];
   } {
     const { atMs, servers } = status;
-    const joined = this.#previousStatus !== null && atMs > this.#previousStatus.atMs && atMs - this.#previousStatus.atMs <= SAMPLING_GAP_THRESHOLD_MS;
+    const joined =
+      this.#previousStatus !== null &&
+      atMs > this.#previousStatus.atMs &&
+      atMs - this.#previousStatus.atMs <= SAMPLING_GAP_THRESHOLD_MS;
     if (!joined) {
       this.#previousStatus = null;
       this.#epoch = null;
@@ -121,7 +133,9 @@ export class HealthSampler {
               elections: elected ? 1 : 0,
               leaderless: elected ? (election.leaderlessMs ?? NaN) : 0,
             };
-      return HEALTH_METRIC_NAMES.map((name) => (Number.isFinite(serverValues[name]) ? roundMetricValue(serverValues[name] ?? NaN) : NaN));
+      return HEALTH_METRIC_NAMES.map((name) =>
+        Number.isFinite(serverValues[name]) ? roundMetricValue(serverValues[name] ?? NaN) : NaN,
+      );
     });
     const events = [
       ...servers.flatMap((now) => this.#detectServerChange(atMs, now, states, election !== null)),
@@ -130,7 +144,9 @@ export class HealthSampler {
     ];
     this.#previousStatus = status;
     this.#states = states;
-    this.#lastServingStatus = new Map(servers.map((now) => [now.server, now.reach === 'up' ? now : this.#lastServingStatus.get(now.server)]));
+    this.#lastServingStatus = new Map(
+      servers.map((now) => [now.server, now.reach === 'up' ? now : this.#lastServingStatus.get(now.server)]),
+    );
     const names = servers.map(({ server }) => server);
     return {
       sample: {
@@ -169,7 +185,8 @@ export class HealthSampler {
     );
     // A leader that has just started has seen only the end of the leaderless period, so its value can be too low.
     const atLeastMs = sinceMs === null ? 0 : (this.#previousStatus?.atMs ?? atMs) - sinceMs;
-    const leaderlessMs = reportedMs > atLeastMs ? reportedMs : sinceMs !== null && atLeastMs > 0 ? atMs - sinceMs : null;
+    const leaderlessMs =
+      reportedMs > atLeastMs ? reportedMs : sinceMs !== null && atLeastMs > 0 ? atMs - sinceMs : null;
     return { kind: 'election', atMs, server: witness.role === 'leader' ? witness.server : '', leaderlessMs };
   }
 
@@ -191,7 +208,12 @@ export class HealthSampler {
       : [];
   }
 
-  #detectServerChange(atMs: number, now: ServerStatus, states: HealthSamplerInput['states'], elected: boolean): HealthEvent[] {
+  #detectServerChange(
+    atMs: number,
+    now: ServerStatus,
+    states: HealthSamplerInput['states'],
+    elected: boolean,
+  ): HealthEvent[] {
     const { server } = now;
     const before = this.#previousStatus?.servers.find((each) => each.server === server);
     if (before === undefined) return [];
@@ -199,6 +221,8 @@ export class HealthSampler {
     if (isServerUnavailable(this.#states.get(server)) !== gone) return [{ kind: gone ? 'down' : 'back', atMs, server }];
     // Apache's server resets its uptime whenever its role changes, so after an election a lower uptime does not
     // indicate a rejoin.
-    return !elected && getMntrMetric(now, 'uptime') < getMntrMetric(before, 'uptime') ? [{ kind: 'rejoined', atMs, server }] : [];
+    return !elected && getMntrMetric(now, 'uptime') < getMntrMetric(before, 'uptime')
+      ? [{ kind: 'rejoined', atMs, server }]
+      : [];
   }
 }

@@ -1,6 +1,12 @@
 /** Formats and parses metric values with units. The unit symbols are the same in every language. */
 
-import { COUNT_UNITS, parseAmountWithUnit, SIZE_UNITS, DURATION_UNITS, type UnitFactors } from '../../../core/filter/amounts.ts';
+import {
+  COUNT_UNITS,
+  parseAmountWithUnit,
+  SIZE_UNITS,
+  DURATION_UNITS,
+  type UnitFactors,
+} from '../../../core/filter/amounts.ts';
 
 export const MS_PER_SECOND = 1_000;
 export const MS_PER_MINUTE = 60 * MS_PER_SECOND;
@@ -46,10 +52,9 @@ export function formatMetricValue(value: number, unit: MetricUnit): string {
 /** Formats a value without rounding, so that `parseMetricValue` returns the same number. */
 export function formatExactMetricValue(value: number, unit: MetricUnit): string {
   if (value === 0 && unit === 'ms') return '0 s';
-  const [symbol, factor] = DISPLAY_UNITS[unit].findLast(([, step]) => step === 1 || (value >= step && value % step === 0)) ?? [
-    '',
-    1,
-  ];
+  const [symbol, factor] = DISPLAY_UNITS[unit].findLast(
+    ([, step]) => step === 1 || (value >= step && value % step === 0),
+  ) ?? ['', 1];
   return addThousandsSeparators(value / factor) + symbol;
 }
 

@@ -64,12 +64,16 @@ export function runProgramWithStdin(
       killChildProcess(child, 'SIGKILL');
       end(`it did not end within ${RUN_TIMEOUT_MS / 1000} s`);
     }, RUN_TIMEOUT_MS);
-    child.stderr.setEncoding('utf8').on('data', (text: string) => (stderrTail = (stderrTail + text).slice(-MAX_STDERR_CHARS)));
+    child.stderr
+      .setEncoding('utf8')
+      .on('data', (text: string) => (stderrTail = (stderrTail + text).slice(-MAX_STDERR_CHARS)));
     child.on('error', ({ code }: NodeJS.ErrnoException) =>
       end(`${program} ${code === 'ENOENT' ? 'does not exist' : `is not executable (${code})`}`),
     );
     child.on('exit', (code) => code === 0 && end(null));
-    child.on('close', (code, signal) => end(`it ended with ${code ?? signal}${stderrTail === '' ? '' : `: ${stderrTail.trim()}`}`));
+    child.on('close', (code, signal) =>
+      end(`it ended with ${code ?? signal}${stderrTail === '' ? '' : `: ${stderrTail.trim()}`}`),
+    );
     // Ignore write errors, because the program does not have to read its input.
     child.stdin.on('error', () => undefined).end(`${input}\n`);
   });

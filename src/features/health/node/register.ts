@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { registerNodeFeature } from '../../../app/node/features.ts';
 import { createHealthFeature } from '../service/register.ts';
 import { createNodeLogFolder } from '../../../platform/transfer/log-folder.ts';
-import { createNodeAlertSender } from './node-messenger.ts';
+import { createNodeAlertSender } from './alert-sender.ts';
 
 registerNodeFeature(({ dataDirectory }) =>
   createHealthFeature({

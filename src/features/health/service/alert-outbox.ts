@@ -4,17 +4,17 @@
  */
 
 import type { Clock } from '../../../core/base/clock.ts';
-import { errorMessage } from '../../../core/base/thrown.ts';
+import { errorMessage } from '../../../core/base/error-info.ts';
 import type { AlertTransition } from '../contract.ts';
 import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
-import { toSingleLine } from '../../../core/model/visible-text.ts';
-import { createHealthFinding } from '../core/rules/breaches.ts';
+import { toSingleLine } from '../../../core/model/display-escape.ts';
+import { createHealthFinding } from '../core/rules/violations.ts';
 import type { AlertRulesConfig } from '../core/rules/rules.ts';
 import { formatMetricValue, MS_PER_MINUTE, MS_PER_SECOND } from '../core/units.ts';
 import { buildWebhookRequest } from '../core/webhooks/request.ts';
 import { findWebhookDeliveryFailure } from '../core/webhooks/response.ts';
 import { formatWebhook, getWebhookHost, parseWebhook, type Webhook } from '../core/webhooks/webhook.ts';
-import { formatHealthFinding, getHealthCheckDocsUrl, getViewForFinding } from '../core/messages/wording.ts';
+import { formatHealthFinding, getHealthCheckDocsUrl, getViewForFinding } from '../core/messages/format-findings.ts';
 import { createCancelSource, cancellableSleep, withTimeout } from '../../../core/tasks/cancel.ts';
 import type { Messenger } from './ports.ts';
 
@@ -93,7 +93,11 @@ function createWebhookReceiver(name: string, webhook: Webhook, messenger: Messen
 }
 
 /** Creates a receiver for each webhook and command in the rules. */
-export function createAlertReceivers({ webhooks, commands }: AlertRulesConfig, messenger: Messenger, clock: Clock): AlertReceiver[] {
+export function createAlertReceivers(
+  { webhooks, commands }: AlertRulesConfig,
+  messenger: Messenger,
+  clock: Clock,
+): AlertReceiver[] {
   return [
     ...webhooks
       .flatMap((text) => parseWebhook(text) ?? [])
@@ -122,8 +126,18 @@ const sendOnce = (receiver: AlertReceiver, message: AlertMessage): Promise<strin
  *
  * @returns A message for each delivery that failed.
  */
-export async function sendTestAlerts(receivers: readonly AlertReceiver[], ensemble: string, atMs: number): Promise<string[]> {
-  const alarm = { ...createHealthFinding('test', 'note'), key: 'test', rule: 'test', sinceMs: atMs, silentUntilMs: null };
+export async function sendTestAlerts(
+  receivers: readonly AlertReceiver[],
+  ensemble: string,
+  atMs: number,
+): Promise<string[]> {
+  const alarm = {
+    ...createHealthFinding('test', 'note'),
+    key: 'test',
+    rule: 'test',
+    sinceMs: atMs,
+    silentUntilMs: null,
+  };
   const message = toAlertMessage(ensemble, { state: 'firing', atMs, alarm });
   return (await Promise.all(receivers.map((receiver) => sendOnce(receiver, message)))).filter(
     (failure) => failure !== null,

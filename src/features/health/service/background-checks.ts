@@ -9,7 +9,7 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ClusterStatus } from '../../../app/contract/cluster.ts';
 import { CancelledError } from '../../../core/model/errors.ts';
 import { getSampleValue, type HealthSample } from '../core/metrics.ts';
-import type { BusiestClient, WriteProbeResult } from '../core/rules/breaches.ts';
+import type { BusiestClient, WriteProbeResult } from '../core/rules/violations.ts';
 import type { AlertRulesConfig } from '../core/rules/rules.ts';
 import type { ServerMetricValues } from '../core/sampler.ts';
 import { MS_PER_MINUTE, MS_PER_SECOND } from '../core/units.ts';
@@ -17,9 +17,14 @@ import { createCancelSource, cancellableSleep } from '../../../core/tasks/cancel
 import { WatchDeliveryProbe } from './delivery-probe.ts';
 import { checkPathRule, type PathRuleCheckResult } from './path-rules.ts';
 import { queryServingServers, type ServerDetailsQuery } from './server-details.ts';
-import { isClientConnected, type MonitorTarget } from './target.ts';
+import { isClientConnected, type MonitorTarget } from './monitor-target.ts';
 
-const CHECK_INTERVAL_MS = { resources: MS_PER_MINUTE, probe: 10 * MS_PER_SECOND, paths: 0, busiest: 30 * MS_PER_SECOND };
+const CHECK_INTERVAL_MS = {
+  resources: MS_PER_MINUTE,
+  probe: 10 * MS_PER_SECOND,
+  paths: 0,
+  busiest: 30 * MS_PER_SECOND,
+};
 /** A path rule is checked every 20 seconds, or less often if that would read more than 1,000 znodes per minute. */
 const PATH_RULE_PACING = { leastMs: 20 * MS_PER_SECOND, perNodeMs: MS_PER_MINUTE / 1_000 };
 const CLIENT_RATE_WINDOW_MS = 2 * MS_PER_SECOND;
@@ -51,9 +56,12 @@ export class BackgroundHealthChecks {
   /** Starts the checks that are due, without waiting for them. */
   startDueChecks(rules: AlertRulesConfig, status: ClusterStatus, sample: HealthSample): void {
     const { asking, client } = this.#target();
-    if (!isClientConnected(client)) for (const [rule, result] of this.paths) this.paths.set(rule, { ...result, stale: true });
+    if (!isClientConnected(client))
+      for (const [rule, result] of this.paths) this.paths.set(rule, { ...result, stale: true });
     this.#runIfDue('resources', async (signal) => {
-      this.#resources = await queryServingServers(asking, status, signal, (query, serverStatus) => query.fetchResourceUsage(serverStatus));
+      this.#resources = await queryServingServers(asking, status, signal, (query, serverStatus) =>
+        query.fetchResourceUsage(serverStatus),
+      );
     });
     this.#runIfDue('probe', (signal) => this.#runProbe(rules, status, signal));
     this.#runIfDue('paths', (signal) => this.#checkPaths(rules, signal));
@@ -123,7 +131,9 @@ export class BackgroundHealthChecks {
         perSecond: ((received ?? 0) - (before.get(address) ?? 0)) / seconds,
       }));
     };
-    const rates = await queryServingServers(asking, status, signal, (query, { server }) => measureClientRates(query, server));
+    const rates = await queryServingServers(asking, status, signal, (query, { server }) =>
+      measureClientRates(query, server),
+    );
     this.busiest = [...rates.values()].flat().sort((a, b) => b.perSecond - a.perSecond)[0] ?? null;
   }
 }

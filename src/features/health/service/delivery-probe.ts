@@ -11,11 +11,11 @@ import { WORLD_ANYONE_ID, Perms } from '../../../core/model/acl.ts';
 import { CreateMode } from '../../../core/model/create-mode.ts';
 import { AuthFailedError, CancelledError, isKeeperError, ZooError } from '../../../core/model/errors.ts';
 import { EventType } from '../../../core/model/watch.ts';
-import { joinPath } from '../../../core/model/zpath.ts';
+import { joinPath } from '../../../core/model/znode-path.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
-import type { WriteProbeResult } from '../core/rules/breaches.ts';
+import type { WriteProbeResult } from '../core/rules/violations.ts';
 import { throwIfCancelled, withTimeout } from '../../../core/tasks/cancel.ts';
-import type { MonitorTarget } from './target.ts';
+import type { MonitorTarget } from './monitor-target.ts';
 
 /** The name prefix of the probe's ephemeral znodes. */
 export const PROBE_NODE_PREFIX = 'zooscope-probe-';
@@ -43,7 +43,8 @@ export class WatchDeliveryProbe {
     const server = formatServer(address);
     const session = this.#sessions.get(server) ?? this.#target().openSession(address);
     this.#sessions.set(server, session);
-    const work = async (timeoutSignal: CancelSignal): Promise<WriteProbeResult> => this.#writeAndWait(await session, parent, timeoutSignal);
+    const work = async (timeoutSignal: CancelSignal): Promise<WriteProbeResult> =>
+      this.#writeAndWait(await session, parent, timeoutSignal);
     const result = await withTimeout(this.#target().asking.clock, TIMEOUT_MS, signal, work, FAILED).catch(
       (error: unknown): WriteProbeResult => {
         if (error instanceof CancelledError || !(error instanceof ZooError)) throw error;
@@ -59,7 +60,9 @@ export class WatchDeliveryProbe {
   /** Closes the sessions on all other servers, which also deletes their znodes. */
   async closeAllExcept(servers: readonly string[]): Promise<void> {
     await Promise.all(
-      [...this.#sessions.keys()].filter((server) => !servers.includes(server)).map((server) => this.#closeSession(server)),
+      [...this.#sessions.keys()]
+        .filter((server) => !servers.includes(server))
+        .map((server) => this.#closeSession(server)),
     );
   }
 

@@ -4,17 +4,17 @@ import type { Logger } from '../../../core/base/logger.ts';
 import type { ClusterStatus } from '../../../app/contract/cluster.ts';
 import type { AlertTransition, HealthEvent } from '../contract.ts';
 import { deriveEnsembleStatus } from '../../../app/core/cluster/ensemble-status.ts';
-import { toEnsemblePollResult } from '../../../app/core/cluster/health-facts.ts';
-import { AlertTracker } from '../core/rules/alarms.ts';
-import type { AlertRuleInput } from '../core/rules/breaches.ts';
+import { toEnsemblePollResult } from '../../../app/core/cluster/poll-result.ts';
+import { AlertTracker } from '../core/rules/alert-tracker.ts';
+import type { AlertRuleInput } from '../core/rules/violations.ts';
 import { ALERT_RULE_WINDOW_MS, type AlertRuleName, type AlertRulesConfig } from '../core/rules/rules.ts';
 import { listUnmeasuredRules } from '../core/rules/unmeasured.ts';
 import { getMntrMetric, HealthSampler } from '../core/sampler.ts';
 import { createCancelSource, throwIfCancelled } from '../../../core/tasks/cancel.ts';
-import { mayHaveRestarted } from '../../../app/service/cluster/two-readings.ts';
+import { mayHaveRestarted } from '../../../app/service/cluster/compare-polls.ts';
 import { addAdminServerMetrics } from './server-details.ts';
-import { BackgroundHealthChecks } from './side-checks.ts';
-import type { MonitorTarget } from './target.ts';
+import { BackgroundHealthChecks } from './background-checks.ts';
+import type { MonitorTarget } from './monitor-target.ts';
 
 export interface HealthPollResult {
   readonly evidence: AlertRuleInput;
@@ -110,7 +110,9 @@ export class HealthMonitor {
     };
     this.#last = evidence;
     this.#hasResources = serving.some((server) => 'memory' in backgroundChecks.getMetrics(server));
-    const { changes, news } = stopped ? this.alarms.resolveAll(sample.atMs) : this.alarms.evaluate(this.#rules, evidence);
+    const { changes, news } = stopped
+      ? this.alarms.resolveAll(sample.atMs)
+      : this.alarms.evaluate(this.#rules, evidence);
     for (const {
       state,
       atMs,

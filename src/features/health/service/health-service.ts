@@ -11,16 +11,19 @@ import type { AlertRulesConfig } from '../core/rules/rules.ts';
 import type { ClusterService } from '../../../app/service/cluster/cluster-service.ts';
 import { toClientOptions, type ConnectionsService } from '../../../app/service/connections/connections-service.ts';
 import type { OpenConnection } from '../../../app/service/connections/open-connection.ts';
-import { createSaslLogin } from '../../../app/service/connections/way.ts';
+import { createSaslLogin } from '../../../app/service/connections/route.ts';
 import type { HandlersOf, ServiceEvent, EmitEvent } from '../../../app/service/context.ts';
 import type { ServerCommandSender, PlatformPorts } from '../../../app/service/ports.ts';
 import type { ProfilesService } from '../../../app/service/profiles/profiles-service.ts';
-import { createServerQueryContext, type ServerQueryContext } from '../../../app/service/server-queries/asking.ts';
+import {
+  createServerQueryContext,
+  type ServerQueryContext,
+} from '../../../app/service/server-queries/server-queries.ts';
 import { MonitoredConnection } from './monitored-connection.ts';
-import { createAlertReceivers, sendTestAlerts } from './outbox.ts';
+import { createAlertReceivers, sendTestAlerts } from './alert-outbox.ts';
 import type { MonitoringPorts } from './ports.ts';
-import { runHealthCheck } from './run-checkup.ts';
-import type { MonitorTarget } from './target.ts';
+import { runHealthCheck } from './run-health-check.ts';
+import type { MonitorTarget } from './monitor-target.ts';
 
 export interface HealthServiceDeps {
   readonly ports: PlatformPorts;
@@ -165,7 +168,9 @@ export class HealthService {
   #deleteRules(profileId: string): void {
     const { monitoring } = this.#parts;
     const { logger } = this.#parts.ports;
-    monitoring?.folder.remove(`${toFilePrefix(profileId)}.rules`).catch((error: unknown) => logger.log('warn', String(error)));
+    monitoring?.folder
+      .remove(`${toFilePrefix(profileId)}.rules`)
+      .catch((error: unknown) => logger.log('warn', String(error)));
   }
 
   /**

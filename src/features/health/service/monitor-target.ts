@@ -2,7 +2,7 @@
 
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
-import type { ServerQueryContext } from '../../../app/service/server-queries/asking.ts';
+import type { ServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
 
 /** The monitored ensemble. Fetch it again for each use, because its session, servers and settings may change. */
 export interface MonitorTarget {
@@ -27,4 +27,5 @@ export interface MonitorTarget {
 }
 
 /** Returns whether the client is connected, so that a request would be sent immediately. */
-export const isClientConnected = ({ state }: ZooKeeper): boolean => state === 'connected' || state === 'connectedReadOnly';
+export const isClientConnected = ({ state }: ZooKeeper): boolean =>
+  state === 'connected' || state === 'connectedReadOnly';

@@ -5,7 +5,7 @@
 
 import type { Clock } from '../../../core/base/clock.ts';
 import type { Logger } from '../../../core/base/logger.ts';
-import { errorMessage } from '../../../core/base/thrown.ts';
+import { errorMessage } from '../../../core/base/error-info.ts';
 import type { ClusterStatus } from '../../../app/contract/cluster.ts';
 import type { HealthMonitorState } from '../contract.ts';
 import { CancelledError } from '../../../core/model/errors.ts';
@@ -15,10 +15,10 @@ import { MS_PER_MINUTE, MS_PER_SECOND } from '../core/units.ts';
 import type { ClusterMetricsConsumer } from '../../../app/service/cluster/cluster-service.ts';
 import type { EmitEvent } from '../../../app/service/context.ts';
 import type { MonitoringPorts } from './ports.ts';
-import { HealthMonitor } from './monitor.ts';
-import { toAlertMessage, AlertOutbox, createAlertReceivers } from './outbox.ts';
+import { HealthMonitor } from './health-monitor.ts';
+import { toAlertMessage, AlertOutbox, createAlertReceivers } from './alert-outbox.ts';
 import { StoredHealthTimeline } from './stored-timeline.ts';
-import type { MonitorTarget } from './target.ts';
+import type { MonitorTarget } from './monitor-target.ts';
 
 /** A poll that arrives sooner than this after the last one is ignored, which limits the number of samples per day. */
 const MIN_SAMPLE_INTERVAL_MS = 4 * MS_PER_SECOND;
@@ -58,7 +58,10 @@ export class MonitoredConnection implements ClusterMetricsConsumer {
       this.emitState();
     });
     this.loaded = previousClosed.then(() =>
-      Promise.all([this.#loadRules().catch(this.#recordProblem('rules')), this.stored.load().catch(this.#recordProblem('history'))]),
+      Promise.all([
+        this.#loadRules().catch(this.#recordProblem('rules')),
+        this.stored.load().catch(this.#recordProblem('history')),
+      ]),
     );
   }
 
@@ -94,7 +97,8 @@ export class MonitoredConnection implements ClusterMetricsConsumer {
 
   async take(status: ClusterStatus): Promise<void> {
     const { connectionId, target, messenger, clock, logger, emit } = this.#parts;
-    if (this.#busy || Math.abs(status.atMs - (this.monitor.last?.sample.atMs ?? -Infinity)) < MIN_SAMPLE_INTERVAL_MS) return;
+    if (this.#busy || Math.abs(status.atMs - (this.monitor.last?.sample.atMs ?? -Infinity)) < MIN_SAMPLE_INTERVAL_MS)
+      return;
     this.#busy = true;
     try {
       await this.loaded;
@@ -105,7 +109,10 @@ export class MonitoredConnection implements ClusterMetricsConsumer {
       this.emitState();
       for (const each of news) {
         emit('health.news', { connectionId, desktop: this.monitor.rules.desktop, news: each });
-        this.#outbox.send(createAlertReceivers(this.monitor.rules, messenger, clock), toAlertMessage(target().name, each));
+        this.#outbox.send(
+          createAlertReceivers(this.monitor.rules, messenger, clock),
+          toAlertMessage(target().name, each),
+        );
       }
     } catch (error) {
       if (!(error instanceof CancelledError)) logger.log('error', 'a round could not be judged', { error });

@@ -7,18 +7,18 @@ import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';
 import { noCounts } from '../../../app/contract/scan.ts';
 import { listFilterConditions, type NodeFilter } from '../../../core/filter/filter.ts';
 import { CancelledError, isKeeperError, UsageError, ZooError } from '../../../core/model/errors.ts';
-import { nodeName } from '../../../core/model/zpath.ts';
-import type { PathRuleResult } from '../core/rules/breaches.ts';
+import { nodeName } from '../../../core/model/znode-path.ts';
+import type { PathRuleResult } from '../core/rules/violations.ts';
 import type { PathAlertRule } from '../core/rules/rules.ts';
 import { formatMetricValue } from '../core/units.ts';
 import { JobController } from '../../../core/transfer/control.ts';
 import { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
-import { toAbsolutePath } from '../../../core/transfer/order.ts';
+import { toAbsolutePath } from '../../../core/transfer/relative-path.ts';
 import { findMatchingNodes } from '../../search/service/find-nodes.ts';
-import { openLiveScanSource, type ScanSource } from '../../../app/service/scan/ground.ts';
-import { resolveFilterHostSessions } from '../../search/service/machines.ts';
+import { openLiveScanSource, type ScanSource } from '../../../app/service/scan/scan-source.ts';
+import { resolveFilterHostSessions } from '../../search/service/host-sessions.ts';
 import { PROBE_NODE_PREFIX } from './delivery-probe.ts';
-import { isClientConnected, type MonitorTarget } from './target.ts';
+import { isClientConnected, type MonitorTarget } from './monitor-target.ts';
 
 export const MAX_NODES_PER_PATH_RULE = 10_000;
 const NODES_PER_SECOND = 2_000;
@@ -49,7 +49,8 @@ export async function checkPathRule(
     if (stat === null) return { ...result, missing: true };
     // `numChildren` is enough only if no child has to be excluded. /zookeeper and the probe's znodes must not be
     // counted.
-    const countsAll = !rule.deep && rule.path !== '/' && rule.path !== probe && listFilterConditions(rule.filter).length === 0;
+    const countsAll =
+      !rule.deep && rule.path !== '/' && rule.path !== probe && listFilterConditions(rule.filter).length === 0;
     if (countsAll) return { ...result, found: stat.numChildren };
     await scanForRule(target, rule, result, signal);
   } catch (error) {
@@ -86,7 +87,10 @@ async function scanForRule(
   const onStep = (): void => {
     result.nodes = counts.nodes;
     if (counts.nodes > MAX_NODES_PER_PATH_RULE + 1)
-      throw new UsageError('InvalidParams', `there are more than ${formatMetricValue(MAX_NODES_PER_PATH_RULE, 'count')} nodes`);
+      throw new UsageError(
+        'InvalidParams',
+        `there are more than ${formatMetricValue(MAX_NODES_PER_PATH_RULE, 'count')} nodes`,
+      );
   };
   const endpoint = new TransferEndpoint(source, asking.clock, control.signal, { patienceMs: RECONNECT_TIMEOUT_MS });
   try {

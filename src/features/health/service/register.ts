@@ -1,7 +1,7 @@
 import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
 import { monitoringCommands, monitoringEvents } from '../contract.ts';
-import { LOCAL_ENSEMBLES } from '../../local-ensemble/service/local-ensembles.ts';
-import { HealthService } from './monitoring-service.ts';
+import { LOCAL_ENSEMBLES } from '../../local-ensemble/service/local-ensemble-service.ts';
+import { HealthService } from './health-service.ts';
 import type { MonitoringPorts } from './ports.ts';
 
 /** Without ports, connections are not monitored. */

@@ -9,24 +9,24 @@ import type { ClusterStatus, ServerStatus } from '../../../app/contract/cluster.
 import type { HealthCheckReport } from '../contract.ts';
 import { OPEN_ACL } from '../../../core/model/acl.ts';
 import { isKeeperError } from '../../../core/model/errors.ts';
-import { splitAddress } from '../../../core/model/server-names.ts';
-import { evaluateHealthChecks } from '../core/checkup/checkup.ts';
-import type { HealthCheckServerDetails, TopLevelAcls } from '../core/checkup/facts.ts';
+import { splitAddress } from '../../../core/model/server-address.ts';
+import { evaluateHealthChecks } from '../core/checkup/health-check.ts';
+import type { HealthCheckServerDetails, TopLevelAcls } from '../core/checkup/check-input.ts';
 import { deriveEnsembleStatus } from '../../../app/core/cluster/ensemble-status.ts';
-import { toEnsemblePollResult } from '../../../app/core/cluster/health-facts.ts';
+import { toEnsemblePollResult } from '../../../app/core/cluster/poll-result.ts';
 import { HEALTH_METRIC_NAMES, getSampleValue } from '../core/metrics.ts';
-import type { PathRuleResult } from '../core/rules/breaches.ts';
+import type { PathRuleResult } from '../core/rules/violations.ts';
 import type { AlertRulesConfig } from '../core/rules/rules.ts';
 import { computeLifetimeMetrics, HealthSampler, type HealthSamplerInput } from '../core/sampler.ts';
 import { cancellableSleep, ignoreZooErrorUnlessCancelled, withTimeout } from '../../../core/tasks/cancel.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import { parseMemberList } from '../../../app/service/cluster/parse-config.ts';
 import { listQuotas } from '../../quotas/service/quota-handlers.ts';
-import { getRefusedCommands } from '../../../app/service/server-queries/asking.ts';
+import { getRefusedCommands } from '../../../app/service/server-queries/server-queries.ts';
 import { PROBE_NODE_PREFIX } from './delivery-probe.ts';
 import { checkPathRule } from './path-rules.ts';
 import { queryServingServers, addAdminServerMetrics, type ServerDetailsQuery } from './server-details.ts';
-import { isClientConnected, type MonitorTarget } from './target.ts';
+import { isClientConnected, type MonitorTarget } from './monitor-target.ts';
 
 export const MAX_CHECKED_ACLS = 100;
 /** The children of the root are not listed if there are more than this. */
@@ -53,7 +53,12 @@ export async function runHealthCheck(
   const requestsBefore = requests();
   const read = async (): Promise<HealthSamplerInput> => {
     const status = await addAdminServerMetrics(asking, await round(), signal);
-    return { status, ...deriveEnsembleStatus(toEnsemblePollResult(status, undefined)), packetBytesMax, beside: new Map() };
+    return {
+      status,
+      ...deriveEnsembleStatus(toEnsemblePollResult(status, undefined)),
+      packetBytesMax,
+      beside: new Map(),
+    };
   };
   let { lacksLogin = false } = target;
   const handleReadError = (error: unknown): null => {
@@ -61,7 +66,9 @@ export async function runHealthCheck(
     return ignoreZooErrorUnlessCancelled(error);
   };
   const readIfConnected = async <T>(work: (own: CancelSignal) => Promise<T>): Promise<T | null> =>
-    isClientConnected(client) ? withTimeout(asking.clock, READ_TIMEOUT_MS, signal, work, null).catch(handleReadError) : null;
+    isClientConnected(client)
+      ? withTimeout(asking.clock, READ_TIMEOUT_MS, signal, work, null).catch(handleReadError)
+      : null;
 
   const sampler = new HealthSampler();
   const first = await read();
@@ -78,7 +85,9 @@ export async function runHealthCheck(
       return Number.isNaN(value) ? (computeLifetimeMetrics(each, packetBytesMax)[metric] ?? NaN) : value;
     }),
   );
-  const details = await queryServingServers(asking, status, signal, (query, own) => fetchServerDetails(target, query, own));
+  const details = await queryServingServers(asking, status, signal, (query, own) =>
+    fetchServerDetails(target, query, own),
+  );
   const paths = new Map<string, PathRuleResult>();
   for (const rule of rules.paths) {
     const result = await readIfConnected((own) => checkPathRule(target, rule, rules.probe, own));

@@ -11,7 +11,12 @@ import type { ServerMetricValues } from '../core/sampler.ts';
 import { pickFigures } from '../../../app/core/cluster/figures.ts';
 import { MS_PER_SECOND } from '../core/units.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
-import { queryAdminServer, queryFourLetterCommand, getRefusedCommands, type ServerQueryContext } from '../../../app/service/server-queries/asking.ts';
+import {
+  queryAdminServer,
+  queryFourLetterCommand,
+  getRefusedCommands,
+  type ServerQueryContext,
+} from '../../../app/service/server-queries/server-queries.ts';
 import { parseAdminClientPort, parseAdminConnections } from '../../../app/service/server-queries/parse-admin.ts';
 import {
   hasUnreadableConsLine,
@@ -111,7 +116,9 @@ export class ServerDetailsQuery {
       return pairs.length === 0 ? null : new Map(pairs.map(([, name = '', value = '']) => [name, value]));
     }
     const fields =
-      command !== null && getRefusedCommands(this.#queryContext, this.address).has(word) ? await this.#queryAdminServer(command) : null;
+      command !== null && getRefusedCommands(this.#queryContext, this.address).has(word)
+        ? await this.#queryAdminServer(command)
+        : null;
     return fields === null ? null : new Map(Object.entries(fields).map(([name, value]) => [name, String(value)]));
   }
 
@@ -171,11 +178,18 @@ export async function addAdminServerMetrics(
   status: ClusterStatus,
   signal: CancelSignal,
 ): Promise<ClusterStatus> {
-  const metricsByServer = await queryServingServers(queryContext, status, signal, async (query, { refused, product }) =>
-    refused.includes('mntr') && product !== 'keeper' ? query.fetchMetrics() : null,
+  const metricsByServer = await queryServingServers(
+    queryContext,
+    status,
+    signal,
+    async (query, { refused, product }) =>
+      refused.includes('mntr') && product !== 'keeper' ? query.fetchMetrics() : null,
   );
   return {
     ...status,
-    servers: status.servers.map((each) => ({ ...each, figures: metricsByServer.get(each.server) ?? each.figures ?? {} })),
+    servers: status.servers.map((each) => ({
+      ...each,
+      figures: metricsByServer.get(each.server) ?? each.figures ?? {},
+    })),
   };
 }

@@ -5,7 +5,12 @@
 
 import * as v from 'valibot';
 import { HealthEvent } from '../contract.ts';
-import { MAX_HEALTH_EVENTS, RAW_SAMPLE_RETENTION_MS, DOWNSAMPLED_RETENTION_MS, HealthTimeline } from '../core/history/timeline.ts';
+import {
+  MAX_HEALTH_EVENTS,
+  RAW_SAMPLE_RETENTION_MS,
+  DOWNSAMPLED_RETENTION_MS,
+  HealthTimeline,
+} from '../core/history/timeline.ts';
 import { HEALTH_METRIC_NAMES, type HealthSample } from '../core/metrics.ts';
 import { MS_PER_DAY, MS_PER_SECOND } from '../core/units.ts';
 import type { LogFolder } from '../../../app/service/ports.ts';
@@ -73,7 +78,9 @@ export class StoredHealthTimeline {
   async load(): Promise<void> {
     const names = [...(await this.#folder.names())].sort();
     for (const kind of Object.keys(RETENTION_MS) as FileKind[]) {
-      for (const name of names.filter((each) => FILE_NAME_PATTERN.test(each) && each.startsWith(`${this.#key}.${kind}.`))) {
+      for (const name of names.filter(
+        (each) => FILE_NAME_PATTERN.test(each) && each.startsWith(`${this.#key}.${kind}.`),
+      )) {
         for await (const line of this.#folder.log(name).read()) this.#loadLine(kind, line);
       }
     }

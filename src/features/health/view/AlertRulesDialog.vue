@@ -11,7 +11,7 @@ import { formatPrometheusRules } from '../core/exports/prometheus-rules.ts';
 import { formatAlertRules, parseAlertRulesFile, MAX_RULES_FILE_BYTES } from '../core/rules/rules-file.ts';
 import { DEFAULT_ALERT_RULES, type AlertRuleName, type AlertRulesConfig } from '../core/rules/rules.ts';
 import { parseMetricValue, type MetricUnit } from '../core/units.ts';
-import { localizeRuleProblem } from './monitoring-text.ts';
+import { localizeRuleProblem } from './finding-text.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { toUiFailure } from '../../../app/view/stores/backend.ts';
 import { useClusterStore } from '../../../app/view/stores/cluster.ts';
@@ -20,10 +20,10 @@ import Button from '../../../app/view/components/base/Button.vue';
 import Checkbox from '../../../app/view/components/base/Checkbox.vue';
 import Dialog from '../../../app/view/components/base/Dialog.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
-import DropdownMenu from '../../../app/view/components/base/Menu.vue';
-import SegmentedSwitch from '../../../app/view/components/base/Switch.vue';
+import DropdownMenu from '../../../app/view/components/base/DropdownMenu.vue';
+import SegmentedSwitch from '../../../app/view/components/base/SegmentedSwitch.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
-import { pickLocalFile } from '../../../app/view/components/node/files.ts';
+import { pickLocalFile } from '../../../app/view/components/node/local-files.ts';
 import { toAlertRulesForm, parseAlertRulesForm } from './rules-form.ts';
 import { saveTextAsFile } from './save-files.ts';
 
@@ -63,7 +63,9 @@ watch([() => form.webhooks, () => form.commands], () => (tested.value = false));
 const labelOf = (column: 'limit' | 'duration', name: AlertRuleName): string =>
   t('health.rules.of', { column: t(`health.rules.${column}`), rule: t(`health.rules.names.${name}`) });
 const valueProblem = (text: string, unit: MetricUnit): string | undefined =>
-  parseMetricValue(text, unit) === null ? t('health.rules.expected', { what: t(`health.problems.${unit}`) }) : undefined;
+  parseMetricValue(text, unit) === null
+    ? t('health.rules.expected', { what: t(`health.problems.${unit}`) })
+    : undefined;
 const getFieldProblem = (field: 'paths' | 'webhooks' | 'commands'): string | undefined =>
   parsedForm.value.problems[field] && localizeRuleProblem(parsedForm.value.problems[field]);
 
@@ -116,7 +118,11 @@ const fileMenuItems = computed(() => {
   const release =
     cluster.of(connection.connectionId).status?.servers.find(({ version }) => version !== null)?.version ?? '3.9';
   const target = { release, job: 'zookeeper', packetBytesMax: connection.juteMaxBuffer };
-  const createExportItem = (id: 'file' | 'prometheus' | 'grafana', suffix: string, text: (enteredRules: AlertRulesConfig) => string) => ({
+  const createExportItem = (
+    id: 'file' | 'prometheus' | 'grafana',
+    suffix: string,
+    text: (enteredRules: AlertRulesConfig) => string,
+  ) => ({
     id,
     label: t(`health.rules.${id}`),
     run: withValidRules((enteredRules) => saveTextAsFile(connection.name + suffix, text(enteredRules))),

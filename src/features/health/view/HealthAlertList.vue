@@ -5,14 +5,14 @@ import type { HealthAlert, HealthMonitorState } from '../contract.ts';
 import { hasAlertRecovered } from '../core/alarm-status.ts';
 import type { AlertRuleName } from '../core/rules/rules.ts';
 import { MS_PER_HOUR } from '../core/units.ts';
-import { localizeHealthFinding } from './monitoring-text.ts';
+import { localizeHealthFinding } from './finding-text.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useEnsembleStatusStore } from '../../../app/view/stores/status-store.ts';
 import { useHealthStore } from './store.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
-import HealthFindingAdvice from './FindingAdvice.vue';
+import HealthFindingAdvice from './HealthFindingAdvice.vue';
 
 const { state, servers } = defineProps<{ state: HealthMonitorState; servers: readonly string[] }>();
 const { t } = useText();
@@ -24,7 +24,9 @@ function isRecovered(alert: HealthAlert): boolean {
   const status = ensembleStatus.of(state.connectionId);
   return status !== null && hasAlertRecovered(alert, status);
 }
-const alerts = computed(() => state.alarms.map((alert) => ({ alarm: alert, ...localizeHealthFinding(alert, servers) })));
+const alerts = computed(() =>
+  state.alarms.map((alert) => ({ alarm: alert, ...localizeHealthFinding(alert, servers) })),
+);
 const pending = computed(() => state.pending.filter((alert) => !isRecovered(alert)));
 const unmeasured = computed(() =>
   state.unmeasured.map((rule) => t(`health.rules.names.${rule as AlertRuleName}`)).join(t('common.between')),
@@ -47,7 +49,8 @@ function toggleSilence({ key, silentUntilMs }: HealthAlert): void {
         :confidence="alert.confidence"
         :title="title"
         :text="isRecovered(alert) ? t('health.alarms.recovered') : why"
-        >{{ title }} <span class="muted since">{{ t('health.alarms.since', toTimeParam(alert.sinceMs)) }}</span></FindingRow
+        >{{ title }}
+        <span class="muted since">{{ t('health.alarms.since', toTimeParam(alert.sinceMs)) }}</span></FindingRow
       >
       <HealthFindingAdvice :connection-id="state.connectionId" :finding="alert" :point="alert.rule" :advice="next">
         <button type="button" class="link" @click="toggleSilence(alert)">

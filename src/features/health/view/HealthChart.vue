@@ -6,7 +6,7 @@ import { DOWNSAMPLE_INTERVAL_MS } from '../core/history/timeline.ts';
 import { HEALTH_METRICS } from '../core/metrics.ts';
 import type { AlertRulesConfig } from '../core/rules/rules.ts';
 import { MS_PER_DAY, formatMetricValue, MS_PER_MINUTE } from '../core/units.ts';
-import { getShortServerName } from './monitoring-text.ts';
+import { getShortServerName } from './finding-text.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import {
@@ -51,7 +51,8 @@ onBeforeUnmount(() => observer.disconnect());
 const times = computed(() => span.points.map(({ atMs }) => atMs));
 /** While the history is shorter than the selected range, the axis covers only the recorded time. */
 const axis = computed(() => ({
-  fromMs: zoomed || before?.points.length ? span.fromMs : Math.min(times.value[0] ?? span.fromMs, span.toMs - MS_PER_MINUTE),
+  fromMs:
+    zoomed || before?.points.length ? span.fromMs : Math.min(times.value[0] ?? span.fromMs, span.toMs - MS_PER_MINUTE),
   toMs: span.toMs,
   left: HEALTH_CHART_LAYOUT.label,
   right: width.value - HEALTH_CHART_LAYOUT.value,
@@ -73,13 +74,18 @@ const terms = computed(() =>
     return {
       ...term,
       title,
-      text: [title, server, abbreviateName(term.leader ?? '')].find((text) => estimateTextWidth(text) + 14 < term.width),
+      text: [title, server, abbreviateName(term.leader ?? '')].find(
+        (text) => estimateTextWidth(text) + 14 < term.width,
+      ),
     };
   }),
 );
 
 const ticks = computed(() => {
-  const { stepMs, times: all } = computeTimeAxisTicks(axis.value, -new Date(span.toMs).getTimezoneOffset() * MS_PER_MINUTE);
+  const { stepMs, times: all } = computeTimeAxisTicks(
+    axis.value,
+    -new Date(span.toMs).getTimezoneOffset() * MS_PER_MINUTE,
+  );
   const day = new Intl.DateTimeFormat(language.value, { month: 'short', day: 'numeric' });
   return all.map((atMs) => ({
     x: timeToChartX(axis.value, atMs),
@@ -115,13 +121,16 @@ const marks = computed(() => {
 const pointer = ref<{ x: number; y: number } | null>(null);
 const dragFrom = ref<number | null>(null);
 const at = computed(() =>
-  pointer.value === null ? times.value.length - 1 : findNearestIndex(times.value, chartXToTime(axis.value, pointer.value.x)),
+  pointer.value === null
+    ? times.value.length - 1
+    : findNearestIndex(times.value, chartXToTime(axis.value, pointer.value.x)),
 );
 const atMs = computed(() => times.value[at.value] ?? span.toMs);
 
 /** Returns the overall value, with a note for the hovered server, a server over the limit, or yesterday. */
 function readOut({ metric, top, limit }: HealthChartRow, index: number): { value: string; note: string; bad: boolean } {
-  const text = (value = NaN): string => (Number.isNaN(value) ? '–' : formatMetricValue(value, HEALTH_METRICS[metric].unit));
+  const text = (value = NaN): string =>
+    Number.isNaN(value) ? '–' : formatMetricValue(value, HEALTH_METRICS[metric].unit);
   const { each, overall } = getMetricValuesAt(span, metric, at.value);
   const y = (pointer.value?.y ?? -1) - HEALTH_CHART_LAYOUT.head - index * HEALTH_CHART_LAYOUT.row;
   const server =
@@ -140,7 +149,8 @@ function readOut({ metric, top, limit }: HealthChartRow, index: number): { value
   const earlier = before?.points.map((position) => position.atMs + MS_PER_DAY) ?? [];
   const then = findNearestIndex(earlier, atMs.value);
   const isNear =
-    Math.abs((earlier[then] ?? Infinity) - atMs.value) <= Math.max(DOWNSAMPLE_INTERVAL_MS, (span.toMs - span.fromMs) / 100);
+    Math.abs((earlier[then] ?? Infinity) - atMs.value) <=
+    Math.max(DOWNSAMPLE_INTERVAL_MS, (span.toMs - span.fromMs) / 100);
   return {
     value: text(overall),
     note:
@@ -238,7 +248,11 @@ function onKey(event: KeyboardEvent): void {
       >
         <text y="21">{{ t(`health.metrics.${row.metric}.name`) }}</text>
         <text class="small" y="37">{{ t(`health.metrics.${row.metric}.unit`) }}</text>
-        <path v-if="row.paths.beyond" class="limit" :d="`M${axis.left} ${valueToChartY(row.top, row.limit)}H${axis.right}`" />
+        <path
+          v-if="row.paths.beyond"
+          class="limit"
+          :d="`M${axis.left} ${valueToChartY(row.top, row.limit)}H${axis.right}`"
+        />
         <path v-for="stroke in CHART_LINE_STYLES" :key="stroke" class="line" :class="stroke" :d="row.paths[stroke]" />
         <text class="value end" :x="width" y="21">{{ readOuts[index]?.value }}</text>
         <text class="small end" :class="{ bad: readOuts[index]?.bad }" :x="width" y="37">

@@ -6,8 +6,12 @@
 import { computed, onBeforeUnmount, ref, shallowRef } from 'vue';
 import type { HealthCheckReport, HealthFinding } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
-import { formatHealthCheckLine, formatHealthCheckReport, type HealthReportFormatter } from '../core/messages/wording.ts';
-import { formatConfidenceSuffix, localizeHealthFinding } from './monitoring-text.ts';
+import {
+  formatHealthCheckLine,
+  formatHealthCheckReport,
+  type HealthReportFormatter,
+} from '../core/messages/format-findings.ts';
+import { formatConfidenceSuffix, localizeHealthFinding } from './finding-text.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
@@ -15,7 +19,7 @@ import { useHealthStore } from './store.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
-import HealthFindingAdvice from './FindingAdvice.vue';
+import HealthFindingAdvice from './HealthFindingAdvice.vue';
 import { saveTextAsFile } from './save-files.ts';
 
 const COLLAPSED_STATES = ['unknown', 'fine'] as const;
@@ -38,8 +42,7 @@ const getChecksInState = (checkState: string): HealthCheckReport['points'] =>
 const formatter: HealthReportFormatter = {
   heading: (state) => t(`health.headings.${state}`),
   point: (point) => t(`health.points.${point}`),
-  notKnown: (point, reason, needs) =>
-    t('health.notKnown', { point, reason: t(`health.reasons.${reason}`, { needs }) }),
+  notKnown: (point, reason, needs) => t('health.notKnown', { point, reason: t(`health.reasons.${reason}`, { needs }) }),
   confidence: formatConfidenceSuffix,
   finding: (finding) => localizeHealthFinding(finding, servers),
 };
@@ -75,7 +78,10 @@ onBeforeUnmount(() => running.value?.abort());
 
 function saveReport(completedReport: HealthCheckReport): void {
   const text = formatHealthCheckReport(completedReport, formatter);
-  saveTextAsFile(`${name}-check-up.txt`, `${name}, ${dateTime(completedReport.atMs)}\n${formatSummary(completedReport)}\n\n${text}`);
+  saveTextAsFile(
+    `${name}-check-up.txt`,
+    `${name}, ${dateTime(completedReport.atMs)}\n${formatSummary(completedReport)}\n\n${text}`,
+  );
 }
 </script>
 
@@ -119,14 +125,20 @@ function saveReport(completedReport: HealthCheckReport): void {
           />
         </template>
       </ul>
-      <details v-for="state in COLLAPSED_STATES.filter((each) => getChecksInState(each).length > 0)" :key="state" class="muted">
+      <details
+        v-for="state in COLLAPSED_STATES.filter((each) => getChecksInState(each).length > 0)"
+        :key="state"
+        class="muted"
+      >
         <summary>
           {{
             t('health.checkup.group', { heading: t(`health.headings.${state}`), count: getChecksInState(state).length })
           }}
         </summary>
         <ul>
-          <li v-for="each in getChecksInState(state)" :key="each.point">{{ formatHealthCheckLine(each, formatter) }}</li>
+          <li v-for="each in getChecksInState(state)" :key="each.point">
+            {{ formatHealthCheckLine(each, formatter) }}
+          </li>
         </ul>
       </details>
       <button type="button" class="link report" @click="saveReport(report)">

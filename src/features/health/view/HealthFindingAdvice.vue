@@ -2,7 +2,7 @@
 /** Shows the suggested action for a finding, with links to the related view and to Apache's documentation. */
 import { computed } from 'vue';
 import type { HealthFinding } from '../contract.ts';
-import { getFindingDocsUrl, getViewForFinding } from '../core/messages/wording.ts';
+import { getFindingDocsUrl, getViewForFinding } from '../core/messages/format-findings.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 
@@ -30,7 +30,9 @@ function show(): void {
     <button v-if="view !== 'health'" type="button" class="link" @click="show">
       {{ t(`health.open.${view}`) }}
     </button>
-    <a v-if="sourceUrl" class="link" :href="sourceUrl" target="_blank" rel="noreferrer">{{ t('health.open.source') }}</a>
+    <a v-if="sourceUrl" class="link" :href="sourceUrl" target="_blank" rel="noreferrer">{{
+      t('health.open.source')
+    }}</a>
     <slot />
   </li>
 </template>

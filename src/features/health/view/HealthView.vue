@@ -5,15 +5,15 @@
  */
 import { Download } from '@lucide/vue';
 import { computed, defineAsyncComponent, ref, useTemplateRef } from 'vue';
-import { formatTimeSeriesCsv, formatTimeSeriesJson } from '../core/exports/span-files.ts';
+import { formatTimeSeriesCsv, formatTimeSeriesJson } from '../core/exports/time-series-export.ts';
 import { hasAlertRecovered } from '../core/alarm-status.ts';
-import { createHealthFinding } from '../core/rules/breaches.ts';
+import { createHealthFinding } from '../core/rules/violations.ts';
 import { parseAlertRules } from '../core/rules/rules-file.ts';
 import { AVAILABILITY_RULE_NAMES } from '../core/rules/rules.ts';
 import { MS_PER_MINUTE } from '../core/units.ts';
-import { KEEPER_MONITORING_COMMANDS } from '../core/messages/wording.ts';
+import { KEEPER_MONITORING_COMMANDS } from '../core/messages/format-findings.ts';
 import { WHITELIST } from '../../../app/core/cluster/whitelist.ts';
-import { formatConfidenceSuffix, localizeHealthFinding } from './monitoring-text.ts';
+import { formatConfidenceSuffix, localizeHealthFinding } from './finding-text.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useAppStore } from '../../../app/view/stores/app.ts';
@@ -25,21 +25,21 @@ import { useToastsStore } from '../../../app/view/stores/toasts.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import Checkbox from '../../../app/view/components/base/Checkbox.vue';
 import EmptyState from '../../../app/view/components/base/EmptyState.vue';
-import DropdownMenu from '../../../app/view/components/base/Menu.vue';
-import SegmentedSwitch from '../../../app/view/components/base/Switch.vue';
-import HealthSummaryLine from '../../../app/view/components/status/HealthLine.vue';
+import DropdownMenu from '../../../app/view/components/base/DropdownMenu.vue';
+import SegmentedSwitch from '../../../app/view/components/base/SegmentedSwitch.vue';
+import HealthSummaryLine from '../../../app/view/components/status/HealthSummaryLine.vue';
 import ClusterPanel from '../../../app/view/components/panels/ClusterPanel.vue';
-import MissingServerSettingNote from '../../sessions/view/MissingSetting.vue';
+import MissingServerSettingNote from '../../sessions/view/MissingServerSettingNote.vue';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
-import HealthAlertList from './AlarmList.vue';
-import HealthCheckList from './CheckupList.vue';
+import HealthAlertList from './HealthAlertList.vue';
+import HealthCheckList from './HealthCheckList.vue';
 import { formatHealthEvent } from './event-text.ts';
 import HealthChart from './HealthChart.vue';
 import { saveChartAsPng, saveTextAsFile } from './save-files.ts';
-import { HEALTH_TIME_RANGES_MS, useHealthTimeSeries } from './use-span.ts';
+import { HEALTH_TIME_RANGES_MS, useHealthTimeSeries } from './use-health-time-series.ts';
 
-const RulesDialog = defineAsyncComponent(() => import('./RulesDialog.vue'));
+const RulesDialog = defineAsyncComponent(() => import('./AlertRulesDialog.vue'));
 const MAX_EVENTS_SHOWN = 12;
 /** This exceeds the number of retained samples, so an exported file contains all of them. */
 const MAX_EXPORT_POINTS = 100_000;
@@ -65,7 +65,10 @@ const health = computed(() => ensembleStatus.of(connectionId));
 const rulesText = computed(() => state.value?.rules ?? '');
 const rules = computed(() => parseAlertRules(rulesText.value).rules);
 const rangeOptions = computed(() =>
-  (Object.keys(HEALTH_TIME_RANGES_MS) as (keyof typeof HEALTH_TIME_RANGES_MS)[]).map((value) => ({ value, label: t(`health.spans.${value}`) })),
+  (Object.keys(HEALTH_TIME_RANGES_MS) as (keyof typeof HEALTH_TIME_RANGES_MS)[]).map((value) => ({
+    value,
+    label: t(`health.spans.${value}`),
+  })),
 );
 const events = computed(() => chartData.value?.span.events.toReversed() ?? []);
 const isKeeper = computed(() => cluster.of(connectionId).status?.isKeeper === true);
@@ -81,7 +84,8 @@ const title = computed(() => {
   const worst = [...alarms, ...pending.filter(({ rule }) => AVAILABILITY_RULE_NAMES.includes(rule))].find(
     (alert) => health.value === null || !hasAlertRecovered(alert, health.value),
   );
-  if (worst !== undefined) return localizeHealthFinding(worst, servers.value).title + formatConfidenceSuffix(worst.confidence);
+  if (worst !== undefined)
+    return localizeHealthFinding(worst, servers.value).title + formatConfidenceSuffix(worst.confidence);
   if (alarms.length > 0) return t('health.recovered');
   const quietMs = atMs - (quietSinceMs ?? atMs);
   return quietMs < 2 * MS_PER_MINUTE ? t('health.quiet') : t('health.quietFor', { time: format.span(quietMs) });
@@ -92,11 +96,15 @@ async function save(kind: 'png' | 'csv' | 'json'): Promise<void> {
   const { fromMs, toMs } = chartData.value.span;
   const toIsoString = (atMs: number): string => new Date(atMs).toISOString();
   const name = `${connection.value?.name}-health-${toIsoString(toMs).slice(0, 19).replaceAll(':', '')}.${kind}`;
-  if (kind === 'png') await saveChartAsPng(name, `${connection.value?.name}, ${format.dateTime(toMs)}`, chart.value.svg);
+  if (kind === 'png')
+    await saveChartAsPng(name, `${connection.value?.name}, ${format.dateTime(toMs)}`, chart.value.svg);
   else
     saveTextAsFile(
       name,
-      (kind === 'csv' ? formatTimeSeriesCsv : formatTimeSeriesJson)(await healthStore.fetchTimeSeries(connectionId, fromMs, toMs, MAX_EXPORT_POINTS), toIsoString),
+      (kind === 'csv' ? formatTimeSeriesCsv : formatTimeSeriesJson)(
+        await healthStore.fetchTimeSeries(connectionId, fromMs, toMs, MAX_EXPORT_POINTS),
+        toIsoString,
+      ),
     );
 }
 const exportMenuItems = computed(() =>

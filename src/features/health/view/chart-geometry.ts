@@ -65,7 +65,11 @@ const getMaxValue = (span: HealthTimeSeries | null, metric: HealthMetricName): n
 const wasIdle = (span: HealthTimeSeries, metric: HealthMetricName, server: number, at: number): boolean =>
   HEALTH_METRICS[metric].sparse === true && span.lines['nodes']?.[server]?.[at] != null;
 
-function buildSvgPaths(span: HealthTimeSeries, { metric, top, limit }: Omit<HealthChartRow, 'paths'>, axis: ChartTimeAxis): Record<LineStyle, string> {
+function buildSvgPaths(
+  span: HealthTimeSeries,
+  { metric, top, limit }: Omit<HealthChartRow, 'paths'>,
+  axis: ChartTimeAxis,
+): Record<LineStyle, string> {
   const paths = { before: '', plain: '', leads: '', beyond: '' };
   span.lines[metric]?.forEach((line, server) => {
     let from: string | null = null;
@@ -89,11 +93,19 @@ function buildSvgPaths(span: HealthTimeSeries, { metric, top, limit }: Omit<Heal
  *
  * @param before The same time range one day earlier, or null if the comparison is off.
  */
-export function buildHealthChartRows(span: HealthTimeSeries, before: HealthTimeSeries | null, rules: AlertRulesConfig, axis: ChartTimeAxis): HealthChartRow[] {
+export function buildHealthChartRows(
+  span: HealthTimeSeries,
+  before: HealthTimeSeries | null,
+  rules: AlertRulesConfig,
+  axis: ChartTimeAxis,
+): HealthChartRow[] {
   const isShown = (metric: HealthMetricName): boolean =>
-    ALWAYS_SHOWN.includes(metric) || (metric in span.lines && getMaxValue(span, metric) > (VISIBILITY_THRESHOLDS[metric] ?? -1));
+    ALWAYS_SHOWN.includes(metric) ||
+    (metric in span.lines && getMaxValue(span, metric) > (VISIBILITY_THRESHOLDS[metric] ?? -1));
   return HEALTH_METRIC_NAMES.filter(isShown).map((metric) => {
-    const rule = ALERT_RULE_NAMES.find((name) => BUILT_IN_ALERT_RULES[name].metric === metric && rules.settings[name].on);
+    const rule = ALERT_RULE_NAMES.find(
+      (name) => BUILT_IN_ALERT_RULES[name].metric === metric && rules.settings[name].on,
+    );
     const top = Math.max(
       getMaxValue(span, metric) * 1.1,
       getMaxValue(before, metric) * 1.1,
@@ -103,7 +115,9 @@ export function buildHealthChartRows(span: HealthTimeSeries, before: HealthTimeS
     const earlier =
       before === null
         ? []
-        : Object.values(buildSvgPaths(before, row, { ...axis, fromMs: axis.fromMs - MS_PER_DAY, toMs: axis.toMs - MS_PER_DAY }));
+        : Object.values(
+            buildSvgPaths(before, row, { ...axis, fromMs: axis.fromMs - MS_PER_DAY, toMs: axis.toMs - MS_PER_DAY }),
+          );
     return { ...row, paths: { ...buildSvgPaths(span, row, axis), before: earlier.join('') } };
   });
 }
@@ -185,7 +199,8 @@ export function computeTimeAxisTicks(
   { fromMs, toMs, left, right }: ChartTimeAxis,
   zoneMs: number,
 ): { readonly stepMs: number; readonly times: readonly number[] } {
-  const stepMs = TICK_STEPS_MS.find((step) => (step / (toMs - fromMs)) * (right - left) >= MIN_TICK_DISTANCE_PX) ?? 14 * MS_PER_DAY;
+  const stepMs =
+    TICK_STEPS_MS.find((step) => (step / (toMs - fromMs)) * (right - left) >= MIN_TICK_DISTANCE_PX) ?? 14 * MS_PER_DAY;
   const times: number[] = [];
   for (let atMs = Math.ceil((fromMs + zoneMs) / stepMs) * stepMs - zoneMs; atMs <= toMs; atMs += stepMs)
     times.push(atMs);

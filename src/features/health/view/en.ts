@@ -5,9 +5,9 @@
 import { HEALTH_FINDING_TEXTS } from '../core/messages/findings.ts';
 import { KEEPER_FINDING_TEXT_OVERRIDES } from '../core/messages/keeper-findings.ts';
 import { HEALTH_METRIC_LABELS } from '../core/messages/metrics.ts';
-import { HEALTH_CHECK_TITLES, HEALTH_CHECK_UNKNOWN_REASON_TEXTS } from '../core/messages/points.ts';
-import { RULE_SYNTAX_EXPECTATIONS } from '../core/messages/problems.ts';
-import { HEALTH_REPORT_HEADINGS } from '../core/messages/wording.ts';
+import { HEALTH_CHECK_TITLES, HEALTH_CHECK_UNKNOWN_REASON_TEXTS } from '../core/messages/health-checks.ts';
+import { RULE_SYNTAX_EXPECTATIONS } from '../core/messages/rule-syntax.ts';
+import { HEALTH_REPORT_HEADINGS } from '../core/messages/format-findings.ts';
 
 export const healthMonitoringMessages = {
   findings: HEALTH_FINDING_TEXTS,

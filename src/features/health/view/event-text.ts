@@ -2,7 +2,7 @@
 
 import type { HealthEvent } from '../contract.ts';
 import { formatMetricValue } from '../core/units.ts';
-import { getShortServerName, formatConfidenceSuffix, localizeHealthFinding } from './monitoring-text.ts';
+import { getShortServerName, formatConfidenceSuffix, localizeHealthFinding } from './finding-text.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 
 /** @param servers The addresses of all servers in the ensemble, which are needed to shorten server names. */

@@ -1,9 +1,9 @@
 /** Formats health findings and errors in alert rules in the current UI language. */
 
 import type { Confidence } from '../../../core/model/confidence.ts';
-import { isIpAddress, splitAddress } from '../../../core/model/server-names.ts';
+import { isIpAddress, splitAddress } from '../../../core/model/server-address.ts';
 import type { AlertRuleParseProblem } from '../core/rules/rules-file.ts';
-import { getFindingTemplateParams, type HealthFindingText } from '../core/messages/wording.ts';
+import { getFindingTemplateParams, type HealthFindingText } from '../core/messages/format-findings.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 
 const { t, any } = useText();
@@ -22,7 +22,10 @@ export function getShortServerName(server: string, allServers: readonly string[]
  *
  * @param servers The addresses of all servers in the ensemble, which are needed to shorten server names.
  */
-export function localizeHealthFinding(finding: Parameters<typeof getFindingTemplateParams>[0], servers: readonly string[]): HealthFindingText {
+export function localizeHealthFinding(
+  finding: Parameters<typeof getFindingTemplateParams>[0],
+  servers: readonly string[],
+): HealthFindingText {
   const params = getFindingTemplateParams(finding, (server) => getShortServerName(server, servers));
   const translateField = (name: keyof HealthFindingText): string =>
     (params['product'] === 'keeper' ? any(`health.keeperFindings.${finding.code}.${name}`, params) : undefined) ??

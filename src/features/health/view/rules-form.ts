@@ -1,12 +1,23 @@
 /** Converts alert rules to the form fields of their dialog, and back. */
 
-import { describeInvalidPath } from '../../../core/model/zpath.ts';
+import { describeInvalidPath } from '../../../core/model/znode-path.ts';
 import { parseAlertRules, type AlertRuleParseProblem } from '../core/rules/rules-file.ts';
-import { ALERT_RULE_NAMES, BUILT_IN_ALERT_RULES, type AlertRuleName, type AlertRulesConfig } from '../core/rules/rules.ts';
+import {
+  ALERT_RULE_NAMES,
+  BUILT_IN_ALERT_RULES,
+  type AlertRuleName,
+  type AlertRulesConfig,
+} from '../core/rules/rules.ts';
 import { parseMetricValue, formatExactMetricValue, type MetricUnit } from '../core/units.ts';
 
 export interface AlertRulesForm {
-  settings: { readonly name: AlertRuleName; readonly unit: MetricUnit | null; on: boolean; limit: string; duration: string }[];
+  settings: {
+    readonly name: AlertRuleName;
+    readonly unit: MetricUnit | null;
+    on: boolean;
+    limit: string;
+    duration: string;
+  }[];
   paths: string;
   probe: boolean;
   probePath: string;
@@ -15,12 +26,25 @@ export interface AlertRulesForm {
   commands: string;
 }
 
-export function toAlertRulesForm({ settings, paths, probe, desktop, webhooks, commands }: AlertRulesConfig): AlertRulesForm {
+export function toAlertRulesForm({
+  settings,
+  paths,
+  probe,
+  desktop,
+  webhooks,
+  commands,
+}: AlertRulesConfig): AlertRulesForm {
   return {
     settings: ALERT_RULE_NAMES.map((name) => {
       const { on, limit, forMs } = settings[name];
       const unit = BUILT_IN_ALERT_RULES[name].limit?.[1] ?? null;
-      return { name, unit, on, limit: formatExactMetricValue(limit, unit ?? 'count'), duration: formatExactMetricValue(forMs, 'ms') };
+      return {
+        name,
+        unit,
+        on,
+        limit: formatExactMetricValue(limit, unit ?? 'count'),
+        duration: formatExactMetricValue(forMs, 'ms'),
+      };
     }),
     paths: paths.map(({ text }) => text).join('\n'),
     probe: probe !== null,
@@ -55,7 +79,10 @@ export function parseAlertRulesForm(form: AlertRulesForm): ParsedAlertRulesForm 
   };
   const settings = form.settings.map(
     ({ name, unit, on, limit, duration }) =>
-      [name, { on, limit: parseMetricValue(limit, unit ?? 'count') ?? NaN, forMs: parseMetricValue(duration, 'ms') ?? NaN }] as const,
+      [
+        name,
+        { on, limit: parseMetricValue(limit, unit ?? 'count') ?? NaN, forMs: parseMetricValue(duration, 'ms') ?? NaN },
+      ] as const,
   );
   const probe = form.probe ? form.probePath.trim() : null;
   const badProbePath = probe !== null && describeInvalidPath(probe) !== null;

@@ -1,6 +1,6 @@
 /** Saves text and the health chart as files. */
 
-import { saveLocalFileOrShowError } from '../../../app/view/components/node/files.ts';
+import { saveLocalFileOrShowError } from '../../../app/view/components/node/local-files.ts';
 
 const INLINED_STYLE_PROPERTIES = [
   'fill',
@@ -18,7 +18,8 @@ const SCALE = 2;
 const MARGIN = 16;
 const CAPTION_HEIGHT = 28;
 
-export const saveTextAsFile = (name: string, text: string): void => saveLocalFileOrShowError(name, new TextEncoder().encode(text));
+export const saveTextAsFile = (name: string, text: string): void =>
+  saveLocalFileOrShowError(name, new TextEncoder().encode(text));
 
 /** Saves the chart as a PNG file, with the colours that it has on the screen. */
 export async function saveChartAsPng(name: string, caption: string, chart: SVGSVGElement): Promise<void> {
@@ -26,12 +27,16 @@ export async function saveChartAsPng(name: string, caption: string, chart: SVGSV
   const copies = copy.querySelectorAll('*');
   chart.querySelectorAll('*').forEach((element, index) => {
     const style = getComputedStyle(element);
-    for (const property of INLINED_STYLE_PROPERTIES) copies[index]?.setAttribute(property, style.getPropertyValue(property));
+    for (const property of INLINED_STYLE_PROPERTIES)
+      copies[index]?.setAttribute(property, style.getPropertyValue(property));
   });
   const image = new Image();
   image.src = `data:image/svg+xml,${encodeURIComponent(new XMLSerializer().serializeToString(copy))}`;
   await image.decode();
-  const canvas = new OffscreenCanvas((image.width + 2 * MARGIN) * SCALE, (image.height + CAPTION_HEIGHT + 2 * MARGIN) * SCALE);
+  const canvas = new OffscreenCanvas(
+    (image.width + 2 * MARGIN) * SCALE,
+    (image.height + CAPTION_HEIGHT + 2 * MARGIN) * SCALE,
+  );
   const context = canvas.getContext('2d') as OffscreenCanvasRenderingContext2D;
   const { backgroundColor, color, fontFamily } = getComputedStyle(chart);
   context.scale(SCALE, SCALE);

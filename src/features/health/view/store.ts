@@ -7,8 +7,8 @@ import { defineStore } from 'pinia';
 import { shallowReactive } from 'vue';
 import type { EventPayload } from '../../../app/contract/contract.ts';
 import type { HealthCheckReport, HealthTimeSeries, HealthMonitorState } from '../contract.ts';
-import { escapeControlCharacters } from '../../../core/model/visible-text.ts';
-import { formatConfidenceSuffix, localizeHealthFinding } from './monitoring-text.ts';
+import { escapeControlCharacters } from '../../../core/model/display-escape.ts';
+import { formatConfidenceSuffix, localizeHealthFinding } from './finding-text.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { activateWindow } from '../../../app/view/stores/activate-window.ts';
 import { getBackend } from '../../../app/view/stores/backend.ts';
@@ -68,8 +68,12 @@ export const useHealthStore = defineStore('monitoring', () => {
     async runChecks(connectionId: string, signal: AbortSignal): Promise<void> {
       checkReports.set(connectionId, await getBackend().call('health.check', { connectionId }, { signal }));
     },
-    fetchTimeSeries: (connectionId: string, fromMs: number, toMs: number, pointsMax: number): Promise<HealthTimeSeries> =>
-      getBackend().call('health.span', { connectionId, fromMs, toMs, pointsMax }),
+    fetchTimeSeries: (
+      connectionId: string,
+      fromMs: number,
+      toMs: number,
+      pointsMax: number,
+    ): Promise<HealthTimeSeries> => getBackend().call('health.span', { connectionId, fromMs, toMs, pointsMax }),
     saveRules: (connectionId: string, rules: string): Promise<null> =>
       getBackend().call('health.saveRules', { connectionId, rules }),
     testDelivery: (connectionId: string, rules: string): Promise<string[]> =>

@@ -7,9 +7,15 @@ import { DOWNSAMPLED_RETENTION_MS } from '../core/history/timeline.ts';
 import { MS_PER_DAY, MS_PER_HOUR, MS_PER_SECOND } from '../core/units.ts';
 import { toUiFailure } from '../../../app/view/stores/backend.ts';
 import { useHealthStore } from './store.ts';
-import { useIsOnScreen } from '../../../app/view/components/base/use-on-screen.ts';
+import { useIsOnScreen } from '../../../app/view/components/base/use-is-on-screen.ts';
 
-export const HEALTH_TIME_RANGES_MS = { hour: MS_PER_HOUR, hours: 6 * MS_PER_HOUR, day: MS_PER_DAY, week: 7 * MS_PER_DAY, month: DOWNSAMPLED_RETENTION_MS };
+export const HEALTH_TIME_RANGES_MS = {
+  hour: MS_PER_HOUR,
+  hours: 6 * MS_PER_HOUR,
+  day: MS_PER_DAY,
+  week: 7 * MS_PER_DAY,
+  month: DOWNSAMPLED_RETENTION_MS,
+};
 /** This gives about one point for every two pixels. */
 const MAX_CHART_POINTS = 360;
 const MIN_ZOOM_RANGE_MS = 20 * MS_PER_SECOND;
@@ -33,7 +39,10 @@ export function useHealthTimeSeries(connectionId: string) {
     if (healthStore.of(connectionId) === undefined) await healthStore.read(connectionId);
     // Use the backend's clock, because the backend may run on another machine.
     const toMs = zoom.value?.[1] ?? healthStore.of(connectionId)?.atMs ?? Date.now();
-    const fromMs = Math.min(zoom.value?.[0] ?? toMs - HEALTH_TIME_RANGES_MS[selectedRange.value], toMs - MIN_ZOOM_RANGE_MS);
+    const fromMs = Math.min(
+      zoom.value?.[0] ?? toMs - HEALTH_TIME_RANGES_MS[selectedRange.value],
+      toMs - MIN_ZOOM_RANGE_MS,
+    );
     const fetchShifted = (offsetMs: number): Promise<HealthTimeSeries> =>
       healthStore.fetchTimeSeries(connectionId, fromMs - offsetMs, toMs - offsetMs, MAX_CHART_POINTS);
     const [span, before] = await Promise.all([fetchShifted(0), compare.value ? fetchShifted(MS_PER_DAY) : null]);

@@ -3,7 +3,7 @@
  */
 
 import type { healthMonitoringMessages as en } from './en.ts';
-import type { TranslationOf } from '../../../app/view/i18n/same.ts';
+import type { TranslationOf } from '../../../app/view/i18n/message-types.ts';
 import { healthFindingMessages, keeperFindingMessages } from './messages/findings-zh-cn.ts';
 
 export const healthMonitoringMessages: TranslationOf<typeof en> = {

@@ -2,7 +2,7 @@
 
 import { Argument, Option, type Command } from 'commander';
 import { LOCAL_SERVER_ENGINES, type LocalServerEngineName } from '../../local-ensemble/contract.ts';
-import { LAB_SCRIPT_GRAMMAR } from '../core/script/forms.ts';
+import { LAB_SCRIPT_GRAMMAR } from '../core/script/grammar.ts';
 
 interface LabOptions {
   readonly engine?: LocalServerEngineName;

@@ -4,20 +4,32 @@ import { appendFile, mkdir, readFile, stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import type { Logger } from '../../../core/base/logger.ts';
 import { serializeLabRecording } from '../core/timeline/events-file.ts';
-import { HEADER_STEP_KINDS, type LabScriptStep } from '../core/script/forms.ts';
-import { parseLabScriptLeniently, MAX_LAB_SCRIPT_BYTES, decodeLabScriptFile, createScriptTooLongError } from '../core/script/parse.ts';
-import { getScriptServerEngine, getScriptEnsembleConfig } from '../core/script/shape.ts';
+import { HEADER_STEP_KINDS, type LabScriptStep } from '../core/script/grammar.ts';
+import {
+  parseLabScriptLeniently,
+  MAX_LAB_SCRIPT_BYTES,
+  decodeLabScriptFile,
+  createScriptTooLongError,
+} from '../core/script/parse.ts';
+import { getScriptServerEngine, getScriptEnsembleConfig } from '../core/script/ensemble-config.ts';
 import { CancelledError, UsageError } from '../../../core/model/errors.ts';
-import { toSingleLine } from '../../../core/model/visible-text.ts';
+import { toSingleLine } from '../../../core/model/display-escape.ts';
 import { runLabScript, type LabStepResult } from '../service/run-script.ts';
-import type { LabSession } from '../service/stage.ts';
+import type { LabSession } from '../service/lab-session.ts';
 import { writeOutputFile } from '../../../app/cli/write-output-file.ts';
 import type { AppFilePaths } from '../../../app/node/app-files.ts';
 import { EXIT_USAGE, signalExitCode } from '../../../app/node/exit-codes.ts';
 import type { LabCommand } from './command.ts';
-import { withTemporaryLabSession } from './passing-stage.ts';
-import { formatJunitError, formatJunitReport, formatLabStepResult, formatLabTimeline, formatLabSummary, type LabReport } from './report.ts';
-import { selectFailureTimeline, buildLabTimeline } from './story.ts';
+import { withTemporaryLabSession } from './temporary-lab-session.ts';
+import {
+  formatJunitError,
+  formatJunitReport,
+  formatLabStepResult,
+  formatLabTimeline,
+  formatLabSummary,
+  type LabReport,
+} from './report.ts';
+import { selectFailureTimeline, buildLabTimeline } from './timeline.ts';
 
 export interface RunLabDeps {
   readonly command: LabCommand;
@@ -49,8 +61,9 @@ export async function runLabCommand(deps: RunLabDeps): Promise<number> {
     }
     await checkOutputFiles(command);
     if (command.json !== true) stdout(`Starting ${shape.servers + shape.observers} servers (${engine})\n`);
-    return await withTemporaryLabSession({ ...deps, ...shape, engine, zookeeper, cwd: dirname(resolve(file)) }, (labSession) =>
-      runAndReport(labSession, steps, deps),
+    return await withTemporaryLabSession(
+      { ...deps, ...shape, engine, zookeeper, cwd: dirname(resolve(file)) },
+      (labSession) => runAndReport(labSession, steps, deps),
     );
   } catch (error) {
     if (error instanceof CancelledError) return signalExitCode('SIGINT');
@@ -122,7 +135,11 @@ async function checkOutputFiles({ file, junit, events }: LabCommand): Promise<vo
   }
 }
 
-async function runAndReport(labSession: LabSession, script: readonly LabScriptStep[], { command, stdout, signal }: RunLabDeps): Promise<number> {
+async function runAndReport(
+  labSession: LabSession,
+  script: readonly LabScriptStep[],
+  { command, stdout, signal }: RunLabDeps,
+): Promise<number> {
   const steps: LabStepResult[] = [];
   for await (const result of runLabScript(labSession, script, signal)) {
     steps.push(result);

@@ -8,21 +8,21 @@ import { join } from 'node:path';
 import type { Logger } from '../../../core/base/logger.ts';
 import { sendFourLetterCommand } from '../../../core/client/four-letter.ts';
 import { connectZooKeeper } from '../../../core/client/connect-zookeeper.ts';
-import type { ScriptEnsembleConfig } from '../core/script/shape.ts';
+import type { ScriptEnsembleConfig } from '../core/script/ensemble-config.ts';
 import { createLabProgramStarter } from '../node/programs.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../../platform/runtime/node-random.ts';
 import { createNodeTcpTransport } from '../../../platform/network/node-transport.ts';
 import { updateTextFile } from '../../../platform/files/text-files.ts';
-import { LocalEnsembleRunner } from '../../local-ensemble/service/ensemble-run.ts';
-import { LabSession } from '../service/stage.ts';
+import { LocalEnsembleRunner } from '../../local-ensemble/service/ensemble-runner.ts';
+import { LabSession } from '../service/lab-session.ts';
 import type { ServerCommandSender } from '../../../app/service/ports.ts';
 import type { AppFilePaths } from '../../../app/node/app-files.ts';
 import { createAppProcessGuard } from '../../local-ensemble/node/app-guard.ts';
 import { createGuardCommand } from '../../local-ensemble/node/guard-command.ts';
 import { createLocalServers } from '../../local-ensemble/node/local-servers.ts';
-import { readLocalServers } from '../../local-ensemble/node/places.ts';
-import { nodeLabMachine } from '../node/stage-machine.ts';
+import { readLocalServers } from '../../local-ensemble/node/configured-servers.ts';
+import { nodeLabMachine } from '../node/lab-machine.ts';
 
 export interface TemporaryLabSessionOptions extends ScriptEnsembleConfig {
   readonly files: AppFilePaths;
@@ -82,13 +82,25 @@ export async function withTemporaryLabSession<T>(
     const askServer: ServerCommandSender = (server, command, options) =>
       sendFourLetterCommand(ports.transport, nodeClock, server, command, options);
     const deps = { ports, dir, askServer, openClient: connectZooKeeper };
-    const runSettings = { engine, zookeeper, stays: false, movesPort: true, staged: (id: number) => labSession.openServerPorts(id) };
+    const runSettings = {
+      engine,
+      zookeeper,
+      stays: false,
+      movesPort: true,
+      staged: (id: number) => labSession.openServerPorts(id),
+    };
     const run = new LocalEnsembleRunner({ ...deps, how: () => runSettings, changed: () => undefined });
     const startProgram = createLabProgramStarter(cwd, {
       add: (pid) => programs.add(pid, false),
       remove: (pid) => programs.remove(pid),
     });
-    const labSession: LabSession = new LabSession({ ...deps, run, engine: () => engine, machine: nodeLabMachine, startProgram });
+    const labSession: LabSession = new LabSession({
+      ...deps,
+      run,
+      engine: () => engine,
+      machine: nodeLabMachine,
+      startProgram,
+    });
     try {
       await run.reload();
       await Promise.all(labSession.observer.servers.map(({ id }) => run.startServer(id)));

@@ -23,7 +23,10 @@ export interface LabTimelineEntry {
 }
 
 /** Lists what the ensemble, the clients and the programs did. Individual commits are omitted. */
-export function buildLabTimeline(events: readonly LabEvent[], sessions: Readonly<Record<string, string>>): LabTimelineEntry[] {
+export function buildLabTimeline(
+  events: readonly LabEvent[],
+  sessions: Readonly<Record<string, string>>,
+): LabTimelineEntry[] {
   const narrator = new TimelineNarrator(timelineMessagesEn, events, sessions);
   const marks = buildTimelineMarks(events, sessions);
   const notable = marks.filter((mark) => narrator.isNoteworthy(mark) && mark.event.kind !== 'quorum');

@@ -44,7 +44,9 @@ export function isServerIsolated(cluster: LabClusterState, server: number): bool
  */
 export function countTransactionsBehind({ servers }: LabClusterState, { zxid }: Server): number {
   const leaderZxid = findCurrentLeader(servers)?.zxid ?? null;
-  return zxid === null || leaderZxid === null || getZxidEpoch(zxid) !== getZxidEpoch(leaderZxid) ? 0 : Math.max(0, Number(leaderZxid - zxid));
+  return zxid === null || leaderZxid === null || getZxidEpoch(zxid) !== getZxidEpoch(leaderZxid)
+    ? 0
+    : Math.max(0, Number(leaderZxid - zxid));
 }
 
 /**
@@ -53,7 +55,9 @@ export function countTransactionsBehind({ servers }: LabClusterState, { zxid }: 
  */
 export function awaitsFirstWriteOfEpoch({ servers }: LabClusterState, { zxid, epoch }: Server): boolean {
   const leaderZxid = findCurrentLeader(servers)?.zxid ?? null;
-  return leaderZxid !== null && getZxidCounter(leaderZxid) === 0 && epoch === getZxidEpoch(leaderZxid) && zxid !== leaderZxid;
+  return (
+    leaderZxid !== null && getZxidCounter(leaderZxid) === 0 && epoch === getZxidEpoch(leaderZxid) && zxid !== leaderZxid
+  );
 }
 
 /** Returns the reason why no quorum can form, or null if one will form eventually. */

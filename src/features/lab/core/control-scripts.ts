@@ -4,7 +4,7 @@
  */
 
 import type { LabEvent } from '../../../core/model/server-events.ts';
-import { findCurrentLeader, canReachQuorum, type LabClusterState } from './standing.ts';
+import { findCurrentLeader, canReachQuorum, type LabClusterState } from './cluster-state.ts';
 
 interface LabStateWithClients extends LabClusterState {
   readonly clients: readonly { readonly name: string; readonly server: number | null; readonly waits: boolean }[];

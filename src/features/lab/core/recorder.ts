@@ -4,13 +4,14 @@
  * fail.
  */
 
-import { CREATE_WRITES_PATH_COMMAND, LAB_WRITES_PATH } from './by-hand.ts';
-import { findCurrentLeader, canReachQuorum, type LabClusterState } from './standing.ts';
+import { CREATE_WRITES_PATH_COMMAND, LAB_WRITES_PATH } from './control-scripts.ts';
+import { findCurrentLeader, canReachQuorum, type LabClusterState } from './cluster-state.ts';
 
 /** Matches the server ids in a command, including the ids in a comma-separated group. */
 const SERVER_ID_PATTERN = /(?<=[ ,])\d+(?=[ ,]|$)/g;
 /** The suffix is a letter, because a digit would be mistaken for a server id. */
-const appendLetterSuffix = (prefix: string, count: number): string => `${prefix}${'ABCDEFGHIJKLMNOPQRSTUVWXYZ'[count] ?? `-${count + 1}`}`;
+const appendLetterSuffix = (prefix: string, count: number): string =>
+  `${prefix}${'ABCDEFGHIJKLMNOPQRSTUVWXYZ'[count] ?? `-${count + 1}`}`;
 
 function formatScriptHeader({ servers }: LabClusterState): string {
   const observers = servers.filter(({ observer }) => observer).length;
@@ -32,7 +33,12 @@ export class LabScriptRecorder {
    * @param lines The commands as they were run, with numeric server ids.
    * @param seconds The time since the previous commands.
    */
-  add(script: string, lines: string, [before, after]: readonly [LabClusterState, LabClusterState], seconds = 0): string {
+  add(
+    script: string,
+    lines: string,
+    [before, after]: readonly [LabClusterState, LabClusterState],
+    seconds = 0,
+  ): string {
     // The user has cleared the script or opened another one.
     if (script.trim() === '' || !this.#assignedNames.every((name) => script.includes(` as ${name}`))) this.#reset();
     const output = [
@@ -40,7 +46,8 @@ export class LabScriptRecorder {
       ...(seconds > 0 ? [`wait ${seconds}s`] : []),
       ...this.#nameServers(before),
     ];
-    for (const line of lines.split('\n')) output.push(...this.#replaceIdsWithNames(line, before, after, output.join('\n')));
+    for (const line of lines.split('\n'))
+      output.push(...this.#replaceIdsWithNames(line, before, after, output.join('\n')));
     return `${output.join('\n')}\n`;
   }
 
@@ -107,7 +114,9 @@ export class LabScriptRecorder {
     // create them.
     const setup = [
       ...(createsClient || this.#writers.has(writer) ? [] : [`client ${client} on ${server} &`]),
-      ...(createsClient || `${script}\n${line}`.includes(CREATE_WRITES_PATH_COMMAND) ? [] : [`${client} ${CREATE_WRITES_PATH_COMMAND}`]),
+      ...(createsClient || `${script}\n${line}`.includes(CREATE_WRITES_PATH_COMMAND)
+        ? []
+        : [`${client} ${CREATE_WRITES_PATH_COMMAND}`]),
     ];
     this.#writers.set(writer, client);
     return [

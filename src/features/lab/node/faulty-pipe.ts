@@ -5,7 +5,7 @@
 
 import type { Socket } from 'node:net';
 import { randomIntBelow, type Random } from '../../../core/base/random.ts';
-import type { LinkFault } from '../service/stage-ports.ts';
+import type { LinkFault } from '../service/lab-ports.ts';
 
 const MAX_QUEUED_BYTES = 4 * 1024 * 1024;
 /** The minimum time after which Linux retransmits a lost segment. It doubles with each further loss. */

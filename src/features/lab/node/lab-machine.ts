@@ -5,26 +5,37 @@
 
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { errorMessage } from '../../../core/base/thrown.ts';
-import { createHighResolutionWallClock } from '../../../platform/runtime/fine-time.ts';
-import { NodeLabNetwork } from './stage-network.ts';
-import { getLocalServerPaths, escapePathForProperties, formatServerConfigLine } from '../../local-ensemble/node/layout.ts';
+import { errorMessage } from '../../../core/base/error-info.ts';
+import { createHighResolutionWallClock } from '../../../platform/runtime/high-resolution-clock.ts';
+import { NodeLabNetwork } from './lab-network.ts';
+import {
+  getLocalServerPaths,
+  escapePathForProperties,
+  formatServerConfigLine,
+} from '../../local-ensemble/node/layout.ts';
 import { findFreePorts } from '../../local-ensemble/node/ports.ts';
 import { updateTextFile, readTextFile } from '../../../platform/files/text-files.ts';
-import type { LabMachine } from '../service/stage-ports.ts';
-import { createLocalServerError, readLocalServers, type ConfiguredLocalServer } from '../../local-ensemble/node/places.ts';
+import type { LabMachine } from '../service/lab-ports.ts';
+import {
+  createLocalServerError,
+  readLocalServers,
+  type ConfiguredLocalServer,
+} from '../../local-ensemble/node/configured-servers.ts';
 
 /** Matches the zoo.cfg settings that two servers on one machine cannot share. */
 const PER_SERVER_CONFIG_LINES = /^[ \t]*(dataDir|dataLogDir|clientPort|secureClientPort|peerType)[ \t=:].*\r?\n?/gm;
 
-const peerPortsOf = ({ peers }: ConfiguredLocalServer): number[] => (peers === null ? [] : [peers.quorumPort, peers.electionPort]);
+const peerPortsOf = ({ peers }: ConfiguredLocalServer): number[] =>
+  peers === null ? [] : [peers.quorumPort, peers.electionPort];
 
 export const nodeLabMachine: LabMachine = {
   canPause: process.platform !== 'win32',
   createPreciseClock: createHighResolutionWallClock,
   openNetwork: () => new NodeLabNetwork(),
   readPeerPorts: async (dir) =>
-    new Map((await readLocalServers(dir)).flatMap((server) => peerPortsOf(server).map((port) => [port, server.id] as const))),
+    new Map(
+      (await readLocalServers(dir)).flatMap((server) => peerPortsOf(server).map((port) => [port, server.id] as const)),
+    ),
 
   async addServer(dir, observer) {
     const servers = await readLocalServers(dir);
@@ -32,13 +43,17 @@ export const nodeLabMachine: LabMachine = {
     const usedPorts = new Set(servers.flatMap((server) => [server.clientPort, ...peerPortsOf(server)]));
     const [clientPort = 0, quorumPort = 0, electionPort = 0] = await findFreePorts(3, usedPorts);
     const server = { id, observer, clientPort, peers: { quorumPort, electionPort }, ...getLocalServerPaths(dir, id) };
-    const appendServerLine = (text: string): string => `${text.trimEnd()}\n${formatServerConfigLine(server).join('')}\n`;
+    const appendServerLine = (text: string): string =>
+      `${text.trimEnd()}\n${formatServerConfigLine(server).join('')}\n`;
     const serverSettings = `dataDir=${escapePathForProperties(server.dataDir)}\nclientPort=${clientPort}\n${observer ? 'peerType=observer\n' : ''}`;
     await updateAllConfigs(servers, appendServerLine, async (template) => {
       try {
         await mkdir(server.dataDir, { recursive: true, mode: 0o700 });
         await writeFile(join(server.dataDir, 'myid'), `${id}\n`);
-        await writeFile(server.configFile, `${appendServerLine(template.replace(PER_SERVER_CONFIG_LINES, ''))}${serverSettings}`);
+        await writeFile(
+          server.configFile,
+          `${appendServerLine(template.replace(PER_SERVER_CONFIG_LINES, ''))}${serverSettings}`,
+        );
       } catch (error) {
         await rm(server.directory, { recursive: true, force: true });
         throw error;

@@ -7,7 +7,7 @@ import { connect, createServer, type Server, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { concatBytes } from '../../../core/base/bytes.ts';
 import { createSeededRandom } from '../../../core/base/random.ts';
-import type { LabForwardedPort, LabProxyTarget, LabNetwork, LabListener } from '../service/stage-ports.ts';
+import type { LabForwardedPort, LabProxyTarget, LabNetwork, LabListener } from '../service/lab-ports.ts';
 import { LOOPBACK_ADDRESS } from '../../local-ensemble/node/layout.ts';
 import { listenExclusively } from '../../../platform/network/listen-exclusively.ts';
 import { pipeWithFaults } from './faulty-pipe.ts';
@@ -49,7 +49,10 @@ export class NodeLabNetwork implements LabNetwork {
     });
     // A server that is not serving requests also accepts a connection, but closes it without sending data. So only
     // connections that carried a reply count as in use.
-    return { ...port, isInUse: () => [...clientSockets].some((clientSocket) => clientSocket.writable && clientSocket.bytesWritten > 0) };
+    return {
+      ...port,
+      isInUse: () => [...clientSockets].some((clientSocket) => clientSocket.writable && clientSocket.bytesWritten > 0),
+    };
   }
 
   notifyFaultsChanged(): void {
@@ -100,7 +103,10 @@ export class NodeLabNetwork implements LabNetwork {
         onResult(true);
         clientSocket.off('data', bufferChunk).pause();
         if (earlyChunks.length > 0 && clientSocket.readable) clientSocket.unshift(concatBytes(earlyChunks));
-        this.#onChange(targetSocket.off('close', onRefused), pipeWithFaults(clientSocket, targetSocket, fault, this.#lossRandom));
+        this.#onChange(
+          targetSocket.off('close', onRefused),
+          pipeWithFaults(clientSocket, targetSocket, fault, this.#lossRandom),
+        );
         this.#onChange(clientSocket, pipeWithFaults(targetSocket, clientSocket, fault, this.#lossRandom));
       });
     };

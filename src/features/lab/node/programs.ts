@@ -4,7 +4,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { UsageError } from '../../../core/model/errors.ts';
-import type { LabProgram, LabProgramLauncher } from '../service/stage-ports.ts';
+import type { LabProgram, LabProgramLauncher } from '../service/lab-ports.ts';
 import { killChildProcess, prepareSpawnArguments } from '../../../platform/processes/windows-command.ts';
 
 const SIGNALS = { kill: ['SIGKILL'], stop: ['SIGTERM', 'SIGCONT'], pause: ['SIGSTOP'], resume: ['SIGCONT'] } as const;

@@ -5,15 +5,15 @@
 
 import type { Random } from '../../../core/base/random.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import { decodeUtf8, encodeUtf8 } from '../../../core/base/text.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../core/base/utf8.ts';
 import type { Watcher, ZooKeeper } from '../../../core/client/api.ts';
-import type { LabScriptStep } from '../core/script/forms.ts';
+import type { LabScriptStep } from '../core/script/grammar.ts';
 import { CreateMode } from '../../../core/model/create-mode.ts';
 import { KeeperError, UsageError, ZooError } from '../../../core/model/errors.ts';
 import { AddWatchMode, getWatchEventName } from '../../../core/model/watch.ts';
-import { joinPath } from '../../../core/model/zpath.ts';
+import { joinPath } from '../../../core/model/znode-path.ts';
 import { acquireLock } from '../../../core/recipes/client/lock.ts';
-import type { Lock } from '../../../core/recipes/client/place.ts';
+import type { Lock } from '../../../core/recipes/client/lock-contender.ts';
 
 /** Converts a znode's value to the text that scripts compare with. */
 export const decodeScriptValue = (data: Uint8Array | null): string => (data === null ? '' : decodeUtf8(data));
@@ -77,7 +77,11 @@ export class LabScriptClient {
     }
   }
 
-  async #execute(verb: string, { path, value, flags }: LabScriptStep, signal: CancelSignal | undefined): Promise<string> {
+  async #execute(
+    verb: string,
+    { path, value, flags }: LabScriptStep,
+    signal: CancelSignal | undefined,
+  ): Promise<string> {
     const { session } = this;
     const data = encodeUtf8(value ?? '');
     const options = { signal, watch: flags.includes('-w') ? NOOP_WATCHER : undefined };

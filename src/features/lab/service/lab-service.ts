@@ -5,7 +5,7 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { CommandName } from '../../../app/contract/contract.ts';
-import { HEADER_STEP_KINDS, type LabScriptStep } from '../core/script/forms.ts';
+import { HEADER_STEP_KINDS, type LabScriptStep } from '../core/script/grammar.ts';
 import { parseLabScript } from '../core/script/parse.ts';
 import { WALKTHROUGH_OBSERVER_NAME } from '../core/walkthroughs/walkthrough.ts';
 import { createCancelSource } from '../../../core/tasks/cancel.ts';
@@ -14,7 +14,7 @@ import type { LocalServerStartOptions } from '../../local-ensemble/service/ports
 import type { EnsembleController } from '../../local-ensemble/service/ensemble-controller.ts';
 import { resetLabSession } from './reset.ts';
 import { runLabScript } from './run-script.ts';
-import { LabSession, createStepError, type LabSessionDeps } from './stage.ts';
+import { LabSession, createStepError, type LabSessionDeps } from './lab-session.ts';
 
 type LabHandlers = HandlersOf<Extract<CommandName, `lab.${string}`>>;
 
@@ -138,7 +138,11 @@ export class LabService implements EnsembleController {
     return lab;
   }
 
-  async #runExclusive(labId: string, signal: CancelSignal, work: (signal: CancelSignal) => Promise<void>): Promise<null> {
+  async #runExclusive(
+    labId: string,
+    signal: CancelSignal,
+    work: (signal: CancelSignal) => Promise<void>,
+  ): Promise<null> {
     const waiting = this.#work.get(labId) ?? new Map<Promise<unknown>, () => void>();
     const source = createCancelSource(signal);
     const done = Promise.allSettled(waiting.keys()).then(() => work(source.signal));

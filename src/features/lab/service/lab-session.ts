@@ -7,18 +7,25 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import type { LocalServerEngineName } from '../../local-ensemble/contract.ts';
 import type { LabServerState, LabSessionState } from '../contract.ts';
-import { parseServerOfReference, SERVER_ROLE_KEYWORDS } from '../core/script/forms.ts';
-import { findCurrentLeader } from '../core/standing.ts';
+import { parseServerOfReference, SERVER_ROLE_KEYWORDS } from '../core/script/grammar.ts';
+import { findCurrentLeader } from '../core/cluster-state.ts';
 import { WALKTHROUGH_OBSERVER_NAME } from '../core/walkthroughs/walkthrough.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { cancellableSleep, throwIfCancelled, withTimeout, createCancelSource } from '../../../core/tasks/cancel.ts';
 import type { ServerCommandSender } from '../../../app/service/ports.ts';
 import { openLocalClient, type LocalClientDeps } from '../../local-ensemble/service/first-write.ts';
-import type { LocalEnsembleRunner } from '../../local-ensemble/service/ensemble-run.ts';
-import { LinkFaultTable } from './lines.ts';
-import { LabServerObserver } from './observation.ts';
-import type { LabScriptClient } from './stage-client.ts';
-import type { LabForwardedPort, LabProgram, LabMachine, LabNetwork, LabListener, LabProgramLauncher } from './stage-ports.ts';
+import type { LocalEnsembleRunner } from '../../local-ensemble/service/ensemble-runner.ts';
+import { LinkFaultTable } from './link-faults.ts';
+import { LabServerObserver } from './server-observer.ts';
+import type { LabScriptClient } from './lab-client.ts';
+import type {
+  LabForwardedPort,
+  LabProgram,
+  LabMachine,
+  LabNetwork,
+  LabListener,
+  LabProgramLauncher,
+} from './lab-ports.ts';
 import type { LabOutputTranscript } from './transcript.ts';
 
 /** How long a step waits if the script gives no timeout. */
@@ -57,7 +64,8 @@ export interface LabActor {
 }
 
 /** Creates the error for a step that did not have the result that the script expects. */
-export const createStepError = (describeFailure: string): UsageError => new UsageError('LabStepFailed', describeFailure);
+export const createStepError = (describeFailure: string): UsageError =>
+  new UsageError('LabStepFailed', describeFailure);
 
 export class LabSession {
   readonly parts: LabSessionDeps;
@@ -198,7 +206,8 @@ export class LabSession {
 
   /** Waits until there is exactly one leader and no running server is still in an election. */
   async waitUntilStable(signal: CancelSignal): Promise<void> {
-    const roles = (): string[] => this.observer.servers.filter(({ state }) => state === 'running').map(({ role }) => role);
+    const roles = (): string[] =>
+      this.observer.servers.filter(({ state }) => state === 'running').map(({ role }) => role);
     await this.waitUntil(
       () => !roles().includes('looking') && roles().filter((role) => role === 'leader').length === 1,
       () => `not all serve: ${this.statusText}`,
@@ -258,7 +267,9 @@ export class LabSession {
 
   /** Removes the observer that a walkthrough added. A server that the user added is never removed. */
   async removeWalkthroughObserver(): Promise<void> {
-    const guest = this.observer.servers.find(({ id, observer }) => observer && id === this.names.get(WALKTHROUGH_OBSERVER_NAME));
+    const guest = this.observer.servers.find(
+      ({ id, observer }) => observer && id === this.names.get(WALKTHROUGH_OBSERVER_NAME),
+    );
     if (guest === undefined || this.beforeWalkthrough === null || this.beforeWalkthrough.includes(guest.id)) return;
     this.observer.recordEvent({ kind: 'action', verb: 'remove', parties: [String(guest.id)] }, guest.id);
     await this.removeServer(guest.id);

@@ -4,7 +4,7 @@
  */
 
 import type { LabLinkFault } from '../contract.ts';
-import type { LinkFault } from './stage-ports.ts';
+import type { LinkFault } from './lab-ports.ts';
 
 export const NO_LINK_FAULT: LinkFault = { cut: false, delayMs: 0, lossPercent: 0 };
 

@@ -1,9 +1,9 @@
 import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
 import { labFailures, stageCommands } from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { LOCAL_ENSEMBLES } from '../../local-ensemble/service/local-ensembles.ts';
-import type { LabMachine } from './stage-ports.ts';
-import { LabService } from './stages.ts';
+import { LOCAL_ENSEMBLES } from '../../local-ensemble/service/local-ensemble-service.ts';
+import type { LabMachine } from './lab-ports.ts';
+import { LabService } from './lab-service.ts';
 
 /** Without a machine, the Lab cannot be opened. */
 export function createLabFeature(machine: LabMachine | undefined): BackendFeature {

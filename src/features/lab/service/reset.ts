@@ -1,13 +1,13 @@
 /** Resets a lab session to a healthy state, and prepares the znode under which walkthroughs write. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import { encodeUtf8 } from '../../../core/base/text.ts';
+import { encodeUtf8 } from '../../../core/base/utf8.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import { WALKTHROUGH_ROOT } from '../core/walkthroughs/walkthrough.ts';
 import { ConnectionLostError } from '../../../core/model/errors.ts';
-import { joinPath } from '../../../core/model/zpath.ts';
-import { ignoreNoNodeError, decodeScriptValue } from './stage-client.ts';
-import { createStepError, type LabSession } from './stage.ts';
+import { joinPath } from '../../../core/model/znode-path.ts';
+import { ignoreNoNodeError, decodeScriptValue } from './lab-client.ts';
+import { createStepError, type LabSession } from './lab-session.ts';
 
 /** This value marks the root znode as created by the Lab, so that it is safe to delete. */
 const WALKTHROUGH_MARKER = 'Made by a walkthrough of the lab, and deleted with all below it when that ends.';
@@ -21,7 +21,8 @@ async function deleteSubtree(session: ZooKeeper, path: string, signal: CancelSig
 async function clearWalkthroughRoot(session: ZooKeeper, recreate: boolean, signal: CancelSignal): Promise<boolean> {
   try {
     const root = await session.getData(WALKTHROUGH_ROOT, { signal }).catch(ignoreNoNodeError);
-    if (root !== null && decodeScriptValue(root.data) === WALKTHROUGH_MARKER) await deleteSubtree(session, WALKTHROUGH_ROOT, signal);
+    if (root !== null && decodeScriptValue(root.data) === WALKTHROUGH_MARKER)
+      await deleteSubtree(session, WALKTHROUGH_ROOT, signal);
     else if (root !== null && recreate)
       throw createStepError(
         `walkthroughs write below ${WALKTHROUGH_ROOT}, and somebody else has made that node: rename it, or use another ensemble`,

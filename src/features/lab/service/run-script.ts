@@ -1,11 +1,11 @@
 /** Runs the steps of a lab script in order, and stops at the first one that fails. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import { HEADER_STEP_KINDS, type LabStepKind, type LabScriptStep } from '../core/script/forms.ts';
+import { HEADER_STEP_KINDS, type LabStepKind, type LabScriptStep } from '../core/script/grammar.ts';
 import { createBadScriptError } from '../core/script/parse.ts';
 import { CancelledError, ZooError } from '../../../core/model/errors.ts';
 import { cancellableSleep, throwIfCancelled } from '../../../core/tasks/cancel.ts';
-import type { LabSession } from './stage.ts';
+import type { LabSession } from './lab-session.ts';
 import { LAB_ACTOR_STEPS } from './steps/actors.ts';
 import { LAB_EXPECT_STEPS } from './steps/expectations.ts';
 import { LAB_FAULT_STEPS } from './steps/faults.ts';
@@ -26,7 +26,8 @@ const STEP_HANDLERS: Readonly<Record<RunnableForm, LabStepHandler>> = {
   ...LAB_FAULT_STEPS,
   ...LAB_ACTOR_STEPS,
   ...LAB_EXPECT_STEPS,
-  wait: ({ ms }, { stage: lab, signal }) => cancellableSleep(lab.parts.ports.clock, ms ?? 0, signal).then(() => undefined),
+  wait: ({ ms }, { stage: lab, signal }) =>
+    cancellableSleep(lab.parts.ports.clock, ms ?? 0, signal).then(() => undefined),
 };
 
 /**
@@ -45,7 +46,9 @@ export async function* runLabScript(
   } = lab.parts;
   const program = steps.find(({ command }) => command.length > 0);
   if (program !== undefined && startProgram === undefined)
-    throw createBadScriptError([{ ...program, why: 'programs are started by “zooscope lab run”, not from the window' }]);
+    throw createBadScriptError([
+      { ...program, why: 'programs are started by “zooscope lab run”, not from the window' },
+    ]);
   for (const step of steps.filter(({ form }) => !HEADER_STEP_KINDS.includes(form))) {
     throwIfCancelled(signal);
     const startMs = clock.monotonicMs();

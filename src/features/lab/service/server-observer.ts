@@ -5,13 +5,13 @@
 
 import type { LocalServerInfo } from '../../local-ensemble/contract.ts';
 import type { LabServerState } from '../contract.ts';
-import { isEnsembleLevelEvent, trimLabEvents } from '../core/timeline/kept-events.ts';
+import { isEnsembleLevelEvent, trimLabEvents } from '../core/timeline/event-retention.ts';
 import { ZooError } from '../../../core/model/errors.ts';
 import type { LabEvent, LabObservedEvent } from '../../../core/model/server-events.ts';
 import { getZxidEpoch } from '../../../core/model/zxid.ts';
 import { parseSrvr } from '../../../app/service/cluster/parse-srvr.ts';
 import type { ServerCommandSender } from '../../../app/service/ports.ts';
-import type { LinkFaultTable } from './lines.ts';
+import type { LinkFaultTable } from './link-faults.ts';
 
 type ObservedState = Pick<LabServerState, 'role' | 'epoch' | 'zxid' | 'sessions'>;
 const UNKNOWN_STATE: ObservedState = { role: 'looking', epoch: null, zxid: null, sessions: [] };
@@ -60,7 +60,13 @@ export class LabServerObserver {
   get servers(): LabServerState[] {
     return this.#parts.servers().map(({ id, observer, state, clientPort }) => {
       const observed = this.#observed.get(id) ?? UNKNOWN_STATE;
-      return { id, observer, state, clientPort, ...(state === 'running' ? observed : { ...UNKNOWN_STATE, zxid: observed.zxid }) };
+      return {
+        id,
+        observer,
+        state,
+        clientPort,
+        ...(state === 'running' ? observed : { ...UNKNOWN_STATE, zxid: observed.zxid }),
+      };
     });
   }
 
@@ -87,7 +93,8 @@ export class LabServerObserver {
     if (event === null) return;
     if (isEnsembleLevelEvent(event)) this.#recordCrashes();
     if (event.kind === 'serving') this.#updateState(event.server, { role: event.role, epoch: event.epoch });
-    if (event.kind === 'ended' || event.kind === 'started') this.#updateState(event.server, { role: 'looking', epoch: null });
+    if (event.kind === 'ended' || event.kind === 'started')
+      this.#updateState(event.server, { role: 'looking', epoch: null });
     const cut = event.kind === 'sent' && this.#parts.links.getFault(String(event.server), String(event.peer)).cut;
     this.#add(cut ? { ...event, cut } : event);
   }

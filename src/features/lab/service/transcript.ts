@@ -70,7 +70,10 @@ export class LabOutputTranscript {
    */
   find(text: string, fromMs = -Infinity): LabOutputLine | undefined {
     const matches = (entry: LabOutputLine): boolean => entry.atMs >= fromMs && entry.text.includes(text);
-    return this.#discardedMatches.get(text)?.find(matches) ?? this.#lines.find((entry, index) => index >= this.#sectionStart && matches(entry));
+    return (
+      this.#discardedMatches.get(text)?.find(matches) ??
+      this.#lines.find((entry, index) => index >= this.#sectionStart && matches(entry))
+    );
   }
 
   /** Starts a new section. Earlier lines no longer match, because they cannot be a reaction to the next action. */

@@ -5,7 +5,7 @@ import type { ParsedLabEventRecording } from '../core/timeline/events-file.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
-import LabTimelineSection from './LanesSection.vue';
+import LabTimelineSection from './LabTimelineSection.vue';
 
 const { saved } = defineProps<{ saved: ParsedLabEventRecording & { readonly name: string } }>();
 const emit = defineEmits<{ close: [] }>();

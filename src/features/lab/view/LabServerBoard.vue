@@ -6,15 +6,15 @@
 import { Scissors } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import type { LabServerState, LabSessionState } from '../contract.ts';
-import { findLastLoggedZxid } from '../core/timeline/past.ts';
-import { awaitsFirstWriteOfEpoch, countTransactionsBehind, isServerIsolated } from '../core/standing.ts';
+import { findLastLoggedZxid } from '../core/timeline/server-history.ts';
+import { awaitsFirstWriteOfEpoch, countTransactionsBehind, isServerIsolated } from '../core/cluster-state.ts';
 import type { LabEvent } from '../../../core/model/server-events.ts';
 import { getZxidCounter, getZxidEpoch, formatHexId } from '../../../core/model/zxid.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useAppStore } from '../../../app/view/stores/app.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import ConfirmDialog from '../../../app/view/components/base/ConfirmDialog.vue';
-import DropdownMenu from '../../../app/view/components/base/Menu.vue';
+import DropdownMenu from '../../../app/view/components/base/DropdownMenu.vue';
 import type { MenuItem } from '../../../app/view/components/base/menu-item.ts';
 import { formatLabServerRole } from './role-text.ts';
 
@@ -71,7 +71,9 @@ const linkArcs = computed(() => {
 });
 
 const formatRole = (server: LabServerState): string =>
-  isServerIsolated(state, server.id) ? t('lab.cutOff', { role: formatLabServerRole(server) }) : formatLabServerRole(server);
+  isServerIsolated(state, server.id)
+    ? t('lab.cutOff', { role: formatLabServerRole(server) })
+    : formatLabServerRole(server);
 const addressOf = ({ clientPort }: LabServerState): string => `127.0.0.1:${clientPort}`;
 function getAvailableActions(server: LabServerState): ('kill' | 'pause' | 'resume' | 'start')[] {
   if (server.state === 'paused') return ['kill', 'resume'];
@@ -84,8 +86,16 @@ function getAvailableActions(server: LabServerState): ('kill' | 'pause' | 'resum
  * Returns the applied and logged zxids of an isolated or electing server whose log is ahead of its tree. On other
  * servers, the two differ only for milliseconds.
  */
-function getUnappliedZxids({ id, zxid, role, state: processState }: LabServerState): { applied: string; logged: string } | null {
-  const logged = processState === 'running' && (role === 'looking' || isServerIsolated(state, id)) ? findLastLoggedZxid(events, id) : null;
+function getUnappliedZxids({
+  id,
+  zxid,
+  role,
+  state: processState,
+}: LabServerState): { applied: string; logged: string } | null {
+  const logged =
+    processState === 'running' && (role === 'looking' || isServerIsolated(state, id))
+      ? findLastLoggedZxid(events, id)
+      : null;
   if (zxid === null || logged === null || logged <= zxid) return null;
   const text = (each: bigint): string =>
     getZxidEpoch(zxid) === getZxidEpoch(logged) ? `…${getZxidCounter(each).toString(16)}` : formatHexId(each);
@@ -121,7 +131,10 @@ function remove(): void {
 <template>
   <div class="board">
     <div class="grid" :style="{ gridTemplateColumns: `repeat(${state.servers.length}, minmax(112px, 1fr))` }">
-      <div class="arches" :style="{ height: `${Math.max(...linkArcs.map(({ height }) => height)) + ARC_LEVEL_HEIGHT_PX / 2}px` }">
+      <div
+        class="arches"
+        :style="{ height: `${Math.max(...linkArcs.map(({ height }) => height)) + ARC_LEVEL_HEIGHT_PX / 2}px` }"
+      >
         <div
           v-for="{ ends, cut, note, label, style } in linkArcs"
           :key="ends"
@@ -161,7 +174,9 @@ function remove(): void {
             <span v-if="server.zxid !== null" :title="t('lab.term.zxid')"
               >{{ t('lab.zxid') }} <span class="mono">{{ formatHexId(server.zxid) }}</span></span
             >
-            <span v-if="countTransactionsBehind(state, server) > 0">{{ t('lab.behind', { n: countTransactionsBehind(state, server) }) }}</span>
+            <span v-if="countTransactionsBehind(state, server) > 0">{{
+              t('lab.behind', { n: countTransactionsBehind(state, server) })
+            }}</span>
             <span v-else-if="awaitsFirstWriteOfEpoch(state, server)">{{ t('lab.current') }}</span>
           </p>
           <Button

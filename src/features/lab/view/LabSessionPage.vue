@@ -6,24 +6,30 @@
 import { Microscope } from '@lucide/vue';
 import { computed, onActivated, onDeactivated, onUnmounted, ref } from 'vue';
 import type { LocalEnsembleInfo } from '../../local-ensemble/contract.ts';
-import { isServerIsolated, findCurrentLeader, buildLabRepairScript, findQuorumObstacle, canReachQuorum } from '../core/standing.ts';
+import {
+  isServerIsolated,
+  findCurrentLeader,
+  buildLabRepairScript,
+  findQuorumObstacle,
+  canReachQuorum,
+} from '../core/cluster-state.ts';
 import { WALKTHROUGHS } from '../core/walkthroughs/walkthroughs.ts';
-import { isWindowVisible } from '../../../app/view/base/window-shown.ts';
+import { isWindowVisible } from '../../../app/view/base/window-visibility.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useLabStore } from './store.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import EmptyState from '../../../app/view/components/base/EmptyState.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
-import DropdownMenu from '../../../app/view/components/base/Menu.vue';
+import DropdownMenu from '../../../app/view/components/base/DropdownMenu.vue';
 import type { MenuItem } from '../../../app/view/components/base/menu-item.ts';
-import { pickLocalFile } from '../../../app/view/components/node/files.ts';
+import { pickLocalFile } from '../../../app/view/components/node/local-files.ts';
 import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
-import LabTimelineSection from './LanesSection.vue';
-import LabRecordingViewer from './SavedLanes.vue';
-import LabScriptDialog from './ScriptDialog.vue';
-import LabServerBoard from './StageBoard.vue';
-import LabRecordingError from './UnopenedNote.vue';
-import LabWalkthroughPane from './WalkthroughPane.vue';
+import LabTimelineSection from './LabTimelineSection.vue';
+import LabRecordingViewer from './LabRecordingViewer.vue';
+import LabScriptDialog from './LabScriptDialog.vue';
+import LabServerBoard from './LabServerBoard.vue';
+import LabRecordingError from './LabRecordingError.vue';
+import LabWalkthroughPane from './LabWalkthroughPane.vue';
 
 const POLL_INTERVAL_MS = 400;
 const { lab } = defineProps<{ lab: LocalEnsembleInfo; session: string }>();
@@ -101,7 +107,9 @@ const progress = computed(() => {
 });
 /** The status always fits on one line, so that the controls below it do not move under the pointer. */
 const statusLine = computed(() => {
-  const problem = obstacle.value ? t(`lab.${obstacle.value}`) : leaderLacksQuorum.value && !isWalkthroughActive.value && t('lab.electSoon');
+  const problem = obstacle.value
+    ? t(`lab.${obstacle.value}`)
+    : leaderLacksQuorum.value && !isWalkthroughActive.value && t('lab.electSoon');
   const messages = [
     progress.value,
     problem,
@@ -151,16 +159,21 @@ const menuItems = computed<MenuItem[]>(() => {
       <DropdownMenu :items="menuItems" align="end"
         ><Button size="small" variant="ghost">{{ t('lab.ensemble') }}</Button></DropdownMenu
       >
-      <Button size="small" variant="ghost" :disabled="isWalkthroughActive" @click="isScriptDialogOpen = true">{{ t('lab.script') }}</Button>
+      <Button size="small" variant="ghost" :disabled="isWalkthroughActive" @click="isScriptDialogOpen = true">{{
+        t('lab.script')
+      }}</Button>
       <Button size="small" variant="ghost" @click="close">{{ t('lab.close') }}</Button>
     </template>
     <template #about>
       <span class="notes">
         <span class="truncate" :title="statusLine">{{ statusLine }}</span>
         <Button v-if="viewState.state.doing" size="small" @click="labSession.cancel()">{{ t('common.cancel') }}</Button>
-        <Button v-if="viewState.state.lines.length > 0 && !isWalkthroughActive" size="small" @click="labSession.runManualAction('heal')">{{
-          t('lab.mend')
-        }}</Button>
+        <Button
+          v-if="viewState.state.lines.length > 0 && !isWalkthroughActive"
+          size="small"
+          @click="labSession.runManualAction('heal')"
+          >{{ t('lab.mend') }}</Button
+        >
       </span>
     </template>
     <ErrorNote v-if="viewState.failure && !isScriptDialogOpen" :failure="viewState.failure" />

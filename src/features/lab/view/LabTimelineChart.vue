@@ -55,7 +55,8 @@ function buildMarkPath({ mark: { event, lane, to }, x, endX }: PositionedTimelin
   if (lane === '') return `M${x - 3} 2V${height.value - 16}`;
   if (event.kind === 'logged') return `M${x - 3} ${y}a3 3 0 1 0 6 0a3 3 0 1 0 -6 0`;
   if (to === undefined) return event.kind === 'quorum' ? `M${x} ${y - 6}v12` : `M${x - 3} ${y}l3 -3l3 3l-3 3z`;
-  if (event.kind === 'sent' && endX === null) return `M${x} ${y}l6 ${Math.sign(getLaneY(to) - y) * 20}m-3 -3l6 6m0 -6l-6 6`;
+  if (event.kind === 'sent' && endX === null)
+    return `M${x} ${y}l6 ${Math.sign(getLaneY(to) - y) * 20}m-3 -3l6 6m0 -6l-6 6`;
   const tipX = endX ?? x;
   const tipY = getLaneY(to);
   const angle = Math.atan2(y - tipY, x - tipX);
@@ -130,7 +131,12 @@ watch([() => chosen ?? deciding, () => layout.width], scrollToFocusedMark, { flu
           <path :d="buildMarkPath(each)" />
         </g>
         <template v-for="each in layout.placed" :key="each.mark.event.seq">
-          <text v-if="each.label && isFullyVisible(each.x)" :x="each.x" :y="getLabelY(each)" @click="emit('choose', each.mark)">
+          <text
+            v-if="each.label && isFullyVisible(each.x)"
+            :x="each.x"
+            :y="getLabelY(each)"
+            @click="emit('choose', each.mark)"
+          >
             {{ each.label }}
           </text>
         </template>

@@ -7,15 +7,15 @@ import { ChevronLeft, ChevronRight, Pause, Play } from '@lucide/vue';
 import { computed, onBeforeMount, onMounted, ref, shallowRef, useTemplateRef } from 'vue';
 import type { LabServerState } from '../contract.ts';
 import { serializeLabRecording, type LabEventRecording } from '../core/timeline/events-file.ts';
-import { selectTimelineHighlights, selectWalkthroughStepHighlights } from '../core/timeline/gist.ts';
+import { selectTimelineHighlights, selectWalkthroughStepHighlights } from '../core/timeline/highlights.ts';
 import { sortTimelineLanes, layOutTimeline } from '../core/timeline/layout.ts';
 import { isExternalClientRead, buildTimelineMarks, type TimelineMark } from '../core/timeline/marks.ts';
-import { replayServerStates } from '../core/timeline/past.ts';
+import { replayServerStates } from '../core/timeline/server-history.ts';
 import { timelineMessagesEn } from '../core/narration/en.ts';
 import { TimelineNarrator } from '../core/narration/narrator.ts';
 import { timelineMessagesZhCn } from '../core/narration/zh-cn.ts';
 import type { LabEvent } from '../../../core/model/server-events.ts';
-import { escapeControlCharacters } from '../../../core/model/visible-text.ts';
+import { escapeControlCharacters } from '../../../core/model/display-escape.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import type { LabViewState } from './store.ts';
@@ -23,9 +23,9 @@ import Badge from '../../../app/view/components/base/Badge.vue';
 import Button from '../../../app/view/components/base/Button.vue';
 import Checkbox from '../../../app/view/components/base/Checkbox.vue';
 import IconButton from '../../../app/view/components/base/IconButton.vue';
-import DropdownMenu from '../../../app/view/components/base/Menu.vue';
-import { saveLocalFileOrShowError } from '../../../app/view/components/node/files.ts';
-import LabTimelineChart from './LanesChart.vue';
+import DropdownMenu from '../../../app/view/components/base/DropdownMenu.vue';
+import { saveLocalFileOrShowError } from '../../../app/view/components/node/local-files.ts';
+import LabTimelineChart from './LabTimelineChart.vue';
 
 /** The number of marks that are drawn on each side of the selected mark. */
 const MAX_MARKS_PER_SIDE = 150;
@@ -65,7 +65,14 @@ const marks = computed(() =>
     sessions.value,
   ),
 );
-const narrator = computed(() => new TimelineNarrator(language.value === 'en' ? timelineMessagesEn : timelineMessagesZhCn, visibleEvents.value, sessions.value));
+const narrator = computed(
+  () =>
+    new TimelineNarrator(
+      language.value === 'en' ? timelineMessagesEn : timelineMessagesZhCn,
+      visibleEvents.value,
+      sessions.value,
+    ),
+);
 const index = computed(() => {
   const at = marks.value.findIndex(({ event }) => event.seq === paused.value?.seq);
   return at < 0 ? marks.value.length - 1 : at;
@@ -75,23 +82,35 @@ const sceneAfter = computed(() => live?.sceneAfter ?? 0);
 /** Marks from before the current scene are drawn only when the user has moved back to them. */
 const isInVisibleScene = ({ event }: TimelineMark): boolean =>
   event.seq > sceneAfter.value || (paused.value?.seq ?? Infinity) <= sceneAfter.value;
-const drawnMarks = computed(() => marks.value.slice(Math.max(0, index.value - MAX_MARKS_PER_SIDE), index.value + MAX_MARKS_PER_SIDE).filter(isInVisibleScene));
+const drawnMarks = computed(() =>
+  marks.value
+    .slice(Math.max(0, index.value - MAX_MARKS_PER_SIDE), index.value + MAX_MARKS_PER_SIDE)
+    .filter(isInVisibleScene),
+);
 const lastStep = computed(() => live?.tried ?? null);
 const keyMarks = computed(() => {
   const since = marks.value.filter(({ event }) => event.seq > (lastStep.value?.after ?? sceneAfter.value));
-  return lastStep.value === null ? selectTimelineHighlights(since) : selectWalkthroughStepHighlights(since, lastStep.value.step);
+  return lastStep.value === null
+    ? selectTimelineHighlights(since)
+    : selectWalkthroughStepHighlights(since, lastStep.value.step);
 });
 const decisiveMark = computed(() =>
   lastStep.value === null ? undefined : keyMarks.value.find(({ event }) => event.kind === 'said'),
 );
 const servers = computed(() =>
-  live && !paused.value ? live.servers : replayServerStates(marks.value.slice(0, index.value + 1).map(({ event }) => event)),
+  live && !paused.value
+    ? live.servers
+    : replayServerStates(marks.value.slice(0, index.value + 1).map(({ event }) => event)),
 );
-const layout = computed(() => layOutTimeline(drawnMarks.value, (mark) => escapeControlCharacters(narrator.value.formatLabel(mark))));
+const layout = computed(() =>
+  layOutTimeline(drawnMarks.value, (mark) => escapeControlCharacters(narrator.value.formatLabel(mark))),
+);
 const lanes = computed(() => sortTimelineLanes(drawnMarks.value, live?.servers.map(({ id }) => id) ?? []));
 const describeMark = (mark: TimelineMark): string => escapeControlCharacters(narrator.value.formatSentence(mark));
 const logEntries = computed(() => {
-  const notableMarks = marks.value.slice(0, index.value + 2 * MAX_MARKS_PER_SIDE).filter((mark) => narrator.value.isNoteworthy(mark));
+  const notableMarks = marks.value
+    .slice(0, index.value + 2 * MAX_MARKS_PER_SIDE)
+    .filter((mark) => narrator.value.isNoteworthy(mark));
   return notableMarks
     .slice(-MAX_LOG_ENTRIES)
     .reverse()
@@ -120,7 +139,8 @@ const exportMenuItems = computed(() => [
   {
     id: 'json',
     label: t('lab.saveJson'),
-    run: () => save('lab-events.ndjson', serializeLabRecording({ events: visibleEvents.value, sessions: labSessions.value })),
+    run: () =>
+      save('lab-events.ndjson', serializeLabRecording({ events: visibleEvents.value, sessions: labSessions.value })),
   },
 ]);
 </script>

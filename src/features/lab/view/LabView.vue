@@ -11,16 +11,18 @@ import { useLabStore } from './store.ts';
 import { useTreeStore } from '../../../app/view/stores/tree.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import Button from '../../../app/view/components/base/Button.vue';
-import { canUsePlayground } from '../../playground/view/may-practise.ts';
-import { findLabEnsemble } from './lab-of.ts';
-import LabSessionPage from './StagePage.vue';
+import { canUsePlayground } from '../../playground/view/can-use-playground.ts';
+import { findLabEnsemble } from './find-lab-ensemble.ts';
+import LabSessionPage from './LabSessionPage.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
 const workbench = useWorkbenchStore();
 const connection = computed(() => useConnectionsStore().byId.get(connectionId));
 const localEnsemble = computed(() => findLabEnsemble(connection.value));
-const labState = computed(() => (localEnsemble.value === undefined ? undefined : useLabStore().of(localEnsemble.value.labId).viewState));
+const labState = computed(() =>
+  localEnsemble.value === undefined ? undefined : useLabStore().of(localEnsemble.value.labId).viewState,
+);
 
 async function showWalkthroughNodes(): Promise<void> {
   const tree = useTreeStore().of(connectionId);
@@ -41,7 +43,12 @@ watch(
 </script>
 
 <template>
-  <LabSessionPage v-if="localEnsemble && connection" :key="localEnsemble.labId" :lab="localEnsemble" :session="formatHexId(connection.sessionId)">
+  <LabSessionPage
+    v-if="localEnsemble && connection"
+    :key="localEnsemble.labId"
+    :lab="localEnsemble"
+    :session="formatHexId(connection.sessionId)"
+  >
     <p v-if="canUsePlayground(connection)">
       <Button :icon="Scale" @click="workbench.openView(connectionId, 'comparisons')">{{
         t('comparisons.view.comparisons.name')

@@ -15,7 +15,7 @@ import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useLabStore } from './store.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import Spinner from '../../../app/view/components/base/Spinner.vue';
-import LabGlossary from './LabTerms.vue';
+import LabGlossary from './LabGlossary.vue';
 
 const { labId } = defineProps<{ labId: string; voters: number }>();
 const { t, language } = useText();
@@ -45,7 +45,9 @@ async function startWalkthrough(index: number): Promise<void> {
   viewState.walk = walk;
   guess.value = null;
   const ok =
-    (await labSession.reset(true)) && viewState.walk === walk && (await labSession.run(WALKTHROUGHS[index]?.setup.join('\n') ?? ''));
+    (await labSession.reset(true)) &&
+    viewState.walk === walk &&
+    (await labSession.run(WALKTHROUGHS[index]?.setup.join('\n') ?? ''));
   if (viewState.walk === walk) viewState.walk = { ...walk, phase: ok ? 'ready' : 'broken' };
 }
 
@@ -78,7 +80,8 @@ async function runStep(step: WalkthroughStep): Promise<void> {
           class="step selectable"
         >
           <p>
-            <strong>{{ insertServerNames(step[language].action) }}</strong> {{ insertServerNames(step[language].question) }}
+            <strong>{{ insertServerNames(step[language].action) }}</strong>
+            {{ insertServerNames(step[language].question) }}
           </p>
           <template v-if="at < viewState.walk.guesses.length">
             <p v-if="viewState.walk.guesses[at] !== step.right" class="wrong">
@@ -103,7 +106,10 @@ async function runStep(step: WalkthroughStep): Promise<void> {
           </form>
         </li>
       </ol>
-      <p v-if="viewState.walk.phase === 'broken' || viewState.walk.guesses.length === currentWalkthrough.steps.length" class="head">
+      <p
+        v-if="viewState.walk.phase === 'broken' || viewState.walk.guesses.length === currentWalkthrough.steps.length"
+        class="head"
+      >
         <Button @click="startWalkthrough(viewState.walk.index)">{{ t('lab.again') }}</Button>
         <Button
           v-if="viewState.walk.index + 1 < WALKTHROUGHS.length && viewState.walk.phase === 'ready'"
@@ -122,7 +128,12 @@ async function runStep(step: WalkthroughStep): Promise<void> {
       </p>
       <ol>
         <li v-for="({ title }, at) in WALKTHROUGHS" :key="at">
-          <button type="button" class="choice" :disabled="voters !== WALKTHROUGH_VOTER_COUNT" @click="startWalkthrough(at)">
+          <button
+            type="button"
+            class="choice"
+            :disabled="voters !== WALKTHROUGH_VOTER_COUNT"
+            @click="startWalkthrough(at)"
+          >
             {{ title[language] }}
           </button>
         </li>

@@ -6,7 +6,7 @@ import { registerView } from '../../../app/view/base/views.ts';
 import { statusWarnings } from '../../../app/view/components/workbench/extensions.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
-import { findLabEnsemble } from './lab-of.ts';
+import { findLabEnsemble } from './find-lab-ensemble.ts';
 import './messages.ts';
 
 declare module '../../../app/view/base/views.ts' {

@@ -7,12 +7,16 @@ import { defineStore } from 'pinia';
 import { shallowReactive } from 'vue';
 import type { LabSessionState } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
-import { buildLabControlScript, buildLabWriteScript } from '../core/by-hand.ts';
-import { MAX_EVENTS_FILE_BYTES, parseLabRecording, type ParsedLabEventRecording } from '../core/timeline/events-file.ts';
-import { trimLabEvents } from '../core/timeline/kept-events.ts';
+import { buildLabControlScript, buildLabWriteScript } from '../core/control-scripts.ts';
+import {
+  MAX_EVENTS_FILE_BYTES,
+  parseLabRecording,
+  type ParsedLabEventRecording,
+} from '../core/timeline/events-file.ts';
+import { trimLabEvents } from '../core/timeline/event-retention.ts';
 import { LabScriptRecorder } from '../core/recorder.ts';
 import { MAX_LAB_SCRIPT_BYTES, decodeLabScriptFile } from '../core/script/parse.ts';
-import { buildLabRepairScript } from '../core/standing.ts';
+import { buildLabRepairScript } from '../core/cluster-state.ts';
 import type { WalkthroughStep } from '../core/walkthroughs/walkthrough.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { LabEvent } from '../../../core/model/server-events.ts';
@@ -94,7 +98,8 @@ async function loadFile(
     });
   } catch (thrown) {
     const failure = { ...toUiFailure(thrown), path: file.name };
-    if (thrown instanceof DOMException) viewState[failureField] = { ...failure, kind: 'usage', code: 'FileFailed', hint: null };
+    if (thrown instanceof DOMException)
+      viewState[failureField] = { ...failure, kind: 'usage', code: 'FileFailed', hint: null };
     // The file was read successfully, so the error is about its content.
     else
       viewState[failureField] =
@@ -179,7 +184,9 @@ function createLabSessionController(ensembleId: string) {
   async function reset(walkthrough: boolean): Promise<boolean> {
     await manual.idle();
     manual.recordRepair();
-    const ok = await runCall(getBackend().call('lab.reset', { labId: ensembleId, walkthrough }, { signal: abort.signal }));
+    const ok = await runCall(
+      getBackend().call('lab.reset', { labId: ensembleId, walkthrough }, { signal: abort.signal }),
+    );
     Object.assign(viewState, { sceneAfter: viewState.events.at(-1)?.seq ?? 0, tried: null });
     return ok;
   }

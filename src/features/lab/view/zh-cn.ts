@@ -1,6 +1,6 @@
 /** Messages for the Lab view. The Lab's core code has the messages for the timeline and the walkthroughs. */
 
-import type { TranslationOf } from '../../../app/view/i18n/same.ts';
+import type { TranslationOf } from '../../../app/view/i18n/message-types.ts';
 import type { labMessages as en } from './en.ts';
 
 export const labMessages: TranslationOf<typeof en> = {

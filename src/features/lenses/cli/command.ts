@@ -4,7 +4,11 @@ import { InvalidArgumentError, Option, type Command } from 'commander';
 import { hasConnectionOption } from '../../../app/cli/access/access-options.ts';
 import { parsePathArgument, SAVED } from '../../../app/cli/arguments.ts';
 import type { EnvironmentVariables } from '../../../app/cli/access/passwords.ts';
-import { lookTextOf, createEnsembleTargetOptions, type EnsembleTargetArguments } from '../../../app/cli/one-ensemble-options.ts';
+import {
+  lookTextOf,
+  createEnsembleTargetOptions,
+  type EnsembleTargetArguments,
+} from '../../../app/cli/one-ensemble-options.ts';
 
 interface LensOptions {
   /** An export file to read instead of a live ensemble. */

@@ -12,7 +12,7 @@ import type {
 } from '../contract.ts';
 import { formatInLanguage } from '../core/kit/phrases.ts';
 import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
-import { toSingleLine, escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { toSingleLine, escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { maskSecretsInPath } from '../../../core/values/secrets.ts';
 import { formatByteSize, formatCount, formatCoarseDuration } from '../../../app/cli/text-format.ts';
 import { table } from '../../../app/cli/table.ts';
@@ -54,10 +54,13 @@ export const formatFullLensTable = ({ columns, rows }: LensTable): string =>
 
 function formatShortTable({ key, title, columns, rows }: LensTable): string {
   if (rows.length === 0) return '';
-  const truncate = (text: string): string => (text.length > MAX_CELL_WIDTH ? `${text.slice(0, MAX_CELL_WIDTH)}…` : text);
+  const truncate = (text: string): string =>
+    text.length > MAX_CELL_WIDTH ? `${text.slice(0, MAX_CELL_WIDTH)}…` : text;
   const body = table(
     columns.map(({ label }) => line(label).toUpperCase()),
-    rows.slice(0, MAX_ROWS_SHOWN).map(({ cells }) => columns.map((column, at) => truncate(formatCell(cells[at] ?? null, column)))),
+    rows
+      .slice(0, MAX_ROWS_SHOWN)
+      .map(({ cells }) => columns.map((column, at) => truncate(formatCell(cells[at] ?? null, column)))),
   );
   return `\n${line(title)} (${rows.length > MAX_ROWS_SHOWN ? `${MAX_ROWS_SHOWN} of ${formatCount(rows.length)}; all with ` : ''}--table ${key})\n${body}`;
 }
@@ -88,7 +91,10 @@ function formatFinding({ tone, confidence, title, text, steps, paths }: LensFind
 }
 
 /** @param isDetailed Whether to include the repair steps, the questions with their answers, and the tables. */
-export function formatLensReport({ product, headline, findings, answers, tables }: LensReport, isDetailed: boolean): string {
+export function formatLensReport(
+  { product, headline, findings, answers, tables }: LensReport,
+  isDetailed: boolean,
+): string {
   const head = `${formatProductLocation(product)}${headline === product.name ? '' : `: ${line(headline)}`} (${line(product.brief)})\n${findings.map((each) => formatFinding(each, isDetailed)).join('')}`;
   if (!isDetailed) return head;
   const width = Math.max(...answers.map(({ question }) => line(question).length));

@@ -3,29 +3,29 @@
 import { join } from 'node:path';
 import type { LensReport, DetectedProduct } from '../contract.ts';
 import { explainNode } from '../core/explain.ts';
-import { findEnclosingProducts, findProductsBelow } from '../core/find.ts';
+import { findEnclosingProducts, findProductsBelow } from '../core/detect-products.ts';
 import type { Lens } from '../core/kit/lens.ts';
 import { LENS_READ_BUDGETS, LensReader, type LensSource } from '../core/kit/reader.ts';
-import { readLensReport } from '../core/read.ts';
+import { readLensReport } from '../core/read-report.ts';
 import { UsageError, ZooError } from '../../../core/model/errors.ts';
-import { toSingleLine, escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { toSingleLine, escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { createCustomLensFolder } from '../node/lens-folder.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { installNodeTextRoutines } from '../../../platform/runtime/node-text.ts';
 import { createFileExportInput } from '../../../platform/transfer/export-input.ts';
 import { nodeTransferTools } from '../../../platform/transfer/tools.ts';
-import { createEndpointNodeReads } from '../../../app/service/scan/nodes.ts';
+import { createEndpointNodeReads } from '../../../app/service/scan/budgeted-reader.ts';
 import { createEnsembleLensSource, createFileLensSource, createPastTreeLensSource } from '../service/lens-source.ts';
-import { loadLenses } from '../service/shelf.ts';
+import { loadLenses } from '../service/lens-registry.ts';
 import { createExportFileSource } from '../../../app/service/sources/file-source.ts';
 import { createCancelSource } from '../../../core/tasks/cancel.ts';
 import { indexExportFile } from '../../../core/transfer/format/index-file.ts';
 import { EXIT_USAGE, signalExitCode } from '../../../app/node/exit-codes.ts';
-import { readTreeFromDataDir } from '../../data-dir/cli/open-files.ts';
-import { isDataDirSource } from '../../../app/cli/server-files/words.ts';
-import { toTransferEndpoint } from '../../../app/cli/endpoint-of.ts';
+import { readTreeFromDataDir } from '../../data-dir/cli/open-data-dir.ts';
+import { isDataDirSource } from '../../../app/cli/server-files/data-dir-arguments.ts';
+import { toTransferEndpoint } from '../../../app/cli/session-endpoint.ts';
 import { jsonLine } from '../../../app/cli/json.ts';
-import { describeSessionFailure, openEnsemble, type OpenEnsembleDeps } from '../../../app/cli/one-ensemble.ts';
+import { describeSessionFailure, openEnsemble, type OpenEnsembleDeps } from '../../../app/cli/ensemble-connection.ts';
 import { formatCount } from '../../../app/cli/text-format.ts';
 import type { LensCommand } from './command.ts';
 import {
@@ -37,7 +37,7 @@ import {
   formatLensReport,
   toLensRowsJson,
   formatFullLensTable,
-} from './lens-text.ts';
+} from './format-lens.ts';
 
 const EXIT_INCOMPLETE = 1;
 const EXIT_FINDINGS = 3;
@@ -93,7 +93,12 @@ async function withSource(run: RunLensOptions, work: (source: LensSource) => Pro
   // Dozens of concurrent requests listen to the signal, which makes a native AbortSignal warn about a leak.
   const { signal } = createCancelSource(run.signal);
   if (file !== undefined) {
-    const indexed = await indexExportFile({ ...createFileExportInput(file), edited }, nodeTransferTools, signal, () => undefined);
+    const indexed = await indexExportFile(
+      { ...createFileExportInput(file), edited },
+      nodeTransferTools,
+      signal,
+      () => undefined,
+    );
     return work(
       await createFileLensSource(
         createExportFileSource({ file, edited }, indexed, {
@@ -105,11 +110,14 @@ async function withSource(run: RunLensOptions, work: (source: LensSource) => Pro
       ),
     );
   }
-  if (isDataDirSource(at.connect)) return work(createPastTreeLensSource(await readTreeFromDataDir(at.connect, at.moment, run), signal));
+  if (isDataDirSource(at.connect))
+    return work(createPastTreeLensSource(await readTreeFromDataDir(at.connect, at.moment, run), signal));
   const ensemble = await openEnsemble(at, run);
   try {
     if (!ensemble.stands) throw new UsageError('Unreachable', describeSessionFailure(ensemble));
-    return await work(createEnsembleLensSource(createEndpointNodeReads(toTransferEndpoint(ensemble, signal)), ensemble.asking, signal));
+    return await work(
+      createEnsembleLensSource(createEndpointNodeReads(toTransferEndpoint(ensemble, signal)), ensemble.asking, signal),
+    );
   } finally {
     await ensemble.close();
   }
@@ -126,7 +134,8 @@ async function printNodeExplanation(
 ): Promise<number> {
   const reader = new LensReader(source, LENS_READ_BUDGETS.search);
   const meaning = await explainNode(reader, lenses, await findEnclosingProducts(reader, lenses, path), path);
-  if (meaning !== null) stdout(at.json ? jsonLine(toNodeExplanationJson(path, meaning)) : formatNodeExplanation(meaning));
+  if (meaning !== null)
+    stdout(at.json ? jsonLine(toNodeExplanationJson(path, meaning)) : formatNodeExplanation(meaning));
   const isMissing = (await reader.stat(path)) === null;
   if (isMissing || meaning === null)
     stderr(`zooscope: ${escapeForDisplay(path)} ${isMissing ? 'does not exist' : 'is no node that a lens knows'}\n`);
@@ -194,14 +203,22 @@ async function reportOnProducts(source: LensSource, lenses: readonly Lens[], run
   } = run;
   const products = await findProductsAt(source, lenses, run);
   if (options.list) {
-    stdout(json ? products.map((product) => jsonLine(toDetectedProductJson(product))).join('') : formatDetectedProducts(products));
+    stdout(
+      json
+        ? products.map((product) => jsonLine(toDetectedProductJson(product))).join('')
+        : formatDetectedProducts(products),
+    );
     return 0;
   }
   const reports: LensReport[] = [];
   for (const { lens: id, name, root } of products) {
-    const reader: LensReader = new LensReader(source, options.all ? LENS_READ_BUDGETS.all : LENS_READ_BUDGETS.first, () => {
-      if (reader.requests % REQUESTS_PER_PROGRESS_LINE === 0) stderr(`${formatCount(reader.requests)} requests\n`);
-    });
+    const reader: LensReader = new LensReader(
+      source,
+      options.all ? LENS_READ_BUDGETS.all : LENS_READ_BUDGETS.first,
+      () => {
+        if (reader.requests % REQUESTS_PER_PROGRESS_LINE === 0) stderr(`${formatCount(reader.requests)} requests\n`);
+      },
+    );
     const report = await readLensReport(reader, lenses.find((lens) => lens.id === id) as Lens, root);
     if (report !== null) reports.push(report);
     if (reader.unread > 0)

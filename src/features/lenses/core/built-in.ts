@@ -12,4 +12,15 @@ import { patroniLens } from './patroni/lens.ts';
 import { solrLens } from './solr/lens.ts';
 import { zooKeeperLens } from './zookeeper/lens.ts';
 
-export const BUILT_IN_LENSES: readonly Lens[] = [kafkaLens, clickHouseLens, dubboLens, solrLens, hdfsLens, yarnLens, hbaseLens, patroniLens, helixLens, zooKeeperLens];
+export const BUILT_IN_LENSES: readonly Lens[] = [
+  kafkaLens,
+  clickHouseLens,
+  dubboLens,
+  solrLens,
+  hdfsLens,
+  yarnLens,
+  hbaseLens,
+  patroniLens,
+  helixLens,
+  zooKeeperLens,
+];

@@ -1,7 +1,7 @@
 /** Detects the products in a tree: at their default paths, below a path, or above a path. */
 
 import type { DetectedProduct } from '../contract.ts';
-import { isInSubtree, joinPath, listPathsFromRoot } from '../../../core/model/zpath.ts';
+import { isInSubtree, joinPath, listPathsFromRoot } from '../../../core/model/znode-path.ts';
 import type { Lens } from './kit/lens.ts';
 import { expandPathPattern } from './kit/patterns.ts';
 import { compareNamesNaturally, type LensReader } from './kit/reader.ts';
@@ -12,7 +12,12 @@ const MAX_MATCHES_PER_PATTERN = 12;
 const SIBLINGS_PER_ROUND = 12;
 
 /** Returns the product whose root is this znode, or null if the lens does not recognise it. */
-export async function detectProductAt(reader: LensReader, lens: Lens, root: string, expected = false): Promise<DetectedProduct | null> {
+export async function detectProductAt(
+  reader: LensReader,
+  lens: Lens,
+  root: string,
+  expected = false,
+): Promise<DetectedProduct | null> {
   const names = await reader.listChildren(root);
   const recognition = names == null ? null : await lens.recognise(new LensTree(reader, root), names, expected);
   return (
@@ -28,7 +33,10 @@ export async function detectProductAt(reader: LensReader, lens: Lens, root: stri
 }
 
 /** Finds the products at `/` and at the default paths that their documentation suggests. */
-export async function findProductsAtDefaultPaths(reader: LensReader, lenses: readonly Lens[]): Promise<DetectedProduct[]> {
+export async function findProductsAtDefaultPaths(
+  reader: LensReader,
+  lenses: readonly Lens[],
+): Promise<DetectedProduct[]> {
   // A chroot or an export hides the name of the root znode, which some lenses rely on.
   const isChroot = (await reader.listChildren('/'))?.includes('zookeeper') === false;
   const found = await Promise.all(
@@ -56,7 +64,11 @@ const coversPath = (lens: Lens, root: string, path: string): boolean =>
   root === '/' && lens.mergesSubtrees !== true ? path === root : isInSubtree(path, root);
 
 /** Finds the products at or below a path until the request budget runs out. It does not search inside a product. */
-export async function findProductsBelow(reader: LensReader, lenses: readonly Lens[], top: string): Promise<DetectedProduct[]> {
+export async function findProductsBelow(
+  reader: LensReader,
+  lenses: readonly Lens[],
+  top: string,
+): Promise<DetectedProduct[]> {
   const found = top === '/' ? await findProductsAtDefaultPaths(reader, lenses) : [];
   const isInsideProduct = (path: string): boolean => found.some(({ root }) => root !== '/' && isInSubtree(path, root));
   const visit = async (path: string): Promise<string[]> => {
@@ -64,7 +76,8 @@ export async function findProductsBelow(reader: LensReader, lenses: readonly Len
       const product = await detectProductAt(reader, lens, path, path === top && lens.mergesSubtrees !== true);
       if (product === null) continue;
       const widest = await widenProductRoot(reader, lens, product, top);
-      if (!found.some((other) => other.lens === lens.id && coversPath(lens, other.root, widest.root))) found.push(widest);
+      if (!found.some((other) => other.lens === lens.id && coversPath(lens, other.root, widest.root)))
+        found.push(widest);
     }
     return isInsideProduct(path) ? [] : ((await reader.listChildren(path)) ?? []).map((name) => joinPath(path, name));
   };
@@ -83,14 +96,23 @@ export async function findProductsBelow(reader: LensReader, lenses: readonly Len
 }
 
 /** For a lens with `mergesSubtrees`, moves the product's root up to its highest ancestor within `top`. */
-async function widenProductRoot(reader: LensReader, lens: Lens, product: DetectedProduct, top: string): Promise<DetectedProduct> {
+async function widenProductRoot(
+  reader: LensReader,
+  lens: Lens,
+  product: DetectedProduct,
+  top: string,
+): Promise<DetectedProduct> {
   if (lens.mergesSubtrees !== true) return product;
   const root = listPathsFromRoot(product.root).find((path) => path !== '/' && isInSubtree(path, top)) ?? product.root;
   return (await detectProductAt(reader, lens, root, true)) ?? product;
 }
 
 /** Finds the products that contain a znode, nearest first. */
-export async function findEnclosingProducts(reader: LensReader, lenses: readonly Lens[], path: string): Promise<DetectedProduct[]> {
+export async function findEnclosingProducts(
+  reader: LensReader,
+  lenses: readonly Lens[],
+  path: string,
+): Promise<DetectedProduct[]> {
   const found: DetectedProduct[] = [];
   for (const lens of lenses) {
     for (const root of listPathsFromRoot(path).reverse()) {

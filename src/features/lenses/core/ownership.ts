@@ -1,8 +1,8 @@
 /** Determines which product a znode belongs to, so that generic pattern matching can defer to that product's lens. */
 
 import type { DetectedProduct } from '../contract.ts';
-import { listPathsFromRoot } from '../../../core/model/zpath.ts';
-import { detectProductAt } from './find.ts';
+import { listPathsFromRoot } from '../../../core/model/znode-path.ts';
+import { detectProductAt } from './detect-products.ts';
 import type { Lens } from './kit/lens.ts';
 import { matchPathPattern, splitPathSegments } from './kit/patterns.ts';
 import type { LensReader, NullableOrUnknown } from './kit/reader.ts';

@@ -1,7 +1,7 @@
 /** Runs a lens on one product, and adds findings about the znodes that could not be read. */
 
 import type { LensReport } from '../contract.ts';
-import { detectProductAt } from './find.ts';
+import { detectProductAt } from './detect-products.ts';
 import type { Lens } from './kit/lens.ts';
 import type { LensReader } from './kit/reader.ts';
 import { createLensFindingFactory, capFindingConfidence } from './kit/report.ts';

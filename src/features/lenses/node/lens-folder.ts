@@ -6,7 +6,7 @@
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { decodeTextFile, findGarbledLines } from '../../../core/base/text-file.ts';
-import type { CustomLensFolder } from '../service/shelf.ts';
+import type { CustomLensFolder } from '../service/lens-registry.ts';
 
 export const MAX_LENS_FILES = 100;
 export const MAX_LENS_FILE_BYTES = 256_000;
@@ -35,10 +35,14 @@ export function createCustomLensFolder(dataDirectory: string): CustomLensFolder 
       try {
         const names = (await readdir(path)).filter((name) => /^[^.].*\.(jsonc?|json\.txt|ya?ml)$/i.test(name)).sort();
         return await Promise.all(
-          names.map((file, index) => read(file, index).catch((error: unknown) => ({ file, problem: describeReadError(error) }))),
+          names.map((file, index) =>
+            read(file, index).catch((error: unknown) => ({ file, problem: describeReadError(error) })),
+          ),
         );
       } catch (error) {
-        return (error as NodeJS.ErrnoException).code === 'ENOENT' ? [] : [{ file: '.', problem: describeReadError(error) }];
+        return (error as NodeJS.ErrnoException).code === 'ENOENT'
+          ? []
+          : [{ file: '.', problem: describeReadError(error) }];
       }
     },
   };

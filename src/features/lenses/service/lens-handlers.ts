@@ -4,20 +4,20 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { explainNode } from '../core/explain.ts';
-import { findEnclosingProducts, findProductsBelow, findProductsAtDefaultPaths } from '../core/find.ts';
+import { findEnclosingProducts, findProductsBelow, findProductsAtDefaultPaths } from '../core/detect-products.ts';
 import { splitPathSegments } from '../core/kit/patterns.ts';
 import { LENS_READ_BUDGETS, LensReader, type LensReadBudget } from '../core/kit/reader.ts';
-import { readLensReport } from '../core/read.ts';
-import { isInSubtree } from '../../../core/model/zpath.ts';
+import { readLensReport } from '../core/read-report.ts';
+import { isInSubtree } from '../../../core/model/znode-path.ts';
 import { createThrottle } from '../../../core/tasks/throttle.ts';
 import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
 import type { HandlersOf, EmitEvent } from '../../../app/service/context.ts';
-import { createSourceNodeReads } from '../../../app/service/scan/nodes.ts';
+import { createSourceNodeReads } from '../../../app/service/scan/budgeted-reader.ts';
 import type { ServerCommandSender, PlatformPorts } from '../../../app/service/ports.ts';
-import { createServerQueryContext } from '../../../app/service/server-queries/asking.ts';
-import type { NodeSourceRegistry } from '../../../app/service/sources/sources.ts';
+import { createServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
+import type { NodeSourceRegistry } from '../../../app/service/sources/source-registry.ts';
 import { createEnsembleLensSource, createFileLensSource } from './lens-source.ts';
-import { loadLenses, type CustomLensFolder, type LensRegistry } from './shelf.ts';
+import { loadLenses, type CustomLensFolder, type LensRegistry } from './lens-registry.ts';
 
 const PROGRESS_INTERVAL_MS = 250;
 
@@ -57,7 +57,11 @@ export function createLensHandlers({
     if (connection === undefined)
       return new LensReader({ ...(await createFileLensSource(source, signal)), isPartial }, budget, onRequest);
     return new LensReader(
-      createEnsembleLensSource(createSourceNodeReads(source, signal), createServerQueryContext(connection, askServer, ports.clock, askAdmin), signal),
+      createEnsembleLensSource(
+        createSourceNodeReads(source, signal),
+        createServerQueryContext(connection, askServer, ports.clock, askAdmin),
+        signal,
+      ),
       budget,
       onRequest,
     );
@@ -66,8 +70,14 @@ export function createLensHandlers({
   return {
     async 'lenses.find'({ connectionId, below }, { signal }) {
       const { lenses, own } = await reload();
-      const reader = await openReader(connectionId, below === null ? LENS_READ_BUDGETS.glance : LENS_READ_BUDGETS.search, signal);
-      const products = await (below === null ? findProductsAtDefaultPaths(reader, lenses) : findProductsBelow(reader, lenses, below));
+      const reader = await openReader(
+        connectionId,
+        below === null ? LENS_READ_BUDGETS.glance : LENS_READ_BUDGETS.search,
+        signal,
+      );
+      const products = await (below === null
+        ? findProductsAtDefaultPaths(reader, lenses)
+        : findProductsBelow(reader, lenses, below));
       return { products, own, requests: reader.requests, more: reader.unread + reader.denied.size > 0 };
     },
 
@@ -76,8 +86,11 @@ export function createLensHandlers({
       const progress = createThrottle(ports.clock, PROGRESS_INTERVAL_MS, () =>
         emit('lenses.progress', { connectionId, lens: id, root, requests: reader.requests }),
       );
-      const reader: LensReader = await openReader(connectionId, all ? LENS_READ_BUDGETS.all : LENS_READ_BUDGETS.first, signal, () =>
-        progress.request(),
+      const reader: LensReader = await openReader(
+        connectionId,
+        all ? LENS_READ_BUDGETS.all : LENS_READ_BUDGETS.first,
+        signal,
+        () => progress.request(),
       );
       return lens === undefined ? null : readLensReport(reader, lens, root).finally(() => progress.stop());
     },
@@ -87,7 +100,9 @@ export function createLensHandlers({
       const reader = await openReader(connectionId, LENS_READ_BUDGETS.glance, signal);
       const meaning = await explainNode(reader, lenses, known, path);
       if (meaning !== null || known.some(({ root }) => root !== '/' && isInSubtree(path, root))) return meaning;
-      const hinted = lenses.filter(({ markerNames }) => splitPathSegments(path).some((name) => markerNames.includes(name)));
+      const hinted = lenses.filter(({ markerNames }) =>
+        splitPathSegments(path).some((name) => markerNames.includes(name)),
+      );
       return explainNode(reader, lenses, await findEnclosingProducts(reader, hinted, path), path);
     },
   };

@@ -1,6 +1,6 @@
 /** Lets lenses read through the app's znode readers. */
 
-import type { BudgetedNodeReader, NodeReadOperations } from '../../../app/service/scan/nodes.ts';
+import type { BudgetedNodeReader, NodeReadOperations } from '../../../app/service/scan/budgeted-reader.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { LENS_READ_BUDGETS, LensReader, type LensSource } from '../core/kit/reader.ts';
 

@@ -7,7 +7,7 @@ import type { ProductSearchResult } from '../contract.ts';
 import { BUILT_IN_LENSES } from '../core/built-in.ts';
 import type { Lens } from '../core/kit/lens.ts';
 import { parseCustomLensFile } from '../core/custom/lens-file.ts';
-import { createCustomLens } from '../core/custom/own-lens.ts';
+import { createCustomLens } from '../core/custom/custom-lens.ts';
 import { ServiceKey } from '../../../app/service/service-registry.ts';
 
 /** The folder that holds the user's custom lens files. */

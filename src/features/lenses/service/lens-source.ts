@@ -4,16 +4,20 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { LensSource } from '../core/kit/reader.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
-import type { ReplayedTree } from '../../data-dir/core/past-tree.ts';
+import type { ReplayedTree } from '../../data-dir/core/replayed-tree.ts';
 import { cancellableSleep } from '../../../core/tasks/cancel.ts';
-import { createSourceNodeReads, type NodeReadOperations } from '../../../app/service/scan/nodes.ts';
+import { createSourceNodeReads, type NodeReadOperations } from '../../../app/service/scan/budgeted-reader.ts';
 import { toLensReads } from './lens-reads.ts';
-import type { ServerQueryContext } from '../../../app/service/server-queries/asking.ts';
+import type { ServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
 import { lookUpSessions } from '../../sessions/service/find-sessions.ts';
-import type { NodeSource } from '../../../app/service/sources/source.ts';
+import type { NodeSource } from '../../../app/service/sources/node-source.ts';
 
 /** Creates a source for a live ensemble. It queries the servers to find the owners of sessions. */
-export const createEnsembleLensSource = (nodes: NodeReadOperations, queryContext: ServerQueryContext, signal: CancelSignal): LensSource => ({
+export const createEnsembleLensSource = (
+  nodes: NodeReadOperations,
+  queryContext: ServerQueryContext,
+  signal: CancelSignal,
+): LensSource => ({
   ...toLensReads(nodes),
   signal,
   hasEphemerals: true,
@@ -23,7 +27,10 @@ export const createEnsembleLensSource = (nodes: NodeReadOperations, queryContext
 });
 
 /** Creates a source for a data directory at one point in time. */
-export const createPastTreeLensSource = ({ tree, atMs, precision }: ReplayedTree, signal: CancelSignal): LensSource => ({
+export const createPastTreeLensSource = (
+  { tree, atMs, precision }: ReplayedTree,
+  signal: CancelSignal,
+): LensSource => ({
   signal,
   atMs,
   hasEphemerals: true,

@@ -1,7 +1,7 @@
 import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
 import { lensCommands, lensEvents } from '../contract.ts';
 import { createLensHandlers } from './lens-handlers.ts';
-import { LENS_FOLDER, type CustomLensFolder } from './shelf.ts';
+import { LENS_FOLDER, type CustomLensFolder } from './lens-registry.ts';
 
 /** Without a folder, only the built-in lenses are available. */
 export function createLensesFeature(lensFolder: CustomLensFolder | undefined): BackendFeature {

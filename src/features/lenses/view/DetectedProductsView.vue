@@ -5,7 +5,7 @@
  */
 import { computed, onMounted, ref } from 'vue';
 import type { DetectedProduct } from '../contract.ts';
-import { unescapeDisplayText, escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { unescapeDisplayText, escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { usePathValidator } from '../../../app/view/i18n/use-path-problem.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { parseProductTabId, toProductTabId, useLensesStore } from './store.ts';
@@ -15,7 +15,7 @@ import DataTable from '../../../app/view/components/patterns/DataTable.vue';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 import type { TableColumn } from '../../../app/view/components/patterns/table-rows.ts';
 import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
-import CheckAllProductsButton from './CheckAll.vue';
+import CheckAllProductsButton from './CheckAllProductsButton.vue';
 import { formatProductName, localizePhrase } from './lens-text.ts';
 import { useDetectedProductStatus } from './use-product-status.ts';
 
@@ -33,7 +33,13 @@ const problem = computed(() => getPathProblem(searchRoot.value) ?? undefined);
 
 const columns = computed<TableColumn<DetectedProduct>[]>(() => [
   { key: 'name', label: t('lenses.product'), width: 'minmax(0, 2fr)', text: formatProductName },
-  { key: 'root', label: t('common.path'), width: 'minmax(0, 3fr)', mono: true, text: ({ root }) => escapeForDisplay(root) },
+  {
+    key: 'root',
+    label: t('common.path'),
+    width: 'minmax(0, 3fr)',
+    mono: true,
+    text: ({ root }) => escapeForDisplay(root),
+  },
   {
     key: 'seen',
     label: t('lenses.seen'),
@@ -96,7 +102,9 @@ onMounted(() => void lenses.find(connectionId));
     <template v-if="customLenses">
       <h3 class="part-title">{{ t('lenses.own') }}</h3>
       <p class="selectable">{{ t('lenses.ownText', { path: customLenses.folder }) }}</p>
-      <p v-if="customLenses.names.length > 0">{{ t('lenses.loaded', { names: customLenses.names.join(t('common.list')) }) }}</p>
+      <p v-if="customLenses.names.length > 0">
+        {{ t('lenses.loaded', { names: customLenses.names.join(t('common.list')) }) }}
+      </p>
       <ul>
         <FindingRow
           v-for="each in customLenses.problems"

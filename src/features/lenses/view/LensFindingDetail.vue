@@ -2,13 +2,13 @@
 /** Shows a lens finding with the steps to fix it. Commands can be copied, but the app never runs them. */
 import { ref } from 'vue';
 import type { LensFinding } from '../contract.ts';
-import { toSingleLine } from '../../../core/model/visible-text.ts';
+import { toSingleLine } from '../../../core/model/display-escape.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { useCopyToClipboard } from '../../../app/view/components/base/use-copy.ts';
-import DetailSection from '../../../app/view/components/patterns/DetailPart.vue';
-import DetailPane from '../../../app/view/components/patterns/SideDetail.vue';
+import { useCopyToClipboard } from '../../../app/view/components/base/use-copy-to-clipboard.ts';
+import DetailSection from '../../../app/view/components/patterns/DetailSection.vue';
+import DetailPane from '../../../app/view/components/patterns/DetailPane.vue';
 import { localizePhrase } from './lens-text.ts';
-import LensSourceLinks from './NodeLinks.vue';
+import LensSourceLinks from './LensSourceLinks.vue';
 
 defineProps<{ connectionId: string; finding: LensFinding }>();
 const { t } = useText();

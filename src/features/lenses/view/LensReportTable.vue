@@ -5,19 +5,24 @@
  */
 import { computed, ref } from 'vue';
 import type { LensColumn, LensRow, LensTable } from '../contract.ts';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { localeCollator, useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import SegmentedSwitch from '../../../app/view/components/base/Switch.vue';
+import SegmentedSwitch from '../../../app/view/components/base/SegmentedSwitch.vue';
 import DataTable from '../../../app/view/components/patterns/DataTable.vue';
-import ProportionBar from '../../../app/view/components/patterns/ShareBar.vue';
+import ProportionBar from '../../../app/view/components/patterns/ProportionBar.vue';
 import type { TableColumn } from '../../../app/view/components/patterns/table-rows.ts';
-import ReplicaChip from './CopyChip.vue';
+import ReplicaChip from './ReplicaChip.vue';
 import { formatLensCell, getCellReplicas, getCellSeverity, localizePhrase } from './lens-text.ts';
 
 /** The initial count is small because several tables share the page. */
 const INITIAL_ROW_COUNT = 10;
-const NUMERIC_COLUMN_WIDTHS: Partial<Record<LensColumn['kind'], number>> = { number: 48, bytes: 64, span: 76, bar: 116 };
+const NUMERIC_COLUMN_WIDTHS: Partial<Record<LensColumn['kind'], number>> = {
+  number: 48,
+  bytes: 64,
+  span: 76,
+  bar: 116,
+};
 const REPLICA_STATES = ['leader', 'inSync', 'behind', 'gone', 'unknown'] as const;
 const ALL_ROWS_KEY = '*';
 
@@ -34,10 +39,12 @@ const { number } = useFormat();
 
 const subset = ref<string>(ALL_ROWS_KEY);
 const subsets = computed(() =>
-  [...table.subsets, { key: ALL_ROWS_KEY, label: t('lenses.all'), count: table.rows.length }].map(({ key, label, count }) => ({
-    value: key,
-    label: `${localizePhrase(label)} ${number(count)}`,
-  })),
+  [...table.subsets, { key: ALL_ROWS_KEY, label: t('lenses.all'), count: table.rows.length }].map(
+    ({ key, label, count }) => ({
+      value: key,
+      label: `${localizePhrase(label)} ${number(count)}`,
+    }),
+  ),
 );
 const rowKeys = computed(() => new Map(table.rows.map((row, at) => [row, String(at)])));
 const keyOf = (row: LensRow): string => rowKeys.value.get(row) ?? '';
@@ -78,7 +85,9 @@ const matchingRows = computed(() => {
   return table.rows.filter((_row, at) => terms.every((term) => searchTexts.value[at]?.includes(term)));
 });
 const activeSubset = computed(() => table.subsets.find(({ key }) => key === subset.value)?.key ?? ALL_ROWS_KEY);
-const rows = computed(() => matchingRows.value.filter((row) => activeSubset.value === ALL_ROWS_KEY || row.subsets.includes(activeSubset.value)));
+const rows = computed(() =>
+  matchingRows.value.filter((row) => activeSubset.value === ALL_ROWS_KEY || row.subsets.includes(activeSubset.value)),
+);
 
 /** Numeric columns have a fixed width. Text columns share the remaining space in proportion to their text length. */
 function widthOf(column: LensColumn & { at: number }): string {
@@ -126,7 +135,9 @@ const columns = computed<TableColumn<LensRow>[]>(() => [
  * may contain secrets.
  */
 const formatRelativePath = (path: string): string =>
-  escapeForDisplay((path.startsWith(`${root}/`) ? path.slice(root.length + 1) : path).replace(/[\w+-]*%3A%2F%2F.*/i, '…'));
+  escapeForDisplay(
+    (path.startsWith(`${root}/`) ? path.slice(root.length + 1) : path).replace(/[\w+-]*%3A%2F%2F.*/i, '…'),
+  );
 </script>
 
 <template>
@@ -165,9 +176,12 @@ const formatRelativePath = (path: string): string =>
             formatLensCell(row.cells[column.at], column)
           }}</span>
         </span>
-        <span v-else :class="getCellSeverity(row.cells[column.at])" :title="formatLensCell(row.cells[column.at], column)">{{
-          formatLensCell(row.cells[column.at], column)
-        }}</span>
+        <span
+          v-else
+          :class="getCellSeverity(row.cells[column.at])"
+          :title="formatLensCell(row.cells[column.at], column)"
+          >{{ formatLensCell(row.cells[column.at], column) }}</span
+        >
       </template>
       <template #node="{ row }">
         <button

@@ -12,16 +12,16 @@ import { parseProductTabId, LENS_REPORT_STALE_AFTER_MS, useLensesStore } from '.
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import EmptyState from '../../../app/view/components/base/EmptyState.vue';
-import { useIsOnScreen } from '../../../app/view/components/base/use-on-screen.ts';
-import DetailSection from '../../../app/view/components/patterns/DetailPart.vue';
+import { useIsOnScreen } from '../../../app/view/components/base/use-is-on-screen.ts';
+import DetailSection from '../../../app/view/components/patterns/DetailSection.vue';
 import FilterField from '../../../app/view/components/patterns/FilterField.vue';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
-import DetailPane from '../../../app/view/components/patterns/SideDetail.vue';
+import DetailPane from '../../../app/view/components/patterns/DetailPane.vue';
 import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
-import LensFindingDetail from './FindingDetail.vue';
+import LensFindingDetail from './LensFindingDetail.vue';
 import { formatLensCell, formatProductName, localizePhrase } from './lens-text.ts';
-import LensSourceLinks from './NodeLinks.vue';
-import LensReportTable from './ProductTable.vue';
+import LensSourceLinks from './LensSourceLinks.vue';
+import LensReportTable from './LensReportTable.vue';
 
 const { connectionId, subject } = defineProps<{ connectionId: string; subject: string }>();
 const { t, count } = useText();
@@ -72,7 +72,9 @@ const onScreen = useIsOnScreen();
 watch(
   [onScreen, isConnected, () => file.value?.zxid],
   () => {
-    const isStale = !report.value || (!file.value && !reportState.value.all && Date.now() - report.value.atMs > LENS_REPORT_STALE_AFTER_MS);
+    const isStale =
+      !report.value ||
+      (!file.value && !reportState.value.all && Date.now() - report.value.atMs > LENS_REPORT_STALE_AFTER_MS);
     if (onScreen.value && isConnected.value && isStale && reportState.value.running === null) read();
   },
   { immediate: true, flush: 'post' },

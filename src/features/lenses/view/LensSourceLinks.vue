@@ -1,14 +1,14 @@
 <script setup lang="ts">
 /** Links to the znodes that a table row or a finding is based on, and to the session that owns the first of them. */
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
-import { decodeUrlEncodedName } from '../../../core/model/zpath.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
+import { decodeUrlEncodedName } from '../../../core/model/znode-path.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { maskSecretsInText } from '../../../core/values/secrets.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { useLensesStore } from './store.ts';
 import { useSessionsStore } from '../../sessions/view/store.ts';
-import DetailSection from '../../../app/view/components/patterns/DetailPart.vue';
+import DetailSection from '../../../app/view/components/patterns/DetailSection.vue';
 
 defineProps<{ connectionId: string; paths: readonly string[]; session: bigint | null }>();
 const { t, count } = useText();
@@ -16,7 +16,8 @@ const connections = useConnectionsStore();
 const sessions = useSessionsStore();
 const lenses = useLensesStore();
 
-const formatPath = (path: string): string => escapeForDisplay(maskSecretsInText(decodeUrlEncodedName(path)?.replace(/\?.*/s, '?…') ?? path));
+const formatPath = (path: string): string =>
+  escapeForDisplay(maskSecretsInText(decodeUrlEncodedName(path)?.replace(/\?.*/s, '?…') ?? path));
 </script>
 
 <template>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Shows one replica. Its state is indicated by fill and border style, not only by colour. */
 import type { ReplicaSyncState } from '../contract.ts';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 
 defineProps<{ name: string; state: ReplicaSyncState }>();

@@ -1,7 +1,7 @@
 /** Formats lens output in the current UI language. */
 
 import type { LensCell, LensColumn, LocalizedText, DetectedProduct } from '../contract.ts';
-import { escapeControlCharacters } from '../../../core/model/visible-text.ts';
+import { escapeControlCharacters } from '../../../core/model/display-escape.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 
@@ -24,7 +24,9 @@ export function formatLensCell(cell: LensCell | undefined, { kind }: LensColumn)
   if (cell == null) return '';
   if (typeof cell === 'number') return kind === 'span' ? span(cell) : (kind === 'bytes' ? bytes : number)(cell);
   if (typeof cell === 'string' || 'en' in cell) return localizePhrase(cell);
-  return 'tone' in cell ? localizePhrase(cell.text) : escapeControlCharacters(cell.copies.map(({ name }) => name).join(', '));
+  return 'tone' in cell
+    ? localizePhrase(cell.text)
+    : escapeControlCharacters(cell.copies.map(({ name }) => name).join(', '));
 }
 
 /** Returns the replicas in a cell, or an empty array for any other kind of cell. */

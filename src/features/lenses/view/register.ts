@@ -7,7 +7,7 @@ import { nodeBannerSlot, secretDetectors } from '../../../app/view/components/no
 import { treeDecorators } from '../../../app/view/components/tree/decorations.ts';
 import { viewListRows } from '../../../app/view/components/workbench/extensions.ts';
 import { sourceMovedListeners } from '../../../app/view/stores/source-events.ts';
-import LensNodeExplanation from './NodeMeaning.vue';
+import LensNodeExplanation from './LensNodeExplanation.vue';
 import { parseProductTabId, useLensesStore } from './store.ts';
 import { useProductSidebarRows } from './use-product-rows.ts';
 import { useTroubleDecorations } from './use-trouble-decorations.ts';
@@ -39,10 +39,10 @@ registerView('products', {
   // The list above the tree shows each product instead of this view.
   hasContent: () => false,
   each: {
-    component: defineAsyncComponent(() => import('./ProductView.vue')),
+    component: defineAsyncComponent(() => import('./LensReportView.vue')),
     title: (connectionId, subject) => useLensesStore().getProductTitle(connectionId, parseProductTabId(subject)),
   },
-  component: defineAsyncComponent(() => import('./ProductsView.vue')),
+  component: defineAsyncComponent(() => import('./DetectedProductsView.vue')),
 });
 
 viewListRows.add(useProductSidebarRows);

@@ -7,7 +7,7 @@ import { defineStore } from 'pinia';
 import { shallowReactive } from 'vue';
 import type { LensReport, NodeExplanation, DetectedProduct, ProductSearchResult } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
-import { isInSubtree } from '../../../core/model/zpath.ts';
+import { isInSubtree } from '../../../core/model/znode-path.ts';
 import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
 import { onConnectionClosed } from '../../../app/view/stores/connection-state.ts';
 import { useTreeStore } from '../../../app/view/stores/tree.ts';
@@ -39,7 +39,13 @@ export interface LensReportState {
 export const LENS_REPORT_STALE_AFTER_MS = 60_000;
 
 const EMPTY_DETECTION_STATE: ProductDetectionState = { products: [], search: null, failure: null, busy: false };
-const EMPTY_REPORT_STATE: LensReportState = { report: undefined, failure: null, all: false, running: null, requests: 0 };
+const EMPTY_REPORT_STATE: LensReportState = {
+  report: undefined,
+  failure: null,
+  all: false,
+  running: null,
+  requests: 0,
+};
 
 /**
  * Encodes an application as a tab ID. For example, `kafka/prod/kafka` means the lens `kafka` at the path `/prod/kafka`.
@@ -114,7 +120,8 @@ function createProductRegistry() {
  */
 function createReportCache({ add, drop }: Pick<ReturnType<typeof createProductRegistry>, 'add' | 'drop'>) {
   const reportStates = shallowReactive(new Map<string, LensReportState>());
-  const keyOf = (connectionId: string, productRef: ProductRef): string => `${connectionId} ${toProductTabId(productRef)}`;
+  const keyOf = (connectionId: string, productRef: ProductRef): string =>
+    `${connectionId} ${toProductTabId(productRef)}`;
   const getReportState = (connectionId: string, productRef: ProductRef): LensReportState =>
     reportStates.get(keyOf(connectionId, productRef)) ?? EMPTY_REPORT_STATE;
   const update = (connectionId: string, productRef: ProductRef, patch: Partial<LensReportState>): void =>
@@ -126,15 +133,25 @@ function createReportCache({ add, drop }: Pick<ReturnType<typeof createProductRe
       reportStates.delete(key);
     }
   }
-  getBackend().on('lenses.progress', ({ connectionId, requests, ...productRef }) => update(connectionId, productRef, { requests }));
+  getBackend().on('lenses.progress', ({ connectionId, requests, ...productRef }) =>
+    update(connectionId, productRef, { requests }),
+  );
 
   /** Loads a report. The previous report stays visible until the new one arrives. */
-  async function read(connectionId: string, productRef: ProductRef, all = getReportState(connectionId, productRef).all): Promise<void> {
+  async function read(
+    connectionId: string,
+    productRef: ProductRef,
+    all = getReportState(connectionId, productRef).all,
+  ): Promise<void> {
     getReportState(connectionId, productRef).running?.abort();
     const running = new AbortController();
     update(connectionId, productRef, { running, requests: 0 });
     const outcome: Partial<LensReportState> = await getBackend()
-      .call('lenses.read', { connectionId, lens: productRef.lens, root: productRef.root, all }, { signal: running.signal })
+      .call(
+        'lenses.read',
+        { connectionId, lens: productRef.lens, root: productRef.root, all },
+        { signal: running.signal },
+      )
       .then(
         (report) => ({ report, all, failure: null }),
         (thrown: unknown) => ({ failure: isCancelledCall(thrown) ? null : toUiFailure(thrown) }),

@@ -61,7 +61,10 @@ export function useProductSidebarRows(connection: () => ConnectionState): Comput
     });
     const hiddenCount = products.length - MAX_PRODUCT_ROWS;
     return hiddenCount > 0
-      ? [...rows, { tab: 'products', name: t('lenses.more'), note: number(hiddenCount), figure: hiddenCount, troubled: false }]
+      ? [
+          ...rows,
+          { tab: 'products', name: t('lenses.more'), note: number(hiddenCount), figure: hiddenCount, troubled: false },
+        ]
       : rows;
   });
 }

@@ -44,7 +44,8 @@ export function useDetectedProductStatus(): (connectionId: string, product: Dete
 
     const problems = report.findings.filter(({ tone }) => tone !== 'note').length;
     const isStale = isOld(report.atMs);
-    const result = problems > 0 ? count('lenses.troubles', problems) : t(report.whole ? 'lenses.fine' : 'lenses.inPart');
+    const result =
+      problems > 0 ? count('lenses.troubles', problems) : t(report.whole ? 'lenses.fine' : 'lenses.inPart');
     const verdict =
       isStale && problems === 0
         ? t('lenses.uncheckedSince', { time: shortTime(report.atMs, app.nowMs) })

@@ -68,9 +68,9 @@ async function findServingPorts(servers: readonly LocalServerLayout[]): Promise<
   const ports = servers.map(({ clientPort }) => clientPort);
   const responses = await Promise.all(
     ports.map((port) =>
-      sendFourLetterCommand(transport, nodeClock, { host: LOOPBACK_ADDRESS, port }, 'srvr', { timeoutMs: PROBE_TIMEOUT_MS }).catch(
-        () => '',
-      ),
+      sendFourLetterCommand(transport, nodeClock, { host: LOOPBACK_ADDRESS, port }, 'srvr', {
+        timeoutMs: PROBE_TIMEOUT_MS,
+      }).catch(() => ''),
     ),
   );
   return ports.filter((_port, index) => /^Mode: (leader|follower|observer|standalone)/m.test(responses[index] ?? ''));

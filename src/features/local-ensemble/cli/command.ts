@@ -130,7 +130,17 @@ function toRunMode({ exec, detach, stop }: Pick<RawOptions, 'exec' | 'detach' | 
   return stop === true ? { kind: 'stop' } : null;
 }
 
-function validateOptions({ servers, observers, engine, dir, zookeeper, json, exec, detach, stop }: RawOptions): string | null {
+function validateOptions({
+  servers,
+  observers,
+  engine,
+  dir,
+  zookeeper,
+  json,
+  exec,
+  detach,
+  stop,
+}: RawOptions): string | null {
   if ([exec, detach, stop].filter((one) => one !== undefined).length > 1)
     return 'only one of --exec, --detach and --stop can be meant';
   if (exec?.trim() === '') return '--exec needs a command';

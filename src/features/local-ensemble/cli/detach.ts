@@ -7,7 +7,7 @@
 import { spawn } from 'node:child_process';
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { escapeControlCharacters } from '../../../core/model/visible-text.ts';
+import { escapeControlCharacters } from '../../../core/model/display-escape.ts';
 import { getRunAsNodeEnv } from '../../../platform/processes/run-as-node.ts';
 
 type OutputMessage = { readonly out: string } | { readonly err: string };
@@ -40,7 +40,10 @@ export function createDetachedLauncherOutput(directory: string): LauncherOutput 
     },
     stderr(line) {
       if (process.connected) send({ err: line });
-      else appendFileSync(join(directory, LOG_NAME), escapeControlCharacters(`${new Date().toISOString()} ${line}`), { mode: 0o600 });
+      else
+        appendFileSync(join(directory, LOG_NAME), escapeControlCharacters(`${new Date().toISOString()} ${line}`), {
+          mode: 0o600,
+        });
     },
   };
 }

@@ -26,7 +26,9 @@ export function execWithConnectString(commandLine: string, connectString: string
     });
     // The terminal sends SIGINT to the command as well. SIGTERM and SIGHUP reach only this process, so they are
     // forwarded.
-    const forwarders = (['SIGTERM', 'SIGHUP'] as const).map((name) => [name, (): void => killChildProcess(child, name)] as const);
+    const forwarders = (['SIGTERM', 'SIGHUP'] as const).map(
+      (name) => [name, (): void => killChildProcess(child, name)] as const,
+    );
     for (const [name, forward] of forwarders) process.on(name, forward);
     const finish = (code: number): void => {
       for (const [name, forward] of forwarders) process.off(name, forward);

@@ -1,7 +1,7 @@
 /** Formats the launcher's messages. Standard output is for programs, and standard error is for the user. */
 
 import type { LocalServerEngineName } from '../contract.ts';
-import type { ServerProcessExit } from '../../../platform/processes/node-processes.ts';
+import type { ServerProcessExit } from '../../../platform/processes/server-process.ts';
 import {
   formatLocalClientAddress,
   formatLocalConnectString,
@@ -42,13 +42,19 @@ export function formatServerStartFailure({ place, exit }: LaunchedServerExit): s
 }
 
 /** Formats the message for a server that exited after start-up, including the effect on the quorum. */
-export function formatUnexpectedServerExit({ place, pid, exit }: LaunchedServerExit, servers: ServerProcessGroup, shape: EnsembleSize): string {
+export function formatUnexpectedServerExit(
+  { place, pid, exit }: LaunchedServerExit,
+  servers: ServerProcessGroup,
+  shape: EnsembleSize,
+): string {
   const description = `server ${place.id} (pid ${pid}) ended by itself: ${formatExitStatus(exit)}${formatExitCause(exit)}; its log: ${place.logFile}`;
   const running = servers.countRunning();
   if (running === 0) return `${description}. No server runs any more`;
   const remaining = `${running} of ${shape.servers + shape.observers} run on, and it is not started again`;
   const quorum =
-    servers.countRunningVoters() * 2 > shape.servers ? '' : '; these are no majority, and serve nothing until others are started';
+    servers.countRunningVoters() * 2 > shape.servers
+      ? ''
+      : '; these are no majority, and serve nothing until others are started';
   return `${description}. ${remaining}${quorum}`;
 }
 

@@ -12,7 +12,7 @@ export const localEnsembleCli: CliRegistration<EnsembleCommand> = {
   order: 600,
   define: addEnsembleCommand,
   async run(command, { deps, files }) {
-    const { runEnsembleCommand } = await import('./from-here.ts');
+    const { runEnsembleCommand } = await import('./run-ensemble-command.ts');
     return runEnsembleCommand({ ...deps, command, files, signal: endSignal() });
   },
 };

@@ -14,7 +14,10 @@ import { spawnDetachedLauncher, createDetachedLauncherOutput } from './detach.ts
 import { resolveEnsembleDirectory, runEnsembleLauncher, type RunEnsembleOptions } from './run-ensemble.ts';
 import { stopLocalEnsemble } from './stop.ts';
 
-export interface RunEnsembleCommandOptions extends Pick<RunEnsembleOptions, 'command' | 'stdout' | 'stderr' | 'signal'> {
+export interface RunEnsembleCommandOptions extends Pick<
+  RunEnsembleOptions,
+  'command' | 'stdout' | 'stderr' | 'signal'
+> {
   readonly files: AppFilePaths;
   readonly dataDirectory: string;
 }

@@ -5,23 +5,30 @@
 
 import { realpath } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { isSystemError } from '../../../core/base/thrown.ts';
+import { isSystemError } from '../../../core/base/error-info.ts';
 import { UsageError, ZooError } from '../../../core/model/errors.ts';
 import { acquireInstanceLock } from '../../../platform/files/instance-lock.ts';
 import { checkMyidFiles, openEnsembleDirectory, type EnsembleDirectory } from '../node/directory.ts';
 import { startProcessGuard, type GuardProcessCommand, type ProcessGuard } from '../node/guard.ts';
 import { formatLocalConnectString } from '../node/layout.ts';
-import { findRunningServer } from '../node/running-record.ts';
+import { findRunningServer } from '../node/process-record.ts';
 import { checkEnsemblePortsFree } from '../node/ports.ts';
 import { whenAborted } from '../../../core/tasks/cancel.ts';
 import { EXIT_USAGE } from '../../../app/node/exit-codes.ts';
 import type { EnsembleCommand } from './command.ts';
 import type { ServerLaunchSpec } from '../node/engines.ts';
 import { readLocalServerConfig } from '../node/read-config.ts';
-import { checkForUnmanagedServers, formatEnsembleStopCommand } from './by-hand.ts';
+import { checkForUnmanagedServers, formatEnsembleStopCommand } from './unmanaged-servers.ts';
 import { seedSampleTreeOnServers, waitForWrite } from './clients.ts';
-import { execWithConnectString } from './run-command.ts';
-import { formatUnexpectedServerExit, formatEnsembleReadyJson, formatEnsembleReadyText, formatServerStartFailure, formatDirectoryError, getDefaultEnsembleName } from './launcher-report.ts';
+import { execWithConnectString } from './exec-command.ts';
+import {
+  formatUnexpectedServerExit,
+  formatEnsembleReadyJson,
+  formatEnsembleReadyText,
+  formatServerStartFailure,
+  formatDirectoryError,
+  getDefaultEnsembleName,
+} from './launcher-report.ts';
 import { startServerProcesses, type LaunchedServerExit, type ServerProcessGroup } from './servers.ts';
 
 export interface RunEnsembleOptions {
@@ -84,10 +91,16 @@ export async function runEnsembleLauncher(options: RunEnsembleOptions): Promise<
 
 /** Returns the absolute path of the ensemble's directory, which may not exist yet. */
 export function resolveEnsembleDirectory({ dir, servers, observers }: EnsembleCommand, defaultRoot: string): string {
-  return resolve(dir ?? join(defaultRoot, getDefaultEnsembleName({ servers: servers ?? 3, observers: observers ?? 0 })));
+  return resolve(
+    dir ?? join(defaultRoot, getDefaultEnsembleName({ servers: servers ?? 3, observers: observers ?? 0 })),
+  );
 }
 
-async function launchInDirectory(directory: string, engine: ServerLaunchSpec, options: RunEnsembleOptions): Promise<number> {
+async function launchInDirectory(
+  directory: string,
+  engine: ServerLaunchSpec,
+  options: RunEnsembleOptions,
+): Promise<number> {
   const { command, stderr } = options;
   const opened = await openEnsembleDirectory({ directory, ...command, readConfig: readLocalServerConfig });
   const guard = startProcessGuard(options.guard, directory, () => {
@@ -158,7 +171,12 @@ class EnsembleLaunch {
     this.#engine = engine;
     this.#options = options;
     const listenWithinMs = options.startWithinMs ?? START_TIMEOUT_MS;
-    this.#servers = startServerProcesses(opened.places, { engine, guard, listenWithinMs, onExit: (serverExit) => this.#onServerExit(serverExit) });
+    this.#servers = startServerProcesses(opened.places, {
+      engine,
+      guard,
+      listenWithinMs,
+      onExit: (serverExit) => this.#onServerExit(serverExit),
+    });
   }
 
   async run(): Promise<number> {
@@ -169,7 +187,8 @@ class EnsembleLaunch {
     try {
       await this.#start();
       const { mode } = this.#options.command;
-      if (mode?.kind === 'exec') return await execWithConnectString(mode.line, formatLocalConnectString(this.#opened.places));
+      if (mode?.kind === 'exec')
+        return await execWithConnectString(mode.line, formatLocalConnectString(this.#opened.places));
       this.#reportReady();
       await Promise.race([whenAborted(signal), this.#allExited]);
       return signal.aborted ? EXIT_OK : EXIT_FAILED;
@@ -188,7 +207,10 @@ class EnsembleLaunch {
     const { command, startWithinMs = START_TIMEOUT_MS } = this.#options;
     const { places } = this.#opened;
     const { signal } = this.#startAbort;
-    await raceWithAbort(signal, Promise.all([this.#servers.waitUntilListening(), waitForWrite(places, startWithinMs, signal)]));
+    await raceWithAbort(
+      signal,
+      Promise.all([this.#servers.waitUntilListening(), waitForWrite(places, startWithinMs, signal)]),
+    );
     if (command.sample) await raceWithAbort(signal, this.#seedSampleTree());
     signal.throwIfAborted();
     this.#state = 'works';

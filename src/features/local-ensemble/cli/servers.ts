@@ -8,7 +8,7 @@ import {
   spawnServerProcess,
   type ServerProcessExit,
   type SpawnedServerProcess,
-} from '../../../platform/processes/node-processes.ts';
+} from '../../../platform/processes/server-process.ts';
 import type { ProcessGuard } from '../node/guard.ts';
 import type { LocalServerLayout } from '../node/layout.ts';
 import type { ServerLaunchSpec } from '../node/engines.ts';
@@ -46,7 +46,10 @@ export interface StartServersOptions {
 }
 
 /** Starts one process for each server. */
-export function startServerProcesses(servers: readonly LocalServerLayout[], options: StartServersOptions): ServerProcessGroup {
+export function startServerProcesses(
+  servers: readonly LocalServerLayout[],
+  options: StartServersOptions,
+): ServerProcessGroup {
   const runningById = new Map<number, SpawnedServerProcess>();
   const all = servers.map((place) => startServer(place, runningById, options));
   return {

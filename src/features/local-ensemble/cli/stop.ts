@@ -9,10 +9,10 @@ import { UsageError } from '../../../core/model/errors.ts';
 import { requestLockHolderStop } from '../../../platform/files/instance-lock.ts';
 import { openEnsembleDirectory } from '../node/directory.ts';
 import type { LocalServerLayout } from '../node/layout.ts';
-import { findRunningServer } from '../node/running-record.ts';
+import { findRunningServer } from '../node/process-record.ts';
 import { EXIT_USAGE } from '../../../app/node/exit-codes.ts';
 import { readLocalServerConfig } from '../node/read-config.ts';
-import { findRunningServers } from './by-hand.ts';
+import { findRunningServers } from './unmanaged-servers.ts';
 
 const EXIT_OK = 0;
 const EXIT_FAILED = 1;

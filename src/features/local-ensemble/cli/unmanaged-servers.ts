@@ -24,7 +24,10 @@ const ENSEMBLE_DATA_DIR_PATTERN = /^(.+)[\\/]server-\d+[\\/]data$/;
  *
  * @throws UsageError with code AlreadyRunning or PortTaken.
  */
-export async function checkForUnmanagedServers(directory: string, servers: readonly LocalServerLayout[]): Promise<void> {
+export async function checkForUnmanagedServers(
+  directory: string,
+  servers: readonly LocalServerLayout[],
+): Promise<void> {
   for (const { id, clientPort, dataDir } of servers) {
     const server = await probeServer(clientPort);
     if (server?.dataDir === dataDir || (existsSync(dataDir) && (await isInstanceLockHeld(dataDir)))) {
@@ -56,7 +59,8 @@ export async function findRunningServers(servers: readonly LocalServerLayout[]):
 }
 
 /** Returns the command line that stops the ensemble in this directory. */
-export const formatEnsembleStopCommand = (directory: string): string => `zooscope ensemble --stop --dir ${quoteFileName(directory)}`;
+export const formatEnsembleStopCommand = (directory: string): string =>
+  `zooscope ensemble --stop --dir ${quoteFileName(directory)}`;
 
 /**
  * Probes a local port with the `conf` command.

@@ -12,9 +12,9 @@ import {
   readLogTail,
   type ServerProcessExit,
   type ServerProcess,
-} from '../../../platform/processes/node-processes.ts';
-import { processExists, ProcessQueryError } from '../../../platform/processes/process-facts.ts';
-import { isRecordedServerRunning, type RunningServerInfo } from './running-record.ts';
+} from '../../../platform/processes/server-process.ts';
+import { processExists, ProcessQueryError } from '../../../platform/processes/process-info.ts';
+import { isRecordedServerRunning, type RunningServerInfo } from './process-record.ts';
 
 /** How often to check whether the server has exited. */
 const MONITOR_INTERVAL_MS = 250;
@@ -47,7 +47,11 @@ export function adoptRunningServer(
   };
   const checkExited = async (): Promise<boolean> => {
     // Outside Linux, checking the identity of a process starts a program, which is too expensive for polling.
-    if (!hasExited && !(platform === 'linux' ? await isRecordedServerRunning(configFile, identity, platform) : processExists(pid))) markExited();
+    if (
+      !hasExited &&
+      !(platform === 'linux' ? await isRecordedServerRunning(configFile, identity, platform) : processExists(pid))
+    )
+      markExited();
     return hasExited;
   };
   const monitorTimer = setInterval(() => void checkExited(), MONITOR_INTERVAL_MS);

@@ -23,7 +23,11 @@ export interface AppProcessGuard {
  * @param directory The directory that holds the guard's lock. There is one for each app data directory.
  * @param onLost Called if the guard process was killed too often to be restarted.
  */
-export function createAppProcessGuard(command: GuardProcessCommand, directory: string, onLost: () => void): AppProcessGuard {
+export function createAppProcessGuard(
+  command: GuardProcessCommand,
+  directory: string,
+  onLost: () => void,
+): AppProcessGuard {
   let guard: ProcessGuard | null = null;
   const guarded = new Set<number>();
   const ensureStarted = (): ProcessGuard => (guard ??= startProcessGuard(command, directory, onLost));

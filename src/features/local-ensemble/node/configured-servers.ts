@@ -6,14 +6,14 @@
 import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { errorMessage } from '../../../core/base/thrown.ts';
+import { errorMessage } from '../../../core/base/error-info.ts';
 import type { LocalServerFiles } from '../contract.ts';
 import { createFailureReason } from '../../../app/contract/reasons.ts';
 import { UsageError, type TranslatableMessage } from '../../../core/model/errors.ts';
 import { openEnsembleDirectory } from './directory.ts';
 import type { PeerPorts } from './layout.ts';
 import { isPortFree, describePortProblem } from './ports.ts';
-import { findFreeLoopbackPort, readLogTail } from '../../../platform/processes/node-processes.ts';
+import { findFreeLoopbackPort, readLogTail } from '../../../platform/processes/server-process.ts';
 import { updateTextFile, readTextFile } from '../../../platform/files/text-files.ts';
 import { readLocalServerConfig } from './read-config.ts';
 
@@ -103,7 +103,10 @@ function parseClientPort(text: string, file: string): number {
  * @param canChangePort Whether a different port may be selected.
  * @throws UsageError with code PortTaken if the port is in use and may not be changed.
  */
-export async function ensureFreeClientPort({ id, configFile, clientPort }: ConfiguredLocalServer, canChangePort: boolean): Promise<number> {
+export async function ensureFreeClientPort(
+  { id, configFile, clientPort }: ConfiguredLocalServer,
+  canChangePort: boolean,
+): Promise<number> {
   if (await isPortFree(clientPort)) return clientPort;
   if (!canChangePort) {
     const why = createFailureReason('portClient', { port: clientPort, id, file: configFile });
@@ -130,7 +133,11 @@ export async function checkPeerPortsFree({ id, configFile, peers }: ConfiguredLo
     ['election', peers.electionPort],
   ] as const) {
     if (await isPortFree(port)) continue;
-    const why = createFailureReason(portKind === 'quorum' ? 'portQuorum' : 'portElection', { port, id, file: configFile });
+    const why = createFailureReason(portKind === 'quorum' ? 'portQuorum' : 'portElection', {
+      port,
+      id,
+      file: configFile,
+    });
     throw createPortTakenError(
       `the ${portKind} port ${port} of server ${id} is taken by another program: end that, or choose another port in the line server.${id} of every zoo.cfg, as in ${configFile}`,
       why,
@@ -154,8 +161,14 @@ export async function checkClientPortRangeFree(first: number, count: number): Pr
     const problem = await describePortProblem(port);
     if (problem === null) continue;
     throw problem === 'taken'
-      ? createPortTakenError(`port ${port} is taken by another program: choose another client port`, createFailureReason('portChosen', { port }))
-      : createPortTakenError(`port ${port} is ${problem}: choose another client port`, createFailureReason('portForbidden', { port }));
+      ? createPortTakenError(
+          `port ${port} is taken by another program: choose another client port`,
+          createFailureReason('portChosen', { port }),
+        )
+      : createPortTakenError(
+          `port ${port} is ${problem}: choose another client port`,
+          createFailureReason('portForbidden', { port }),
+        );
   }
 }
 
@@ -164,7 +177,10 @@ export async function checkClientPortRangeFree(first: number, count: number): Pr
  *
  * @throws UsageError with code LocalServerFailed if the files cannot be read.
  */
-export async function readServerConfigAndLog({ configFile, logFile }: ConfiguredLocalServer): Promise<LocalServerFiles> {
+export async function readServerConfigAndLog({
+  configFile,
+  logFile,
+}: ConfiguredLocalServer): Promise<LocalServerFiles> {
   try {
     const config = await readTextFile(configFile);
     const dynamic = /^\s*dynamicConfigFile\s*[=:]\s*(\S.*)$/m.exec(config)?.[1]?.trim();

@@ -4,9 +4,9 @@
  */
 
 import { join } from 'node:path';
-import { errorMessage } from '../../../core/base/thrown.ts';
+import { errorMessage } from '../../../core/base/error-info.ts';
 import { acquireInstanceLock } from '../../../platform/files/instance-lock.ts';
-import { createLocalServerError } from './places.ts';
+import { createLocalServerError } from './configured-servers.ts';
 
 export interface EnsembleDirectoryLocks {
   /**

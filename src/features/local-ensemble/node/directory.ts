@@ -8,7 +8,7 @@ import { readdir, rm, writeFile } from 'node:fs/promises';
 import { isAbsolute, join, resolve } from 'node:path';
 import { UsageError } from '../../../core/model/errors.ts';
 import { makeDirectoryRecursive } from '../../../platform/files/make-directory.ts';
-import { replaceFileAtomically } from '../../../platform/files/node-store.ts';
+import { replaceFileAtomically } from '../../../platform/files/json-file-store.ts';
 import { updateTextFile, readTextFile } from '../../../platform/files/text-files.ts';
 import {
   parseServerDirectoryId,
@@ -191,7 +191,10 @@ async function resolveFirstClientPort(requested: number, count: number): Promise
   return requested;
 }
 
-async function openExistingEnsemble(options: OpenEnsembleDirectoryOptions, ids: readonly number[]): Promise<EnsembleDirectory> {
+async function openExistingEnsemble(
+  options: OpenEnsembleDirectoryOptions,
+  ids: readonly number[],
+): Promise<EnsembleDirectory> {
   const { directory, servers, observers, clientPort } = options;
   const places: LocalServerLayout[] = [];
   for (const id of ids) places.push(await readServerLayout(options, id, ids));
@@ -224,7 +227,9 @@ async function readServerLayout(
   const createConfigError = (problem: string): UsageError => createDirectoryError(`${paths.configFile}: ${problem}`);
   // A relative dataDir is rejected, because a server would resolve it against its working directory.
   if (!isAbsolute(dataDir) || resolve(dataDir) !== paths.dataDir) {
-    throw createConfigError(`dataDir is ${dataDir}, not ${paths.dataDir}: was the directory moved or copied? Correct the line`);
+    throw createConfigError(
+      `dataDir is ${dataDir}, not ${paths.dataDir}: was the directory moved or copied? Correct the line`,
+    );
   }
   const memberIds = [...members.keys()].sort((a, b) => a - b);
   const isStandalone = ids.length === 1 && memberIds.length === 0;
@@ -241,7 +246,9 @@ async function readServerLayout(
   }
   const own = members.get(id);
   if (requested !== null && typeof own?.clientPort === 'number')
-    throw createConfigError(`the client port cannot be changed here: it stands in the line server.${id} of every member`);
+    throw createConfigError(
+      `the client port cannot be changed here: it stands in the line server.${id} of every member`,
+    );
   const port = clientPort ?? own?.clientPort ?? 0;
   if (port === 0) throw createConfigError('clientPort is not set');
   return { id, ...paths, clientPort: port, observer: own?.observer ?? false, peers: own ?? null };
@@ -270,7 +277,8 @@ export async function checkMyidFiles(places: readonly LocalServerLayout[]): Prom
 
 async function writeClientPort({ configFile, clientPort }: LocalServerLayout): Promise<void> {
   await updateTextFile(configFile, (text) => {
-    if (!CLIENT_PORT_LINE.test(text)) throw createDirectoryError(`${configFile}: there is no line clientPort=... to change`);
+    if (!CLIENT_PORT_LINE.test(text))
+      throw createDirectoryError(`${configFile}: there is no line clientPort=... to change`);
     return text.replace(CLIENT_PORT_LINE, `clientPort=${clientPort}`);
   });
 }

@@ -101,12 +101,16 @@ export async function createApacheLaunchSpec(
     configFile,
   ];
   const warnings = [
-    ...(userFolder === null ? warnAboutIgnoredVariable(hostEnv, 'ZOOKEEPER_HOME', zookeeper.looked, zookeeper.found.folder) : []),
+    ...(userFolder === null
+      ? warnAboutIgnoredVariable(hostEnv, 'ZOOKEEPER_HOME', zookeeper.looked, zookeeper.found.folder)
+      : []),
     ...warnAboutIgnoredVariable(hostEnv, 'JAVA_HOME', java.looked, java.found.file),
   ];
   return {
     name: 'apache',
-    ...delayUntilStdinLine(hostEnv.platform, java.found.file, buildJavaArgs, (args) => buildLocaleExport(hostEnv, args)),
+    ...delayUntilStdinLine(hostEnv.platform, java.found.file, buildJavaArgs, (args) =>
+      buildLocaleExport(hostEnv, args),
+    ),
     warnings,
   };
 }
@@ -115,7 +119,12 @@ export async function createApacheLaunchSpec(
  * Returns a warning if the variable is set but does not point to a usable installation, because the user expects it to
  * be used.
  */
-function warnAboutIgnoredVariable(hostEnv: HostEnvironment, name: string, failures: readonly string[], used: string): string[] {
+function warnAboutIgnoredVariable(
+  hostEnv: HostEnvironment,
+  name: string,
+  failures: readonly string[],
+  used: string,
+): string[] {
   const value = readEnvVariable(hostEnv, name);
   const reason = value === null ? undefined : failures.find((message) => message.startsWith(value));
   return reason === undefined ? [] : [`${name} is passed over, as ${reason}; used is ${used}`];
@@ -145,7 +154,10 @@ function delayUntilStdinLine(
  */
 function buildLocaleExport(hostEnv: HostEnvironment, args: readonly string[]): string {
   const locale =
-    readEnvVariable(hostEnv, 'LC_ALL') ?? readEnvVariable(hostEnv, 'LC_CTYPE') ?? readEnvVariable(hostEnv, 'LANG') ?? 'C';
+    readEnvVariable(hostEnv, 'LC_ALL') ??
+    readEnvVariable(hostEnv, 'LC_CTYPE') ??
+    readEnvVariable(hostEnv, 'LANG') ??
+    'C';
   const lacksUtf8Locale = hostEnv.platform === 'linux' && !/utf-?8/i.test(locale);
   return lacksUtf8Locale && args.some((arg) => /[^ -~]/.test(arg)) ? 'export LC_ALL=C.UTF-8 && ' : '';
 }
@@ -155,5 +167,11 @@ function buildJvmFlags(env: HostEnvironment['env']): string[] {
   const [heap = DEFAULT_HEAP_MB] = splitVariable('ZK_SERVER_HEAP');
   // These properties configure the logger of the Debian package. Other installations ignore them.
   const log = ['-Dorg.slf4j.simpleLogger.showDateTime=true', '-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS'];
-  return [`-Xmx${heap}m`, '-XX:+ExitOnOutOfMemoryError', ...log, ...splitVariable('JVMFLAGS'), ...splitVariable('SERVER_JVMFLAGS')];
+  return [
+    `-Xmx${heap}m`,
+    '-XX:+ExitOnOutOfMemoryError',
+    ...log,
+    ...splitVariable('JVMFLAGS'),
+    ...splitVariable('SERVER_JVMFLAGS'),
+  ];
 }

@@ -12,6 +12,9 @@ export const GUARD_SUBCOMMAND = 'ensemble-guard';
  * @param cliEntry The path of the built `zooscope` script.
  * @param env The variables that make Electron run as plain Node.
  */
-export function createGuardCommand(cliEntry: string, env: Readonly<Record<string, string>> = getRunAsNodeEnv()): GuardProcessCommand {
+export function createGuardCommand(
+  cliEntry: string,
+  env: Readonly<Record<string, string>> = getRunAsNodeEnv(),
+): GuardProcessCommand {
   return { command: process.execPath, args: [cliEntry, GUARD_SUBCOMMAND], env };
 }

@@ -59,10 +59,12 @@ export function formatEnsembleSize({ servers, observers }: EnsembleSize): string
 }
 
 /** Formats the client address of a local server, for example `127.0.0.1:2181`. */
-export const formatLocalClientAddress = ({ clientPort }: Pick<LocalServerLayout, 'clientPort'>): string => `${LOOPBACK_ADDRESS}:${clientPort}`;
+export const formatLocalClientAddress = ({ clientPort }: Pick<LocalServerLayout, 'clientPort'>): string =>
+  `${LOOPBACK_ADDRESS}:${clientPort}`;
 
 /** Returns the connect string that lists all the given servers. */
-export const formatLocalConnectString = (servers: readonly LocalServerLayout[]): string => servers.map(formatLocalClientAddress).join(',');
+export const formatLocalConnectString = (servers: readonly LocalServerLayout[]): string =>
+  servers.map(formatLocalClientAddress).join(',');
 
 /**
  * Returns the zoo.cfg of one server. It uses only settings that both the embedded server and Apache ZooKeeper

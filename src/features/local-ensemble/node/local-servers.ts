@@ -9,24 +9,29 @@
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
-import { errorMessage } from '../../../core/base/thrown.ts';
+import { errorMessage } from '../../../core/base/error-info.ts';
 import { createFailureReason } from '../../../app/contract/reasons.ts';
 import { UsageError, ZooError } from '../../../core/model/errors.ts';
 import type { HostEnvironment } from './apache/search.ts';
 import { findJava } from './apache/java.ts';
 import { findZooKeeperJars } from './apache/zookeeper.ts';
 import { openEnsembleDirectory } from './directory.ts';
-import { adoptRunningServer } from './found-server.ts';
+import { adoptRunningServer } from './adopted-server.ts';
 import type { GuardProcessCommand } from './guard.ts';
-import { findRunningServer, removeServerProcessRecord, writeServerProcessRecord } from './running-record.ts';
+import { findRunningServer, removeServerProcessRecord, writeServerProcessRecord } from './process-record.ts';
 import {
   ProcessFailedError,
   spawnServerProcess,
   type ServerProcess,
   type SpawnedServerProcess,
-} from '../../../platform/processes/node-processes.ts';
-import { describeServerExit } from '../service/end-reason.ts';
-import type { LocalServerExit, LocalServerProcess, LocalServerManager, LocalServerStartOptions } from '../service/ports.ts';
+} from '../../../platform/processes/server-process.ts';
+import { describeServerExit } from '../service/exit-reason.ts';
+import type {
+  LocalServerExit,
+  LocalServerProcess,
+  LocalServerManager,
+  LocalServerStartOptions,
+} from '../service/ports.ts';
 import { createAppProcessGuard, type AppProcessGuard } from './app-guard.ts';
 import { createEnsembleDirectoryLocks } from './directory-locks.ts';
 import { createApacheLaunchSpec, createDetachedEmbeddedLaunchSpec, type ServerLaunchSpec } from './engines.ts';
@@ -39,7 +44,7 @@ import {
   readLocalServers,
   ensureFreeClientPort,
   type ConfiguredLocalServer,
-} from './places.ts';
+} from './configured-servers.ts';
 import { readLocalServerConfig } from './read-config.ts';
 
 export interface LocalServersOptions {
@@ -81,14 +86,19 @@ class NodeLocalServers implements LocalServerManager {
   constructor(options: LocalServersOptions) {
     this.#options = options;
     this.#hostEnv = options.surroundings ?? { env: process.env, platform: process.platform };
-    this.#guard = createAppProcessGuard(options.guard, options.guardDirectory, options.onGuardLost ?? (() => undefined));
+    this.#guard = createAppProcessGuard(
+      options.guard,
+      options.guardDirectory,
+      options.onGuardLost ?? (() => undefined),
+    );
   }
 
   async create(
     ensembleId: string,
     { servers, observers, clientPort }: Parameters<LocalServerManager['create']>[1],
   ): Promise<{ dir: string }> {
-    if (!ENSEMBLE_ID_PATTERN.test(ensembleId)) throw new UsageError('BadLabId', `not an id of a local server: ${ensembleId}`);
+    if (!ENSEMBLE_ID_PATTERN.test(ensembleId))
+      throw new UsageError('BadLabId', `not an id of a local server: ${ensembleId}`);
     if (clientPort !== null) await checkClientPortRangeFree(clientPort, servers + observers);
     const dir = join(this.#options.directory, ensembleId);
     const isNew = !existsSync(dir);
@@ -129,7 +139,10 @@ class NodeLocalServers implements LocalServerManager {
     const release = await this.#locks.acquire(dir);
     try {
       if ((await findRunningServer(serverLayout.configFile)) !== null)
-        throw createLocalServerError(`server ${id} runs already, started by another program`, createFailureReason('runsAlready', { id }));
+        throw createLocalServerError(
+          `server ${id} runs already, started by another program`,
+          createFailureReason('runsAlready', { id }),
+        );
       const engine = await this.#createLaunchSpec(startOptions, id);
       const clientPort = await ensureFreeClientPort(serverLayout, startOptions.movesPort);
       await checkPeerPortsFree(serverLayout);
@@ -206,7 +219,10 @@ class NodeLocalServers implements LocalServerManager {
     return this.#guard.close();
   }
 
-  async #createLaunchSpec({ engine, zookeeper, staged }: LocalServerStartOptions, id: number): Promise<ServerLaunchSpec> {
+  async #createLaunchSpec(
+    { engine, zookeeper, staged }: LocalServerStartOptions,
+    id: number,
+  ): Promise<ServerLaunchSpec> {
     const { command, entry } = this.#options;
     const ports = await staged?.(id);
     if (engine === 'embedded') {
@@ -294,8 +310,13 @@ class NodeLocalServers implements LocalServerManager {
   }
 }
 
-function createStartError(id: number, { engine }: LocalServerStartOptions, { message, exit }: ProcessFailedError): UsageError {
+function createStartError(
+  id: number,
+  { engine }: LocalServerStartOptions,
+  { message, exit }: ProcessFailedError,
+): UsageError {
   const seconds = LISTEN_TIMEOUT_MS[engine] / 1_000;
-  const why = exit === null ? createFailureReason('startSilent', { id, seconds }) : describeServerExit(id, exit, false).reason;
+  const why =
+    exit === null ? createFailureReason('startSilent', { id, seconds }) : describeServerExit(id, exit, false).reason;
   return createLocalServerError(`server ${id} did not start: ${message}`, why);
 }

@@ -52,7 +52,8 @@ async function areFree(first: number, count: number): Promise<boolean> {
 export async function findFreePorts(count: number, excluded: ReadonlySet<number>): Promise<number[]> {
   const ports = new Set<number>();
   for (let attempts = 0; ports.size < count; attempts++) {
-    if (attempts === MAX_ATTEMPTS) throw new UsageError('NoFreePort', `no ${count} free ports between ${MIN_PORT} and ${MAX_PORT}`);
+    if (attempts === MAX_ATTEMPTS)
+      throw new UsageError('NoFreePort', `no ${count} free ports between ${MIN_PORT} and ${MAX_PORT}`);
     const port = randomInt(MIN_PORT, MAX_PORT + 1);
     if (!excluded.has(port) && !ports.has(port) && (await isPortFree(port))) ports.add(port);
   }

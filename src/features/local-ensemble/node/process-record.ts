@@ -6,9 +6,9 @@
 
 import { readFile, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { replaceFileAtomically } from '../../../platform/files/node-store.ts';
-import { isLoopbackPortOpen } from '../../../platform/processes/node-processes.ts';
-import { queryProcessInfo, ProcessQueryError, type ProcessInfo } from '../../../platform/processes/process-facts.ts';
+import { replaceFileAtomically } from '../../../platform/files/json-file-store.ts';
+import { isLoopbackPortOpen } from '../../../platform/processes/server-process.ts';
+import { queryProcessInfo, ProcessQueryError, type ProcessInfo } from '../../../platform/processes/process-info.ts';
 
 export interface ServerProcessRecord {
   readonly pid: number;
@@ -110,7 +110,11 @@ export async function isRecordedServerRunning(
   return (await findMatchingProcess(configFile, record, platform)) !== null;
 }
 
-async function findMatchingProcess(configFile: string, record: ServerProcessRecord, platform: string): Promise<ProcessInfo | null> {
+async function findMatchingProcess(
+  configFile: string,
+  record: ServerProcessRecord,
+  platform: string,
+): Promise<ProcessInfo | null> {
   const info = await queryProcessInfo(record.pid, platform);
   if (info === null) return null;
   if (platform === 'win32') return isSameOnWindows(configFile, record, info) ? info : null;

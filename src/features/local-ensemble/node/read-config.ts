@@ -2,10 +2,10 @@
 
 import { resolve } from 'node:path';
 import { ConfigError } from '../../../server/config/config-error.ts';
-import { parseJavaProperties } from '../../../server/config/properties.ts';
+import { parseJavaProperties } from '../../../server/config/java-properties.ts';
 import { appendTrailingCommentHint } from '../../../server/config/trailing-comments.ts';
-import { parseConfigInteger } from '../../../server/config/values.ts';
-import { parsePartialDynamicConfigFile } from '../../../server/replication/quorum/agreed.ts';
+import { parseConfigInteger } from '../../../server/config/value-parsers.ts';
+import { parsePartialDynamicConfigFile } from '../../../server/replication/quorum/lenient-membership.ts';
 import { isMembershipKey, parseMembership } from '../../../server/replication/quorum/membership.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { ParsedZooCfg } from './directory.ts';
@@ -42,7 +42,8 @@ function parseMembers(config: ReadonlyMap<string, string>, dynamic: string | nul
   if (![...entries.keys()].some(isMembershipKey)) return new Map();
   // The server decides whether a single voter with observers is valid, so it is accepted here.
   const { members } =
-    (dynamic === null ? null : parsePartialDynamicConfigFile(dynamic, 1n)) ?? parseMembership(entries, { standaloneEnabled: false });
+    (dynamic === null ? null : parsePartialDynamicConfigFile(dynamic, 1n)) ??
+    parseMembership(entries, { standaloneEnabled: false });
   return new Map(
     [...members.values()].map(({ sid, role, addresses: [address], client }) => {
       const { quorumPort, electionPort } = address ?? { quorumPort: 0, electionPort: 0 };

@@ -33,7 +33,11 @@ export function startSampleClients(
   };
 }
 
-function spawnClients(cliEntry: string, env: Readonly<Record<string, string>>, connectString: string): SampleClientsProcess {
+function spawnClients(
+  cliEntry: string,
+  env: Readonly<Record<string, string>>,
+  connectString: string,
+): SampleClientsProcess {
   const child = spawn(process.execPath, [cliEntry, 'demo', '--exit-with-parent', connectString], {
     env: { ...process.env, ...env },
     stdio: ['pipe', 'ignore', 'ignore'],

@@ -1,7 +1,7 @@
 /** The extension point through which another feature takes temporary control of a local ensemble. */
 
 import type { LocalServerEngineName } from '../contract.ts';
-import type { LocalEnsembleRunner } from './ensemble-run.ts';
+import type { LocalEnsembleRunner } from './ensemble-runner.ts';
 import type { LocalServerStartOptions } from './ports.ts';
 
 /** While an ensemble is controlled, its sample clients do not run and its servers cannot outlive the app. */

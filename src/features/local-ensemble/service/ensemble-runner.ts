@@ -29,7 +29,12 @@ export type InitialDataWriter = (signal: CancelSignal) => Promise<void>;
 
 /** Apache's Java server takes longer to start than the embedded one. */
 const FIRST_WRITE_TIMEOUT_MS = { embedded: 20_000, apache: 60_000 };
-const SERVING_ROLES: ReadonlySet<LocalServerInfo['role']> = new Set(['leader', 'follower', 'observer', 'standalone'] as const);
+const SERVING_ROLES: ReadonlySet<LocalServerInfo['role']> = new Set([
+  'leader',
+  'follower',
+  'observer',
+  'standalone',
+] as const);
 
 export class LocalEnsembleRunner {
   readonly #parts: LocalEnsembleRunnerDeps;
@@ -235,7 +240,8 @@ export class LocalEnsembleRunner {
       dir,
       how,
     } = this.#parts;
-    const changed = (member: LocalEnsembleMember, previousRole: LocalServerInfo['role']): void => this.#onMemberChanged(member, previousRole);
+    const changed = (member: LocalEnsembleMember, previousRole: LocalServerInfo['role']): void =>
+      this.#onMemberChanged(member, previousRole);
     for (const config of await localServers.read(dir)) {
       const known = this.#members.get(config.id);
       if (known === undefined)
@@ -302,7 +308,10 @@ export class LocalEnsembleRunner {
   /** @throws UsageError (LocalServerFailed) if no write succeeds in time, or CancelledError. */
   async #waitForFirstWrite({ signal }: CancelSource): Promise<void> {
     const timeoutMs = FIRST_WRITE_TIMEOUT_MS[this.#parts.how().engine];
-    const { written, serving } = await waitForFirstWrite(this.#parts, () => this.pollRoles(), { withinMs: timeoutMs, signal });
+    const { written, serving } = await waitForFirstWrite(this.#parts, () => this.pollRoles(), {
+      withinMs: timeoutMs,
+      signal,
+    });
     if (written) return;
     const seconds = timeoutMs / 1_000;
     throw new UsageError(
@@ -321,7 +330,8 @@ export class LocalEnsembleRunner {
     if (this.#detaching) return error;
     const wasStopped = this.#stopping;
     // If a server exited during the wait, its own failure is more informative than the cancellation of the wait.
-    const serverFailure = error instanceof CancelledError ? started.find(({ failure }) => failure !== null)?.failure : undefined;
+    const serverFailure =
+      error instanceof CancelledError ? started.find(({ failure }) => failure !== null)?.failure : undefined;
     await Promise.all(
       started.filter(({ state }) => wasStopped || state === 'running').map((member) => member.terminate('stopped')),
     );

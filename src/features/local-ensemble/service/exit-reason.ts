@@ -15,8 +15,10 @@ export function describeServerExit(
   const how = signal === null && code === null ? 'how is not known' : exitStatus;
   const text = `${started ? 'the server ended' : `server ${id} did not start: it ended`} (${how}). The end of its log:\n${logTail}`;
   // A process that was killed by a signal has not logged the cause.
-  if (signal !== null) return { text, reason: createFailureReason(started ? 'endedSignal' : 'startSignal', { id, signal }) };
+  if (signal !== null)
+    return { text, reason: createFailureReason(started ? 'endedSignal' : 'startSignal', { id, signal }) };
   const cause = findExitCauseInLog(logTail) ?? '';
-  if (code === null) return { text, reason: createFailureReason(started ? 'endedUnknown' : 'startUnknown', { id, cause }) };
+  if (code === null)
+    return { text, reason: createFailureReason(started ? 'endedUnknown' : 'startUnknown', { id, cause }) };
   return { text, reason: createFailureReason(started ? 'endedCode' : 'startCode', { id, code, cause }) };
 }

@@ -77,7 +77,11 @@ export async function waitForFirstWrite(
  * Sends a multi with a single check. Like any write it passes through the leader, the transaction logs and a quorum,
  * but it changes nothing.
  */
-async function tryCommit(parts: LocalClientDeps, clientPorts: readonly number[], signal: CancelSignal): Promise<boolean> {
+async function tryCommit(
+  parts: LocalClientDeps,
+  clientPorts: readonly number[],
+  signal: CancelSignal,
+): Promise<boolean> {
   const client = openLocalClient(parts, clientPorts);
   try {
     return await withTimeout(

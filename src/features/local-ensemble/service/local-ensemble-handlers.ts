@@ -2,7 +2,7 @@
 
 import type { CommandName } from '../../../app/contract/contract.ts';
 import type { HandlersOf } from '../../../app/service/context.ts';
-import type { LocalEnsembleService, LocalServerAction } from './local-ensembles.ts';
+import type { LocalEnsembleService, LocalServerAction } from './local-ensemble-service.ts';
 
 type LocalEnsembleCommand = Extract<CommandName, `localEnsemble.${string}`>;
 type ServerRef = { readonly labId: string; readonly serverId: number };

@@ -5,7 +5,13 @@
 
 import { Emitter, type Event } from '../../../core/base/emitter.ts';
 import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';
-import type { ApacheInstallationInfo, LocalServerEngineName, LocalEnsembleInfo, LocalServerFiles, LocalEnsembleOptions } from '../contract.ts';
+import type {
+  ApacheInstallationInfo,
+  LocalServerEngineName,
+  LocalEnsembleInfo,
+  LocalServerFiles,
+  LocalEnsembleOptions,
+} from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { NoticeService } from '../../../app/service/shell/notices.ts';
 import type { Caller, EmitEvent } from '../../../app/service/context.ts';
@@ -14,12 +20,12 @@ import type { ProfilesService } from '../../../app/service/profiles/profiles-ser
 import { ServiceKey } from '../../../app/service/service-registry.ts';
 import { createRandomId } from '../../../app/service/util/ids.ts';
 import { openLocalClient, type LocalClientDeps } from './first-write.ts';
-import { SampleClientsRunner } from './sample-life.ts';
+import { SampleClientsRunner } from './sample-clients-runner.ts';
 import { upsertLocalEnsembleProfile } from './local-profile.ts';
-import { LocalEnsembleRunner, type InitialDataWriter } from './ensemble-run.ts';
+import { LocalEnsembleRunner, type InitialDataWriter } from './ensemble-runner.ts';
 import { NO_CONTROLLER, type EnsembleController, type EnsembleRuntime } from './ensemble-controller.ts';
 import type { LocalEnsemblePorts } from './ports.ts';
-import { createRolePoller, type RolePoller } from './role-poll.ts';
+import { createRolePoller, type RolePoller } from './role-poller.ts';
 import { installSampleTree } from './sample-tree.ts';
 import {
   checkEnsembleLimit,
@@ -371,6 +377,9 @@ class EnsembleManager implements LocalEnsembleService {
   }
 }
 
-function toEnsembleInfo({ stored: { labId, name, dir, profileId, engine, zookeeper, stays, clients }, run }: Entry): LocalEnsembleInfo {
+function toEnsembleInfo({
+  stored: { labId, name, dir, profileId, engine, zookeeper, stays, clients },
+  run,
+}: Entry): LocalEnsembleInfo {
   return { labId, name, engine, zookeeper, stays, clients, dataDir: dir, profileId, ...run.getStatus() };
 }

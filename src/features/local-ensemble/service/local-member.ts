@@ -8,8 +8,14 @@ import { UsageError, ZooError } from '../../../core/model/errors.ts';
 import { parseSrvr } from '../../../app/service/cluster/parse-srvr.ts';
 import { createFailure, toFailure } from '../../../app/service/failure.ts';
 import type { ServerCommandSender } from '../../../app/service/ports.ts';
-import type { LocalServerExit, LocalServerConfig, LocalServerProcess, LocalServerManager, LocalServerStartOptions } from './ports.ts';
-import { describeServerExit } from './end-reason.ts';
+import type {
+  LocalServerExit,
+  LocalServerConfig,
+  LocalServerProcess,
+  LocalServerManager,
+  LocalServerStartOptions,
+} from './ports.ts';
+import { describeServerExit } from './exit-reason.ts';
 
 const REPLY_TIMEOUT_MS = 1_000;
 

@@ -17,7 +17,10 @@ export function findExitCauseInLog(logTail: string): string | null {
     .filter((line) => line !== '' && !GENERIC_JVM_ERROR.test(line));
   const findLastLine = (pattern: RegExp): string | undefined => lines.filter((line) => pattern.test(line)).at(-1);
   const embedded = findLastLine(EMBEDDED_SERVER_ERROR)?.replace(EMBEDDED_SERVER_ERROR, '');
-  const java = findLastLine(/^Caused by: /) ?? findLastLine(/^([\w$]+\.)+[\w$]*(Exception|Error)\b/) ?? findLastLine(/ ERROR |\bError\b/);
+  const java =
+    findLastLine(/^Caused by: /) ??
+    findLastLine(/^([\w$]+\.)+[\w$]*(Exception|Error)\b/) ??
+    findLastLine(/ ERROR |\bError\b/);
   // A JVM that rejects an option names it just before its generic startup error.
   const option = GENERIC_JVM_ERROR.test(logTail) ? lines.at(-1) : undefined;
   const cause = (embedded ?? option ?? java)?.replace(/\.$/, '');

@@ -3,7 +3,7 @@ import { labCommands, labEvents, localEnsembleFailures, type LocalEnsembleOption
 import type { ConnectionProfile } from '../../../app/contract/connections.ts';
 import type { ProfilesService } from '../../../app/service/profiles/profiles-service.ts';
 import { createLocalEnsembleHandlers } from './local-ensemble-handlers.ts';
-import { createLocalEnsembleService, LOCAL_ENSEMBLES, type LocalEnsembleService } from './local-ensembles.ts';
+import { createLocalEnsembleService, LOCAL_ENSEMBLES, type LocalEnsembleService } from './local-ensemble-service.ts';
 import type { LocalEnsemblePorts } from './ports.ts';
 
 /** The local ensemble for the first run: three servers with the sample tree, which stop when the app exits. */

@@ -77,7 +77,8 @@ class TimerRolePoller implements RolePoller {
     const active = this.#getTargets().filter(({ isActive }) => isActive);
     if (active.length === 0) return;
     const isFast =
-      this.#clock.monotonicMs() - this.#lastChangeMs < MAX_FAST_POLLING_MS && active.some(({ isUnsettled }) => isUnsettled);
+      this.#clock.monotonicMs() - this.#lastChangeMs < MAX_FAST_POLLING_MS &&
+      active.some(({ isUnsettled }) => isUnsettled);
     if (isFast || this.#callers.size > 0)
       this.#timer = this.#clock.after(isFast ? FAST_POLL_MS : SLOW_POLL_MS, () => void this.#poll());
   }

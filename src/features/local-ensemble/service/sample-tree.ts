@@ -2,14 +2,14 @@
 
 import * as v from 'valibot';
 import { fromHex } from '../../../core/base/bytes.ts';
-import { encodeUtf8 } from '../../../core/base/text.ts';
-import { errorMessage } from '../../../core/base/thrown.ts';
+import { encodeUtf8 } from '../../../core/base/utf8.ts';
+import { errorMessage } from '../../../core/base/error-info.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
-import { znodeExists } from '../../../core/client/presence.ts';
+import { znodeExists } from '../../../core/client/znode-existence.ts';
 import { OPEN_ACL, parsePerms, type Acl } from '../../../core/model/acl.ts';
 import { CreateMode } from '../../../core/model/create-mode.ts';
 import { KeeperError, UsageError } from '../../../core/model/errors.ts';
-import { describeInvalidCreatePath } from '../../../core/model/zpath.ts';
+import { describeInvalidCreatePath } from '../../../core/model/znode-path.ts';
 import { computeDigestId } from '../../../app/service/acl/digest.ts';
 import type { Sha1Hasher } from '../../../app/service/ports.ts';
 
@@ -59,7 +59,8 @@ export interface SampleTreeNode {
  */
 export async function parseSampleTree(text: string, hash: Sha1Hasher): Promise<SampleTreeNode[]> {
   const result = v.safeParse(SampleTreeSchema, parseJson(text));
-  if (!result.success) throw createParseError(`${v.getDotPath(result.issues[0]) ?? 'document'}: ${result.issues[0].message}`);
+  if (!result.success)
+    throw createParseError(`${v.getDotPath(result.issues[0]) ?? 'document'}: ${result.issues[0].message}`);
   const out: SampleTreeNode[] = [];
   for (const node of result.output.nodes) {
     const acl = await buildAcl(node, hash);

@@ -57,7 +57,11 @@ export async function saveNewEnsemble(
     const configs = await localServers.read(created.dir);
     stored = {
       ...created,
-      profileId: await upsertLocalEnsembleProfile(profiles, created, formatLocalConnectString(configs.map(({ clientPort }) => clientPort))),
+      profileId: await upsertLocalEnsembleProfile(
+        profiles,
+        created,
+        formatLocalConnectString(configs.map(({ clientPort }) => clientPort)),
+      ),
     };
     await document.update(({ servers }) => {
       // Check the limit again, because other ensembles may have been created in the meantime.

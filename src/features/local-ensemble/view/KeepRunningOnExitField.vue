@@ -2,7 +2,7 @@
 /** Selects whether the servers keep running after the app exits, and explains the consequences. */
 import { computed } from 'vue';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import SegmentedField from '../../../app/view/components/base/Choices.vue';
+import SegmentedField from '../../../app/view/components/base/SegmentedField.vue';
 
 const { disabled = false } = defineProps<{ disabled?: boolean | undefined }>();
 const model = defineModel<boolean>({ required: true });

@@ -9,12 +9,12 @@ import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useAppStore } from '../../../app/view/stores/app.ts';
 import { useEnsembleStatusStore } from '../../../app/view/stores/status-store.ts';
 import IconButton from '../../../app/view/components/base/IconButton.vue';
-import DropdownMenu from '../../../app/view/components/base/Menu.vue';
+import DropdownMenu from '../../../app/view/components/base/DropdownMenu.vue';
 import Spinner from '../../../app/view/components/base/Spinner.vue';
 import type { MenuItem } from '../../../app/view/components/base/menu-item.ts';
 import Button from '../../../app/view/components/base/Button.vue';
-import HealthSummaryLine from '../../../app/view/components/status/HealthLine.vue';
-import LocalServerFailureNote from './StartFailure.vue';
+import HealthSummaryLine from '../../../app/view/components/status/HealthSummaryLine.vue';
+import LocalServerFailureNote from './LocalServerFailureNote.vue';
 import LocalServerRow from './LocalServerRow.vue';
 
 const { lab } = defineProps<{ lab: LocalEnsembleInfo }>();
@@ -40,10 +40,14 @@ const hasLiveServer = computed(() =>
 );
 const hasInactiveServer = computed(() => lab.servers.some(({ state }) => state !== 'running' && state !== 'starting'));
 /** The quorum health. It is null for a standalone server and during startup. */
-const healthSummary = computed(() => (lab.servers.length > 1 && lab.phase === null ? ensembleStatus.ofLocalEnsemble(lab) : null));
+const healthSummary = computed(() =>
+  lab.servers.length > 1 && lab.phase === null ? ensembleStatus.ofLocalEnsemble(lab) : null,
+);
 /** A lost quorum is shown as `running` here, because the health line below reports it. */
 const state = computed(() => (healthSummary.value !== null && lab.state === 'noQuorum' ? 'running' : lab.state));
-const statusText = computed(() => (lab.phase === null ? t(`localEnsemble.state.${state.value}`) : t(`localEnsemble.phase.${lab.phase}`)));
+const statusText = computed(() =>
+  lab.phase === null ? t(`localEnsemble.state.${state.value}`) : t(`localEnsemble.phase.${lab.phase}`),
+);
 const menu = computed<MenuItem[]>(() => {
   const { connectString, dataDir } = lab;
   return [
@@ -135,7 +139,9 @@ const menu = computed<MenuItem[]>(() => {
     <p class="how">
       <span>{{ t(`localEnsemble.engines.${lab.engine}`) }}</span><span aria-hidden="true">·</span>
       <span :class="{ stays: lab.stays }"
-        ><Pin v-if="lab.stays" :size="11" aria-hidden="true" />{{ t(lab.stays ? 'localEnsemble.stays' : 'localEnsemble.ends') }}</span
+        ><Pin v-if="lab.stays" :size="11" aria-hidden="true" />{{
+          t(lab.stays ? 'localEnsemble.stays' : 'localEnsemble.ends')
+        }}</span
       >
     </p>
     <HealthSummaryLine v-if="healthSummary" class="ensemble" :view="healthSummary" />

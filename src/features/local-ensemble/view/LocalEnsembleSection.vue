@@ -15,11 +15,11 @@ import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import ConfirmDialog from '../../../app/view/components/base/ConfirmDialog.vue';
 import Spinner from '../../../app/view/components/base/Spinner.vue';
-import { useCopyToClipboard } from '../../../app/view/components/base/use-copy.ts';
-import ServerEngineDialog from './EngineDialog.vue';
-import LocalEnsembleCard from './EnsembleCard.vue';
-import NewLocalEnsembleDialog from './NewEnsembleDialog.vue';
-import RemoveLocalEnsembleDialog from './RemoveEnsembleDialog.vue';
+import { useCopyToClipboard } from '../../../app/view/components/base/use-copy-to-clipboard.ts';
+import ServerEngineDialog from './ServerEngineDialog.vue';
+import LocalEnsembleCard from './LocalEnsembleCard.vue';
+import NewLocalEnsembleDialog from './NewLocalEnsembleDialog.vue';
+import RemoveLocalEnsembleDialog from './RemoveLocalEnsembleDialog.vue';
 
 const { asksAtOnce = false } = defineProps<{
   /** Whether to open the options dialog immediately. */
@@ -39,7 +39,9 @@ const dialogServerCount = ref<number | null>(asksAtOnce ? DEFAULT_LOCAL_ENSEMBLE
 const createFailure = shallowRef<Failure | null>(null);
 const knownFolder = computed(() => store.ensembles.find(({ zookeeper }) => zookeeper !== null)?.zookeeper ?? null);
 /** Whether an ensemble is being created but does not appear in the list yet. */
-const isCreating = computed(() => store.creating !== null && store.ensembles.every(({ state }) => state !== 'starting'));
+const isCreating = computed(
+  () => store.creating !== null && store.ensembles.every(({ state }) => state !== 'starting'),
+);
 
 async function runOrShowError(failureTitle: string, work: () => Promise<unknown>): Promise<void> {
   try {
@@ -138,7 +140,9 @@ onBeforeUnmount(store.unsubscribe);
         @cancel="runOrShowError(t('localEnsemble.stopFailed'), () => store.stop(ensemble.labId))"
         @remove="ensembleToRemove = ensemble"
         @engine="ensembleToSwitch = ensemble"
-        @stays="(stays) => runOrShowError(t('localEnsemble.staysFailed'), () => store.setKeepRunning(ensemble.labId, stays))"
+        @stays="
+          (stays) => runOrShowError(t('localEnsemble.staysFailed'), () => store.setKeepRunning(ensemble.labId, stays))
+        "
         @copy="copy"
       />
       <li v-if="isCreating" class="making" role="status">

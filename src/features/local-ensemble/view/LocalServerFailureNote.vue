@@ -22,17 +22,22 @@ const dialogs = useDialogsStore();
 const failedServerId = computed(() => serverId ?? failure.reason?.params['id']);
 /** The hint only says where to find the log, so it is removed when the log button is shown. */
 const displayedFailure = computed<Failure>(() =>
-  typeof failedServerId.value === 'number' && failure.hint === 'hint.localServer' ? { ...failure, hint: null } : failure,
+  typeof failedServerId.value === 'number' && failure.hint === 'hint.localServer'
+    ? { ...failure, hint: null }
+    : failure,
 );
 
 function openLog(): void {
-  if (typeof failedServerId.value === 'number') dialogs.open({ kind: 'serverFiles', labId, serverId: failedServerId.value });
+  if (typeof failedServerId.value === 'number')
+    dialogs.open({ kind: 'serverFiles', labId, serverId: failedServerId.value });
 }
 </script>
 
 <template>
   <ErrorNote class="lab-failure" :failure="displayedFailure">
-    <Button v-if="typeof failedServerId === 'number'" size="small" @click="openLog">{{ t('localEnsemble.filesAction') }}</Button>
+    <Button v-if="typeof failedServerId === 'number'" size="small" @click="openLog">{{
+      t('localEnsemble.filesAction')
+    }}</Button>
   </ErrorNote>
 </template>
 

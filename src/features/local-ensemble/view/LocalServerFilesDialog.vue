@@ -2,7 +2,7 @@
 /** Shows the live log and the configuration of a local server, both read-only. */
 import { Copy } from '@lucide/vue';
 import { computed, nextTick, onBeforeUnmount, ref, shallowRef, useTemplateRef, watch } from 'vue';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import type { LocalServerFiles } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
@@ -13,7 +13,7 @@ import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import IconButton from '../../../app/view/components/base/IconButton.vue';
 import Spinner from '../../../app/view/components/base/Spinner.vue';
 import Tabs from '../../../app/view/components/base/Tabs.vue';
-import { useCopyToClipboard } from '../../../app/view/components/base/use-copy.ts';
+import { useCopyToClipboard } from '../../../app/view/components/base/use-copy-to-clipboard.ts';
 
 const { labId, serverId } = defineProps<{ labId: string; serverId: number }>();
 const emit = defineEmits<{ close: [] }>();
@@ -85,7 +85,12 @@ void read();
         ]"
       >
         <template #end
-          ><IconButton size="small" :icon="Copy" :label="t('common.copy')" :disabled="activeFile.text === ''" @click="copy"
+          ><IconButton
+            size="small"
+            :icon="Copy"
+            :label="t('common.copy')"
+            :disabled="activeFile.text === ''"
+            @click="copy"
         /></template>
         <template #log>
           <p v-if="files?.cut" class="cut">{{ t('localEnsemble.logCut') }}</p>
@@ -100,7 +105,9 @@ void read();
           <div v-else class="text none"><Spinner :label="t('common.loading')" /></div>
         </template>
         <template #config>
-          <pre class="text mono selectable" tabindex="0" :aria-label="t('localEnsemble.configuration')">{{ files?.config }}</pre>
+          <pre class="text mono selectable" tabindex="0" :aria-label="t('localEnsemble.configuration')">{{
+            files?.config
+          }}</pre>
         </template>
       </Tabs>
       <p class="file mono selectable">{{ escapeForDisplay(activeFile.file) }}</p>

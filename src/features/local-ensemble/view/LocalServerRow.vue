@@ -7,8 +7,8 @@ import { formatHexId } from '../../../core/model/zxid.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import Badge from '../../../app/view/components/base/Badge.vue';
 import IconButton from '../../../app/view/components/base/IconButton.vue';
-import DropdownMenu from '../../../app/view/components/base/Menu.vue';
-import LocalServerFailureNote from './StartFailure.vue';
+import DropdownMenu from '../../../app/view/components/base/DropdownMenu.vue';
+import LocalServerFailureNote from './LocalServerFailureNote.vue';
 import { useLocalServerMenu } from './use-server-menu.ts';
 
 const { lab, server } = defineProps<{ lab: LocalEnsembleInfo; server: LocalServerInfo }>();

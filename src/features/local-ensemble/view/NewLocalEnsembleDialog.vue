@@ -8,12 +8,12 @@ import { useAppStore } from '../../../app/view/stores/app.ts';
 import { useLocalEnsemblesStore, DEFAULT_LOCAL_ENSEMBLE_OPTIONS } from './store.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import Checkbox from '../../../app/view/components/base/Checkbox.vue';
-import SegmentedField from '../../../app/view/components/base/Choices.vue';
+import SegmentedField from '../../../app/view/components/base/SegmentedField.vue';
 import Dialog from '../../../app/view/components/base/Dialog.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
-import ServerEnginePicker from './EnginePicker.vue';
-import KeepRunningOnExitField from './StaysChoice.vue';
+import ServerEnginePicker from './ServerEnginePicker.vue';
+import KeepRunningOnExitField from './KeepRunningOnExitField.vue';
 
 const { busy, failure, knownFolder, asked } = defineProps<{
   busy: boolean;
@@ -53,7 +53,9 @@ const portProblem = computed(() => {
 });
 const portHint = computed(() => {
   if (firstPort.value === null) return t('localEnsemble.portHintAny');
-  return totalServers.value === 1 ? t('localEnsemble.portHintOne') : t('localEnsemble.portHintLast', { last: firstPort.value + totalServers.value - 1 });
+  return totalServers.value === 1
+    ? t('localEnsemble.portHintOne')
+    : t('localEnsemble.portHintLast', { last: firstPort.value + totalServers.value - 1 });
 });
 const note = useTemplateRef<HTMLElement>('note');
 // Scroll to the error, which could be out of view on a small screen.
@@ -82,13 +84,26 @@ function create(): void {
 <template>
   <Dialog v-model:open="open" persistent :width="520" :title="t('localEnsemble.newTitle')">
     <form id="new-lab" class="form" @submit.prevent="create">
-      <TextField v-model="name" :label="t('localEnsemble.name')" :placeholder="t('localEnsemble.namePlaceholder')" :disabled="busy" />
+      <TextField
+        v-model="name"
+        :label="t('localEnsemble.name')"
+        :placeholder="t('localEnsemble.namePlaceholder')"
+        :disabled="busy"
+      />
       <div class="pair">
         <SegmentedField
           v-model="servers"
           :label="t('localEnsemble.servers')"
           :options="toOptions(1, 3, 5)"
-          :hint="t(servers === 1 ? 'localEnsemble.oneHint' : servers === 3 ? 'localEnsemble.threeHint' : 'localEnsemble.fiveHint')"
+          :hint="
+            t(
+              servers === 1
+                ? 'localEnsemble.oneHint'
+                : servers === 3
+                  ? 'localEnsemble.threeHint'
+                  : 'localEnsemble.fiveHint',
+            )
+          "
           :disabled="busy"
         />
         <SegmentedField
@@ -109,11 +124,23 @@ function create(): void {
         :problem="portProblem"
         :disabled="busy"
       />
-      <ServerEnginePicker v-model:engine="engine" v-model:folder="folder" :disabled="busy" @ready="engineReady = $event" />
+      <ServerEnginePicker
+        v-model:engine="engine"
+        v-model:folder="folder"
+        :disabled="busy"
+        @ready="engineReady = $event"
+      />
       <KeepRunningOnExitField v-if="app.info?.serversMayStay !== false" v-model="stays" :disabled="busy" />
-      <Checkbox v-model="sampleTree" :label="t('localEnsemble.sampleTree')" :hint="t('localEnsemble.sampleTreeHint')" :disabled="busy" />
+      <Checkbox
+        v-model="sampleTree"
+        :label="t('localEnsemble.sampleTree')"
+        :hint="t('localEnsemble.sampleTreeHint')"
+        :disabled="busy"
+      />
     </form>
-    <div v-if="failure" ref="note" class="failure"><ErrorNote :failure="failure" :title="t('localEnsemble.createFailed')" /></div>
+    <div v-if="failure" ref="note" class="failure">
+      <ErrorNote :failure="failure" :title="t('localEnsemble.createFailed')" />
+    </div>
     <template #footer>
       <Button :disabled="busy" @click="emit('close')">{{ t('common.cancel') }}</Button>
       <Button variant="primary" type="submit" form="new-lab" :busy="busy" :disabled="!ready">{{

@@ -11,7 +11,7 @@ import Button from '../../../app/view/components/base/Button.vue';
 import Dialog from '../../../app/view/components/base/Dialog.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import { useAttempt } from '../../../app/view/components/base/use-attempt.ts';
-import ServerEnginePicker from './EnginePicker.vue';
+import ServerEnginePicker from './ServerEnginePicker.vue';
 
 const { lab } = defineProps<{ lab: LocalEnsembleInfo }>();
 const emit = defineEmits<{ close: [] }>();
@@ -28,7 +28,11 @@ async function save(): Promise<void> {
   if (!ready.value || busy.value) return;
   const trimmedFolder = folder.value.trim();
   await attempt(async () => {
-    await store.setEngine(lab.labId, engine.value, engine.value === 'apache' && trimmedFolder !== '' ? trimmedFolder : null);
+    await store.setEngine(
+      lab.labId,
+      engine.value,
+      engine.value === 'apache' && trimmedFolder !== '' ? trimmedFolder : null,
+    );
     emit('close');
   });
 }

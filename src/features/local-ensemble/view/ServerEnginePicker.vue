@@ -10,7 +10,7 @@ import type { Failure } from '../../../app/contract/shapes.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { toUiFailure } from '../../../app/view/stores/backend.ts';
 import { useLocalEnsemblesStore } from './store.ts';
-import SegmentedField from '../../../app/view/components/base/Choices.vue';
+import SegmentedField from '../../../app/view/components/base/SegmentedField.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import LocalPathField from '../../../app/view/components/base/LocalPathField.vue';
 import Spinner from '../../../app/view/components/base/Spinner.vue';
@@ -31,7 +31,10 @@ const detecting = ref<boolean>(false);
 const ready = computed(
   () =>
     engine.value === 'embedded' ||
-    (!detecting.value && installation.value !== null && installation.value.java !== null && installation.value.zookeeper !== null),
+    (!detecting.value &&
+      installation.value !== null &&
+      installation.value.java !== null &&
+      installation.value.zookeeper !== null),
 );
 const requirements = computed(() => {
   if (installation.value === null) return [];
@@ -42,14 +45,17 @@ const requirements = computed(() => {
       id: 'zookeeper',
       there: zookeeper !== null,
       title:
-        zookeeper === null ? t('localEnsemble.noZooKeeper') : t('localEnsemble.foundZooKeeper', { version: version(zookeeper.version) }),
+        zookeeper === null
+          ? t('localEnsemble.noZooKeeper')
+          : t('localEnsemble.foundZooKeeper', { version: version(zookeeper.version) }),
       places: zookeeper === null ? zookeeperLooked : [zookeeper.folder],
       help: zookeeper === null ? t('localEnsemble.noZooKeeperHelp') : '',
     },
     {
       id: 'java',
       there: java !== null,
-      title: java === null ? t('localEnsemble.noJava') : t('localEnsemble.foundJava', { version: version(java.version) }),
+      title:
+        java === null ? t('localEnsemble.noJava') : t('localEnsemble.foundJava', { version: version(java.version) }),
       places: java === null ? javaLooked : [java.file],
       help: java === null ? t('localEnsemble.noJavaHelp') : '',
     },
@@ -64,7 +70,11 @@ watch(
     clearTimeout(timer);
     latestRequestId++;
     detecting.value = currentEngine === 'apache';
-    if (currentEngine === 'apache') timer = setTimeout(() => void detectInstallation(folderPath, latestRequestId), before[1] === folderPath ? 0 : DETECT_DEBOUNCE_MS);
+    if (currentEngine === 'apache')
+      timer = setTimeout(
+        () => void detectInstallation(folderPath, latestRequestId),
+        before[1] === folderPath ? 0 : DETECT_DEBOUNCE_MS,
+      );
   },
   { immediate: true },
 );
@@ -117,7 +127,9 @@ async function detectInstallation(folderPath: string, requestId: number): Promis
           <CircleX v-else class="missing" :size="14" aria-hidden="true" />
           <div class="words selectable">
             <p class="title">{{ requirement.title }}</p>
-            <p v-for="place in requirement.places" :key="place" class="place" :class="{ mono: requirement.there }">{{ place }}</p>
+            <p v-for="place in requirement.places" :key="place" class="place" :class="{ mono: requirement.there }">
+              {{ place }}
+            </p>
             <p v-if="requirement.help" class="help">{{ requirement.help }}</p>
           </div>
         </li>

@@ -9,7 +9,7 @@ import { serverManagers } from '../../../app/view/components/workbench/extension
 import { registerDialog } from '../../../app/view/stores/dialogs.ts';
 import { localEnsembleSources } from '../../../app/view/stores/local-servers.ts';
 import { findManagedServers } from './managed-servers.ts';
-import LocalServerFilesDialog from './ServerFilesDialog.vue';
+import LocalServerFilesDialog from './LocalServerFilesDialog.vue';
 import { useLocalEnsemblesStore } from './store.ts';
 import { useServerControls } from './use-server-controls.ts';
 import { useStartSection } from './use-start-section.ts';

@@ -2,9 +2,16 @@
 
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import type { ApacheInstallationInfo, LocalServerEngineName, LocalEnsembleInfo, LocalServerFiles, LocalEnsembleOptions, LocalServerInfo } from '../contract.ts';
+import type {
+  ApacheInstallationInfo,
+  LocalServerEngineName,
+  LocalEnsembleInfo,
+  LocalServerFiles,
+  LocalEnsembleOptions,
+  LocalServerInfo,
+} from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { isWindowVisible } from '../../../app/view/base/window-shown.ts';
+import { isWindowVisible } from '../../../app/view/base/window-visibility.ts';
 import { getBackend, toUiFailure } from '../../../app/view/stores/backend.ts';
 import { DEFAULT_WORKBENCH_LAYOUT, loadWorkbenchLayout, saveWorkbenchLayout } from '../../../app/view/stores/layout.ts';
 import { deleteEntry, setEntry } from '../../../app/view/stores/map-ref.ts';
@@ -33,26 +40,35 @@ export type LocalServerAction =
   'startServer' | 'stopServer' | 'killServer' | 'restartServer' | 'pauseServer' | 'resumeServer';
 
 /** Creates the backend actions for local ensembles. An action that changes an ensemble also stores its new state. */
-function createEnsembleActions(storeEnsemble: (ensemble: LocalEnsembleInfo) => LocalEnsembleInfo, removeEnsemble: (ensembleId: string) => void) {
+function createEnsembleActions(
+  storeEnsemble: (ensemble: LocalEnsembleInfo) => LocalEnsembleInfo,
+  removeEnsemble: (ensembleId: string) => void,
+) {
   return {
     /**
      * Starts the ensemble.
      *
      * @throws ApiError
      */
-    startEnsemble: async (ensembleId: string): Promise<LocalEnsembleInfo> => storeEnsemble(await getBackend().call('localEnsemble.start', { labId: ensembleId })),
+    startEnsemble: async (ensembleId: string): Promise<LocalEnsembleInfo> =>
+      storeEnsemble(await getBackend().call('localEnsemble.start', { labId: ensembleId })),
     /**
      * Stops the ensemble.
      *
      * @throws ApiError
      */
-    stop: async (ensembleId: string): Promise<LocalEnsembleInfo> => storeEnsemble(await getBackend().call('localEnsemble.stop', { labId: ensembleId })),
+    stop: async (ensembleId: string): Promise<LocalEnsembleInfo> =>
+      storeEnsemble(await getBackend().call('localEnsemble.stop', { labId: ensembleId })),
     /**
      * Starts, stops, kills, restarts, pauses or resumes one server.
      *
      * @throws ApiError
      */
-    runServerAction: async (action: LocalServerAction, ensembleId: string, serverId: number): Promise<LocalEnsembleInfo> =>
+    runServerAction: async (
+      action: LocalServerAction,
+      ensembleId: string,
+      serverId: number,
+    ): Promise<LocalEnsembleInfo> =>
       storeEnsemble(await getBackend().call(`localEnsemble.${action}`, { labId: ensembleId, serverId })),
     /**
      * Sets whether the servers keep running after the app exits.
@@ -67,7 +83,11 @@ function createEnsembleActions(storeEnsemble: (ensemble: LocalEnsembleInfo) => L
      * @param zookeeper The Apache ZooKeeper directory, or null to detect it.
      * @throws ApiError
      */
-    setEngine: async (ensembleId: string, engine: LocalServerEngineName, zookeeper: string | null): Promise<LocalEnsembleInfo> =>
+    setEngine: async (
+      ensembleId: string,
+      engine: LocalServerEngineName,
+      zookeeper: string | null,
+    ): Promise<LocalEnsembleInfo> =>
       storeEnsemble(await getBackend().call('localEnsemble.setEngine', { labId: ensembleId, engine, zookeeper })),
     /**
      * Searches for Apache ZooKeeper and Java.
@@ -103,7 +123,12 @@ function createEnsembleActions(storeEnsemble: (ensemble: LocalEnsembleInfo) => L
  */
 function addReadmeTab({ clients, profileId }: LocalEnsembleInfo): void {
   if (clients !== true || profileId === '' || loadWorkbenchLayout(profileId) !== DEFAULT_WORKBENCH_LAYOUT) return;
-  saveWorkbenchLayout(profileId, { ...DEFAULT_WORKBENCH_LAYOUT, tabs: ['overview', '/readme'], active: 'overview', recent: ['/readme'] });
+  saveWorkbenchLayout(profileId, {
+    ...DEFAULT_WORKBENCH_LAYOUT,
+    tabs: ['overview', '/readme'],
+    active: 'overview',
+    recent: ['/readme'],
+  });
 }
 
 /**
@@ -181,7 +206,10 @@ export const useLocalEnsemblesStore = defineStore('lab', () => {
     creating.value = options;
     const name =
       options.name ??
-      findUnusedName(ensembles.value, t(options.servers === 1 ? 'localEnsemble.serverName' : 'localEnsemble.ensembleName'));
+      findUnusedName(
+        ensembles.value,
+        t(options.servers === 1 ? 'localEnsemble.serverName' : 'localEnsemble.ensembleName'),
+      );
     try {
       return storeEnsemble(await getBackend().call('localEnsemble.create', { ...options, name }));
     } finally {
@@ -194,11 +222,24 @@ export const useLocalEnsemblesStore = defineStore('lab', () => {
    *
    * @param address The address as `host:port`.
    */
-  function findServerByAddress(profileId: string, address: string): { readonly lab: LocalEnsembleInfo; readonly server: LocalServerInfo } | null {
+  function findServerByAddress(
+    profileId: string,
+    address: string,
+  ): { readonly lab: LocalEnsembleInfo; readonly server: LocalServerInfo } | null {
     const ensemble = ensembles.value.find((each) => each.profileId === profileId);
     const server = ensemble?.servers.find(({ clientPort }) => address === `127.0.0.1:${clientPort}`);
     return ensemble === undefined || server === undefined ? null : { lab: ensemble, server };
   }
 
-  return { ensembles, byId, creating, start, subscribe, unsubscribe, create, findServerByAddress, ...createEnsembleActions(storeEnsemble, removeEnsemble) };
+  return {
+    ensembles,
+    byId,
+    creating,
+    start,
+    subscribe,
+    unsubscribe,
+    create,
+    findServerByAddress,
+    ...createEnsembleActions(storeEnsemble, removeEnsemble),
+  };
 });

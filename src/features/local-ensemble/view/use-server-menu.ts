@@ -79,7 +79,9 @@ function createSignalItems(state: LocalServerInfo['state'], run: HandlerFactory,
  *
  * @param showsFailuresInline Whether the page itself shows startup failures, so that no toast is needed for them.
  */
-export function useLocalServerMenu(showsFailuresInline: boolean): (lab: LocalEnsembleInfo, server: LocalServerInfo) => MenuItem[] {
+export function useLocalServerMenu(
+  showsFailuresInline: boolean,
+): (lab: LocalEnsembleInfo, server: LocalServerInfo) => MenuItem[] {
   const { t } = useText();
   const store = useLocalEnsemblesStore();
   const app = useAppStore();

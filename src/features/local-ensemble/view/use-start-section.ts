@@ -10,7 +10,7 @@ import { useAppStore } from '../../../app/view/stores/app.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import LocalEnsembleSection from './LocalEnsembleSection.vue';
-import LocalEnsembleStartProgress from './StartingSteps.vue';
+import LocalEnsembleStartProgress from './LocalEnsembleStartProgress.vue';
 import { DEFAULT_LOCAL_ENSEMBLE_OPTIONS, useLocalEnsemblesStore } from './store.ts';
 
 interface SectionInstance {

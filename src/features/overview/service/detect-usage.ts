@@ -8,11 +8,11 @@ import type { NodeReadResult } from '../../../app/contract/nodes.ts';
 import type { DetectedUsage } from '../contract.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
-import { joinPath, nodeName } from '../../../core/model/zpath.ts';
-import { recognizeRecipe } from '../../../core/recipes/recognise.ts';
-import { extractParticipantIdentity } from '../../../core/recipes/who.ts';
+import { joinPath, nodeName } from '../../../core/model/znode-path.ts';
+import { recognizeRecipe } from '../../../core/recipes/recognize.ts';
+import { extractParticipantIdentity } from '../../../core/recipes/participant-identity.ts';
 import { RawChildNameList } from '../../../core/transfer/walk/name-list.ts';
-import type { NodeSource } from '../../../app/service/sources/source.ts';
+import type { NodeSource } from '../../../app/service/sources/node-source.ts';
 import { findPathsInNamespaces } from '../../../app/core/discovery/namespaces.ts';
 import { PRODUCT_MARKER_PATHS, WELL_KNOWN_NODE_NAMES } from '../../../app/core/discovery/well-known.ts';
 

@@ -4,9 +4,9 @@ import { LENS_READ_BUDGETS, LensReader } from '../../lenses/core/kit/reader.ts';
 import { ProductOwnershipResolver } from '../../lenses/core/ownership.ts';
 import type { HandlersOf } from '../../../app/service/context.ts';
 import { createFileLensSource } from '../../lenses/service/lens-source.ts';
-import { loadLenses, type CustomLensFolder } from '../../lenses/service/shelf.ts';
-import type { NodeSourceRegistry } from '../../../app/service/sources/sources.ts';
-import { detectEnsembleUsage } from './inhabitants.ts';
+import { loadLenses, type CustomLensFolder } from '../../lenses/service/lens-registry.ts';
+import type { NodeSourceRegistry } from '../../../app/service/sources/source-registry.ts';
+import { detectEnsembleUsage } from './detect-usage.ts';
 
 export const createOverviewHandlers = (
   sources: NodeSourceRegistry,

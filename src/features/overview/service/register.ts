@@ -1,6 +1,6 @@
 import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
 import { overviewCommands } from '../contract.ts';
-import { LENS_FOLDER } from '../../lenses/service/shelf.ts';
+import { LENS_FOLDER } from '../../lenses/service/lens-registry.ts';
 import { createOverviewHandlers } from './overview-handlers.ts';
 
 export function createOverviewFeature(): BackendFeature {

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** A row in one of the Overview's lists. Clicking it opens the related znode or view. */
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 
 const { path = null, fresh = false } = defineProps<{
   path?: string | null;

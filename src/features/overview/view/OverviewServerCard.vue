@@ -9,8 +9,8 @@ import { useEnsembleStatusStore } from '../../../app/view/stores/status-store.ts
 import { useLocalEnsemblesStore } from '../../local-ensemble/view/store.ts';
 import { countServerSessions } from './store.ts';
 import IconButton from '../../../app/view/components/base/IconButton.vue';
-import DropdownMenu from '../../../app/view/components/base/Menu.vue';
-import GlossaryTerm from '../../../app/view/components/base/Term.vue';
+import DropdownMenu from '../../../app/view/components/base/DropdownMenu.vue';
+import GlossaryTerm from '../../../app/view/components/base/GlossaryTerm.vue';
 import { useHealthText } from '../../../app/view/components/status/use-health-text.ts';
 import { useLocalServerMenu } from '../../local-ensemble/view/use-server-menu.ts';
 

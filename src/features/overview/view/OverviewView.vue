@@ -6,8 +6,8 @@
 import { Copy } from '@lucide/vue';
 import { computed, onMounted, watch } from 'vue';
 import type { DetectedProduct } from '../../lenses/contract.ts';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
-import { isInSubtree, parentPath } from '../../../core/model/zpath.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
+import { isInSubtree, parentPath } from '../../../core/model/znode-path.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useClusterStore } from '../../../app/view/stores/cluster.ts';
@@ -23,22 +23,22 @@ import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import Badge from '../../../app/view/components/base/Badge.vue';
 import Button from '../../../app/view/components/base/Button.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
-import GlossaryTerm from '../../../app/view/components/base/Term.vue';
-import { useCopyToClipboard } from '../../../app/view/components/base/use-copy.ts';
-import { useIsOnScreen, runWhileOnScreen } from '../../../app/view/components/base/use-on-screen.ts';
-import HealthSummaryLine from '../../../app/view/components/status/HealthLine.vue';
-import { findLabEnsemble } from '../../lab/view/lab-of.ts';
-import CheckAllProductsButton from '../../lenses/view/CheckAll.vue';
+import GlossaryTerm from '../../../app/view/components/base/GlossaryTerm.vue';
+import { useCopyToClipboard } from '../../../app/view/components/base/use-copy-to-clipboard.ts';
+import { useIsOnScreen, runWhileOnScreen } from '../../../app/view/components/base/use-is-on-screen.ts';
+import HealthSummaryLine from '../../../app/view/components/status/HealthSummaryLine.vue';
+import { findLabEnsemble } from '../../lab/view/find-lab-ensemble.ts';
+import CheckAllProductsButton from '../../lenses/view/CheckAllProductsButton.vue';
 import { formatProductName } from '../../lenses/view/lens-text.ts';
 import { useDetectedProductStatus } from '../../lenses/view/use-product-status.ts';
 import { formatFeedEntryType } from '../../../app/view/components/panels/feed-text.ts';
 import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
-import OverviewListItem from './OverviewLine.vue';
-import OverviewServerCard from './ServerCard.vue';
+import OverviewListItem from './OverviewListItem.vue';
+import OverviewServerCard from './OverviewServerCard.vue';
 import ConfidenceBadge from '../../../app/view/components/patterns/ConfidenceBadge.vue';
-import { getDetectedUsageConfidence } from './inhabitant-confidence.ts';
-import { useDetectedUsageFormatter } from './use-inhabitant-text.ts';
-import OverviewWarnings from './WorthALook.vue';
+import { getDetectedUsageConfidence } from './usage-confidence.ts';
+import { useDetectedUsageFormatter } from './use-usage-text.ts';
+import OverviewWarnings from './OverviewWarnings.vue';
 
 const MAX_CHANGES_SHOWN = 6;
 const MAX_RECENT_SHOWN = 5;
@@ -118,7 +118,12 @@ const changes = computed(() => {
     const entry = rows[at];
     if (entry === undefined || isEntryLogGap(entry) || !isChange(entry)) continue;
     told++;
-    entries.push({ key: String(entry.seq), atMs: entry.atMs, path: entry.path ?? '', what: formatFeedEntryType(entry, text) });
+    entries.push({
+      key: String(entry.seq),
+      atMs: entry.atMs,
+      path: entry.path ?? '',
+      what: formatFeedEntryType(entry, text),
+    });
   }
   return entries.sort((one, other) => other.atMs - one.atMs).slice(0, MAX_CHANGES_SHOWN);
 });
@@ -183,7 +188,12 @@ onMounted(() => void feed.track(connectionId).catch(() => undefined));
     </template>
 
     <ul v-if="servers.length > 0" class="cards" :aria-label="t('overview.servers')">
-      <OverviewServerCard v-for="server in servers" :key="server.server" :server="server" :profile-id="connection.profileId" />
+      <OverviewServerCard
+        v-for="server in servers"
+        :key="server.server"
+        :server="server"
+        :profile-id="connection.profileId"
+      />
     </ul>
 
     <div class="columns">
@@ -212,7 +222,9 @@ onMounted(() => void feed.track(connectionId).catch(() => undefined));
               <span class="truncate says" :title="describeProduct(one)">{{ describeProduct(one) }}</span>
             </OverviewListItem>
             <OverviewListItem v-for="one in usages" :key="one.path" :path="one.path" @open="openUsage(one)">
-              <span class="kind">{{ formatUsageName(one) }}</span><span class="truncate says">{{ describeUsage(one) }}</span>
+              <span class="kind">{{ formatUsageName(one) }}</span><span class="truncate says">{{
+                describeUsage(one)
+              }}</span>
               <ConfidenceBadge :confidence="getDetectedUsageConfidence(one)" />
             </OverviewListItem>
           </ul>
@@ -228,7 +240,9 @@ onMounted(() => void feed.track(connectionId).catch(() => undefined));
             }}
           </p>
           <p v-if="state.inhabitants" class="none check">{{ t('overview.usualPathsOnly') }}</p>
-          <div v-if="isConnected && products.length > 0" class="check"><CheckAllProductsButton :connection-id="connectionId" /></div>
+          <div v-if="isConnected && products.length > 0" class="check">
+            <CheckAllProductsButton :connection-id="connectionId" />
+          </div>
         </section>
         <section v-if="recent.length > 0" :aria-label="t('overview.recent')">
           <h3 class="part-title">{{ t('overview.recent') }}</h3>

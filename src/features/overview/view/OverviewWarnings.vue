@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** Lists the warnings that follow from data the Overview has already loaded. Renders nothing if there are none. */
 import { computed } from 'vue';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { listAlarmsBeyondVerdict } from '../../health/view/active-alarms.ts';
-import { localizeHealthFinding } from '../../health/view/monitoring-text.ts';
+import { localizeHealthFinding } from '../../health/view/finding-text.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
@@ -13,9 +13,9 @@ import { useOverviewStore } from './store.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import { useHealthText } from '../../../app/view/components/status/use-health-text.ts';
 import { localizePhrase } from '../../lenses/view/lens-text.ts';
-import { useWrongPasswordHint } from '../../../app/view/components/node/use-password-doubt.ts';
+import { useWrongPasswordHint } from '../../../app/view/components/node/use-wrong-password-hint.ts';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
-import { findPersistentLockHolders } from './odd-holders.ts';
+import { findPersistentLockHolders } from './persistent-holders.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
@@ -47,7 +47,10 @@ const getPasswordHint = useWrongPasswordHint();
 
 <template>
   <section
-    v-if="unavailableNotes.length + alerts.length + persistentHolders.length + productProblems.length + unreadable.length > 0"
+    v-if="
+      unavailableNotes.length + alerts.length + persistentHolders.length + productProblems.length + unreadable.length >
+      0
+    "
     :aria-label="t('overview.odd')"
   >
     <slot />
@@ -93,7 +96,9 @@ const getPasswordHint = useWrongPasswordHint();
       <FindingRow
         v-if="unreadable.length > 0"
         tone="risky"
-        :title="t('overview.unreadable', { paths: unreadable.slice(0, 3).map(escapeForDisplay).join(t('common.list')) })"
+        :title="
+          t('overview.unreadable', { paths: unreadable.slice(0, 3).map(escapeForDisplay).join(t('common.list')) })
+        "
         :text="getPasswordHint(connectionId) || t('overview.unreadableText')"
         :repair="t('common.openNode')"
         @repair="workbench.openNode(connectionId, unreadable[0] ?? '/')"

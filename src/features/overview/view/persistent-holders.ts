@@ -1,11 +1,13 @@
 /** Finds locks and elections that are held by a persistent znode, which outlives its client. */
 
 import type { Confidence } from '../../../core/model/confidence.ts';
-import { joinPath } from '../../../core/model/zpath.ts';
+import { joinPath } from '../../../core/model/znode-path.ts';
 import type { DetectedUsage } from './store.ts';
 
 /** Returns the locks and elections whose holder znode is persistent, each with the confidence of its detection. */
-export function findPersistentLockHolders(usages: readonly DetectedUsage[]): { path: string; confidence: Confidence }[] {
+export function findPersistentLockHolders(
+  usages: readonly DetectedUsage[],
+): { path: string; confidence: Confidence }[] {
   return usages.flatMap((usage) => {
     if (usage.kind === 'election')
       return usage.leader.ephemeral ? [] : [{ path: usage.path, confidence: usage.leader.confidence }];

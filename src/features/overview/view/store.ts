@@ -3,7 +3,7 @@
 import { defineStore } from 'pinia';
 import type { DetectedUsage } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
-import { isWindowVisible } from '../../../app/view/base/window-shown.ts';
+import { isWindowVisible } from '../../../app/view/base/window-visibility.ts';
 import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
 import { useConnectionState } from '../../../app/view/stores/connection-state.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';

@@ -36,7 +36,10 @@ export function useViewBadges(connection: () => ConnectionState): ComputedRef<Vi
 
   return computed(() => {
     const { connectionId } = connection();
-    const { held, waiting, services } = computeViewBadgeCounts(overview.of(connectionId), coordination.of(connectionId).report);
+    const { held, waiting, services } = computeViewBadgeCounts(
+      overview.of(connectionId),
+      coordination.of(connectionId).report,
+    );
     // The Sessions view's own list is refreshed only while it is open, so the count comes from the servers' status.
     const connected = countConnectedSessions(cluster.of(connectionId).status?.servers ?? []);
     const clients = sessions.of(connectionId).report === null ? 0 : (connected ?? 0);

@@ -1,6 +1,6 @@
 /** Computes the counts shown next to view names from data that is already loaded. It never sends a request. */
 
-import { isInSubtree } from '../../../core/model/zpath.ts';
+import { isInSubtree } from '../../../core/model/znode-path.ts';
 import type { RecipeReport } from '../../coordination/view/store.ts';
 import type { OverviewState } from './store.ts';
 import { getLockTableGroup } from '../../coordination/view/locks/lock-rows.ts';
@@ -36,10 +36,14 @@ export function computeViewBadgeCounts(
   const lockFolders = usages.filter((item) => item.kind === 'locks');
   // The overview scans fewer paths, so keep the report's results for the paths that it does not cover.
   const elsewhere = countRecipes(
-    (report?.more === false ? report.found : []).filter(({ path }) => !usages.some((item) => isInSubtree(path, item.path))),
+    (report?.more === false ? report.found : []).filter(
+      ({ path }) => !usages.some((item) => isInSubtree(path, item.path)),
+    ),
   );
   return {
-    held: lockFolders.some(({ held }) => held === null) ? 0 : elsewhere.held + sum(lockFolders.map(({ held }) => held ?? 0)),
+    held: lockFolders.some(({ held }) => held === null)
+      ? 0
+      : elsewhere.held + sum(lockFolders.map(({ held }) => held ?? 0)),
     waiting: lockFolders.some(({ held, locks }) => held !== locks.length)
       ? 0
       : elsewhere.waiting + sum(lockFolders.flatMap(({ locks }) => locks.map(({ waiting }) => waiting))),

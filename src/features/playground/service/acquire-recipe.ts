@@ -1,16 +1,16 @@
 /** Defines how the playground acquires and releases each kind of recipe. */
 
-import { decodeUtf8, encodeUtf8 } from '../../../core/base/text.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../core/base/utf8.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { HOLDABLE_PLAYGROUND_RECIPES, PlaygroundClientId } from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { nodeName, parentPath } from '../../../core/model/zpath.ts';
-import { waitForNodeChange } from '../../../core/recipes/client/changed.ts';
+import { nodeName, parentPath } from '../../../core/model/znode-path.ts';
+import { waitForNodeChange } from '../../../core/recipes/client/wait-for-change.ts';
 import { joinWaitQueue } from '../../../core/recipes/client/lock.ts';
-import type { LockContender } from '../../../core/recipes/client/place.ts';
+import type { LockContender } from '../../../core/recipes/client/lock-contender.ts';
 import { openQueue } from '../../../core/recipes/client/queue.ts';
 import { registerService } from '../../../core/recipes/client/registration.ts';
-import type { RecipeDeps } from '../../../core/recipes/client/steady.ts';
+import type { RecipeDeps } from '../../../core/recipes/client/retry.ts';
 
 export type AcquirableRecipe = (typeof HOLDABLE_PLAYGROUND_RECIPES)[number];
 
@@ -50,7 +50,9 @@ const SERVICE_PORTS: Readonly<Record<PlaygroundClientId, number>> = { you: 8081,
  *
  * @throws CancelledError, UsageError (PlaceLost), or KeeperError if the servers reject a request.
  */
-export const RECIPE_ACQUIRERS: Readonly<Record<AcquirableRecipe, (request: RecipeAcquireRequest) => Promise<AcquiredRecipe>>> = {
+export const RECIPE_ACQUIRERS: Readonly<
+  Record<AcquirableRecipe, (request: RecipeAcquireRequest) => Promise<AcquiredRecipe>>
+> = {
   lock: (request) => acquireLockOrLeadership(request, 'lock'),
   election: (request) => acquireLockOrLeadership(request, 'election'),
 
@@ -81,7 +83,10 @@ export const RECIPE_ACQUIRERS: Readonly<Record<AcquirableRecipe, (request: Recip
   },
 };
 
-async function acquireLockOrLeadership(request: RecipeAcquireRequest, kind: 'lock' | 'election'): Promise<AcquiredRecipe> {
+async function acquireLockOrLeadership(
+  request: RecipeAcquireRequest,
+  kind: 'lock' | 'election',
+): Promise<AcquiredRecipe> {
   const { parts, path, name, signal, onDeleted } = request;
   const contender = await joinWaitQueue(parts, path, kind, { signal, data: encodeUtf8(name) });
   let isFirst = false;
@@ -90,14 +95,23 @@ async function acquireLockOrLeadership(request: RecipeAcquireRequest, kind: 'loc
   void reportQueuePosition(request, contender).catch(() => undefined);
   await contender.waitUntilFirst(signal);
   isFirst = true;
-  return { node: contender.path, ephemeralPath: contender.path, fence: contender.fence, entry: null, release: () => contender.release() };
+  return {
+    node: contender.path,
+    ephemeralPath: contender.path,
+    fence: contender.fence,
+    entry: null,
+    release: () => contender.release(),
+  };
 }
 
 /**
  * Reports the number of clients ahead after every change. The recipe itself watches only its predecessor, so that a
  * long queue stays cheap.
  */
-async function reportQueuePosition({ parts, path, signal, onWaiting }: RecipeAcquireRequest, contender: LockContender): Promise<void> {
+async function reportQueuePosition(
+  { parts, path, signal, onWaiting }: RecipeAcquireRequest,
+  contender: LockContender,
+): Promise<void> {
   for (let ahead = Infinity; ahead > 0;) {
     await waitForNodeChange(parts, [path], signal, async (options) => {
       await parts.client.getChildren(path, options);

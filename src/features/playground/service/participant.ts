@@ -10,12 +10,12 @@ import type { ClientState, ZooKeeper } from '../../../core/client/api.ts';
 import type { PlaygroundClientInfo } from '../contract.ts';
 import type { Id } from '../../../core/model/acl.ts';
 import { CancelledError, SessionExpiredError, UsageError } from '../../../core/model/errors.ts';
-import { waitForNodeChange } from '../../../core/recipes/client/changed.ts';
-import { retryOnConnectionLoss, type RecipeDeps } from '../../../core/recipes/client/steady.ts';
+import { waitForNodeChange } from '../../../core/recipes/client/wait-for-change.ts';
+import { retryOnConnectionLoss, type RecipeDeps } from '../../../core/recipes/client/retry.ts';
 import { createCancelSource, cancellableSleep, type CancelSource } from '../../../core/tasks/cancel.ts';
 import { toFailure } from '../../../app/service/failure.ts';
 import { readInheritedAcl } from '../../../app/service/nodes/ancestors.ts';
-import { RECIPE_ACQUIRERS, type AcquirableRecipe, type AcquiredRecipe } from './taking.ts';
+import { RECIPE_ACQUIRERS, type AcquirableRecipe, type AcquiredRecipe } from './acquire-recipe.ts';
 
 const RETRY_DELAY_MS = 1_000;
 
@@ -54,7 +54,10 @@ export class PlaygroundParticipant {
   /** Cancels the wait for an abandoned session to expire. */
   #expiryWatch: CancelSource | null = null;
 
-  constructor(parts: PlaygroundParticipantDeps, { recipe, who, path }: Pick<PlaygroundClientInfo, 'recipe' | 'who' | 'path'>) {
+  constructor(
+    parts: PlaygroundParticipantDeps,
+    { recipe, who, path }: Pick<PlaygroundClientInfo, 'recipe' | 'who' | 'path'>,
+  ) {
     this.#parts = parts;
     this.#status = {
       recipe,
@@ -165,9 +168,16 @@ export class PlaygroundParticipant {
    * Recipes create znodes with the open ACL by default. In the app they inherit the parent's ACL, like every other new
    * znode.
    */
-  async #prepareRecipe({ client, identities }: PlaygroundSession, path: string, signal: CancelSignal): Promise<RecipeDeps> {
+  async #prepareRecipe(
+    { client, identities }: PlaygroundSession,
+    path: string,
+    signal: CancelSignal,
+  ): Promise<RecipeDeps> {
     const parts = { client, random: this.#parts.random };
-    return { ...parts, acl: await retryOnConnectionLoss(parts, signal, () => readInheritedAcl(client, path, identities, signal)) };
+    return {
+      ...parts,
+      acl: await retryOnConnectionLoss(parts, signal, () => readInheritedAcl(client, path, identities, signal)),
+    };
   }
 
   async #acquire(attempt: Attempt, recipe: AcquirableRecipe, path: string, name: string): Promise<void> {

@@ -3,7 +3,7 @@
  * are marked as local, and its sessions close with the connection or the app.
  */
 
-import { encodeUtf8 } from '../../../core/base/text.ts';
+import { encodeUtf8 } from '../../../core/base/utf8.ts';
 import { MAX_PLAYGROUND_SESSIONS, type PlaygroundClientInfo } from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { addToCounter } from '../../../core/recipes/client/counter.ts';
@@ -22,7 +22,13 @@ export interface PlaygroundDeps extends JobSessionDeps {
   readonly emit: EmitEvent;
 }
 
-type CallName = 'playground.list' | 'playground.begin' | 'playground.end' | 'playground.crash' | 'playground.put' | 'playground.count';
+type CallName =
+  | 'playground.list'
+  | 'playground.begin'
+  | 'playground.end'
+  | 'playground.crash'
+  | 'playground.put'
+  | 'playground.count';
 type ParticipantKey = Pick<PlaygroundClientInfo, 'recipe' | 'who'>;
 
 export interface PlaygroundService {

@@ -1,6 +1,6 @@
 import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
 import { playgroundFailures, practiceCommands, practiceEvents } from '../contract.ts';
-import { createPlaygroundService } from './practice-service.ts';
+import { createPlaygroundService } from './playground-service.ts';
 
 export function createPlaygroundFeature(): BackendFeature {
   return defineFeature({

@@ -6,7 +6,7 @@ import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { usePlaygroundStore } from './store.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import Button from '../../../app/view/components/base/Button.vue';
-import { canUsePlayground } from './may-practise.ts';
+import { canUsePlayground } from './can-use-playground.ts';
 
 const { connectionId, recipe } = defineProps<{ connectionId: string; recipe: 'lock' | 'service' }>();
 const { t } = useText();

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Shows one of the two playground clients: its state, its znode, its session and its available actions. */
 import { computed, ref } from 'vue';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { usePlaygroundStore, type PlaygroundRecipe, type PlaygroundClientId } from './store.ts';
@@ -9,7 +9,7 @@ import { useToastsStore } from '../../../app/view/stores/toasts.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
-import { isPlaygroundClientActive } from './practice-words.ts';
+import { isPlaygroundClientActive } from './playground-explanation.ts';
 
 const { connectionId, who, recipe, path, canBegin, nowMs } = defineProps<{
   connectionId: string;
@@ -30,7 +30,9 @@ const client = computed(() =>
   playground.of(connectionId).clients.find((each) => each.who === who && each.recipe === recipe),
 );
 const state = computed(() => client.value?.state ?? 'idle');
-const active = computed(() => client.value !== undefined && isPlaygroundClientActive(client.value) && state.value !== 'crashed');
+const active = computed(
+  () => client.value !== undefined && isPlaygroundClientActive(client.value) && state.value !== 'crashed',
+);
 const busy = ref<boolean>(false);
 /** The last entry that this client added to the queue. */
 const lastEnqueued = ref<string | null>(null);
@@ -39,7 +41,8 @@ const statusText = computed(() => {
   const { value: info } = client;
   if (recipe === 'counter')
     return info?.number == null ? t('playground.countsNothing') : t('playground.counted', { n: number(info.number) });
-  if (lastEnqueued.value !== null && state.value === 'idle') return t('playground.hasPut', { entry: lastEnqueued.value });
+  if (lastEnqueued.value !== null && state.value === 'idle')
+    return t('playground.hasPut', { entry: lastEnqueued.value });
   if (info === undefined) return t('playground.state.idle');
   const time = span(Math.max(0, nowMs - info.sinceMs));
   if (info.state === 'has') return t(`playground.has.${recipe}`, { time, entry: escapeForDisplay(info.entry ?? '') });
@@ -49,18 +52,24 @@ const statusText = computed(() => {
       : count('playground.state.comesNext', info.ahead, { time });
   if (info.state !== 'crashed') return t(`playground.state.${info.state}`);
   const remainingMs = info.sinceMs + info.sessionTimeoutMs - nowMs;
-  return remainingMs > 0 ? t('playground.state.crashed', { time: span(remainingMs) }) : t('playground.state.crashedEnds');
+  return remainingMs > 0
+    ? t('playground.state.crashed', { time: span(remainingMs) })
+    : t('playground.state.crashedEnds');
 });
 const formatHex = (id: bigint): string => `0x${BigInt.asUintN(64, id).toString(16)}`;
 const session = computed(() => (client.value?.session == null ? null : formatHex(client.value.session)));
-const fencingToken = computed(() => (client.value?.fence == null || recipe !== 'lock' ? null : formatHex(client.value.fence)));
+const fencingToken = computed(() =>
+  client.value?.fence == null || recipe !== 'lock' ? null : formatHex(client.value.fence),
+);
 /**
  * The znode name without its protected-mode GUID prefix. Only the sequence number at the end determines the queue
  * order.
  */
 const nodeName = computed(() => {
   const path = client.value?.node;
-  return path == null ? null : escapeForDisplay(path.slice(path.lastIndexOf('/') + 1).replace(/^_c_[0-9a-f-]{36}-/, '…'));
+  return path == null
+    ? null
+    : escapeForDisplay(path.slice(path.lastIndexOf('/') + 1).replace(/^_c_[0-9a-f-]{36}-/, '…'));
 });
 
 async function run(work: (actions: ReturnType<typeof playground.actions>) => Promise<unknown>): Promise<void> {

@@ -4,16 +4,16 @@
  * the tree and the views above it show the effects.
  */
 import { computed, onMounted } from 'vue';
-import { unescapeDisplayText, escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { unescapeDisplayText, escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { usePathValidator } from '../../../app/view/i18n/use-path-problem.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { CLIENTS, RECIPES, usePlaygroundStore } from './store.ts';
 import Select from '../../../app/view/components/base/Select.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
-import { useCurrentTimeMs } from '../../../app/view/components/base/use-seconds.ts';
-import PlaygroundClientCard from './ClientCard.vue';
-import { getPlaygroundExplanationKey, isPlaygroundClientActive } from './practice-words.ts';
+import { useCurrentTimeMs } from '../../../app/view/components/base/use-current-time.ts';
+import PlaygroundClientCard from './PlaygroundClientCard.vue';
+import { getPlaygroundExplanationKey, isPlaygroundClientActive } from './playground-explanation.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
@@ -23,8 +23,13 @@ const getPathProblem = usePathValidator();
 const nowMs = useCurrentTimeMs();
 
 const playgroundState = computed(() => playground.of(connectionId));
-const clients = computed(() => playgroundState.value.clients.filter(({ recipe }) => recipe === playgroundState.value.recipe));
-const recipe = computed({ get: () => playgroundState.value.recipe, set: (next) => playground.selectRecipe(connectionId, next) });
+const clients = computed(() =>
+  playgroundState.value.clients.filter(({ recipe }) => recipe === playgroundState.value.recipe),
+);
+const recipe = computed({
+  get: () => playgroundState.value.recipe,
+  set: (next) => playground.selectRecipe(connectionId, next),
+});
 const path = computed(() => playgroundState.value.paths[playgroundState.value.recipe]);
 const pathInput = computed({
   get: () => escapeForDisplay(path.value),

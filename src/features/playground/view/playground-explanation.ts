@@ -7,9 +7,13 @@ import type { MessageKey } from '../../../app/view/i18n/i18n.ts';
 import type { PlaygroundClientInfo, PlaygroundRecipe } from './store.ts';
 
 /** @param states The states of both clients, in any order. A client that has not started may be omitted. */
-export function getPlaygroundExplanationKey(recipe: PlaygroundRecipe, states: readonly PlaygroundClientInfo['state'][]): MessageKey {
+export function getPlaygroundExplanationKey(
+  recipe: PlaygroundRecipe,
+  states: readonly PlaygroundClientInfo['state'][],
+): MessageKey {
   if (recipe === 'counter') return 'playground.explain.counter';
-  const anyClientIs = (...candidates: PlaygroundClientInfo['state'][]): boolean => states.some((state) => candidates.includes(state));
+  const anyClientIs = (...candidates: PlaygroundClientInfo['state'][]): boolean =>
+    states.some((state) => candidates.includes(state));
   if (anyClientIs('crashed')) return `playground.explain.${recipe}.crashed`;
   if (recipe !== 'service') {
     if (anyClientIs('over') && anyClientIs('has')) return `playground.explain.${recipe}.tookOver`;

@@ -4,7 +4,7 @@ import { FlaskConical } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
 import { registerView } from '../../../app/view/base/views.ts';
 import { recipeToolsSlot } from '../../coordination/view/extensions.ts';
-import { canUsePlayground } from './may-practise.ts';
+import { canUsePlayground } from './can-use-playground.ts';
 import './messages.ts';
 
 declare module '../../../app/view/base/views.ts' {
@@ -13,7 +13,7 @@ declare module '../../../app/view/base/views.ts' {
   }
 }
 
-recipeToolsSlot.addLazy(() => import('./TryButton.vue'));
+recipeToolsSlot.addLazy(() => import('./OpenPlaygroundButton.vue'));
 
 registerView('practice', {
   title: 'playground.view.practice.name',
@@ -22,5 +22,5 @@ registerView('practice', {
   icon: FlaskConical,
   place: 'panel',
   isAvailable: canUsePlayground,
-  component: defineAsyncComponent(() => import('./PracticePanel.vue')),
+  component: defineAsyncComponent(() => import('./PlaygroundPanel.vue')),
 });

@@ -1,7 +1,12 @@
 /** Holds the playground state of each connection: the selected recipe, its path, and the states of the two clients. */
 
 import { defineStore } from 'pinia';
-import { PLAYGROUND_RECIPES, type PlaygroundClientInfo, type PlaygroundRecipe, type PlaygroundClientId } from '../contract.ts';
+import {
+  PLAYGROUND_RECIPES,
+  type PlaygroundClientInfo,
+  type PlaygroundRecipe,
+  type PlaygroundClientId,
+} from '../contract.ts';
 import { getBackend } from '../../../app/view/stores/backend.ts';
 import { useConnectionState } from '../../../app/view/stores/connection-state.ts';
 
@@ -57,9 +62,12 @@ export const usePlaygroundStore = defineStore('practice', () => {
   const actions = (connectionId: string, clientId: PlaygroundClientId) => ({
     begin: (recipe: LongRunningPlaygroundRecipe, path: string, name: string) =>
       getBackend().call('playground.begin', { connectionId, who: clientId, recipe, path, name }),
-    end: (recipe: LongRunningPlaygroundRecipe) => getBackend().call('playground.end', { connectionId, who: clientId, recipe }),
-    crash: (recipe: LongRunningPlaygroundRecipe) => getBackend().call('playground.crash', { connectionId, who: clientId, recipe }),
-    put: (path: string, text: string) => getBackend().call('playground.put', { connectionId, who: clientId, path, text }),
+    end: (recipe: LongRunningPlaygroundRecipe) =>
+      getBackend().call('playground.end', { connectionId, who: clientId, recipe }),
+    crash: (recipe: LongRunningPlaygroundRecipe) =>
+      getBackend().call('playground.crash', { connectionId, who: clientId, recipe }),
+    put: (path: string, text: string) =>
+      getBackend().call('playground.put', { connectionId, who: clientId, path, text }),
     count: (path: string) => getBackend().call('playground.count', { connectionId, who: clientId, path }),
   });
 

@@ -1,7 +1,7 @@
 /** Messages for the playground, where two clients try locks and other recipes on a local ensemble. */
 
 import type { playgroundMessages as en } from './en.ts';
-import type { ErrorCauseTranslations, TranslationOf } from '../../../app/view/i18n/same.ts';
+import type { ErrorCauseTranslations, TranslationOf } from '../../../app/view/i18n/message-types.ts';
 
 export const playgroundMessages: TranslationOf<typeof en> = {
   label: '试用锁、选举、队列、计数器和服务',

@@ -6,10 +6,10 @@
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { MultiOp, ZooKeeper } from '../../../core/client/api.ts';
 import { Op } from '../../../core/client/op.ts';
-import { znodeExists } from '../../../core/client/presence.ts';
+import { znodeExists } from '../../../core/client/znode-existence.ts';
 import type { CommandParams, CommandResult } from '../../../app/contract/contract.ts';
 import type { Quota } from '../contract.ts';
-import { consoleCommandFormatters } from '../../../core/model/as-command.ts';
+import { consoleCommandFormatters } from '../../../core/model/console-equivalent.ts';
 import { UnsupportedError } from '../../../core/model/capabilities.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { isKeeperError, KeeperError, UsageError } from '../../../core/model/errors.ts';
@@ -23,13 +23,13 @@ import {
   encodeQuotaStats,
   getQuotaStatsPath,
 } from '../../../core/model/quota-nodes.ts';
-import { joinPath, listPathsFromRoot, findCommonAncestor } from '../../../core/model/zpath.ts';
+import { joinPath, listPathsFromRoot, findCommonAncestor } from '../../../core/model/znode-path.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
 import type { OpenConnection } from '../../../app/service/connections/open-connection.ts';
 import type { HandlersOf } from '../../../app/service/context.ts';
 import type { UndoJournal } from '../../../app/service/history/journal.ts';
-import type { JournaledWriter } from '../../../app/service/history/keep.ts';
+import type { JournaledWriter } from '../../../app/service/history/write-recorder.ts';
 import { prepareTransaction, sendRecordedMulti } from '../../../app/service/history/record-multi.ts';
 
 /** The maximum number of znodes below /zookeeper/quota that one call lists. */
@@ -48,9 +48,12 @@ export function createQuotaHandlers(
     return connection;
   };
   return {
-    'quotas.list': ({ connectionId, path }, { signal }) => listQuotas(getConnectionWithoutChroot(connectionId).client, path, signal),
+    'quotas.list': ({ connectionId, path }, { signal }) =>
+      listQuotas(getConnectionWithoutChroot(connectionId).client, path, signal),
     'quotas.write': (params, { signal }) =>
-      writeQuota(getConnectionWithoutChroot(params.connectionId), journaledWrites, journal, params, signal).then(() => null),
+      writeQuota(getConnectionWithoutChroot(params.connectionId), journaledWrites, journal, params, signal).then(
+        () => null,
+      ),
   };
 }
 
@@ -63,7 +66,9 @@ async function readQuota(client: ZooKeeper, path: string, signal: CancelSignal):
   const node = await client.getData(getQuotaLimitsPath(path), { signal }).catch(ignoreNoNode);
   if (node === null) return null;
   const limits = parseQuota(node.data);
-  const used = parseQuota((await client.getData(getQuotaStatsPath(path), { signal }).catch(ignoreNoNode))?.data ?? null);
+  const used = parseQuota(
+    (await client.getData(getQuotaStatsPath(path), { signal }).catch(ignoreNoNode))?.data ?? null,
+  );
   const readField = (fields: ReadonlyMap<string, number>, key: string): number | null =>
     (fields.get(key) ?? -1) < 0 ? null : (fields.get(key) ?? null);
   return {
@@ -80,7 +85,11 @@ async function readQuota(client: ZooKeeper, path: string, signal: CancelSignal):
 }
 
 /** Lists the quotas on a path, its ancestors and its descendants. The session must have no chroot. */
-export async function listQuotas(client: ZooKeeper, path: string, signal: CancelSignal): Promise<CommandResult<'quotas.list'>> {
+export async function listQuotas(
+  client: ZooKeeper,
+  path: string,
+  signal: CancelSignal,
+): Promise<CommandResult<'quotas.list'>> {
   const limited = listPathsFromRoot(path).slice(1, -1);
   let level = [path === '/' ? QUOTA_ROOT : QUOTA_ROOT + path];
   let remaining = MAX_LISTED_QUOTA_NODES;
@@ -98,7 +107,9 @@ export async function listQuotas(client: ZooKeeper, path: string, signal: Cancel
     limited.push(...lists.flat().flatMap((node) => parseQuotaLimitsPath(node) ?? []));
     level = lists.flat().filter((node) => !/\/zookeeper_(?:limits|stats)$/.test(node));
   }
-  const quotas = await mapWithConcurrency(limited.sort(), MAX_CONCURRENCY, signal, (each) => readQuota(client, each, signal));
+  const quotas = await mapWithConcurrency(limited.sort(), MAX_CONCURRENCY, signal, (each) =>
+    readQuota(client, each, signal),
+  );
   return { quotas: quotas.filter((quota) => quota !== null), more: remaining < 0 };
 }
 
@@ -125,15 +136,23 @@ async function writeQuota(
   if (existing === null) {
     if (fields.size === 0) return;
     const ops = await buildQuotaCreateOps(client, path, data, signal);
-    const operationInfo = { ...ensembleInfo, kind: 'create', path: findCommonAncestor(ops.map(({ request }) => request.path)) } as const;
+    const operationInfo = {
+      ...ensembleInfo,
+      kind: 'create',
+      path: findCommonAncestor(ops.map(({ request }) => request.path)),
+    } as const;
     const { reply } = await sendRecordedMulti(deps, operationInfo, await prepareTransaction(deps, ops));
     feed.addWrite('create', node, reply, null, command);
     return;
   }
   const { version } = existing.stat;
   if (fields.size > 0) {
-    const { reply } = await journaledWrites.recordAndWrite(connection, node, { action: 'setData', version, data }, signal, () =>
-      client.setData(node, data, version, { signal }),
+    const { reply } = await journaledWrites.recordAndWrite(
+      connection,
+      node,
+      { action: 'setData', version, data },
+      signal,
+      () => client.setData(node, data, version, { signal }),
     );
     feed.addWrite('setData', node, reply, null, command);
     return;
@@ -147,7 +166,10 @@ async function writeQuota(
 }
 
 /** @throws UnsupportedError if there is a hard limit that the server would not enforce. */
-export async function assertQuotaLimitsSupported(client: ZooKeeper, limits: ReadonlyMap<string, number>): Promise<void> {
+export async function assertQuotaLimitsSupported(
+  client: ZooKeeper,
+  limits: ReadonlyMap<string, number>,
+): Promise<void> {
   if (!['countHardLimit', 'byteHardLimit'].some((key) => (limits.get(key) ?? -1) >= 0)) return;
   const server = await client.identifyServer();
   if (server.features.hardQuotas === 'no') throw new UnsupportedError('hardQuotas', server);
@@ -160,7 +182,8 @@ export async function assertQuotaLimitsSupported(client: ZooKeeper, limits: Read
 export async function listQuotaNodesToDelete(client: ZooKeeper, path: string, signal: CancelSignal): Promise<string[]> {
   const nodes = [getQuotaLimitsPath(path), getQuotaStatsPath(path)];
   for (const ancestor of listPathsFromRoot(path).slice(1).reverse()) {
-    if ((await client.exists(QUOTA_ROOT + ancestor, { signal })).stat?.numChildren !== (ancestor === path ? 2 : 1)) break;
+    if ((await client.exists(QUOTA_ROOT + ancestor, { signal })).stat?.numChildren !== (ancestor === path ? 2 : 1))
+      break;
     nodes.push(QUOTA_ROOT + ancestor);
   }
   return nodes;
@@ -189,5 +212,9 @@ export async function buildQuotaCreateOps(
   }
   if (ops.length === 0 && (await znodeExists(client, getQuotaStatsPath(path), { signal })))
     ops.push(Op.delete(getQuotaStatsPath(path), -1));
-  return [...ops, Op.create(getQuotaLimitsPath(path), limits), Op.create(getQuotaStatsPath(path), encodeQuotaStats(0, 0))];
+  return [
+    ...ops,
+    Op.create(getQuotaLimitsPath(path), limits),
+    Op.create(getQuotaStatsPath(path), encodeQuotaStats(0, 0)),
+  ];
 }

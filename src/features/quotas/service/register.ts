@@ -1,6 +1,6 @@
 import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
 import { quotaCommands } from '../contract.ts';
-import { createJournaledWriter } from '../../../app/service/history/keep.ts';
+import { createJournaledWriter } from '../../../app/service/history/write-recorder.ts';
 import { createQuotaHandlers } from './quota-handlers.ts';
 
 export function createQuotasFeature(): BackendFeature {

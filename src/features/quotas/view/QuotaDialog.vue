@@ -6,8 +6,8 @@
 import { computed, reactive, ref, watch } from 'vue';
 import type { QuotaLimits } from '../contract.ts';
 import { COUNT_UNITS, parseAmountWithUnit, SIZE_UNITS } from '../../../core/filter/amounts.ts';
-import { matchesTypedConfirmation, escapeForDisplay } from '../../../core/model/visible-text.ts';
-import { nodeName } from '../../../core/model/zpath.ts';
+import { matchesTypedConfirmation, escapeForDisplay } from '../../../core/model/display-escape.ts';
+import { nodeName } from '../../../core/model/znode-path.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useDialogsStore } from '../../../app/view/stores/dialogs.ts';
@@ -65,12 +65,17 @@ const used = computed(() => ownQuota.value?.used ?? { count: nodeCount.value, by
 const limits = computed(() =>
   mapLimits((key) => {
     if (inputs[key].trim() === '') return null;
-    const amount = Math.round(parseAmountWithUnit(inputs[key], MEASURE_BY_LIMIT[key] === 'bytes' ? SIZE_UNITS : COUNT_UNITS) ?? NaN);
+    const amount = Math.round(
+      parseAmountWithUnit(inputs[key], MEASURE_BY_LIMIT[key] === 'bytes' ? SIZE_UNITS : COUNT_UNITS) ?? NaN,
+    );
     return Number.isSafeInteger(amount) && amount >= 0 ? amount : NaN;
   }),
 );
 const canEdit = computed(
-  () => access.value.canWrite && !busy.value && (!access.value.production || matchesTypedConfirmation(typedName.value, nodeName(path))),
+  () =>
+    access.value.canWrite &&
+    !busy.value &&
+    (!access.value.production || matchesTypedConfirmation(typedName.value, nodeName(path))),
 );
 const canSave = computed(
   () =>

@@ -6,17 +6,17 @@
 import { computed } from 'vue';
 import type { Quota } from '../contract.ts';
 import { mayHaveQuota } from '../../../core/model/quota-nodes.ts';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
-import { isInSubtree } from '../../../core/model/zpath.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
+import { isInSubtree } from '../../../core/model/znode-path.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useDialogsStore } from '../../../app/view/stores/dialogs.ts';
 import { useQuotas } from './store.ts';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import DataTable from '../../../app/view/components/patterns/DataTable.vue';
-import ProportionBar from '../../../app/view/components/patterns/ShareBar.vue';
+import ProportionBar from '../../../app/view/components/patterns/ProportionBar.vue';
 import type { TableColumn } from '../../../app/view/components/patterns/table-rows.ts';
-import { QUOTA_MEASURES, getQuotaUsage, type QuotaMeasure } from './quota-use.ts';
+import { QUOTA_MEASURES, getQuotaUsage, type QuotaMeasure } from './quota-usage.ts';
 
 const { connectionId, path, selected } = defineProps<{ connectionId: string; path: string; selected: string | null }>();
 const { t } = useText();

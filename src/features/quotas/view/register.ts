@@ -31,5 +31,6 @@ registerNodeCommand('editQuota', {
   order: 70,
   live: true,
   when: ({ path }) => path !== null && mayHaveQuota(resolveQuotaTargetPath(path)),
-  run: ({ connectionId, path }) => useDialogsStore().open({ kind: 'quota', connectionId, path: resolveQuotaTargetPath(path) }),
+  run: ({ connectionId, path }) =>
+    useDialogsStore().open({ kind: 'quota', connectionId, path: resolveQuotaTargetPath(path) }),
 });

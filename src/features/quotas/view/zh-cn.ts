@@ -1,6 +1,6 @@
 /** The quota dialog and the quota summary of a znode. */
 
-import type { TranslationOf } from '../../../app/view/i18n/same.ts';
+import type { TranslationOf } from '../../../app/view/i18n/message-types.ts';
 import type * as en from './en.ts';
 
 export const quota: TranslationOf<typeof en.quota> = {

@@ -6,7 +6,11 @@ import { FIND_COMMAND_OPTIONS, joinFilterArguments } from '../../../core/filter/
 import { hasConnectionOption } from '../../../app/cli/access/access-options.ts';
 import { parsePathArgument, parseRateArgument, SAVED } from '../../../app/cli/arguments.ts';
 import type { EnvironmentVariables } from '../../../app/cli/access/passwords.ts';
-import { lookTextOf, createEnsembleTargetOptions, type EnsembleTargetArguments } from '../../../app/cli/one-ensemble-options.ts';
+import {
+  lookTextOf,
+  createEnsembleTargetOptions,
+  type EnsembleTargetArguments,
+} from '../../../app/cli/one-ensemble-options.ts';
 
 export const SEARCH_COMMAND_NAMES = ['find', 'du'] as const;
 

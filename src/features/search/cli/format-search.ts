@@ -4,7 +4,7 @@ import type { NodeReplySize, SearchHit, SpaceUsageReport } from '../contract.ts'
 import type { ScanCounts } from '../../../app/contract/scan.ts';
 import type { NodeFilter } from '../../../core/filter/filter.ts';
 import { parseFilter } from '../../../core/filter/parse-filter.ts';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { jsonLine } from '../../../app/cli/json.ts';
 import { formatByteSize, formatCount, formatNodeCount } from '../../../app/cli/text-format.ts';
 import { table } from '../../../app/cli/table.ts';
@@ -63,7 +63,11 @@ export function formatSpaceNotes(
   juteMaxBuffer: number,
 ): string {
   const isNearLimit = ({ bytes }: NodeReplySize): boolean => bytes > juteMaxBuffer / 2;
-  const describeLargest = (items: readonly NodeReplySize[], label: string, formatDetail: (item: NodeReplySize) => string): string[] =>
+  const describeLargest = (
+    items: readonly NodeReplySize[],
+    label: string,
+    formatDetail: (item: NodeReplySize) => string,
+  ): string[] =>
     items
       .filter((item, at) => at === 0 || isNearLimit(item))
       .map(

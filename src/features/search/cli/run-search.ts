@@ -4,13 +4,13 @@
  */
 
 import { onCancel } from '../../../core/base/signal.ts';
-import { znodeExists } from '../../../core/client/presence.ts';
+import { znodeExists } from '../../../core/client/znode-existence.ts';
 import { noCounts, type ScanCounts } from '../../../app/contract/scan.ts';
 import type { NodeFilter } from '../../../core/filter/filter.ts';
 import { getFilterRootPath } from '../../../core/filter/matcher.ts';
-import { suggestBroaderFilter } from '../../../core/filter/offers.ts';
+import { suggestBroaderFilter } from '../../../core/filter/suggestions.ts';
 import { CancelledError, isKeeperError, UsageError, ZooError } from '../../../core/model/errors.ts';
-import { escapeControlCharacters, toSingleLine, escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeControlCharacters, toSingleLine, escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { getUtcOffsetMinutes } from '../../../platform/runtime/local-time.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../../platform/runtime/node-random.ts';
@@ -18,21 +18,32 @@ import { installNodeTextRoutines } from '../../../platform/runtime/node-text.ts'
 import { createFileExportInput } from '../../../platform/transfer/export-input.ts';
 import { nodeTransferTools } from '../../../platform/transfer/tools.ts';
 import { findMatchingNodes } from '../service/find-nodes.ts';
-import { openFileScanSource, openLiveScanSource, type ScanSource, type ScanContext } from '../../../app/service/scan/ground.ts';
-import { resolveFilterHostSessions } from '../service/machines.ts';
+import {
+  openFileScanSource,
+  openLiveScanSource,
+  type ScanSource,
+  type ScanContext,
+} from '../../../app/service/scan/scan-source.ts';
+import { resolveFilterHostSessions } from '../service/host-sessions.ts';
 import { measureSpaceUsage } from '../service/measure-space.ts';
 import { estimateSpaceUsage } from '../service/sample-space.ts';
-import { createTreeScanSource } from '../../data-dir/service/tree-ground.ts';
-import type { ServerQueryContext } from '../../../app/service/server-queries/asking.ts';
+import { createTreeScanSource } from '../../data-dir/service/tree-scan-source.ts';
+import type { ServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
 import { JobController } from '../../../core/transfer/control.ts';
 import { DEFAULT_JUTE_MAX_BUFFER } from '../../../core/wire/framing.ts';
 import { EXIT_USAGE, signalExitCode } from '../../../app/node/exit-codes.ts';
-import { toTransferEndpoint } from '../../../app/cli/endpoint-of.ts';
-import { describeSessionFailure, type OpenEnsembleDeps } from '../../../app/cli/one-ensemble.ts';
+import { toTransferEndpoint } from '../../../app/cli/session-endpoint.ts';
+import { describeSessionFailure, type OpenEnsembleDeps } from '../../../app/cli/ensemble-connection.ts';
 import { formatCount, formatNodeCount } from '../../../app/cli/text-format.ts';
 import { openEnsembleOrFiles } from '../../data-dir/cli/ensemble-or-files.ts';
 import type { SearchCommand } from './command.ts';
-import { parseSearchFilters, formatSearchHit, formatSpaceReport, formatSpaceNotes, formatUnreadableNodesNote } from './search-text.ts';
+import {
+  parseSearchFilters,
+  formatSearchHit,
+  formatSpaceReport,
+  formatSpaceNotes,
+  formatUnreadableNodesNote,
+} from './format-search.ts';
 
 const EXIT_INCOMPLETE = 1;
 const PROGRESS_INTERVAL_MS = 5_000;
@@ -63,7 +74,11 @@ export async function runSearchCommand(options: RunSearchOptions): Promise<numbe
   try {
     if (file !== null)
       return await scanAndPrint(
-        await openFileScanSource({ ...createFileExportInput(file.name), edited: file.edited }, nodeTransferTools, control),
+        await openFileScanSource(
+          { ...createFileExportInput(file.name), edited: file.edited },
+          nodeTransferTools,
+          control,
+        ),
         null,
         filter,
         control,
@@ -72,7 +87,13 @@ export async function runSearchCommand(options: RunSearchOptions): Promise<numbe
     const ensemble = await openEnsembleOrFiles(at, options);
     try {
       if (ensemble.past !== undefined)
-        return await scanAndPrint(createTreeScanSource(ensemble.past, nodeTransferTools), null, filter, control, options);
+        return await scanAndPrint(
+          createTreeScanSource(ensemble.past, nodeTransferTools),
+          null,
+          filter,
+          control,
+          options,
+        );
       if (!ensemble.stands) throw new UsageError('Unreachable', describeSessionFailure(ensemble));
       const { client } = ensemble;
       if (client.chroot !== '' && !(await znodeExists(client, '/')))
@@ -123,7 +144,9 @@ async function scanAndPrint(
       }),
     );
   const reportProgress =
-    quiet || (task.verb === 'du' && task.sample) ? null : await createProgressReporter(source, getFilterRootPath(filter), counts, stderr);
+    quiet || (task.verb === 'du' && task.sample)
+      ? null
+      : await createProgressReporter(source, getFilterRootPath(filter), counts, stderr);
   const context: ScanContext = {
     source,
     control,
@@ -182,7 +205,9 @@ async function createProgressReporter(
 ): Promise<() => void> {
   const total = (await endpoint?.countSubtree(root)) ?? 0;
   if (total >= MIN_NODES_FOR_COST_NOTICE)
-    stderr(`going through ${formatNodeCount(total)} at ${escapeForDisplay(root)}, a small request each; --rate slows it down\n`);
+    stderr(
+      `going through ${formatNodeCount(total)} at ${escapeForDisplay(root)}, a small request each; --rate slows it down\n`,
+    );
   let lastProgressMs = nodeClock.monotonicMs();
   return () => {
     if (nodeClock.monotonicMs() - lastProgressMs < PROGRESS_INTERVAL_MS) return;

@@ -3,16 +3,23 @@
  * and ACL do not decide the match.
  */
 
-import { decodeUtf8, encodeUtf8 } from '../../../core/base/text.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../core/base/utf8.ts';
 import type { SearchHit } from '../contract.ts';
 import { listFilterConditions, filterNeedsValues, type NodeFilter } from '../../../core/filter/filter.ts';
-import { canMatchInSubtree, findValueMatchRange, getFilterRootPath, evaluateFilter, type FilterCandidateNode, type FilterContext } from '../../../core/filter/matcher.ts';
+import {
+  canMatchInSubtree,
+  findValueMatchRange,
+  getFilterRootPath,
+  evaluateFilter,
+  type FilterCandidateNode,
+  type FilterContext,
+} from '../../../core/filter/matcher.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { toAbsolutePath } from '../../../core/transfer/order.ts';
+import { toAbsolutePath } from '../../../core/transfer/relative-path.ts';
 import { isSkippedEntry, type SkippedNodeMetadata } from '../../../core/transfer/source.ts';
-import { MAX_BULK_DECODED_VALUE_BYTES } from '../../../core/values/open-value.ts';
+import { MAX_BULK_DECODED_VALUE_BYTES } from '../../../core/values/decode-value.ts';
 import { decodeValueAsText } from '../../../core/values/value-text.ts';
-import { recordUnreadablePath, scanSubtree, type ScanContext } from '../../../app/service/scan/ground.ts';
+import { recordUnreadablePath, scanSubtree, type ScanContext } from '../../../app/service/scan/scan-source.ts';
 
 /** The maximum length of each part of an excerpt: the match, and the text before and after it. */
 const MAX_EXCERPT_LENGTH = 160;
@@ -80,7 +87,9 @@ export async function findMatchingNodes(
 }
 
 /** Decodes a value into searchable text. Bytes in an unknown format are read as UTF-8 as far as possible. */
-function extractTexts(data: Uint8Array | null): Pick<FilterCandidateNode, 'text' | 'storedText'> & { readonly unopened: boolean } {
+function extractTexts(
+  data: Uint8Array | null,
+): Pick<FilterCandidateNode, 'text' | 'storedText'> & { readonly unopened: boolean } {
   if (data === null) return { text: '', unopened: false };
   const { opened, text, reader } = decodeValueAsText(data, { bytesMax: MAX_BULK_DECODED_VALUE_BYTES });
   const stored = opened.layers[0]?.name === 'base64' ? data : reader === null ? undefined : opened.bytes;

@@ -8,9 +8,9 @@ import { listFilterConditions, type NodeFilter } from '../../../core/filter/filt
 import type { FilterContext } from '../../../core/filter/matcher.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { matchesIpPattern } from '../../../core/model/ip-address.ts';
-import { splitAddress } from '../../../core/model/server-names.ts';
-import { queryEnsembleClients } from '../../sessions/service/ask-clients.ts';
-import type { ServerQueryContext } from '../../../app/service/server-queries/asking.ts';
+import { splitAddress } from '../../../core/model/server-address.ts';
+import { queryEnsembleClients } from '../../sessions/service/query-clients.ts';
+import type { ServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
 import { indexConnectionsBySession } from '../../sessions/service/find-sessions.ts';
 
 /**
@@ -33,7 +33,10 @@ export async function resolveFilterHostSessions(
     );
   const snapshot = await queryEnsembleClients(queryContext, false, signal);
   const unlistedServers = snapshot.servers.filter(({ toldBy }) => toldBy === null);
-  if (unlistedServers.length === snapshot.servers.length || unlistedServers.some(({ connections }) => connections !== null)) {
+  if (
+    unlistedServers.length === snapshot.servers.length ||
+    unlistedServers.some(({ connections }) => connections !== null)
+  ) {
     throw new UsageError(
       'ClientsUnknown',
       `${unlistedServers.map(({ server }) => server).join(', ')}: add cons to 4lw.commands.whitelist, or name the owner by its session`,

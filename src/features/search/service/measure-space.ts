@@ -3,12 +3,12 @@
  * and the largest items are held in memory.
  */
 
-import { encodeUtf8 } from '../../../core/base/text.ts';
+import { encodeUtf8 } from '../../../core/base/utf8.ts';
 import type { NodeReplySize, SpaceUsageReport, SubtreeSize } from '../contract.ts';
 import type { ScanCounts } from '../../../app/contract/scan.ts';
-import { nodeName, parentPath } from '../../../core/model/zpath.ts';
+import { nodeName, parentPath } from '../../../core/model/znode-path.ts';
 import { isSkippedEntry } from '../../../core/transfer/source.ts';
-import { recordUnreadablePath, scanSubtree, type ScanContext } from '../../../app/service/scan/ground.ts';
+import { recordUnreadablePath, scanSubtree, type ScanContext } from '../../../app/service/scan/scan-source.ts';
 
 /** The number of largest subtrees that are kept by size, and again by znode count. */
 const MAX_SUBTREES = 1_000;
@@ -99,7 +99,12 @@ export class SpaceReportBuilder {
   }
 }
 
-export const createMeasuredSubtree = (path: string, depth: number, bytes: number, ephemeral: boolean): MeasuredSubtree => ({
+export const createMeasuredSubtree = (
+  path: string,
+  depth: number,
+  bytes: number,
+  ephemeral: boolean,
+): MeasuredSubtree => ({
   path,
   depth,
   bytes,
@@ -128,7 +133,11 @@ export function addChildMeasurement(parent: MeasuredSubtree, child: MeasuredSubt
  * @param maxDepth Deeper subtrees are included in the totals, but not listed.
  * @throws Any error of `scanSubtree`.
  */
-export async function measureSpaceUsage(context: ScanContext, root: string, maxDepth = Infinity): Promise<SpaceUsageReport> {
+export async function measureSpaceUsage(
+  context: ScanContext,
+  root: string,
+  maxDepth = Infinity,
+): Promise<SpaceUsageReport> {
   const builder = new SpaceReportBuilder(maxDepth);
   const open: MeasuredSubtree[] = [];
   const finishSubtreesUpTo = (path: string | null): void => {

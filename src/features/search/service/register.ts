@@ -1,6 +1,6 @@
 import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
 import { searchCommands, searchEvents, searchFailures } from '../contract.ts';
-import { ScanService } from './walks.ts';
+import { ScanService } from './scan-service.ts';
 
 export function createSearchFeature(): BackendFeature {
   return defineFeature({

@@ -7,13 +7,19 @@ import { randomIntBelow, toShuffled, type Random } from '../../../core/base/rand
 import type { SpaceUsageReport } from '../contract.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
-import { joinPath } from '../../../core/model/zpath.ts';
+import { joinPath } from '../../../core/model/znode-path.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import type { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
-import { isSystemPath } from '../../../core/transfer/rules.ts';
+import { isSystemPath } from '../../../core/transfer/path-guards.ts';
 import { NodeReader } from '../../../core/transfer/walk/node-reader.ts';
-import { recordUnreadablePath, type ScanContext } from '../../../app/service/scan/ground.ts';
-import { addChildMeasurement, createMeasuredSubtree, measureSpaceUsage, SpaceReportBuilder, type MeasuredSubtree } from './measure-space.ts';
+import { recordUnreadablePath, type ScanContext } from '../../../app/service/scan/scan-source.ts';
+import {
+  addChildMeasurement,
+  createMeasuredSubtree,
+  measureSpaceUsage,
+  SpaceReportBuilder,
+  type MeasuredSubtree,
+} from './measure-space.ts';
 
 export const MAX_SPACE_SAMPLE_NODES = 10_000;
 const MAX_NODES_PER_LEVEL = 1_000;
@@ -94,7 +100,9 @@ class SpaceSampler {
     const own = this.#samples.get(folder);
     const children =
       own?.children ??
-      level.flatMap((other) => (getWidthClass(other) === getWidthClass(folder) ? (this.#samples.get(other)?.children ?? []) : []));
+      level.flatMap((other) =>
+        getWidthClass(other) === getWidthClass(folder) ? (this.#samples.get(other)?.children ?? []) : [],
+      );
     for (const child of children) addChildMeasurement(folder, child, own?.weight ?? folder.children / children.length);
     if (own !== undefined || children.length > 0) return;
     addChildMeasurement(
@@ -173,7 +181,10 @@ class SpaceSampler {
     if (listing.absent !== null) return [];
     const startOf = (segment: number): number => Math.floor((segment * count) / taken);
     return Array.from({ length: taken }, (_, index) =>
-      joinPath(folder.path, listing.names.at(startOf(index) + randomIntBelow(this.#random, startOf(index + 1) - startOf(index)))),
+      joinPath(
+        folder.path,
+        listing.names.at(startOf(index) + randomIntBelow(this.#random, startOf(index + 1) - startOf(index))),
+      ),
     ).filter((path) => !this.#isExcluded(path));
   }
 }

@@ -16,12 +16,17 @@ import { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
 import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
 import type { HandlersOf, EmitEvent } from '../../../app/service/context.ts';
 import type { ServerCommandSender, PlatformPorts } from '../../../app/service/ports.ts';
-import { createServerQueryContext } from '../../../app/service/server-queries/asking.ts';
-import type { NodeSourceRegistry } from '../../../app/service/sources/sources.ts';
+import { createServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
+import type { NodeSourceRegistry } from '../../../app/service/sources/source-registry.ts';
 import { createJobEndpointSource, type JobSessionDeps } from '../../../app/service/jobs/job-sessions.ts';
 import { findMatchingNodes } from './find-nodes.ts';
-import { openFileScanSource, openLiveScanSource, type ScanSource, type ScanContext } from '../../../app/service/scan/ground.ts';
-import { resolveFilterHostSessions } from './machines.ts';
+import {
+  openFileScanSource,
+  openLiveScanSource,
+  type ScanSource,
+  type ScanContext,
+} from '../../../app/service/scan/scan-source.ts';
+import { resolveFilterHostSessions } from './host-sessions.ts';
 import { measureSpaceUsage } from './measure-space.ts';
 import { estimateSpaceUsage } from './sample-space.ts';
 
@@ -76,7 +81,12 @@ export class ScanService {
           connection === undefined ? null : createServerQueryContext(connection, askServer, clock, askAdmin),
           signal,
         );
-        await findMatchingNodes(context, filter, { nowMs: clock.wallMs(), zoneMinutes: params.zoneMinutes, ...owners }, onHit);
+        await findMatchingNodes(
+          context,
+          filter,
+          { nowMs: clock.wallMs(), zoneMinutes: params.zoneMinutes, ...owners },
+          onHit,
+        );
         return context.counts;
       });
     },

@@ -4,9 +4,9 @@ import { Pause, Play } from '@lucide/vue';
 import { computed } from 'vue';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { THROTTLED_SCAN_NODES_PER_SECOND, type ScanController } from './walk.ts';
+import { THROTTLED_SCAN_NODES_PER_SECOND, type ScanController } from './scan-controller.ts';
 import Button from '../../../app/view/components/base/Button.vue';
-import SegmentedSwitch from '../../../app/view/components/base/Switch.vue';
+import SegmentedSwitch from '../../../app/view/components/base/SegmentedSwitch.vue';
 
 const { walk } = defineProps<{ walk: ScanController }>();
 const { t } = useText();

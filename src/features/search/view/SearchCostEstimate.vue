@@ -4,11 +4,16 @@ import { computed, ref, watch } from 'vue';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { toUiFailure } from '../../../app/view/stores/backend.ts';
-import { THROTTLED_SCAN_NODES_PER_SECOND, type ScanController } from './walk.ts';
+import { THROTTLED_SCAN_NODES_PER_SECOND, type ScanController } from './scan-controller.ts';
 
 const COUNT_DEBOUNCE_MS = 400;
 
-const { walk, root, values, live } = defineProps<{ walk: ScanController; root: string; values: boolean; live: boolean }>();
+const { walk, root, values, live } = defineProps<{
+  walk: ScanController;
+  root: string;
+  values: boolean;
+  live: boolean;
+}>();
 const { t, count } = useText();
 const { span, number } = useFormat();
 const nodeCount = ref<number | 'counting' | 'unknown' | 'missing'>('counting');

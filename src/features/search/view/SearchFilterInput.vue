@@ -6,14 +6,14 @@
 import { Search } from '@lucide/vue';
 import { computed, nextTick, ref, useId, useTemplateRef, watch } from 'vue';
 import { FILTER_KEYWORD_EXAMPLES, type FilterKeyword } from '../../../core/filter/filter.ts';
-import { getFilterCompletions } from '../../../core/filter/offers.ts';
-import type { FilterProblem } from '../../../core/filter/problem.ts';
-import { quoteFilterTextIfNeeded } from '../../../core/filter/tokens.ts';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { getFilterCompletions } from '../../../core/filter/suggestions.ts';
+import type { FilterProblem } from '../../../core/filter/syntax-error.ts';
+import { quoteFilterTextIfNeeded } from '../../../core/filter/tokenizer.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import Button from '../../../app/view/components/base/Button.vue';
-import { usePathCompletion } from '../../../app/view/components/workbench/use-completion.ts';
-import HighlightedFilterText from './FilterText.vue';
+import { usePathCompletion } from '../../../app/view/components/workbench/use-path-completion.ts';
+import HighlightedFilterText from './HighlightedFilterText.vue';
 
 const MAX_PATH_COMPLETIONS = 12;
 
@@ -40,11 +40,15 @@ const choices = computed(() =>
   !showCompletions.value
     ? []
     : completions.value.isPath
-      ? paths.offered.value.slice(0, MAX_PATH_COMPLETIONS).map((path) => quoteFilterTextIfNeeded(escapeForDisplay(path)))
+      ? paths.offered.value
+          .slice(0, MAX_PATH_COMPLETIONS)
+          .map((path) => quoteFilterTextIfNeeded(escapeForDisplay(path)))
       : completions.value.words,
 );
 /** An error at the caret is not shown until the user submits, because the token may be incomplete. */
-const visibleProblem = computed(() => (problem !== null && (submitted.value || problem.end < caret.value) ? problem : null));
+const visibleProblem = computed(() =>
+  problem !== null && (submitted.value || problem.end < caret.value) ? problem : null,
+);
 watch([filterText, showCompletions], () => (activeIndex.value = -1));
 
 function syncCaretAndScroll(): void {
@@ -78,13 +82,17 @@ function submit(): void {
 
 function onKey(event: KeyboardEvent): void {
   const { length } = choices.value;
-  const choice = choices.value[event.key === 'Tab' && currentToken.value !== '' ? Math.max(0, activeIndex.value) : activeIndex.value];
+  const choice =
+    choices.value[
+      event.key === 'Tab' && currentToken.value !== '' ? Math.max(0, activeIndex.value) : activeIndex.value
+    ];
   if (event.shiftKey) return;
   if ((event.key === 'Tab' || event.key === 'Enter') && choice !== undefined) void acceptCompletion(choice);
   else if (event.key === 'Enter') submit();
   else if (event.key === 'ArrowDown' && length === 0) showCompletions.value = true;
   else if (event.key === 'ArrowDown') activeIndex.value = (activeIndex.value + 1) % length;
-  else if (event.key === 'ArrowUp' && length > 0) activeIndex.value = (Math.max(0, activeIndex.value) + length - 1) % length;
+  else if (event.key === 'ArrowUp' && length > 0)
+    activeIndex.value = (Math.max(0, activeIndex.value) + length - 1) % length;
   else if (event.key === 'Escape' && length > 0) showCompletions.value = false;
   else return;
   event.preventDefault();

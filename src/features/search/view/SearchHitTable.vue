@@ -6,20 +6,24 @@
 import { ChevronDown, ChevronRight, Zap } from '@lucide/vue';
 import { computed, ref, shallowRef } from 'vue';
 import type { SearchHit } from '../contract.ts';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
-import { nodeName } from '../../../core/model/zpath.ts';
-import { EMPTY_ROW_SELECTION, toggleRowSelection, type RowSelection } from '../../../app/view/base/chosen-rows.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
+import { nodeName } from '../../../core/model/znode-path.ts';
+import { EMPTY_ROW_SELECTION, toggleRowSelection, type RowSelection } from '../../../app/view/base/row-selection.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useAppStore } from '../../../app/view/stores/app.ts';
 import type { MenuAction } from '../../../app/view/components/base/menu-item.ts';
-import VirtualList from '../../../app/view/components/base/RowList.vue';
-import RowCheckbox from '../../../app/view/components/patterns/ChoiceBox.vue';
-import { formatSnippetForDisplay } from '../../../app/view/components/patterns/marked-text.ts';
-import HighlightedText from '../../../app/view/components/patterns/MarkedText.vue';
+import VirtualList from '../../../app/view/components/base/VirtualList.vue';
+import RowCheckbox from '../../../app/view/components/patterns/RowCheckbox.vue';
+import { formatSnippetForDisplay } from '../../../app/view/components/patterns/highlighted-snippet.ts';
+import HighlightedText from '../../../app/view/components/patterns/HighlightedText.vue';
 import SortButton from '../../../app/view/components/patterns/SortButton.vue';
-import { getColumnSortDirection, getNextSortOrder, type TableSortOrder } from '../../../app/view/components/patterns/table-rows.ts';
-import { runSelectionShortcut, useRowSelection } from '../../../app/view/components/patterns/use-chosen-rows.ts';
+import {
+  getColumnSortDirection,
+  getNextSortOrder,
+  type TableSortOrder,
+} from '../../../app/view/components/patterns/table-rows.ts';
+import { runSelectionShortcut, useRowSelection } from '../../../app/view/components/patterns/use-row-selection.ts';
 import { groupSearchHitsByParent, SEARCH_HIT_COLUMNS, sortSearchHits, type SearchHitRow } from './hit-rows.ts';
 
 const ROW_HEIGHT_PX = 30;
@@ -39,7 +43,9 @@ const order = ref<TableSortOrder>({ key: 'path', reversed: false });
 const collapsedGroups = shallowRef<RowSelection>(EMPTY_ROW_SELECTION);
 const activeIndex = ref<number>(-1);
 const rows = computed(() =>
-  grouped ? groupSearchHitsByParent(sortSearchHits(hits, order.value), collapsedGroups.value.names) : sortSearchHits(hits, order.value),
+  grouped
+    ? groupSearchHitsByParent(sortSearchHits(hits, order.value), collapsedGroups.value.names)
+    : sortSearchHits(hits, order.value),
 );
 
 const pathsOf = (row: SearchHitRow | undefined): readonly string[] =>
@@ -115,7 +121,11 @@ function onKey(event: KeyboardEvent): void {
           ><RowCheckbox :state="getState(pathsOf(item))"
         /></span>
         <span v-if="'rows' in item" class="group">
-          <component :is="collapsedGroups.names.has(item.name) ? ChevronRight : ChevronDown" :size="14" aria-hidden="true" />
+          <component
+            :is="collapsedGroups.names.has(item.name) ? ChevronRight : ChevronDown"
+            :size="14"
+            aria-hidden="true"
+          />
           <span class="mono truncate">{{ escapeForDisplay(item.name) }}</span><span class="numeric">{{
             number(item.rows.length)
           }}</span>
@@ -125,7 +135,11 @@ function onKey(event: KeyboardEvent): void {
             <span class="mono truncate">{{ escapeForDisplay((grouped && nodeName(item.path)) || item.path) }}</span>
             <Zap v-if="item.stat?.ephemeralOwner" :size="12" role="img" :aria-label="t('tree.marks.ephemeral')" />
           </span>
-          <HighlightedText v-if="item.excerpt" tone="found" :text="formatSnippetForDisplay(item.path, item.excerpt, false)" />
+          <HighlightedText
+            v-if="item.excerpt"
+            tone="found"
+            :text="formatSnippetForDisplay(item.path, item.excerpt, false)"
+          />
           <span v-else-if="excerpts" />
           <template v-if="item.stat">
             <span class="numeric">{{ item.stat.dataLength ? bytes(item.stat.dataLength) : '' }}</span>

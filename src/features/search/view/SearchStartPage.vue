@@ -6,7 +6,7 @@
 import { computed } from 'vue';
 import { FILTER_KEYWORD_EXAMPLES, type FilterKeyword } from '../../../core/filter/filter.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import HighlightedFilterText from './FilterText.vue';
+import HighlightedFilterText from './HighlightedFilterText.vue';
 
 const EXAMPLE_FILTERS = {
   large: 'size > 512 kB',
@@ -35,7 +35,10 @@ const columns = computed(() => [
   [
     {
       title: t('search.allWords'),
-      rows: (Object.keys(FILTER_KEYWORD_EXAMPLES) as FilterKeyword[]).map((word) => ({ filter: FILTER_KEYWORD_EXAMPLES[word], meaning: t(`search.words.${word}`) })),
+      rows: (Object.keys(FILTER_KEYWORD_EXAMPLES) as FilterKeyword[]).map((word) => ({
+        filter: FILTER_KEYWORD_EXAMPLES[word],
+        meaning: t(`search.words.${word}`),
+      })),
     },
   ],
 ]);

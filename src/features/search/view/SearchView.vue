@@ -9,10 +9,10 @@ import type { HistoryOperation } from '../../../app/contract/history.ts';
 import type { SearchHit } from '../contract.ts';
 import { isNameOnlyFilter, filterNeedsValues } from '../../../core/filter/filter.ts';
 import { getFilterRootPath } from '../../../core/filter/matcher.ts';
-import { suggestBroaderFilter } from '../../../core/filter/offers.ts';
+import { suggestBroaderFilter } from '../../../core/filter/suggestions.ts';
 import { parseFilter } from '../../../core/filter/parse-filter.ts';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
-import { EMPTY_ROW_SELECTION, type RowSelection } from '../../../app/view/base/chosen-rows.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
+import { EMPTY_ROW_SELECTION, type RowSelection } from '../../../app/view/base/row-selection.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useHistoryStore } from '../../../app/view/stores/history.ts';
 import { useSearchStore } from './store.ts';
@@ -21,24 +21,24 @@ import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import EmptyState from '../../../app/view/components/base/EmptyState.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
-import DropdownMenu from '../../../app/view/components/base/Menu.vue';
-import SegmentedSwitch from '../../../app/view/components/base/Switch.vue';
-import { saveLocalFileOrShowError } from '../../../app/view/components/node/files.ts';
-import { useBulkNodeCommands } from '../../../app/view/components/node/use-many-commands.ts';
+import DropdownMenu from '../../../app/view/components/base/DropdownMenu.vue';
+import SegmentedSwitch from '../../../app/view/components/base/SegmentedSwitch.vue';
+import { saveLocalFileOrShowError } from '../../../app/view/components/node/local-files.ts';
+import { useBulkNodeCommands } from '../../../app/view/components/node/use-bulk-node-commands.ts';
 import { useNodeAccess } from '../../../app/view/components/node/use-node-access.ts';
-import AllowWritesButton from '../../../app/view/components/connection/AllowWrites.vue';
-import SelectionActionBar from '../../../app/view/components/patterns/ChosenBar.vue';
+import AllowWritesButton from '../../../app/view/components/connection/AllowWritesButton.vue';
+import SelectionActionBar from '../../../app/view/components/patterns/SelectionActionBar.vue';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
-import { formatSnippetForDisplay } from '../../../app/view/components/patterns/marked-text.ts';
-import ProportionBar from '../../../app/view/components/patterns/ShareBar.vue';
+import { formatSnippetForDisplay } from '../../../app/view/components/patterns/highlighted-snippet.ts';
+import ProportionBar from '../../../app/view/components/patterns/ProportionBar.vue';
 import { toSearchResultSelection, formatSearchHitsAsCsv } from './hit-rows.ts';
-import SearchHitTable from './HitTable.vue';
-import SearchCostEstimate from './SearchCost.vue';
-import SearchFilterInput from './SearchField.vue';
-import SearchStartPage from './SearchStart.vue';
-import SkippedNodeNotes from './UnreadableNodes.vue';
-import { formatScanProgress } from './walk-text.ts';
-import ScanControls from './WalkTools.vue';
+import SearchHitTable from './SearchHitTable.vue';
+import SearchCostEstimate from './SearchCostEstimate.vue';
+import SearchFilterInput from './SearchFilterInput.vue';
+import SearchStartPage from './SearchStartPage.vue';
+import SkippedNodeNotes from './SkippedNodeNotes.vue';
+import { formatScanProgress } from './scan-progress-text.ts';
+import ScanControls from './ScanControls.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t, count } = useText();
@@ -60,7 +60,9 @@ const selection = shallowRef<RowSelection>(EMPTY_ROW_SELECTION);
 /** The newest operation in History when the search started. A later write makes the results outdated. */
 const lastWriteBeforeSearch = shallowRef<HistoryOperation | null>(history.newest);
 const outdated = computed(
-  () => history.newest !== lastWriteBeforeSearch.value && history.newest?.profileId === workbench.getWorkspace(connectionId)?.profileId,
+  () =>
+    history.newest !== lastWriteBeforeSearch.value &&
+    history.newest?.profileId === workbench.getWorkspace(connectionId)?.profileId,
 );
 
 const parsedInput = computed(() => parseFilter(search.typed));
@@ -89,7 +91,11 @@ const formatExcerpt = ({ path, excerpt }: SearchHit): string =>
   excerpt === null ? '' : Object.values(formatSnippetForDisplay(path, excerpt, false)).join('');
 const save = (name: string, text: string): void => saveLocalFileOrShowError(name, new TextEncoder().encode(text));
 const exportMenuItems = computed(() => [
-  { id: 'csv', label: t('search.asCsv'), run: () => save('search.csv', formatSearchHitsAsCsv(search.hits, formatExcerpt)) },
+  {
+    id: 'csv',
+    label: t('search.asCsv'),
+    run: () => save('search.csv', formatSearchHitsAsCsv(search.hits, formatExcerpt)),
+  },
   {
     id: 'paths',
     label: t('search.asPaths'),
@@ -190,7 +196,11 @@ watch(
         </ul>
       </template>
     </div>
-    <SearchStartPage v-if="state.phase === 'idle'" :lately="workbench.getWorkspace(connectionId)?.searches ?? []" @fill="fill" />
+    <SearchStartPage
+      v-if="state.phase === 'idle'"
+      :lately="workbench.getWorkspace(connectionId)?.searches ?? []"
+      @fill="fill"
+    />
     <template v-else>
       <SearchHitTable
         v-if="search.hits.length > 0"
@@ -208,7 +218,9 @@ watch(
         :title="t(byName ? 'search.noName' : 'search.none')"
         :text="noneText"
       >
-        <Button v-if="valueSearchFilter" size="small" @click="start(valueSearchFilter)">{{ t('search.inValues') }}</Button>
+        <Button v-if="valueSearchFilter" size="small" @click="start(valueSearchFilter)">{{
+          t('search.inValues')
+        }}</Button>
       </EmptyState>
       <div class="notes">
         <ul v-if="state.counts.found > search.hits.length">

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Reports the znodes that a scan could not fully examine, with their count and example paths. */
 import type { ScanCounts } from '../../../app/contract/scan.ts';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useTreeStore } from '../../../app/view/stores/tree.ts';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';

@@ -3,10 +3,14 @@
 import type { SearchHit } from '../contract.ts';
 import { listFilterConditions, type NodeFilter } from '../../../core/filter/filter.ts';
 import { escapeRegExp } from '../../../core/filter/text-pattern.ts';
-import { parentPath } from '../../../core/model/zpath.ts';
+import { parentPath } from '../../../core/model/znode-path.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import type { SearchResultSelection } from '../../../app/view/stores/dialogs.ts';
-import { groupTableRows, type TableRowGroup, type TableSortOrder } from '../../../app/view/components/patterns/table-rows.ts';
+import {
+  groupTableRows,
+  type TableRowGroup,
+  type TableSortOrder,
+} from '../../../app/view/components/patterns/table-rows.ts';
 
 export const SEARCH_HIT_COLUMNS = ['path', 'dataLength', 'numChildren', 'mtime', 'version'] as const;
 export type SearchHitRow = SearchHit | TableRowGroup<SearchHit>;
@@ -25,7 +29,10 @@ export function sortSearchHits(hits: readonly SearchHit[], { key, reversed }: Ta
 }
 
 /** Returns a row for each parent, followed by its hits unless the group is collapsed. */
-export const groupSearchHitsByParent = (hits: readonly SearchHit[], collapsed: ReadonlySet<string>): readonly SearchHitRow[] =>
+export const groupSearchHitsByParent = (
+  hits: readonly SearchHit[],
+  collapsed: ReadonlySet<string>,
+): readonly SearchHitRow[] =>
   groupTableRows(hits, ({ path }) => parentPath(path) ?? '/').flatMap((group): SearchHitRow[] =>
     collapsed.has(group.name) ? [group] : [group, ...group.rows],
   );
@@ -47,7 +54,9 @@ export function toSearchResultSelection(filter: NodeFilter | null, hits: readonl
     how === 'contains' && hits.some(({ excerpt }) => excerpt?.match !== text && excerpt?.match.toLowerCase() === text);
   return {
     nodes,
-    sought: hasOtherCase ? { text: `(?i)${escapeRegExp(text)}`, expression: true } : { text, expression: how === 'expression' },
+    sought: hasOtherCase
+      ? { text: `(?i)${escapeRegExp(text)}`, expression: true }
+      : { text, expression: how === 'expression' },
   };
 }
 
@@ -68,7 +77,15 @@ export function formatSearchHitsAsCsv(hits: readonly SearchHit[], formatExcerpt:
     const { path, stat } = hit;
     const mtime = stat && new Date(Number(stat.mtime)).toJSON();
     const owner = stat?.ephemeralOwner ? formatHexId(stat.ephemeralOwner) : '';
-    return [escapeCsvCell(path), stat?.dataLength, stat?.numChildren, mtime, stat?.version, owner, escapeCsvCell(formatExcerpt(hit))].join(',');
+    return [
+      escapeCsvCell(path),
+      stat?.dataLength,
+      stat?.numChildren,
+      mtime,
+      stat?.version,
+      owner,
+      escapeCsvCell(formatExcerpt(hit)),
+    ].join(',');
   });
   return `\ufeff${[[...SEARCH_HIT_COLUMNS, 'ephemeralOwner', 'found'].join(','), ...lines].join('\r\n')}\r\n`;
 }

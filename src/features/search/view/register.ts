@@ -6,10 +6,10 @@ import { onNode } from '../../../app/view/base/app-commands.ts';
 import { registerNodeCommand } from '../../../app/view/base/commands.ts';
 import { registerView } from '../../../app/view/base/views.ts';
 import { nameSearches } from '../../../app/view/components/workbench/extensions.ts';
-import { knownPathSources } from '../../../app/view/stores/paths.ts';
+import { knownPathSources } from '../../../app/view/stores/path-completion.ts';
 import { sourceMovedListeners } from '../../../app/view/stores/source-events.ts';
-import { quoteFilterTextIfNeeded } from '../../../core/filter/tokens.ts';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { quoteFilterTextIfNeeded } from '../../../core/filter/tokenizer.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { useSearchStore } from './store.ts';
 import './messages.ts';
 
@@ -56,7 +56,7 @@ registerView('space', {
   order: 80,
   icon: ChartPie,
   place: 'tab',
-  component: defineAsyncComponent(() => import('./space/SpaceView.vue')),
+  component: defineAsyncComponent(() => import('./space/SpaceUsageView.vue')),
 });
 
 registerNodeCommand('searchBelow', {

@@ -72,7 +72,8 @@ export class ScanController {
    * @throws ApiError
    */
   async countNodes(path: string): Promise<number | null> {
-    if (this.#cachedCount?.path === path && Date.now() - this.#cachedCount.atMs < NODE_COUNT_CACHE_TTL_MS) return this.#cachedCount.nodes;
+    if (this.#cachedCount?.path === path && Date.now() - this.#cachedCount.atMs < NODE_COUNT_CACHE_TTL_MS)
+      return this.#cachedCount.nodes;
     const { nodes } = await getBackend().call('tree.countNodes', { connectionId: this.#connectionId, path });
     this.#cachedCount = { path, nodes, atMs: Date.now() };
     return nodes;

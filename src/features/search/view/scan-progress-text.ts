@@ -2,9 +2,16 @@
 
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import type { ScanProgressState } from './walk.ts';
+import type { ScanProgressState } from './scan-controller.ts';
 
-export function formatScanProgress({ phase, counts: { nodes }, total, perSecond, waiting, endedAtMs }: ScanProgressState): string {
+export function formatScanProgress({
+  phase,
+  counts: { nodes },
+  total,
+  perSecond,
+  waiting,
+  endedAtMs,
+}: ScanProgressState): string {
   const { t, count } = useText();
   const { number, span, time } = useFormat();
   if (phase === 'done') return count('search.walk.done', nodes, { time: time(endedAtMs) });
@@ -12,7 +19,8 @@ export function formatScanProgress({ phase, counts: { nodes }, total, perSecond,
     total === null || total < nodes
       ? count('search.walk.read', nodes)
       : t('search.walk.readOf', { nodes: number(nodes), total: number(total) });
-  if (phase !== 'running') return t(phase === 'paused' ? 'search.walk.paused' : 'search.walk.stopped', { far: progress });
+  if (phase !== 'running')
+    return t(phase === 'paused' ? 'search.walk.paused' : 'search.walk.stopped', { far: progress });
   if (waiting) return t('search.walk.waiting', { far: progress });
   return total === null || total < nodes || perSecond === 0
     ? progress

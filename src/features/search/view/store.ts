@@ -9,7 +9,7 @@ import type { SearchHit, SpaceUsageReport } from '../contract.ts';
 import { getBackend } from '../../../app/view/stores/backend.ts';
 import { onConnectionClosed } from '../../../app/view/stores/connection-state.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
-import { ScanController } from './walk.ts';
+import { ScanController } from './scan-controller.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 
 const MAX_RECENT_SEARCHES = 8;
@@ -75,7 +75,9 @@ export const useSearchStore = defineStore('search', () => {
     const existing = states.get(connectionId);
     if (existing !== undefined) return existing;
     const viewStates = createViewStates(connectionId, connections.byId.get(connectionId)?.environment === 'production');
-    const end = stopScansOnTabClose(viewStates, (view) => workbench.tabsOf(connectionId).some(({ path }) => path === view));
+    const end = stopScansOnTabClose(viewStates, (view) =>
+      workbench.tabsOf(connectionId).some(({ path }) => path === view),
+    );
     states.set(connectionId, { ...viewStates, end });
     return viewStates;
   }
@@ -96,11 +98,18 @@ export const useSearchStore = defineStore('search', () => {
     Object.assign(search, { ran: filter, hits: [] });
     const workspace = workbench.getWorkspace(connectionId);
     if (workspace !== undefined)
-      workspace.searches = [filter, ...workspace.searches.filter((other) => other !== filter)].slice(0, MAX_RECENT_SEARCHES);
+      workspace.searches = [filter, ...workspace.searches.filter((other) => other !== filter)].slice(
+        0,
+        MAX_RECENT_SEARCHES,
+      );
     await search.walk.run(
       root,
       (params, signal) =>
-        getBackend().call('search.run', { ...params, filter, zoneMinutes: -new Date().getTimezoneOffset() }, { signal }),
+        getBackend().call(
+          'search.run',
+          { ...params, filter, zoneMinutes: -new Date().getTimezoneOffset() },
+          { signal },
+        ),
       (hits) => {
         search.hits = search.hits.concat(hits);
       },

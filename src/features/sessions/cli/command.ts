@@ -41,7 +41,8 @@ export function addEnsembleQueryCommands(
   argv: readonly string[],
   env: EnvironmentVariables,
 ): void {
-  const chooseTask = (createTask: EnsembleQueryTask, at: EnsembleTargetArguments): void => onParsed({ kind: 'look', task: createTask, at });
+  const chooseTask = (createTask: EnsembleQueryTask, at: EnsembleTargetArguments): void =>
+    onParsed({ kind: 'look', task: createTask, at });
   const everything = new Option(
     '--everything',
     'ask for all ephemeral nodes although there are very many: the leader feels it',

@@ -1,8 +1,14 @@
 /** Formats the text output of `zooscope sessions` and `zooscope who`. These functions have no side effects. */
 
-import type { ClientSession, ConnectionListGap, SessionLastSeen, NodeOwnerAndWatchers, SessionsReport } from '../contract.ts';
+import type {
+  ClientSession,
+  ConnectionListGap,
+  SessionLastSeen,
+  NodeOwnerAndWatchers,
+  SessionsReport,
+} from '../contract.ts';
 import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { formatCount, formatCoarseDuration } from '../../../app/cli/text-format.ts';
 import { table } from '../../../app/cli/table.ts';

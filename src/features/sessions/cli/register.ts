@@ -11,7 +11,7 @@ export const sessionsCli: CliRegistration<EnsembleQueryCommand> = {
   order: 300,
   define: addEnsembleQueryCommands,
   async run(command, context) {
-    const { runEnsembleQueryCommand } = await import('./run-look.ts');
+    const { runEnsembleQueryCommand } = await import('./run-query.ts');
     return runEnsembleQueryCommand({ ...createClientDeps(context), command, signal: endSignal() });
   },
 };

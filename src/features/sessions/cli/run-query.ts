@@ -5,13 +5,23 @@ import { formatHexId } from '../../../core/model/zxid.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../../platform/runtime/node-random.ts';
 import { createNodeLogFolder } from '../../../platform/transfer/log-folder.ts';
-import { ClientRegistry } from '../service/client-book.ts';
-import { SessionHistory } from '../service/remembered.ts';
+import { ClientRegistry } from '../service/client-registry.ts';
+import { SessionHistory } from '../service/session-history.ts';
 import type { EnsembleQueryCommand, EnsembleQueryTask } from './command.ts';
-import { describeSessionFailure, openEnsemble, type CliEnsembleConnection } from '../../../app/cli/one-ensemble.ts';
+import {
+  describeSessionFailure,
+  openEnsemble,
+  type CliEnsembleConnection,
+} from '../../../app/cli/ensemble-connection.ts';
 import { jsonLine } from '../../../app/cli/json.ts';
 import { EXIT_UNKNOWN, runQuery, type QueryDeps, type PrintMessage } from '../../../app/cli/run-query.ts';
-import { formatSessionLastSeen, formatNodeOwnerAndWatchers, formatSessionsNotes, formatSessionsTable, formatSessionDetails } from './text.ts';
+import {
+  formatSessionLastSeen,
+  formatNodeOwnerAndWatchers,
+  formatSessionsNotes,
+  formatSessionsTable,
+  formatSessionDetails,
+} from './format-sessions.ts';
 
 const EXIT_OK = 0;
 
@@ -32,9 +42,15 @@ export function runEnsembleQueryCommand(options: RunEnsembleQueryOptions): Promi
 }
 
 type Report = Awaited<ReturnType<ClientRegistry['list']>>;
-const pathOf = (task: EnsembleQueryTask): string | null => (task.verb === 'who' && 'path' in task.of ? task.of.path : null);
+const pathOf = (task: EnsembleQueryTask): string | null =>
+  task.verb === 'who' && 'path' in task.of ? task.of.path : null;
 
-function look(task: EnsembleQueryTask, ensemble: CliEnsembleConnection, options: RunEnsembleQueryOptions, printMessage: PrintMessage): Promise<number> {
+function look(
+  task: EnsembleQueryTask,
+  ensemble: CliEnsembleConnection,
+  options: RunEnsembleQueryOptions,
+  printMessage: PrintMessage,
+): Promise<number> {
   const rememberedSessions = new SessionHistory({
     folder: createNodeLogFolder(join(options.dataDirectory, 'sessions')),
     clock: nodeClock,
@@ -45,7 +61,10 @@ function look(task: EnsembleQueryTask, ensemble: CliEnsembleConnection, options:
     asking: () => ensemble.asking,
     client: () => ensemble.client,
     // Only the app records sessions. The CLI just reads those records.
-    memory: { recordConnected: () => Promise.resolve(), find: (session, servers) => rememberedSessions.find(session, servers) },
+    memory: {
+      recordConnected: () => Promise.resolve(),
+      find: (session, servers) => rememberedSessions.find(session, servers),
+    },
   });
   if (task.verb === 'sessions') return printSessions(task, registry, ensemble, options, printMessage);
   return 'path' in task.of
@@ -130,7 +149,11 @@ async function printSession(
   const last = found === undefined ? await registry.findLastSeen(session) : null;
   if (last !== null) {
     const connected = report.gap === null && report.more === 0 ? false : null;
-    stdout(command.at.json ? jsonLine({ session, connected, last }) : `${formatHexId(session)} was ${formatSessionLastSeen(last)}\n`);
+    stdout(
+      command.at.json
+        ? jsonLine({ session, connected, last })
+        : `${formatHexId(session)} was ${formatSessionLastSeen(last)}\n`,
+    );
     if (connected === null) stderr(formatSessionsNotes(report));
     return EXIT_OK;
   }
@@ -144,6 +167,8 @@ async function printSession(
     return EXIT_UNKNOWN;
   }
   const { nodes, watched } = registry.getSessionPaths(session);
-  stdout(command.at.json ? jsonLine({ ...found, nodes, watched }) : formatSessionDetails(found, nodes, watched, report.atMs));
+  stdout(
+    command.at.json ? jsonLine({ ...found, nodes, watched }) : formatSessionDetails(found, nodes, watched, report.atMs),
+  );
   return EXIT_OK;
 }

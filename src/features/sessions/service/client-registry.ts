@@ -10,15 +10,21 @@ import { formatServer } from '../../../core/client/connect-string.ts';
 import type { ClientSession, SessionLastSeen, NodeOwnerAndWatchers, SessionsReport } from '../contract.ts';
 import { KeeperError, ZooError } from '../../../core/model/errors.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
-import { queryEnsembleClients, fetchSessionDump, type EnsembleClientsSnapshot } from './ask-clients.ts';
-import { queryWatchersOfPath, queryWatchesBySession } from './ask-watches.ts';
-import type { ServerQueryContext } from '../../../app/service/server-queries/asking.ts';
+import { queryEnsembleClients, fetchSessionDump, type EnsembleClientsSnapshot } from './query-clients.ts';
+import { queryWatchersOfPath, queryWatchesBySession } from './query-watches.ts';
+import type { ServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
 import { indexConnectionsBySession } from './find-sessions.ts';
-import { scanEphemeralOwners } from './known-by-nodes.ts';
-import type { SessionHistory } from './remembered.ts';
-import { findWatchedPaths, buildSessionsReport, buildClientSession, type EphemeralOwnership, type SessionReportInputs } from './report.ts';
-import { suggestWhitelistSetting } from './setting.ts';
-import { parseClientIdentityHint, type ClientIdentityHint } from './who-of.ts';
+import { scanEphemeralOwners } from './scan-owners.ts';
+import type { SessionHistory } from './session-history.ts';
+import {
+  findWatchedPaths,
+  buildSessionsReport,
+  buildClientSession,
+  type EphemeralOwnership,
+  type SessionReportInputs,
+} from './report.ts';
+import { suggestWhitelistSetting } from './whitelist-setting.ts';
+import { parseClientIdentityHint, type ClientIdentityHint } from './client-name.ts';
 
 /** The maximum number of values that are read per refresh to find the names of clients. */
 const MAX_NAME_READS = 50;
@@ -67,8 +73,7 @@ export class ClientRegistry {
     const context = this.#parts.asking();
     if (refresh === true) context.refused.clear();
     // Retry the unnamed sessions, because newly added credentials may make their znodes readable.
-    if (refresh === true)
-      for (const [session, { name }] of this.#hints) if (name === null) this.#hints.delete(session);
+    if (refresh === true) for (const [session, { name }] of this.#hints) if (name === null) this.#hints.delete(session);
     const round = await queryEnsembleClients(context, forceDump === true, signal);
     const owned = await this.#findOwners(round, refresh === true || deepScan === true, deepScan === true, signal);
     await this.#learnNames(owned, signal);
@@ -111,10 +116,10 @@ export class ClientRegistry {
     const connection = this.#snapshot === null ? undefined : indexConnectionsBySession(this.#snapshot).get(session);
     const watched = findWatchedPaths(session, connection, this.#watches);
     return {
-      nodes: (own === undefined ? [...(this.#scannedOwners?.ephemerals.get(session) ?? [])] : toClientPaths(own, chroot)).slice(
-        0,
-        MAX_PATHS_PER_SESSION,
-      ),
+      nodes: (own === undefined
+        ? [...(this.#scannedOwners?.ephemerals.get(session) ?? [])]
+        : toClientPaths(own, chroot)
+      ).slice(0, MAX_PATHS_PER_SESSION),
       watched: watched && toClientPaths(watched, chroot).slice(0, MAX_PATHS_PER_SESSION),
     };
   }
@@ -200,20 +205,26 @@ export class ClientRegistry {
     const unknown = [...(owned?.ephemerals ?? [])].flatMap(([session, [path]]) =>
       path === undefined || this.#hints.has(session) ? [] : [{ session, path }],
     );
-    await mapWithConcurrency(unknown.slice(0, MAX_NAME_READS), MAX_CONCURRENT_READS, signal, async ({ session, path }) => {
-      try {
-        this.#hints.set(session, parseClientIdentityHint((await client.getData(path, { signal })).data));
-      } catch (error) {
-        // The znode may be deleted or unreadable. A lost connection is reported elsewhere.
-        if (!(error instanceof ZooError)) throw error;
-        if (error instanceof KeeperError) this.#hints.set(session, { name: null, machine: null });
-      }
-    });
+    await mapWithConcurrency(
+      unknown.slice(0, MAX_NAME_READS),
+      MAX_CONCURRENT_READS,
+      signal,
+      async ({ session, path }) => {
+        try {
+          this.#hints.set(session, parseClientIdentityHint((await client.getData(path, { signal })).data));
+        } catch (error) {
+          // The znode may be deleted or unreadable. A lost connection is reported elsewhere.
+          if (!(error instanceof ZooError)) throw error;
+          if (error instanceof KeeperError) this.#hints.set(session, { name: null, machine: null });
+        }
+      },
+    );
   }
 }
 
 const listServerNames = ({ servers }: ServerQueryContext): string[] => servers.map(formatServer);
-const isConnected = ({ state }: ClientRegistrySession): boolean => state === 'connected' || state === 'connectedReadOnly';
+const isConnected = ({ state }: ClientRegistrySession): boolean =>
+  state === 'connected' || state === 'connectedReadOnly';
 
 /** Converts a client path to the full path that servers report, because they know nothing of a chroot. */
 export const prependChroot = (path: string, chroot: string): string =>

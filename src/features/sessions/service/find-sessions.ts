@@ -5,10 +5,10 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ConnectionListGap } from '../contract.ts';
-import { queryEnsembleClients, type EnsembleClientsSnapshot } from './ask-clients.ts';
-import type { ServerQueryContext } from '../../../app/service/server-queries/asking.ts';
+import { queryEnsembleClients, type EnsembleClientsSnapshot } from './query-clients.ts';
+import type { ServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
 import type { ClientConnection } from '../../../app/service/server-queries/parse-cons.ts';
-import { suggestWhitelistSetting } from './setting.ts';
+import { suggestWhitelistSetting } from './whitelist-setting.ts';
 
 export interface SessionLocation {
   readonly session: bigint;
@@ -57,14 +57,20 @@ export async function lookUpSessions(
 export type ServerClientConnection = ClientConnection & { readonly server: string };
 
 /** Maps each connected session to its connection. */
-export const indexConnectionsBySession = ({ servers }: EnsembleClientsSnapshot): ReadonlyMap<bigint, ServerClientConnection> =>
+export const indexConnectionsBySession = ({
+  servers,
+}: EnsembleClientsSnapshot): ReadonlyMap<bigint, ServerClientConnection> =>
   new Map(
     servers.flatMap(({ server, clients }) =>
       clients.flatMap((client) => (client.session === null ? [] : [[client.session, { ...client, server }] as const])),
     ),
   );
 
-export const toSessionLocation = (session: bigint, at: ServerClientConnection | undefined, { dump, gap }: EnsembleClientsSnapshot): SessionLocation => ({
+export const toSessionLocation = (
+  session: bigint,
+  at: ServerClientConnection | undefined,
+  { dump, gap }: EnsembleClientsSnapshot,
+): SessionLocation => ({
   session,
   address: at?.address ?? null,
   server: at?.server ?? null,

@@ -4,9 +4,17 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
 import type { ConnectionListGap, ServerConnectionSummary } from '../contract.ts';
 import type { SrvrReport } from '../../../app/service/cluster/parse-srvr.ts';
-import { queryAdminServer, queryFourLetterCommand, type ServerQueryContext } from '../../../app/service/server-queries/asking.ts';
+import {
+  queryAdminServer,
+  queryFourLetterCommand,
+  type ServerQueryContext,
+} from '../../../app/service/server-queries/server-queries.ts';
 import { parseAdminConnections } from '../../../app/service/server-queries/parse-admin.ts';
-import { hasUnreadableConsLine, parseCons, type ClientConnection } from '../../../app/service/server-queries/parse-cons.ts';
+import {
+  hasUnreadableConsLine,
+  parseCons,
+  type ClientConnection,
+} from '../../../app/service/server-queries/parse-cons.ts';
 
 export interface ClientConnectionList {
   readonly toldBy: ServerConnectionSummary['toldBy'];

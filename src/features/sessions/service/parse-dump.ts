@@ -4,7 +4,7 @@
  * a follower adds the timeouts (LearnerSessionTracker). Keeper adds neither (KeeperStorage::dumpSessionsAndEphemerals).
  */
 
-import { splitIntoCopiedLines } from '../../../core/base/text.ts';
+import { splitIntoCopiedLines } from '../../../core/base/utf8.ts';
 import { parseHexId } from '../../../core/model/zxid.ts';
 
 export interface SessionDump {

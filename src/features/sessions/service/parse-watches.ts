@@ -3,7 +3,7 @@
  * data watches, because servers report no others.
  */
 
-import { splitIntoCopiedLines } from '../../../core/base/text.ts';
+import { splitIntoCopiedLines } from '../../../core/base/utf8.ts';
 import { parseHexId } from '../../../core/model/zxid.ts';
 
 /** Parses the reply to `wchc` into the paths that each session watches. */

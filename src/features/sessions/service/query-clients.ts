@@ -14,8 +14,13 @@ import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import { parseEnsembleConfig } from '../../../app/service/cluster/parse-config.ts';
 import { parseReportNumber, parseMntr, parseSrvr, type SrvrReport } from '../../../app/service/cluster/parse-srvr.ts';
 import { matchByServerId, needsServerId, parseServerId } from '../../../app/service/cluster/server-ids.ts';
-import { SERVER_QUERY_TIMEOUT_MS } from '../../../app/service/cluster/server-round.ts';
-import { queryAdminServer, queryFourLetterCommand, getRefusedCommands, type ServerQueryContext } from '../../../app/service/server-queries/asking.ts';
+import { SERVER_QUERY_TIMEOUT_MS } from '../../../app/service/cluster/server-status.ts';
+import {
+  queryAdminServer,
+  queryFourLetterCommand,
+  getRefusedCommands,
+  type ServerQueryContext,
+} from '../../../app/service/server-queries/server-queries.ts';
 import { listClientConnections, NO_CONNECTION_LIST, type ClientConnectionList } from './list-connections.ts';
 import { parseAdminEphemerals } from '../../../app/service/server-queries/parse-admin.ts';
 import { parseSessionDump, type SessionDump } from './parse-dump.ts';
@@ -54,7 +59,11 @@ type ServerReply = ServerClientList & ServerState;
  * @param forceDump Whether to request `dump` even if its reply is large.
  * @throws CancelledError if `signal` aborts.
  */
-export async function queryEnsembleClients(context: ServerQueryContext, forceDump: boolean, signal?: CancelSignal): Promise<EnsembleClientsSnapshot> {
+export async function queryEnsembleClients(
+  context: ServerQueryContext,
+  forceDump: boolean,
+  signal?: CancelSignal,
+): Promise<EnsembleClientsSnapshot> {
   const first = await mapWithConcurrency(context.servers, MAX_CONCURRENT_SERVER_QUERIES, signal, (server) =>
     queryServerClients(context, server, signal),
   );
@@ -78,7 +87,10 @@ export async function queryEnsembleClients(context: ServerQueryContext, forceDum
  *
  * @throws CancelledError if `signal` aborts.
  */
-export async function fetchSessionDump(context: ServerQueryContext, signal?: CancelSignal): Promise<SessionDump | null> {
+export async function fetchSessionDump(
+  context: ServerQueryContext,
+  signal?: CancelSignal,
+): Promise<SessionDump | null> {
   const servers = await mapWithConcurrency(context.servers, MAX_CONCURRENT_SERVER_QUERIES, signal, async (address) => ({
     address,
     report: parseSrvr((await queryFourLetterCommand(context, address, 'srvr', signal)) ?? ''),
@@ -97,10 +109,15 @@ async function readMembers(
   const unmatched = servers.filter(
     ({ server, report }) => report?.product !== 'keeper' && needsServerId(members, server, report?.role ?? null),
   );
-  const ids = await mapWithConcurrency(unmatched, MAX_CONCURRENT_SERVER_QUERIES, signal, async ({ server, address }) => {
-    const conf = await queryFourLetterCommand(context, address, 'conf', signal);
-    return [server, parseServerId(conf ?? '')] as const;
-  });
+  const ids = await mapWithConcurrency(
+    unmatched,
+    MAX_CONCURRENT_SERVER_QUERIES,
+    signal,
+    async ({ server, address }) => {
+      const conf = await queryFourLetterCommand(context, address, 'conf', signal);
+      return [server, parseServerId(conf ?? '')] as const;
+    },
+  );
   return matchByServerId(members, new Map(ids));
 }
 
@@ -193,7 +210,12 @@ async function queryDump(
   if (text !== null) return { dump: parseSessionDump(text, context.clock.wallMs()), dumpLeft: false };
   const fields = await queryAdminServer(context, address, 'dump', signal);
   if (fields?.['session_id_to_ephemeral_paths'] == null) return { dump: null, dumpLeft: false };
-  const dump = { sessions: null, expiresAtMs: new Map(), timeoutMs: new Map(), ephemerals: parseAdminEphemerals(fields) };
+  const dump = {
+    sessions: null,
+    expiresAtMs: new Map(),
+    timeoutMs: new Map(),
+    ephemerals: parseAdminEphemerals(fields),
+  };
   return { dump, dumpLeft: false };
 }
 

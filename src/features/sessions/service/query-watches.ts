@@ -5,8 +5,15 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
-import { queryAdminServer, queryFourLetterCommand, type ServerQueryContext } from '../../../app/service/server-queries/asking.ts';
-import { parseAdminWatchesByPath, parseAdminWatchesBySession } from '../../../app/service/server-queries/parse-admin.ts';
+import {
+  queryAdminServer,
+  queryFourLetterCommand,
+  type ServerQueryContext,
+} from '../../../app/service/server-queries/server-queries.ts';
+import {
+  parseAdminWatchesByPath,
+  parseAdminWatchesBySession,
+} from '../../../app/service/server-queries/parse-admin.ts';
 import { isWatchList, parseWatchesByPath, parseWatchesBySession } from './parse-watches.ts';
 
 export interface WatchQueryResult<T> {
@@ -24,7 +31,12 @@ export async function queryWatchesBySession(
   context: ServerQueryContext,
   signal?: CancelSignal,
 ): Promise<WatchQueryResult<ReadonlyMap<bigint, readonly string[]>> | null> {
-  const lists = await queryEachServer(context, ['wchc', parseWatchesBySession], ['watches', parseAdminWatchesBySession], signal);
+  const lists = await queryEachServer(
+    context,
+    ['wchc', parseWatchesBySession],
+    ['watches', parseAdminWatchesBySession],
+    signal,
+  );
   return lists && { ...lists, found: new Map(lists.found.flatMap((list) => [...list])) };
 }
 
@@ -39,7 +51,12 @@ export async function queryWatchersOfPath(
   path: string,
   signal?: CancelSignal,
 ): Promise<WatchQueryResult<readonly bigint[]> | null> {
-  const lists = await queryEachServer(context, ['wchp', parseWatchesByPath], ['watches_by_path', parseAdminWatchesByPath], signal);
+  const lists = await queryEachServer(
+    context,
+    ['wchp', parseWatchesByPath],
+    ['watches_by_path', parseAdminWatchesByPath],
+    signal,
+  );
   return lists && { ...lists, found: [...new Set(lists.found.flatMap((list) => list.get(path) ?? []))] };
 }
 

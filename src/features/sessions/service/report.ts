@@ -1,11 +1,11 @@
 /** Combines what the servers and the znodes reveal about each session into a report. */
 
 import type { ClientSession, SessionsReport } from '../contract.ts';
-import type { EnsembleClientsSnapshot } from './ask-clients.ts';
-import type { WatchQueryResult } from './ask-watches.ts';
+import type { EnsembleClientsSnapshot } from './query-clients.ts';
+import type { WatchQueryResult } from './query-watches.ts';
 import { indexConnectionsBySession, toSessionLocation, type ServerClientConnection } from './find-sessions.ts';
-import { suggestWhitelistSetting } from './setting.ts';
-import { guessNameFromPaths, guessClientName, type ClientIdentityHint } from './who-of.ts';
+import { suggestWhitelistSetting } from './whitelist-setting.ts';
+import { guessNameFromPaths, guessClientName, type ClientIdentityHint } from './client-name.ts';
 
 export const MAX_REPORTED_SESSIONS = 5_000;
 const MAX_NODES_SHOWN = 5;
@@ -32,7 +32,9 @@ export function buildSessionsReport(inputs: SessionReportInputs): Omit<SessionsR
   const connected = indexConnectionsBySession(round);
   const ids = new Set([...connected.keys(), ...(round.dump?.sessions ?? []), ...(owned?.ephemerals.keys() ?? [])]);
   const before = inputs.before === null ? null : indexConnectionsBySession(inputs.before);
-  const sessions = [...ids].map((session) => buildClientSession(session, inputs, connected, before)).sort(compareSessions);
+  const sessions = [...ids]
+    .map((session) => buildClientSession(session, inputs, connected, before))
+    .sort(compareSessions);
   return {
     atMs: round.atMs,
     servers: round.servers.map(({ server, connections, watches: watchCount, toldBy, refused }) => ({
@@ -59,7 +61,9 @@ export function buildSessionsReport(inputs: SessionReportInputs): Omit<SessionsR
 function compareSessions(one: ClientSession, other: ClientSession): number {
   const connectionRank = ({ connected }: ClientSession): number => (connected === false ? 0 : 1);
   const load = ({ perSecond, requests }: ClientSession): number => perSecond ?? requests ?? 0;
-  return connectionRank(one) - connectionRank(other) || load(other) - load(one) || (one.session < other.session ? -1 : 1);
+  return (
+    connectionRank(one) - connectionRank(other) || load(other) - load(one) || (one.session < other.session ? -1 : 1)
+  );
 }
 
 /** Collects everything that is known about one session, which may already have ended. */

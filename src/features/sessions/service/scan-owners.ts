@@ -6,11 +6,16 @@
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../core/client/api.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
-import { joinPath } from '../../../core/model/zpath.ts';
+import { joinPath } from '../../../core/model/znode-path.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import { findPathsInNamespaces, MAX_NAMESPACE_CHILDREN } from '../../../app/core/discovery/namespaces.ts';
-import { HBASE_ROOT_NAMES, KAFKA_ROOT_NAMES, PRODUCT_MARKER_PATHS, WELL_KNOWN_NODE_NAMES } from '../../../app/core/discovery/well-known.ts';
-import { parseClientIdentityHint, type ClientIdentityHint } from './who-of.ts';
+import {
+  HBASE_ROOT_NAMES,
+  KAFKA_ROOT_NAMES,
+  PRODUCT_MARKER_PATHS,
+  WELL_KNOWN_NODE_NAMES,
+} from '../../../app/core/discovery/well-known.ts';
+import { parseClientIdentityHint, type ClientIdentityHint } from './client-name.ts';
 
 const MAX_READS = 300;
 const MAX_DEEP_SCAN_READS = 5_000;
@@ -35,7 +40,11 @@ export interface EphemeralOwnerScanResult {
  * @param deepScan Whether to scan below all top-level znodes, with a budget of thousands of reads.
  * @throws Any error of the client except KeeperError.
  */
-export async function scanEphemeralOwners(client: OwnerScanClient, deepScan: boolean, signal?: CancelSignal): Promise<EphemeralOwnerScanResult> {
+export async function scanEphemeralOwners(
+  client: OwnerScanClient,
+  deepScan: boolean,
+  signal?: CancelSignal,
+): Promise<EphemeralOwnerScanResult> {
   const ephemerals = new Map<bigint, string[]>();
   const hints = new Map<bigint, ClientIdentityHint>();
   const names = (await listChildren(client, '/', signal)).filter((name) => !SKIPPED_ROOTS.includes(name));
@@ -62,14 +71,20 @@ export async function scanEphemeralOwners(client: OwnerScanClient, deepScan: boo
         hints.set(owner, { ...parseClientIdentityHint(node.data), ...withoutNulls(hints.get(owner)) });
       }
       if (node.stat.numChildren === 0) return [];
-      return (await listChildren(client, path, signal)).slice(0, MAX_SAMPLED_CHILDREN).map((name) => joinPath(path, name));
+      return (await listChildren(client, path, signal))
+        .slice(0, MAX_SAMPLED_CHILDREN)
+        .map((name) => joinPath(path, name));
     });
     level = below.flat();
   }
   return { ephemerals, sayings: hints, looked: roots };
 }
 
-const APPLICATION_NAMES = [...WELL_KNOWN_NODE_NAMES.locks, ...WELL_KNOWN_NODE_NAMES.election, ...WELL_KNOWN_NODE_NAMES.services];
+const APPLICATION_NAMES = [
+  ...WELL_KNOWN_NODE_NAMES.locks,
+  ...WELL_KNOWN_NODE_NAMES.election,
+  ...WELL_KNOWN_NODE_NAMES.services,
+];
 const WELL_KNOWN_ROOTS: ReadonlySet<string> = new Set([
   ...APPLICATION_NAMES,
   ...KAFKA_ROOT_NAMES,

@@ -87,7 +87,8 @@ export class SessionHistory {
       const seen = { address: one.address, server: one.server, who: one.who, atMs };
       const before = this.#written.get(key);
       this.#cache(key, seen);
-      if (before?.address === seen.address && before.who === seen.who && atMs - before.atMs < REWRITE_INTERVAL_MS) continue;
+      if (before?.address === seen.address && before.who === seen.who && atMs - before.atMs < REWRITE_INTERVAL_MS)
+        continue;
       this.#written.set(key, seen);
       due.push([key, seen]);
     }

@@ -6,9 +6,9 @@
 import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
 import type { HandlersOf } from '../../../app/service/context.ts';
 import type { ServerCommandSender, LogFolder, PlatformPorts } from '../../../app/service/ports.ts';
-import { createServerQueryContext } from '../../../app/service/server-queries/asking.ts';
-import { ClientRegistry } from './client-book.ts';
-import { SessionHistory } from './remembered.ts';
+import { createServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
+import { ClientRegistry } from './client-registry.ts';
+import { SessionHistory } from './session-history.ts';
 
 export interface SessionsDeps {
   readonly ports: Pick<PlatformPorts, 'clock' | 'random' | 'logger'>;

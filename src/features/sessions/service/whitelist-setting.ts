@@ -1,7 +1,7 @@
 /** Suggests the four-letter command whitelist that servers need in order to report their clients. */
 
 import { WHITELIST } from '../../../app/core/cluster/whitelist.ts';
-import type { EnsembleClientsSnapshot } from './ask-clients.ts';
+import type { EnsembleClientsSnapshot } from './query-clients.ts';
 
 const WATCH_COMMANDS = ['wchc', 'wchp'];
 

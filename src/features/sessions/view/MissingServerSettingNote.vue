@@ -8,7 +8,7 @@ import { computed, ref } from 'vue';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import IconButton from '../../../app/view/components/base/IconButton.vue';
-import { useCopyToClipboard } from '../../../app/view/components/base/use-copy.ts';
+import { useCopyToClipboard } from '../../../app/view/components/base/use-copy-to-clipboard.ts';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 
 const { connectionId } = defineProps<{ connectionId: string; title: string; text: string; setting: string }>();

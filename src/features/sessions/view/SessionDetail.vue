@@ -5,15 +5,15 @@
  */
 import { computed } from 'vue';
 import type { ClientSession } from '../contract.ts';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useSessionsStore } from './store.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import Button from '../../../app/view/components/base/Button.vue';
-import DetailSection from '../../../app/view/components/patterns/DetailPart.vue';
-import DetailPane from '../../../app/view/components/patterns/SideDetail.vue';
+import DetailSection from '../../../app/view/components/patterns/DetailSection.vue';
+import DetailPane from '../../../app/view/components/patterns/DetailPane.vue';
 
 const { connectionId, session, client } = defineProps<{
   connectionId: string;

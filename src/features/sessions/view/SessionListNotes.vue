@@ -7,8 +7,8 @@ import type { SessionsReport } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useSessionsStore } from './store.ts';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
-import SessionListGapNote from './GapNote.vue';
-import MissingServerSettingNote from './MissingSetting.vue';
+import SessionListGapNote from './SessionListGapNote.vue';
+import MissingServerSettingNote from './MissingServerSettingNote.vue';
 
 const { report } = defineProps<{ report: SessionsReport }>();
 const { t } = useText();

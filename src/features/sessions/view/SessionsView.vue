@@ -4,23 +4,29 @@
  * visible.
  */
 import { computed, ref } from 'vue';
-import { escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useSessionsStore, type ClientSession } from './store.ts';
 import EmptyState from '../../../app/view/components/base/EmptyState.vue';
 import Select from '../../../app/view/components/base/Select.vue';
-import { runWhileOnScreen } from '../../../app/view/components/base/use-on-screen.ts';
-import { useCurrentTimeMs } from '../../../app/view/components/base/use-seconds.ts';
+import { runWhileOnScreen } from '../../../app/view/components/base/use-is-on-screen.ts';
+import { useCurrentTimeMs } from '../../../app/view/components/base/use-current-time.ts';
 import ConfidenceBadge from '../../../app/view/components/patterns/ConfidenceBadge.vue';
 import DataTable from '../../../app/view/components/patterns/DataTable.vue';
 import FilterField from '../../../app/view/components/patterns/FilterField.vue';
-import ProportionBar from '../../../app/view/components/patterns/ShareBar.vue';
+import ProportionBar from '../../../app/view/components/patterns/ProportionBar.vue';
 import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
-import { matchesSessionFilter, getSessionLoad, getSessionHost, countSessionHosts, computeLoadShareByHost } from './session-text.ts';
+import {
+  matchesSessionFilter,
+  getSessionLoad,
+  getSessionHost,
+  countSessionHosts,
+  computeLoadShareByHost,
+} from './session-text.ts';
 import SessionDetail from './SessionDetail.vue';
-import SessionListNotes from './SessionsNotes.vue';
+import SessionListNotes from './SessionListNotes.vue';
 import { useSessionTableColumns } from './use-session-columns.ts';
 
 type Grouping = 'load' | 'machine' | 'server';
@@ -37,7 +43,9 @@ const state = computed(() => sessions.of(connectionId));
 const report = computed(() => state.value.report);
 const allSessions = computed(() => report.value?.sessions ?? []);
 const rows = computed(() =>
-  filterText.value.trim() === '' ? allSessions.value : allSessions.value.filter((clientSession) => matchesSessionFilter(clientSession, filterText.value)),
+  filterText.value.trim() === ''
+    ? allSessions.value
+    : allSessions.value.filter((clientSession) => matchesSessionFilter(clientSession, filterText.value)),
 );
 const columns = useSessionTableColumns(() => report.value);
 const reportingServerCount = computed(() => report.value?.servers.filter(({ toldBy }) => toldBy !== null).length ?? 0);
@@ -57,7 +65,9 @@ const title = computed(() => {
   const { servers, more } = report.value;
   const known = allSessions.value.length + more;
   if (reportingServerCount.value > 0)
-    return count('sessions.title', known, { machines: count('sessions.machines', countSessionHosts(allSessions.value)) });
+    return count('sessions.title', known, {
+      machines: count('sessions.machines', countSessionHosts(allSessions.value)),
+    });
   return count(
     'sessions.partly',
     servers.reduce((sum, { connections }) => sum + (connections ?? 0), 0),
@@ -117,7 +127,14 @@ runWhileOnScreen(
   >
     <template #tools>
       <FilterField v-if="allSessions.length > 0" v-model="filterText" :label="t('sessions.filter')" />
-      <Select v-if="reportingServerCount > 0" v-model="grouping" size="small" :label="t('sessions.by')" hide-label :options="groupings" />
+      <Select
+        v-if="reportingServerCount > 0"
+        v-model="grouping"
+        size="small"
+        :label="t('sessions.by')"
+        hide-label
+        :options="groupings"
+      />
     </template>
     <template v-if="report" #about>
       <span>{{ coverageText }}</span>

@@ -7,7 +7,7 @@ import { defineStore } from 'pinia';
 import type { CommandParams, CommandResult } from '../../../app/contract/contract.ts';
 import type { SessionsReport } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
-import { isWindowVisible } from '../../../app/view/base/window-shown.ts';
+import { isWindowVisible } from '../../../app/view/base/window-visibility.ts';
 import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
 import { useConnectionState } from '../../../app/view/stores/connection-state.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
@@ -90,7 +90,10 @@ export const useSessionsStore = defineStore('sessions', () => {
     inFlight.add(connectionId);
     if (isManual) update(connectionId, { busy: 'list' });
     try {
-      update(connectionId, { report: await getBackend().call('sessions.list', { connectionId, ...options }), failure: null });
+      update(connectionId, {
+        report: await getBackend().call('sessions.list', { connectionId, ...options }),
+        failure: null,
+      });
       await loadSelectedSession(connectionId);
     } catch (thrown) {
       if (!isCancelledCall(thrown)) update(connectionId, { failure: toUiFailure(thrown) });
@@ -109,7 +112,9 @@ export const useSessionsStore = defineStore('sessions', () => {
 
   async function select(connectionId: string, session: bigint | null): Promise<void> {
     update(connectionId, { selected: session, belongings: null, last: null });
-    await loadSelectedSession(connectionId).catch((thrown: unknown) => update(connectionId, { failure: toUiFailure(thrown) }));
+    await loadSelectedSession(connectionId).catch((thrown: unknown) =>
+      update(connectionId, { failure: toUiFailure(thrown) }),
+    );
   }
 
   /** Opens the Sessions view with one session selected, for example the owner of an ephemeral znode. */

@@ -1,6 +1,6 @@
 /** Messages for the Sessions view, which lists the clients of an ensemble. */
 
-import type { TranslationOf } from '../../../app/view/i18n/same.ts';
+import type { TranslationOf } from '../../../app/view/i18n/message-types.ts';
 import type { sessionMessages as en } from './en.ts';
 
 export const sessionMessages: TranslationOf<typeof en> = {

@@ -3,8 +3,8 @@
 import { InvalidArgumentError } from 'commander';
 import { CONFLICT_POLICIES, type ConflictPolicy } from '../../../core/transfer/api.ts';
 import { parsePathArgument, parseSourceArgument } from '../../../app/cli/arguments.ts';
-import { looksLikeDataDirPath } from '../../../app/cli/server-files/words.ts';
-import type { FileSideArgument, LiveSideArgument, TransferSideArgument } from './typed-command.ts';
+import { looksLikeDataDirPath } from '../../../app/cli/server-files/data-dir-arguments.ts';
+import type { FileSideArgument, LiveSideArgument, TransferSideArgument } from './parsed-command.ts';
 
 /**
  * Parses the source and path that identify a subtree of an ensemble. The source may be a saved connection.
@@ -51,7 +51,11 @@ export const fileText = (file: string, part: string, edited: boolean): FileSideA
  *
  * @throws InvalidArgumentError if the arguments do not form two valid sides.
  */
-export function readSides(words: readonly string[], part: string, edited = false): readonly [TransferSideArgument, TransferSideArgument] {
+export function readSides(
+  words: readonly string[],
+  part: string,
+  edited = false,
+): readonly [TransferSideArgument, TransferSideArgument] {
   const [first = '', second = '', third = '', fourth = ''] = words;
   const file = (name: string): TransferSideArgument => fileText(name, part, edited);
   if (words.length === 2) return [file(first), file(second)];

@@ -6,7 +6,11 @@ import { InvalidArgumentError, Option, type Command } from 'commander';
 import { DEFAULT_JUTE_MAX_BUFFER } from '../../../core/wire/framing.ts';
 import type { ExportFormat, ConflictPolicy } from '../../../core/transfer/api.ts';
 import type { ExportCompression } from '../../../core/transfer/ports.ts';
-import { createPointInTimeOption, parsePointInTimeArgument, parseSessionIdArgument } from '../../../app/cli/server-files/words.ts';
+import {
+  createPointInTimeOption,
+  parsePointInTimeArgument,
+  parseSessionIdArgument,
+} from '../../../app/cli/server-files/data-dir-arguments.ts';
 import {
   parseAuthArguments,
   readAuthFromEnv,
@@ -23,9 +27,9 @@ import {
   type AccessOptionSuffix,
 } from '../../../app/cli/access/access-options.ts';
 import type { EnvironmentVariables } from '../../../app/cli/access/passwords.ts';
-import { applyPointInTimeOptions, type PointInTimeOptions } from './past-sides.ts';
-import type { TransferCommand, TransferCommandSettings, TransferTask } from './typed-command.ts';
-import { insertConnectionPlaceholders } from './saved-sides.ts';
+import { applyPointInTimeOptions, type PointInTimeOptions } from './data-dir-sides.ts';
+import type { TransferCommand, TransferCommandSettings, TransferTask } from './parsed-command.ts';
+import { insertConnectionPlaceholders } from './connection-placeholders.ts';
 import { fileText, readLive, readPart, readPolicy, readSides } from './arguments.ts';
 
 type OnParsed = (command: TransferCommand) => void;
@@ -75,7 +79,12 @@ interface RawOptions extends RawAccessOptions, PointInTimeOptions {
  * @param argv The command-line arguments. A saved connection named in them replaces a connect string.
  * @param env The environment variables. They can hold credentials, which keeps those out of the process list.
  */
-export function addTransferCommands(program: Command, onParsed: OnParsed, argv: readonly string[], env: EnvironmentVariables): void {
+export function addTransferCommands(
+  program: Command,
+  onParsed: OnParsed,
+  argv: readonly string[],
+  env: EnvironmentVariables,
+): void {
   const named = hasConnectionOption(argv);
   const add = (spec: CommandSpec, task: (args: readonly string[], options: RawOptions) => TransferTask): void => {
     const [verb = ''] = spec.usage.split(' ', 1);
@@ -93,7 +102,10 @@ export function addTransferCommands(program: Command, onParsed: OnParsed, argv: 
         const settings = toTransferSettings(options, env, spec.hasTwoEnsembles);
         return {
           kind: 'transfer' as const,
-          task: applyPointInTimeOptions(task(named ? insertConnectionPlaceholders(spec.usage, positionals, settings) : positionals, options), options),
+          task: applyPointInTimeOptions(
+            task(named ? insertConnectionPlaceholders(spec.usage, positionals, settings) : positionals, options),
+            options,
+          ),
           settings,
         };
       });
@@ -211,7 +223,14 @@ function addWriteCommands(add: AddCommand): void {
       description: 'copy a subtree',
       hasTwoEnsembles: true,
       isResumable: true,
-      options: [policy, removeExtra, inheritAcl, createDataDirOption(), createPointInTimeOption(), createUndoSessionOption()],
+      options: [
+        policy,
+        removeExtra,
+        inheritAcl,
+        createDataDirOption(),
+        createPointInTimeOption(),
+        createUndoSessionOption(),
+      ],
     },
     ([connect = '', path = '', toConnect = '', toPath = ''], options) => ({
       verb: 'copy',
@@ -274,7 +293,10 @@ const createEditedOption = (): Option =>
   new Option('--edited', 'take a file that was changed on purpose: its checksum and counts need not fit');
 const createPartOption = (what: string): Option => new Option('--part <path>', what).argParser(readPart);
 
-function parseConflictOptions({ policy = 'stop', removeExtra }: RawOptions): { policy: ConflictPolicy; removeExtra: boolean } {
+function parseConflictOptions({ policy = 'stop', removeExtra }: RawOptions): {
+  policy: ConflictPolicy;
+  removeExtra: boolean;
+} {
   if (removeExtra === true && (policy === 'skip' || policy === 'stop')) {
     throw new InvalidArgumentError('--remove-extra goes with --policy unchanged or overwrite.');
   }
@@ -307,7 +329,9 @@ function createSharedOptions({ hasTwoEnsembles, isResumable }: CommandSpec): Opt
     ...createAccessOptions(hasTwoEnsembles),
     new Option('--no-acl', 'ignore ACLs; new znodes are open to everyone'),
     new Option('--timeout <seconds>', 'session timeout to ask for (30)').argParser(parseSecondsToMs),
-    new Option('--request-bytes-max <bytes>', "the servers' jute.maxbuffer (1048575)").argParser(parseByteLimitArgument),
+    new Option('--request-bytes-max <bytes>', "the servers' jute.maxbuffer (1048575)").argParser(
+      parseByteLimitArgument,
+    ),
     new Option('--json', 'print JSON, one object a line'),
     new Option('-q, --quiet', 'no progress and no warnings'),
   ];
@@ -315,7 +339,9 @@ function createSharedOptions({ hasTwoEnsembles, isResumable }: CommandSpec): Opt
 
 function toTransferSettings(options: RawOptions, env: EnvironmentVariables, two: boolean): TransferCommandSettings {
   const readAuth = (name: string, option: string, values: readonly string[] | undefined): readonly AuthArgument[] =>
-    values === undefined ? named(name, () => readAuthFromEnv(env, name)) : named(option, () => parseAuthArguments(values));
+    values === undefined
+      ? named(name, () => readAuthFromEnv(env, name))
+      : named(option, () => parseAuthArguments(values));
   return {
     dryRun: options.dryRun === true,
     acl: options.acl && options.inheritAcl !== true,
@@ -339,8 +365,12 @@ function toTransferSettings(options: RawOptions, env: EnvironmentVariables, two:
  * Parses the connection options for the source and the target. For a command with one ensemble, both get the same
  * options.
  */
-function parseAccessSettings(options: RawOptions, two: boolean): Pick<TransferCommandSettings, 'accessFrom' | 'accessTo'> {
-  const parseSide = (suffix: AccessOptionSuffix): ReturnType<typeof parseAccessOptions> => parseAccessOptions(options, two ? suffix : '');
+function parseAccessSettings(
+  options: RawOptions,
+  two: boolean,
+): Pick<TransferCommandSettings, 'accessFrom' | 'accessTo'> {
+  const parseSide = (suffix: AccessOptionSuffix): ReturnType<typeof parseAccessOptions> =>
+    parseAccessOptions(options, two ? suffix : '');
   const accessFrom = parseSide('From');
   const accessTo = parseSide('To');
   return { ...(accessFrom === null ? {} : { accessFrom }), ...(accessTo === null ? {} : { accessTo }) };

@@ -1,5 +1,5 @@
-import { matchesTypedConfirmation, escapeForDisplay } from '../../../core/model/visible-text.ts';
-import { nodeName } from '../../../core/model/zpath.ts';
+import { matchesTypedConfirmation, escapeForDisplay } from '../../../core/model/display-escape.ts';
+import { nodeName } from '../../../core/model/znode-path.ts';
 import type { Terminal } from '../../../app/cli/terminal.ts';
 
 /** Asks the user to confirm a recursive delete by typing the znode's name. Returns whether the name matched. */

@@ -6,7 +6,7 @@
 import { statSync } from 'node:fs';
 import { InvalidArgumentError } from 'commander';
 import { SAVED } from '../../../app/cli/arguments.ts';
-import type { TransferCommandSettings } from './typed-command.ts';
+import type { TransferCommandSettings } from './parsed-command.ts';
 
 type SideAccessSettings = Pick<TransferCommandSettings, 'accessFrom' | 'accessTo'>;
 
@@ -57,7 +57,11 @@ function insertDiffPlaceholders(args: string[], saved: readonly boolean[]): read
     args.length === 4 || (args.length === 3 && second === 2),
     args.length === 4 || (args.length === 3 && second === 1),
   ];
-  rejectRedundantConnectString([isLive[0] === true ? args[0] : undefined, isLive[1] === true ? args[second] : undefined], saved, true);
+  rejectRedundantConnectString(
+    [isLive[0] === true ? args[0] : undefined, isLive[1] === true ? args[second] : undefined],
+    saved,
+    true,
+  );
   return args;
 }
 
@@ -80,7 +84,11 @@ function isExportFile(argument: string): boolean {
  * @param connects The connect string of each side, or undefined for a file.
  * @throws InvalidArgumentError if a side has both.
  */
-function rejectRedundantConnectString(connects: readonly (string | undefined)[], saved: readonly boolean[], hasTwoEnsembles: boolean): void {
+function rejectRedundantConnectString(
+  connects: readonly (string | undefined)[],
+  saved: readonly boolean[],
+  hasTwoEnsembles: boolean,
+): void {
   const givenArgs = connects.find(
     (connect, side) => saved[side] === true && connect !== undefined && connect !== SAVED && !startsWithSlash(connect),
   );

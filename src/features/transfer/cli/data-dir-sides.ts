@@ -1,8 +1,12 @@
 /** Determines which sides of a transfer are a server's files, and at which point in time they are read. */
 
 import { InvalidArgumentError } from 'commander';
-import { isDataDirSource, requireDataDirForOption, type PointInTimeArgument } from '../../../app/cli/server-files/words.ts';
-import type { PointInTimeArguments, TransferSideArgument, TransferTask } from './typed-command.ts';
+import {
+  isDataDirSource,
+  requireDataDirForOption,
+  type PointInTimeArgument,
+} from '../../../app/cli/server-files/data-dir-arguments.ts';
+import type { PointInTimeArguments, TransferSideArgument, TransferTask } from './parsed-command.ts';
 
 export interface PointInTimeOptions {
   readonly at?: PointInTimeArgument;
@@ -20,7 +24,10 @@ const withPointInTime = <S extends TransferSideArgument>(side: S, past: PointInT
  * @throws InvalidArgumentError if the task would write to a data directory, or if one of these options is given without
  *   a data directory.
  */
-export function applyPointInTimeOptions(task: TransferTask, { at, atTo, undoSession }: PointInTimeOptions): TransferTask {
+export function applyPointInTimeOptions(
+  task: TransferTask,
+  { at, atTo, undoSession }: PointInTimeOptions,
+): TransferTask {
   if (task.verb === 'diff') {
     const isFirstDataDir = isDataDirSource(connectOf(task.a));
     requireDataDirForOption('--at', at, connectOf(isFirstDataDir ? task.a : task.b));

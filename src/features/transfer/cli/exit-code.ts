@@ -41,7 +41,8 @@ const USAGE_CODES = [
 const CONFLICT_CODES = ['Exists', 'MoveIncomplete'];
 
 /** Returns whether a job stopped, or in a dry run would stop, because znodes in the target differ. */
-export const hasStoppedOnConflict = ({ failure }: JobResult): boolean => failure !== null && CONFLICT_CODES.includes(failure.code);
+export const hasStoppedOnConflict = ({ failure }: JobResult): boolean =>
+  failure !== null && CONFLICT_CODES.includes(failure.code);
 
 /**
  * Returns whether the path was a pipe, a device or a directory instead of a file. That is a usage error, and a retry
@@ -80,5 +81,7 @@ export function getTransferExitCode({ end, isDiff, dryRun, readsFile, skipped, w
   }
   const expectedSkips = EXPECTED_SKIP_REASONS.reduce((sum, reason) => sum + (leftOut[reason] ?? 0), 0);
   const differs = isDiff && counts.create + counts.change + counts.remove > 0;
-  return differs || counts.fail > 0 || withoutAcl > 0 || counts.leave > expectedSkips + skipped ? EXIT_TRANSFER_INCOMPLETE : EXIT_DONE;
+  return differs || counts.fail > 0 || withoutAcl > 0 || counts.leave > expectedSkips + skipped
+    ? EXIT_TRANSFER_INCOMPLETE
+    : EXIT_DONE;
 }

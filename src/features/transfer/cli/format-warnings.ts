@@ -3,7 +3,7 @@
 import { formatWarningPaths, type JobWarning, type JobWarningKind } from '../../../core/model/job-warnings.ts';
 import type { JobResult } from '../../../core/transfer/api.ts';
 import { formatNodeCount } from '../../../app/cli/text-format.ts';
-import type { TransferCommand } from './typed-command.ts';
+import type { TransferCommand } from './parsed-command.ts';
 
 /** Warnings about History are missing on purpose, because CLI transfers are not recorded in History. */
 const WARNING_FORMATTERS: Partial<Record<JobWarningKind, (nodes: string, paths: string) => string>> = {

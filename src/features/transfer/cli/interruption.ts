@@ -4,7 +4,7 @@
  */
 
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
-import type { JobIdleTimer } from './silence.ts';
+import type { JobIdleTimer } from './idle-timer.ts';
 
 /**
  * How long to wait without any reply before giving up. A busy server may need several seconds for its outstanding
@@ -31,7 +31,11 @@ export interface TransferInterruption {
 }
 
 /** Listens for termination signals. A second signal exits the process immediately. */
-export function listenForInterruption({ onSignal, exitNow }: ProcessSignalHooks, silence: JobIdleTimer, onFirstSignal: () => void): TransferInterruption {
+export function listenForInterruption(
+  { onSignal, exitNow }: ProcessSignalHooks,
+  silence: JobIdleTimer,
+  onFirstSignal: () => void,
+): TransferInterruption {
   let signalExitCode: number | null = null;
   let cancelCheck = (): void => undefined;
   let giveUp: (nothing: null) => void = () => undefined;

@@ -10,7 +10,7 @@ import { UsageError } from '../../../core/model/errors.ts';
 import { acquireInstanceLock } from '../../../platform/files/instance-lock.ts';
 import { createFileAppendLog } from '../../../platform/transfer/append-log.ts';
 import type { AppendOnlyLog } from '../../../core/transfer/ports.ts';
-import type { TransferSideArgument, TransferCommand, TransferTask } from './typed-command.ts';
+import type { TransferSideArgument, TransferCommand, TransferTask } from './parsed-command.ts';
 
 export interface TransferJobFolder {
   readonly folder: string;

@@ -6,19 +6,34 @@ import { Readable } from 'node:stream';
 import { UsageError } from '../../../core/model/errors.ts';
 import { createFileExportInput } from '../../../platform/transfer/export-input.ts';
 import { createFileExportOutput } from '../../../platform/transfer/export-output.ts';
-import { createPipedExportInput, STANDARD_STREAM_ARGUMENT, createStreamExportOutput } from '../../../platform/transfer/standard-streams.ts';
-import { withoutPartialExport } from '../../../core/transfer/anew.ts';
+import {
+  createPipedExportInput,
+  STANDARD_STREAM_ARGUMENT,
+  createStreamExportOutput,
+} from '../../../platform/transfer/standard-streams.ts';
+import { withoutPartialExport } from '../../../core/transfer/restart-export.ts';
 import type { FileSubtreeRef, JobOptions, LiveSubtreeRef, SubtreeRef, JobSpec } from '../../../core/transfer/api.ts';
-import type { OpenDataDirDeps } from '../../data-dir/cli/open-files.ts';
+import type { OpenDataDirDeps } from '../../data-dir/cli/open-data-dir.ts';
 import { checkPipedInput, findPipePeer } from '../../../app/cli/windows-pipes.ts';
-import type { DataDirTransferSide } from './read-past.ts';
-import type { FileSideArgument, LiveSideArgument, TransferSideArgument, TransferCommandSettings } from './typed-command.ts';
+import type { DataDirTransferSide } from './read-data-dir-side.ts';
+import type {
+  FileSideArgument,
+  LiveSideArgument,
+  TransferSideArgument,
+  TransferCommandSettings,
+} from './parsed-command.ts';
 import type { ExportInput } from '../../../core/transfer/ports.ts';
-import { readNodeKindsFromDataDir } from './kinds-on-disk.ts';
-import type { TransferSides } from './sides.ts';
+import { readNodeKindsFromDataDir } from './node-kinds-from-data-dir.ts';
+import type { TransferSides } from './transfer-sides.ts';
 
 /** Converts the command-line settings to the options that apply to every kind of job. */
-export function toTransferJobOptions({ dryRun, ephemerals, acl, inheritAcl, rate }: TransferCommandSettings): JobOptions {
+export function toTransferJobOptions({
+  dryRun,
+  ephemerals,
+  acl,
+  inheritAcl,
+  rate,
+}: TransferCommandSettings): JobOptions {
   return { dryRun, ephemerals, acl, nodesPerSecondMax: rate, ...(acl || inheritAcl ? {} : { openAcl: true }) };
 }
 
@@ -28,26 +43,51 @@ export function toTransferJobOptions({ dryRun, ephemerals, acl, inheritAcl, rate
  * @param isResuming Whether an interrupted run is resumed. Its partial export file is then continued instead of
  *   discarded.
  */
-export async function prepareTransferWork(sides: TransferSides, isResuming: boolean, deps: OpenDataDirDeps): Promise<JobSpec> {
+export async function prepareTransferWork(
+  sides: TransferSides,
+  isResuming: boolean,
+  deps: OpenDataDirDeps,
+): Promise<JobSpec> {
   const { task, settings } = sides.command;
   const kinds = settings.dataDir === null ? null : await readNodeKindsFromDataDir(settings.dataDir);
   const readDataDirSide = async (side: LiveSideArgument): Promise<DataDirTransferSide | null> =>
-    side.past === undefined ? null : (await import('./read-past.ts')).readDataDirTransferSide(side, task.verb !== 'diff', deps);
+    side.past === undefined
+      ? null
+      : (await import('./read-data-dir-side.ts')).readDataDirTransferSide(side, task.verb !== 'diff', deps);
   const openSource = async (side: LiveSideArgument): Promise<LiveSubtreeRef> =>
-    (await readDataDirSide(side))?.side ?? { kind: 'live', path: side.path, source: await sides.createSource(side, 'FROM'), kinds };
+    (await readDataDirSide(side))?.side ?? {
+      kind: 'live',
+      path: side.path,
+      source: await sides.createSource(side, 'FROM'),
+      kinds,
+    };
   const openTarget = async (side: LiveSideArgument): Promise<LiveSubtreeRef> =>
-    (await readDataDirSide(side))?.side ?? { kind: 'live', path: side.path, source: await sides.createSource(side, 'TO') };
-  const openSide = (side: TransferSideArgument, openLive: (side: LiveSideArgument) => Promise<LiveSubtreeRef>): Promise<SubtreeRef> =>
-    side.kind === 'file' ? openFileSide(side) : openLive(side);
+    (await readDataDirSide(side))?.side ?? {
+      kind: 'live',
+      path: side.path,
+      source: await sides.createSource(side, 'TO'),
+    };
+  const openSide = (
+    side: TransferSideArgument,
+    openLive: (side: LiveSideArgument) => Promise<LiveSubtreeRef>,
+  ): Promise<SubtreeRef> => (side.kind === 'file' ? openFileSide(side) : openLive(side));
   switch (task.verb) {
     case 'export': {
       const { file, compression } = task;
       if (settings.dryRun && !task.overwriteFile && file !== STANDARD_STREAM_ARGUMENT) await rejectExistingFile(file);
       const output =
         file === STANDARD_STREAM_ARGUMENT
-          ? { ...createStreamExportOutput(process.stdout, compression), prefersAscii: findPipePeer(process.stdout) !== null }
+          ? {
+              ...createStreamExportOutput(process.stdout, compression),
+              prefersAscii: findPipePeer(process.stdout) !== null,
+            }
           : createFileExportOutput({ file, compression, overwrite: task.overwriteFile });
-      return { kind: 'export', from: await openSource(task.from), to: isResuming ? output : withoutPartialExport(output), format: task.format };
+      return {
+        kind: 'export',
+        from: await openSource(task.from),
+        to: isResuming ? output : withoutPartialExport(output),
+        format: task.format,
+      };
     }
     case 'import':
       return {
@@ -91,7 +131,8 @@ async function openFileSide({ file, part, edited }: FileSideArgument): Promise<F
 
 /** Opens an export for reading. The path may be a named pipe, as in `import <(ssh host cat app.jsonl)`. */
 async function openInput(file: string): Promise<ExportInput> {
-  if (file === STANDARD_STREAM_ARGUMENT) return createPipedExportInput(Readable.from(checkPipedInput(process.stdin, 'text')));
+  if (file === STANDARD_STREAM_ARGUMENT)
+    return createPipedExportInput(Readable.from(checkPipedInput(process.stdin, 'text')));
   const stats = await stat(file).catch(() => null);
   return stats?.isFIFO() === true || stats?.isCharacterDevice() === true
     ? createPipedExportInput(createReadStream(file))

@@ -6,7 +6,7 @@ import { formatJsonLine } from '../../../core/model/report-json.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import type { JobResult, JobProgress } from '../../../core/transfer/api.ts';
 import type { TransferReport } from './text-report.ts';
-import { listPrintableJobWarnings } from './warning-text.ts';
+import { listPrintableJobWarnings } from './format-warnings.ts';
 
 const PROGRESS_INTERVAL_MS = 1_000;
 
@@ -44,7 +44,8 @@ export function createJsonTransferReport(write: (text: string) => void, nowMs: (
         ...(warnings.length > 0 && { warnings }),
       });
     },
-    reportUsageError: (code, message) => writeLine({ type: 'end', state: 'refused', resumable: false, failure: { code, message } }),
+    reportUsageError: (code, message) =>
+      writeLine({ type: 'end', state: 'refused', resumable: false, failure: { code, message } }),
   };
 }
 

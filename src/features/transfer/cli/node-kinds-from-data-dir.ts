@@ -6,10 +6,15 @@
 
 import { open, readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { decodeUtf8 } from '../../../core/base/text.ts';
-import { errorMessage } from '../../../core/base/thrown.ts';
+import { decodeUtf8 } from '../../../core/base/utf8.ts';
+import { errorMessage } from '../../../core/base/error-info.ts';
 import { SnapshotCodecs } from '../../../server/log/compression.ts';
-import { selectLogsFromZxid, filterLogFiles, filterSnapshotFiles, type ZxidFile } from '../../../server/log/file-names.ts';
+import {
+  selectLogsFromZxid,
+  filterLogFiles,
+  filterSnapshotFiles,
+  type ZxidFile,
+} from '../../../server/log/file-names.ts';
 import { parseLogBytes } from '../../../server/log/log-format.ts';
 import { readSnapshot } from '../../../server/log/snapshot-reader.ts';
 import { StorageError } from '../../../server/log/storage-error.ts';
@@ -91,7 +96,8 @@ async function* readFileChunks(file: string): AsyncGenerator<Uint8Array> {
  */
 async function replay(versionFolder: string, name: string, kinds: KindCollector): Promise<void> {
   const bytes = await readFile(join(versionFolder, name));
-  for (const { txn } of parseLogBytes(name, new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length))) kinds.replay(txn);
+  for (const { txn } of parseLogBytes(name, new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length)))
+    kinds.replay(txn);
 }
 
 interface SpecialNodeInfo {
@@ -113,7 +119,11 @@ class KindCollector implements SnapshotTarget, NodeKindResolver {
   addNode({ path, czxid, ephemeralOwner }: SnapshotNode): void {
     const kind = classifyEphemeralOwner(ephemeralOwner, true);
     if (kind !== 'container' && kind !== 'ttl') return;
-    this.#specialNodes.set(decodeUtf8(path), { czxid, kind, ttlMs: kind === 'ttl' ? decodeTtlFromOwner(ephemeralOwner) : null });
+    this.#specialNodes.set(decodeUtf8(path), {
+      czxid,
+      kind,
+      ttlMs: kind === 'ttl' ? decodeTtlFromOwner(ephemeralOwner) : null,
+    });
   }
 
   replay({ header, body }: Transaction): void {

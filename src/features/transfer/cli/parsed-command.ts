@@ -3,7 +3,7 @@
 import type { ExportFormat, ConflictPolicy } from '../../../core/transfer/api.ts';
 import type { ExportCompression } from '../../../core/transfer/ports.ts';
 import type { AccessArguments } from '../../../app/cli/access/access-options.ts';
-import type { PointInTimeArgument } from '../../../app/cli/server-files/words.ts';
+import type { PointInTimeArgument } from '../../../app/cli/server-files/data-dir-arguments.ts';
 import type { AuthArgument } from '../../../app/cli/arguments.ts';
 
 /** Selects which state of the tree to read when a server's files are given instead of a connect string. */
@@ -45,7 +45,12 @@ export type TransferTask =
       readonly policy: ConflictPolicy;
       readonly removeExtra: boolean;
     }
-  | { readonly verb: 'move'; readonly from: LiveSideArgument; readonly to: LiveSideArgument; readonly policy: ConflictPolicy }
+  | {
+      readonly verb: 'move';
+      readonly from: LiveSideArgument;
+      readonly to: LiveSideArgument;
+      readonly policy: ConflictPolicy;
+    }
   | { readonly verb: 'delete'; readonly at: LiveSideArgument; readonly yes: boolean }
   | { readonly verb: 'diff'; readonly a: TransferSideArgument; readonly b: TransferSideArgument };
 

@@ -3,7 +3,7 @@
  * periodically.
  */
 
-import { escapeControlCharacters, toSingleLine } from '../../../core/model/visible-text.ts';
+import { escapeControlCharacters, toSingleLine } from '../../../core/model/display-escape.ts';
 import type { JobProgress } from '../../../core/transfer/api.ts';
 import { formatByteSize, formatCount, formatNodeCount, formatElapsedTime } from '../../../app/cli/text-format.ts';
 
@@ -62,9 +62,13 @@ export function createProgressLine({ columns, write, nowMs }: ProgressLineOption
         return;
       }
       const waitReason = isWaiting ? failure : null;
-      const isStarting = progress.nodes === 0 && progress.elapsedMs < (waitReason === null ? INITIAL_QUIET_MS : INITIAL_QUIET_AFTER_FAILURE_MS);
+      const isStarting =
+        progress.nodes === 0 &&
+        progress.elapsedMs < (waitReason === null ? INITIAL_QUIET_MS : INITIAL_QUIET_AFTER_FAILURE_MS);
       const changed =
-        !isStarting && ((progress.state !== state && (isWaiting || state === 'waiting')) || (waitReason !== null && waitReason !== reportedFailure));
+        !isStarting &&
+        ((progress.state !== state && (isWaiting || state === 'waiting')) ||
+          (waitReason !== null && waitReason !== reportedFailure));
       if (!isStarting) state = progress.state;
       if (!changed && (nowMs() - shownAtMs < LOG_INTERVAL_MS || (isWaiting && text === written))) return;
       shownAtMs = nowMs();
@@ -98,7 +102,11 @@ function formatProgress(progress: JobProgress, failure: string | null, silentMs 
       ? ''
       : ` of ${formatCount(nodesTotal)} (${Math.floor((nodes / nodesTotal) * 100)}%)`;
   if (state === 'waiting' && failure !== null) {
-    return [`waiting: ${toSingleLine(failure)}`, PHASE_LABELS[phase], nodes === 0 ? '' : `${formatNodeCount(nodes)}${share}`]
+    return [
+      `waiting: ${toSingleLine(failure)}`,
+      PHASE_LABELS[phase],
+      nodes === 0 ? '' : `${formatNodeCount(nodes)}${share}`,
+    ]
       .filter((text) => text !== '')
       .join(', ');
   }

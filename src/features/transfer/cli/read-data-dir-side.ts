@@ -2,11 +2,17 @@
 
 import { UsageError } from '../../../core/model/errors.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
-import { throwIfPartialTree } from '../../data-dir/core/moments.ts';
-import { rebuildStateBeforeSession, toRestoreSelections } from '../../data-dir/core/put-back.ts';
+import { throwIfPartialTree } from '../../data-dir/core/point-in-time.ts';
+import { rebuildStateBeforeSession, toRestoreSelections } from '../../data-dir/core/undo-session.ts';
 import type { NodeSelection, LiveSubtreeRef } from '../../../core/transfer/api.ts';
-import { readTreeFromDataDir, toReplayedSubtreeRef, withDataDir, resolvePointInTimeToZxid, type OpenDataDirDeps } from '../../data-dir/cli/open-files.ts';
-import type { LiveSideArgument } from './typed-command.ts';
+import {
+  readTreeFromDataDir,
+  toReplayedSubtreeRef,
+  withDataDir,
+  resolvePointInTimeToZxid,
+  type OpenDataDirDeps,
+} from '../../data-dir/cli/open-data-dir.ts';
+import type { LiveSideArgument } from './parsed-command.ts';
 
 export interface DataDirTransferSide {
   readonly side: LiveSubtreeRef;
@@ -38,5 +44,8 @@ export async function readDataDirTransferSide(
     const advice = touched === null ? 'zooscope log --node tells when it was, and --at goes there' : 'name its parent';
     throw new UsageError('NoNode', `${path} is not there at ${formatHexId(past.zxid)}: ${advice}`);
   }
-  return { side: toReplayedSubtreeRef(connect, past, path), only: touched && toRestoreSelections(path, touched, false) };
+  return {
+    side: toReplayedSubtreeRef(connect, past, path),
+    only: touched && toRestoreSelections(path, touched, false),
+  };
 }

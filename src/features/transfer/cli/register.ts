@@ -4,7 +4,7 @@ import { createArgumentMask } from '../../../app/cli/mask-arguments.ts';
 import type { CliRegistration } from '../../../app/cli/registration.ts';
 import { streams } from '../../../app/cli/run-context.ts';
 import { addTransferCommands, TRANSFER_COMMAND_NAMES } from './commands.ts';
-import type { TransferCommand } from './typed-command.ts';
+import type { TransferCommand } from './parsed-command.ts';
 
 export const transferCli: CliRegistration<TransferCommand> = {
   kind: 'transfer',
@@ -13,7 +13,7 @@ export const transferCli: CliRegistration<TransferCommand> = {
   order: 200,
   define: addTransferCommands,
   async run(command, { deps, env }) {
-    const { runTransferCommand } = await import('./from-here.ts');
+    const { runTransferCommand } = await import('./run-transfer-command.ts');
     // The JSON report contains error messages. Exported data does not pass through this function.
     const mask = createArgumentMask(process.argv.slice(2));
     const report = { ...streams, stdout: (text: string) => streams.stdout(mask(text)) };

@@ -4,10 +4,10 @@
  */
 
 import type { Logger } from '../../../core/base/logger.ts';
-import { getJobWarningMessageParams, CAUTION_ENGLISH } from '../../../core/model/caution-words.ts';
-import { toSingleLine } from '../../../core/model/visible-text.ts';
+import { getJobWarningMessageParams, CAUTION_ENGLISH } from '../../../core/model/warning-message.ts';
+import { toSingleLine } from '../../../core/model/display-escape.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { toFileError } from '../../../platform/files/file-failure.ts';
+import { toFileError } from '../../../platform/files/file-error.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { STANDARD_STREAM_ARGUMENT } from '../../../platform/transfer/standard-streams.ts';
 import { nodeTransferTools } from '../../../platform/transfer/tools.ts';
@@ -15,18 +15,18 @@ import type { JobFactory, JobHandle, JobResult, JobNodeResult } from '../../../c
 import { EDITED_EXPORT_MESSAGE_KEY } from '../../../core/transfer/format/layout.ts';
 import { EXIT_USAGE } from '../../../app/node/exit-codes.ts';
 import { createSafePrinter, type Terminal } from '../../../app/cli/terminal.ts';
-import { confirmSubtreeDeletion } from './ask.ts';
-import type { TransferCommand, TransferTask } from './typed-command.ts';
-import { getTransferExitCode } from './exit.ts';
+import { confirmSubtreeDeletion } from './confirm-delete.ts';
+import type { TransferCommand, TransferTask } from './parsed-command.ts';
+import { getTransferExitCode } from './exit-code.ts';
 import { listenForInterruption } from './interruption.ts';
 import { openTransferJobFolder, type TransferJobFolder } from './job-folder.ts';
 import { createJsonTransferReport } from './json-report.ts';
 import { createProgressLine } from './progress.ts';
 import { createTextTransferReport } from './text-report.ts';
-import { openTransferSides, type TransferSides } from './sides.ts';
-import { createJobIdleTimer } from './silence.ts';
-import { formatCliJobWarning, listTransferNotices, listPrintableJobWarnings } from './warning-text.ts';
-import { toTransferJobOptions, prepareTransferWork } from './work.ts';
+import { openTransferSides, type TransferSides } from './transfer-sides.ts';
+import { createJobIdleTimer } from './idle-timer.ts';
+import { formatCliJobWarning, listTransferNotices, listPrintableJobWarnings } from './format-warnings.ts';
+import { toTransferJobOptions, prepareTransferWork } from './job-input.ts';
 
 export interface RunTransferOptions {
   readonly command: TransferCommand;
@@ -120,7 +120,10 @@ function warnAboutFormatLimits({ command: { task, settings }, stderr }: RunTrans
 }
 
 /** Opens the folder that records the job's progress. Returns null for a job that cannot be resumed. */
-async function openFolderIfResumable({ command, dataDirectory }: RunTransferOptions): Promise<TransferJobFolder | null> {
+async function openFolderIfResumable({
+  command,
+  dataDirectory,
+}: RunTransferOptions): Promise<TransferJobFolder | null> {
   const { task, settings } = command;
   if (settings.dryRun || task.verb === 'diff' || exportsToStdout(task)) return null;
   return openTransferJobFolder(dataDirectory, command).catch((error: unknown) => {
@@ -145,7 +148,8 @@ async function applyResumeOption(
 }
 
 /** Returns whether the export is written to standard output, which is then not available for the report. */
-const exportsToStdout = (task: TransferTask): boolean => task.verb === 'export' && task.file === STANDARD_STREAM_ARGUMENT;
+const exportsToStdout = (task: TransferTask): boolean =>
+  task.verb === 'export' && task.file === STANDARD_STREAM_ARGUMENT;
 
 /** Returns whether the znode was transferred but its ACL could not be read or set. */
 function isWithoutAcl({ action, reason }: JobNodeResult): boolean {
@@ -216,7 +220,11 @@ interface JobRunResult {
   readonly keep: boolean;
 }
 
-async function runJob(sides: TransferSides, options: RunOptions, folder: TransferJobFolder | null): Promise<JobRunResult> {
+async function runJob(
+  sides: TransferSides,
+  options: RunOptions,
+  folder: TransferJobFolder | null,
+): Promise<JobRunResult> {
   const { command, createJob, stdout, stderr, writeRawStderr, columns } = options;
   const { task, settings } = command;
   const isResuming = folder !== null && folder.interrupted && settings.resume === 'go-on';
@@ -225,7 +233,9 @@ async function runJob(sides: TransferSides, options: RunOptions, folder: Transfe
   if (!settings.quiet) for (const notice of listTransferNotices(command)) stderr(`zooscope: ${notice}\n`);
   const progressDisplay = createProgressLine({ columns, write: writeRawStderr, nowMs });
   const jsonOutput = settings.json ? createJsonTransferReport(stdout, nowMs) : null;
-  const report = jsonOutput ?? createTextTransferReport({ task, dryRun: settings.dryRun, write: exportsToStdout(task) ? stderr : stdout });
+  const report =
+    jsonOutput ??
+    createTextTransferReport({ task, dryRun: settings.dryRun, write: exportsToStdout(task) ? stderr : stdout });
   const count = { skipped: 0, withoutAcl: 0 };
   const idleTimer = createJobIdleTimer(nowMs);
   const job: JobHandle = createJob(work, toTransferJobOptions(settings), {
@@ -259,7 +269,10 @@ async function runJob(sides: TransferSides, options: RunOptions, folder: Transfe
       stderr('zooscope: no answer comes any more: ending without it\n');
       return { exitCode: interrupted ?? EXIT_USAGE, keep: folder !== null && (await folder.hasProgress()) };
     }
-    const end = addOptionHint(await addMissingChrootHint(addConnectionFailure(ended, sides.describeFailure()), sides), task.verb === 'export');
+    const end = addOptionHint(
+      await addMissingChrootHint(addConnectionFailure(ended, sides.describeFailure()), sides),
+      task.verb === 'export',
+    );
     // If the log holds only the job's description, there is nothing to resume and the user can simply run the command
     // again.
     const keep = end.state !== 'done' && end.resumable && folder !== null && (await folder.hasProgress());

@@ -3,12 +3,12 @@
  */
 
 import type { JobWarningKind } from '../../../core/model/job-warnings.ts';
-import { toSingleLine, escapeForDisplay } from '../../../core/model/visible-text.ts';
+import { toSingleLine, escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import type { JobResult, JobNodeResult } from '../../../core/transfer/api.ts';
-import { toAbsolutePath } from '../../../core/transfer/order.ts';
-import { hasStoppedOnConflict } from './exit.ts';
-import type { TransferSideArgument, TransferTask } from './typed-command.ts';
+import { toAbsolutePath } from '../../../core/transfer/relative-path.ts';
+import { hasStoppedOnConflict } from './exit-code.ts';
+import type { TransferSideArgument, TransferTask } from './parsed-command.ts';
 import { formatByteSize, formatCount, formatNodeCount, formatElapsedTime } from '../../../app/cli/text-format.ts';
 
 export interface TransferReport {
@@ -54,7 +54,8 @@ function formatItem(item: JobNodeResult, task: TransferTask, dryRun: boolean): s
   const { action, path, differences, reason, message, dataLength, kind } = item;
   const name = escapeForDisplay(toAbsolutePath(getReportRoot(task), path));
   if (action === 'fail') return `failed   ${name}  ${formatReason(reason, message)}`;
-  if (action === 'leave') return UNLISTED_SKIP_REASONS.includes(reason ?? '') ? null : `left     ${name}  ${formatReason(reason, message)}`;
+  if (action === 'leave')
+    return UNLISTED_SKIP_REASONS.includes(reason ?? '') ? null : `left     ${name}  ${formatReason(reason, message)}`;
   if (action === 'same') return null;
   const detail = [differences.join(', '), kind === 'persistent' ? '' : kind, reason ?? '', ...listItemWarnings(item)]
     .filter((text) => text !== '')
@@ -101,7 +102,8 @@ function formatSummary(end: JobResult, task: TransferTask, dryRun: boolean, isRe
     lines.push(`  left: ${reasons.map(([reason, count]) => `${formatCount(count)} ${reason}`).join(', ')}`);
   if (zxidBefore !== null && zxidAfter !== null)
     lines.push(`  read from zxid ${formatHexId(zxidBefore)} to ${formatHexId(zxidAfter)}`);
-  if (changed > 0) lines.push(`  ${formatNodeCount(changed)} changed while being read: this is not the state of one moment`);
+  if (changed > 0)
+    lines.push(`  ${formatNodeCount(changed)} changed while being read: this is not the state of one moment`);
   if (sessionsLost > 0) lines.push(`  sessions lost on the way: ${formatCount(sessionsLost)}`);
   if (hasStoppedOnConflict(end))
     lines.push(

@@ -9,24 +9,34 @@ import { onCancel } from '../../../core/base/signal.ts';
 import { createDirectAccess, getKubernetesNetworkKey } from '../../../app/contract/access.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { nodeRandom } from '../../../platform/runtime/node-random.ts';
-import { createJsonFileStore } from '../../../platform/files/node-store.ts';
-import { createNodeRouteFactory } from '../../../platform/routes/node-way.ts';
+import { createJsonFileStore } from '../../../platform/files/json-file-store.ts';
+import { createNodeRouteFactory } from '../../../platform/routes/node-route.ts';
 import { createLocalSshEnvironment, createSshTunnelOpener } from '../../../platform/routes/ssh/ssh-route.ts';
 import type { RoutePrompter, ConnectionRoute, RouteSettings } from '../../../app/service/ports.ts';
 import type { JobSessionProvider } from '../../../core/transfer/endpoint.ts';
 import { DEFAULT_JUTE_MAX_BUFFER } from '../../../core/wire/framing.ts';
 import { openAppSecrets } from '../../../app/node/app-secrets.ts';
-import { resolveEnsembleAccess, type ResolvedEnsembleAccess } from '../../../app/cli/access/open-access.ts';
-import { createPasswordProviders, type EnvironmentVariables, type TransferSideName } from '../../../app/cli/access/passwords.ts';
+import { resolveEnsembleAccess, type ResolvedEnsembleAccess } from '../../../app/cli/access/resolve-access.ts';
+import {
+  createPasswordProviders,
+  type EnvironmentVariables,
+  type TransferSideName,
+} from '../../../app/cli/access/passwords.ts';
 import { checkProductionTarget } from '../../../app/cli/access/production-warning.ts';
-import { withPassphrasePrompt } from '../../../app/cli/access/saved-passwords.ts';
-import { combineEnsembleFailures } from '../../../app/cli/access/trouble.ts';
+import { withPassphrasePrompt } from '../../../app/cli/access/passphrase-prompt.ts';
+import { combineEnsembleFailures } from '../../../app/cli/access/connection-failures.ts';
 import type { AccessArguments } from '../../../app/cli/access/access-options.ts';
-import { isDataDirSource } from '../../../app/cli/server-files/words.ts';
+import { isDataDirSource } from '../../../app/cli/server-files/data-dir-arguments.ts';
 import type { Terminal } from '../../../app/cli/terminal.ts';
-import { createTerminalRoutePrompter } from '../../../app/cli/way-questions.ts';
-import type { LiveSideArgument, TransferSideArgument, TransferCommand, TransferCommandSettings, TransferTask } from './typed-command.ts';
-import { createEnsembleSource, type EnsembleSource } from '../../../app/cli/ensemble.ts';
+import { createTerminalRoutePrompter } from '../../../app/cli/route-prompts.ts';
+import type {
+  LiveSideArgument,
+  TransferSideArgument,
+  TransferCommand,
+  TransferCommandSettings,
+  TransferTask,
+} from './parsed-command.ts';
+import { createEnsembleSource, type EnsembleSource } from '../../../app/cli/ensemble-source.ts';
 import { SAVED } from '../../../app/cli/arguments.ts';
 
 export interface TransferSides {
@@ -74,10 +84,15 @@ export async function openTransferSides(options: OpenTransferSidesOptions): Prom
     if (task.verb === 'move') await warnIfProduction(options, from, access.FROM);
     if (task.verb !== 'diff') await warnIfProduction(options, to, access.TO);
   }
-  const openRoute = createNodeRouteFactory({ random: nodeRandom, openTunnel: createSshTunnelOpener(createLocalSshEnvironment(dataDirectory)) });
+  const openRoute = createNodeRouteFactory({
+    random: nodeRandom,
+    openTunnel: createSshTunnelOpener(createLocalSshEnvironment(dataDirectory)),
+  });
   const promptAbort = new AbortController();
   const promptSettings = toCancellablePrompt(createTerminalRoutePrompter(terminal), promptAbort.signal);
-  const networks = [access.FROM, access.TO].map((side) => getKubernetesNetworkKey(side?.route.access ?? createDirectAccess()));
+  const networks = [access.FROM, access.TO].map((side) =>
+    getKubernetesNetworkKey(side?.route.access ?? createDirectAccess()),
+  );
   const routes: ConnectionRoute[] = [];
   const sources: Partial<Record<TransferSideName, EnsembleSource>> = {};
   return {
@@ -107,7 +122,11 @@ export async function openTransferSides(options: OpenTransferSidesOptions): Prom
       return source;
     },
     describeFailure: () =>
-      combineEnsembleFailures(sources.FROM?.describeFailure() ?? null, sources.TO?.describeFailure() ?? null, from !== null && to !== null),
+      combineEnsembleFailures(
+        sources.FROM?.describeFailure() ?? null,
+        sources.TO?.describeFailure() ?? null,
+        from !== null && to !== null,
+      ),
     async findMissingChroot() {
       for (const source of [sources.FROM, sources.TO]) {
         const chroot = (await source?.findMissingChroot()) ?? null;
@@ -146,13 +165,26 @@ function toCancellablePrompt(ask: RoutePrompter | undefined, promptAbort: AbortS
  * Returns the request size limit from the option if it differs from the default, or else the limit of the saved
  * connection.
  */
-const resolveMaxRequestBytes = ({ requestBytesMax }: TransferCommandSettings, side: ResolvedEnsembleAccess | null): number =>
+const resolveMaxRequestBytes = (
+  { requestBytesMax }: TransferCommandSettings,
+  side: ResolvedEnsembleAccess | null,
+): number =>
   requestBytesMax === DEFAULT_JUTE_MAX_BUFFER ? (side?.profile?.juteMaxBuffer ?? requestBytesMax) : requestBytesMax;
 
-function createAccessResolver({ command: { settings }, dataDirectory, env, terminal, logger }: OpenTransferSidesOptions) {
+function createAccessResolver({
+  command: { settings },
+  dataDirectory,
+  env,
+  terminal,
+  logger,
+}: OpenTransferSidesOptions) {
   const secrets = withPassphrasePrompt(terminal, openAppSecrets({ dataDirectory, logger }));
   const passwords = createPasswordProviders(env, terminal);
-  return async (text: AccessArguments | undefined, { connect }: LiveSideArgument, side: TransferSideName): Promise<ResolvedEnsembleAccess | null> => {
+  return async (
+    text: AccessArguments | undefined,
+    { connect }: LiveSideArgument,
+    side: TransferSideName,
+  ): Promise<ResolvedEnsembleAccess | null> => {
     if (text === undefined || isDataDirSource(connect)) return null;
     const own = side === 'FROM' ? settings.authFrom : settings.authTo;
     return resolveEnsembleAccess(text, connect, {
@@ -175,7 +207,11 @@ function getLiveSides(task: TransferTask): readonly [LiveSideArgument | null, Li
   return task.verb === 'diff' ? [live(task.a), live(task.b)] : [task.from, task.to];
 }
 
-function rejectReadOnlyTargets({ verb }: TransferTask, from: ResolvedEnsembleAccess | null, to: ResolvedEnsembleAccess | null): void {
+function rejectReadOnlyTargets(
+  { verb }: TransferTask,
+  from: ResolvedEnsembleAccess | null,
+  to: ResolvedEnsembleAccess | null,
+): void {
   const written = verb === 'export' || verb === 'diff' ? [] : verb === 'move' ? [from, to] : [to];
   const readOnlyProfile = written.find((side) => side?.profile?.readOnly === true)?.profile;
   if (readOnlyProfile)
@@ -185,7 +221,11 @@ function rejectReadOnlyTargets({ verb }: TransferTask, from: ResolvedEnsembleAcc
     );
 }
 
-function withSavedConnectStrings(task: TransferTask, from: ResolvedEnsembleAccess | null, to: ResolvedEnsembleAccess | null): TransferTask {
+function withSavedConnectStrings(
+  task: TransferTask,
+  from: ResolvedEnsembleAccess | null,
+  to: ResolvedEnsembleAccess | null,
+): TransferTask {
   const fill = <S extends TransferSideArgument>(side: S, access: ResolvedEnsembleAccess | null): S =>
     side.kind === 'live' && side.connect === SAVED && access?.profile
       ? { ...side, connect: access.profile.connectString }

@@ -4,9 +4,9 @@ import { computed } from 'vue';
 import { usePathValidator } from '../../../app/view/i18n/use-path-problem.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { getSourceCapabilities, useConnectionsStore } from '../../../app/view/stores/connections.ts';
-import FormField from '../../../app/view/components/base/Field.vue';
+import FormField from '../../../app/view/components/base/FormField.vue';
 import Select from '../../../app/view/components/base/Select.vue';
-import NodePathField from '../../../app/view/components/workbench/PathField.vue';
+import NodePathField from '../../../app/view/components/workbench/NodePathField.vue';
 
 const { writing = false } = defineProps<{
   /** Whether only writable connections can be selected. */
@@ -34,7 +34,13 @@ const problem = computed(() => {
   <div class="side">
     <Select v-model="connectionId" class="connection" :label="t('transfer.form.connection')" :options="options" />
     <FormField class="path" :label="t('transfer.form.path')" :problem="problem">
-      <NodePathField :connection-id="connectionId" :path="path" :label="t('transfer.form.path')" keep @go="path = $event" />
+      <NodePathField
+        :connection-id="connectionId"
+        :path="path"
+        :label="t('transfer.form.path')"
+        keep
+        @go="path = $event"
+      />
     </FormField>
     <p v-if="noTarget" class="none" role="status">{{ t('file.noTarget') }}</p>
   </div>

@@ -6,7 +6,7 @@
 import { computed } from 'vue';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import Button from '../../../app/view/components/base/Button.vue';
-import ConnectionPathFields from './LiveSideFields.vue';
+import ConnectionPathFields from './ConnectionPathFields.vue';
 import type { ImportPathSuggestions } from './transfer-form.ts';
 
 const { places } = defineProps<{

@@ -9,7 +9,7 @@ import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { useDialogsStore } from '../../../app/view/stores/dialogs.ts';
 import type { TransferJob } from '../../../app/view/stores/jobs.ts';
 import Button from '../../../app/view/components/base/Button.vue';
-import { getJobKind } from '../../../app/view/components/jobs/job-words.ts';
+import { getJobKind } from '../../../app/view/components/jobs/job-display.ts';
 
 const { job } = defineProps<{ job: TransferJob }>();
 const { t } = useText();
@@ -46,7 +46,9 @@ function retryWithPolicy(policy: 'skip' | 'overwrite'): void {
     <!--
       A move cannot skip conflicts. It deletes only what it has copied, so skipped znodes would make it fail again.
     -->
-    <Button v-if="retryableSpec.kind === 'write'" size="small" @click="retryWithPolicy('skip')">{{ t('jobs.job.leaveOthers') }}</Button>
+    <Button v-if="retryableSpec.kind === 'write'" size="small" @click="retryWithPolicy('skip')">{{
+      t('jobs.job.leaveOthers')
+    }}</Button>
     <Button size="small" @click="retryWithPolicy('overwrite')">{{ t('jobs.job.overwriteOthers') }}</Button>
   </template>
 </template>

@@ -5,26 +5,32 @@
  * the target znode.
  */
 import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue';
-import { matchesTypedConfirmation, escapeForDisplay } from '../../../core/model/visible-text.ts';
-import { nodeName } from '../../../core/model/zpath.ts';
+import { matchesTypedConfirmation, escapeForDisplay } from '../../../core/model/display-escape.ts';
+import { nodeName } from '../../../core/model/znode-path.ts';
 import { toTransferSelection } from '../../../app/view/base/selection-choices.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { isJobActive, useJobsStore, type TransferJobSpec } from '../../../app/view/stores/jobs.ts';
 import Button from '../../../app/view/components/base/Button.vue';
-import AllowWritesButton from '../../../app/view/components/connection/AllowWrites.vue';
+import AllowWritesButton from '../../../app/view/components/connection/AllowWritesButton.vue';
 import Checkbox from '../../../app/view/components/base/Checkbox.vue';
 import Dialog from '../../../app/view/components/base/Dialog.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
 import { useAttempt } from '../../../app/view/components/base/use-attempt.ts';
-import { useTransferTargetDefaults } from './use-other-end.ts';
-import TransferPreviewPane from './PreviewPane.vue';
-import TransferFormFields from './TransferFields.vue';
-import { isRestoreWork, listJobSides } from '../../../app/view/components/jobs/job-words.ts';
+import { useTransferTargetDefaults } from './use-transfer-target.ts';
+import TransferPreviewPane from './TransferPreviewPane.vue';
+import TransferFormFields from './TransferFormFields.vue';
+import { isRestoreWork, listJobSides } from '../../../app/view/components/jobs/job-display.ts';
 import { readRate } from '../../../app/view/components/jobs/read-rate.ts';
-import { canDeleteExtraNodes, createTransferForm, buildTransferJobSpec, type TransferForm, type TransferKind } from './transfer-form.ts';
-import { useJobOutcomeReporter } from '../../../app/view/components/jobs/use-job-end.ts';
+import {
+  canDeleteExtraNodes,
+  createTransferForm,
+  buildTransferJobSpec,
+  type TransferForm,
+  type TransferKind,
+} from './transfer-form.ts';
+import { useJobOutcomeReporter } from '../../../app/view/components/jobs/use-job-outcome.ts';
 
 type WriteJobSpec = Exclude<TransferJobSpec, { kind: 'export' | 'compare' }>;
 
@@ -53,7 +59,9 @@ const connections = useConnectionsStore();
 const showJobResult = useJobOutcomeReporter();
 
 const otherEndpoint = useTransferTargetDefaults({ kind, connectionId, path, many: only !== undefined });
-const form = ref<TransferForm>(createTransferForm({ otherId: otherEndpoint.id, otherPath: otherEndpoint.getDefaultPath(otherEndpoint.id) }));
+const form = ref<TransferForm>(
+  createTransferForm({ otherId: otherEndpoint.id, otherPath: otherEndpoint.getDefaultPath(otherEndpoint.id) }),
+);
 watch(
   () => form.value.otherId,
   (now, before) => {
@@ -193,7 +201,13 @@ if (kind === 'export') {
       </span>
     </p>
     <form v-if="writeSpec === null" @submit.prevent="submitForm">
-      <TransferFormFields v-model="form" :kind="kind" :path="path" :many="only !== undefined" @refused="isFileRejected = $event" />
+      <TransferFormFields
+        v-model="form"
+        :kind="kind"
+        :path="path"
+        :many="only !== undefined"
+        @refused="isFileRejected = $event"
+      />
       <Checkbox
         v-if="exact"
         v-model="withDescendants"
@@ -222,7 +236,13 @@ if (kind === 'export') {
       }}</Button>
       <AllowWritesButton v-if="preview && target" :connection-id="target.connectionId" />
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button v-if="writeSpec === null" variant="primary" :disabled="spec === null || isFileRejected" :busy="busy" @click="submitForm">
+      <Button
+        v-if="writeSpec === null"
+        variant="primary"
+        :disabled="spec === null || isFileRejected"
+        :busy="busy"
+        @click="submitForm"
+      >
         {{ t(`jobs.form.start.${kind === 'export' ? 'export' : isReadOnlyJob ? 'compare' : 'preview'}`) }}
       </Button>
       <Button

@@ -15,9 +15,9 @@ import Checkbox from '../../../app/view/components/base/Checkbox.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import Select from '../../../app/view/components/base/Select.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
-import FilePickerField from '../../../app/view/components/files/FileField.vue';
-import ImportTargetFields from './ImportTarget.vue';
-import ConnectionPathFields from './LiveSideFields.vue';
+import FilePickerField from '../../../app/view/components/files/FilePickerField.vue';
+import ImportTargetFields from './ImportTargetFields.vue';
+import ConnectionPathFields from './ConnectionPathFields.vue';
 import {
   inferCompressionFromFileName,
   EXPORT_COMPRESSIONS,
@@ -182,9 +182,13 @@ async function loadFileInfo(file: string): Promise<void> {
     />
     <p v-if="many && kind === 'copy'" class="info">{{ t('transfer.form.manyBelow') }}</p>
     <div v-if="suggestedPaths.length > 0" class="places">
-      <Button v-for="suggestedPath in suggestedPaths" :key="suggestedPath" size="small" @click="form.otherPath = suggestedPath">{{
-        t('transfer.form.placeAt', { path: suggestedPath })
-      }}</Button>
+      <Button
+        v-for="suggestedPath in suggestedPaths"
+        :key="suggestedPath"
+        size="small"
+        @click="form.otherPath = suggestedPath"
+        >{{ t('transfer.form.placeAt', { path: suggestedPath }) }}</Button
+      >
     </div>
     <Select
       v-if="isWriteJob"

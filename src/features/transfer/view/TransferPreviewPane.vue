@@ -9,12 +9,12 @@ import { isJobActive, type TransferAction, type TransferJob } from '../../../app
 import Button from '../../../app/view/components/base/Button.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import Spinner from '../../../app/view/components/base/Spinner.vue';
-import JobItemList from '../../../app/view/components/jobs/ItemList.vue';
-import JobConsistencyNotes from '../../../app/view/components/jobs/JobConsistency.vue';
+import JobItemList from '../../../app/view/components/jobs/JobItemList.vue';
+import JobConsistencyNotes from '../../../app/view/components/jobs/JobConsistencyNotes.vue';
 import JobCounts from '../../../app/view/components/jobs/JobCounts.vue';
-import JobItemDiff from '../../../app/view/components/jobs/JobDifference.vue';
+import JobItemDiff from '../../../app/view/components/jobs/JobItemDiff.vue';
 import JobWarnings from '../../../app/view/components/jobs/JobWarnings.vue';
-import { hasFailedOnConflict } from '../../../app/view/components/jobs/job-words.ts';
+import { hasFailedOnConflict } from '../../../app/view/components/jobs/job-display.ts';
 
 const { job } = defineProps<{ job: TransferJob }>();
 const emit = defineEmits<{ takeEdited: [] }>();
@@ -66,10 +66,13 @@ watch(
       </ErrorNote>
       <JobWarnings :warnings="job.warnings" />
       <JobCounts v-model:filter="filter" :job="job" words="actions" />
-      <p v-if="changeCount === 0 && skippedCount === 0 && !job.failure" class="nothing">{{ t('transfer.preview.nothing') }}</p>
+      <p v-if="changeCount === 0 && skippedCount === 0 && !job.failure" class="nothing">
+        {{ t('transfer.preview.nothing') }}
+      </p>
       <template v-else-if="changeCount + skippedCount > 0 || filter !== null">
         <p class="muted">
-          {{ concurrentChangeNote }} {{ t(hasUndoWarning ? 'transfer.preview.partlyUndoable' : 'transfer.preview.undoable') }}
+          {{ concurrentChangeNote }}
+          {{ t(hasUndoWarning ? 'transfer.preview.partlyUndoable' : 'transfer.preview.undoable') }}
         </p>
         <div class="panes" :class="{ split: selectedPath !== null }" :style="{ '--rows': changeCount + skippedCount }">
           <JobItemList

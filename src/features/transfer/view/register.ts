@@ -4,11 +4,14 @@ import { Download, FolderInput, GitCompare, MoveRight, Upload } from '@lucide/vu
 import { movable, onNode, writable } from '../../../app/view/base/app-commands.ts';
 import { withProps } from '../../../app/view/base/bound-component.ts';
 import { registerNodeCommand, type NodeTarget } from '../../../app/view/base/commands.ts';
-import { groupUnderCommonParent } from '../../../app/view/base/together.ts';
+import { groupUnderCommonParent } from '../../../app/view/base/common-parent.ts';
 import { jobConflictSlot } from '../../../app/view/components/jobs/extensions.ts';
-import { registerSelectionCommand, type NodeSelection } from '../../../app/view/components/node/use-many-commands.ts';
+import {
+  registerSelectionCommand,
+  type NodeSelection,
+} from '../../../app/view/components/node/use-bulk-node-commands.ts';
 import { registerDialog, useDialogsStore } from '../../../app/view/stores/dialogs.ts';
-import RetryWithPolicyButtons from './OtherPolicy.vue';
+import RetryWithPolicyButtons from './RetryWithPolicyButtons.vue';
 import type { TransferKind } from './transfer-form.ts';
 import TransferDialog from './TransferDialog.vue';
 import './messages.ts';
@@ -37,7 +40,13 @@ const openForNode =
 const openForSelection =
   (what: TransferKind) =>
   ({ connectionId, paths, found }: NodeSelection): void =>
-    useDialogsStore().open({ kind: 'transfer', what, connectionId, exact: found !== undefined, ...groupUnderCommonParent(paths) });
+    useDialogsStore().open({
+      kind: 'transfer',
+      what,
+      connectionId,
+      exact: found !== undefined,
+      ...groupUnderCommonParent(paths),
+    });
 
 registerNodeCommand('exportNode', {
   title: 'transfer.command.exportNode',

@@ -1,7 +1,7 @@
 /** Defines the form of the transfer dialog, and converts it to a job specification. */
 
 import type { ExportFileInfo } from '../../../app/contract/jobs.ts';
-import { isInSubtree, joinPath, nodeName, describeInvalidPath } from '../../../core/model/zpath.ts';
+import { isInSubtree, joinPath, nodeName, describeInvalidPath } from '../../../core/model/znode-path.ts';
 import type { TransferSide, TransferJobSpec } from '../../../app/view/stores/jobs.ts';
 import type { TransferSelectionEntry } from '../../../app/view/base/selection-choices.ts';
 
@@ -45,7 +45,11 @@ export interface TransferTargetContext {
  * parent that was used last. Without such a parent, a copy gets a `-copy` suffix, and a move starts with the source
  * path for the user to edit.
  */
-export function getDefaultTransferTargetPath(kind: TransferKind, path: string, { isSameEnsemble, lastFolder, many }: TransferTargetContext): string {
+export function getDefaultTransferTargetPath(
+  kind: TransferKind,
+  path: string,
+  { isSameEnsemble, lastFolder, many }: TransferTargetContext,
+): string {
   if (!isSameEnsemble || (kind !== 'copy' && kind !== 'move')) return path;
   const below = lastFolder === null ? path : many ? lastFolder : joinPath(lastFolder, nodeName(path));
   if (below !== path && !isInSubtree(below, path)) return below;
@@ -56,14 +60,20 @@ export function getDefaultTransferTargetPath(kind: TransferKind, path: string, {
  * Suggests other target paths for a copy or a move: the znode's current name below the entered path, and below the
  * parent that was used last.
  */
-export function suggestTransferTargetPaths(path: string, enteredPath: string, lastFolder: string | null): readonly string[] {
+export function suggestTransferTargetPaths(
+  path: string,
+  enteredPath: string,
+  lastFolder: string | null,
+): readonly string[] {
   const name = nodeName(path);
   if (name === '' || describeInvalidPath(enteredPath) !== null) return [];
   const candidates = [
     ...(nodeName(enteredPath) === name || enteredPath === `${path}-copy` ? [] : [enteredPath]),
     ...(lastFolder === null ? [] : [lastFolder]),
   ].map((folder) => joinPath(folder, name));
-  return [...new Set(candidates)].filter((candidate) => candidate !== enteredPath && candidate !== path && !isInSubtree(candidate, path));
+  return [...new Set(candidates)].filter(
+    (candidate) => candidate !== enteredPath && candidate !== path && !isInSubtree(candidate, path),
+  );
 }
 
 /**
@@ -130,7 +140,10 @@ export function inferCompressionFromFileName(file: string): TransferForm['compre
 
 /** Changes the extension of a `.jsonl` file name to match the compression. Other names are returned unchanged. */
 export function setCompressionExtension(file: string, compression: TransferForm['compression']): string {
-  return file.replace(/(\.jsonl)(\.gz|\.zst)?$/i, (_all, name: string) => `${name}${COMPRESSION_EXTENSIONS[compression]}`);
+  return file.replace(
+    /(\.jsonl)(\.gz|\.zst)?$/i,
+    (_all, name: string) => `${name}${COMPRESSION_EXTENSIONS[compression]}`,
+  );
 }
 
 /**
@@ -217,4 +230,5 @@ export function buildTransferJobSpec(
 }
 
 /** Whether the form's conflict policy allows deleting znodes that exist only in the target. */
-export const canDeleteExtraNodes = ({ policy }: TransferForm): boolean => policy === 'overwrite' || policy === 'unchanged';
+export const canDeleteExtraNodes = ({ policy }: TransferForm): boolean =>
+  policy === 'overwrite' || policy === 'unchanged';

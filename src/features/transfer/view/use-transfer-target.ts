@@ -1,6 +1,6 @@
 /** Provides the default target of a copy, a move or a comparison, and remembers the parent path that was used last. */
 
-import { parentPath } from '../../../core/model/zpath.ts';
+import { parentPath } from '../../../core/model/znode-path.ts';
 import { getSourceCapabilities, useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import type { TransferJobSpec } from '../../../app/view/stores/jobs.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
@@ -30,7 +30,9 @@ export function useTransferTargetDefaults({
   const workbench = useWorkbenchStore();
   const sourceConnection = connections.byId.get(connectionId);
   const isFile = sourceConnection?.source !== undefined;
-  const otherWritableConnections = connections.list.filter((state) => state.connectionId !== connectionId && getSourceCapabilities(state).write);
+  const otherWritableConnections = connections.list.filter(
+    (state) => state.connectionId !== connectionId && getSourceCapabilities(state).write,
+  );
   /** Data from a file defaults to the first writable connection. A comparison defaults to another ensemble. */
   const preferredId = isFile
     ? (connections.list.find((state) => !state.readOnly)?.connectionId ?? '')

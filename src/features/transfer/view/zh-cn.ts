@@ -1,6 +1,6 @@
 /** The dialogs that export, import, copy, move and compare subtrees. */
 
-import type { TranslationOf } from '../../../app/view/i18n/same.ts';
+import type { TranslationOf } from '../../../app/view/i18n/message-types.ts';
 import type * as en from './en.ts';
 
 export const transfer: TranslationOf<typeof en.transfer> = {

@@ -56,7 +56,9 @@ export function parseKubectlError(stderr: string): DialError {
   if (/Unable to connect to the server|connection to the server|dial tcp|ServiceUnavailable/.test(detail))
     return createKubernetesError('KubeUnreachable', `the cluster cannot be reached; ${detail}`);
   if (/pod is not running|lost connection to pod|error upgrading connection|timed out waiting/.test(detail)) {
-    return findPodRefusalError(stderr) ?? createKubernetesError('PodUnreachable', `the pod cannot be reached; ${detail}`);
+    return (
+      findPodRefusalError(stderr) ?? createKubernetesError('PodUnreachable', `the pod cannot be reached; ${detail}`)
+    );
   }
   return detail === ''
     ? createKubernetesError('PodUnreachable', 'kubectl has ended')

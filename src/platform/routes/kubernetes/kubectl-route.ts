@@ -9,7 +9,7 @@ import { Duplex, PassThrough } from 'node:stream';
 import type { ServerAddress, RouteStep } from '../../../core/client/transport.ts';
 import type { KubernetesAccess } from '../../../app/service/access-ports.ts';
 import { DialError, type ClosableDialer } from '../dial.ts';
-import { DeferredStream } from '../late-stream.ts';
+import { DeferredStream } from '../deferred-stream.ts';
 import { createKubernetesError } from './kubectl-failures.ts';
 import { resolveKubernetesContext, type PinnedKubernetesAccess } from './lookups.ts';
 import { KubectlPortForward } from './port-forward.ts';
@@ -47,7 +47,9 @@ export function createKubectlRoute(access: KubernetesAccess): ClosableDialer {
   function selectForward(destination: ServerForwardState, server: ServerAddress): KubectlPortForward {
     const running = destination.forwards.filter(({ ended }) => !ended);
     const forward =
-      running.find(({ isFree }) => isFree) ?? running[FORWARDS_PER_SERVER - 1] ?? new KubectlPortForward(getPinnedAccess(), server);
+      running.find(({ isFree }) => isFree) ??
+      running[FORWARDS_PER_SERVER - 1] ??
+      new KubectlPortForward(getPinnedAccess(), server);
     destination.forwards = [...new Set([...running, forward])];
     return forward;
   }
@@ -79,7 +81,8 @@ export function createKubectlRoute(access: KubernetesAccess): ClosableDialer {
 }
 
 function recordFailure(destination: ServerForwardState, cause: Error): Error {
-  if (!(cause instanceof DialError)) return createKubernetesError('PodUnreachable', `the pod cannot be reached; ${cause.message}`);
+  if (!(cause instanceof DialError))
+    return createKubernetesError('PodUnreachable', `the pod cannot be reached; ${cause.message}`);
   // A pod that was reachable before may be missing briefly while it is replaced, so treat that as a transient error.
   const error =
     destination.wasReached && cause.failure.code === 'KubeNotFound'

@@ -44,7 +44,10 @@ export interface KubectlProcess {
  * Starts kubectl with the context, namespace and kubeconfig of a connection. The arguments are never interpreted by a
  * shell.
  */
-export function startKubectl({ context, namespace, kubeconfig }: KubernetesAccess, commandArgs: readonly string[]): KubectlProcess {
+export function startKubectl(
+  { context, namespace, kubeconfig }: KubernetesAccess,
+  commandArgs: readonly string[],
+): KubectlProcess {
   const { ZOOSCOPE_KUBECTL: override = '' } = process.env;
   const program = override === '' ? 'kubectl' : override;
   const options = Object.entries({
@@ -53,7 +56,11 @@ export function startKubectl({ context, namespace, kubeconfig }: KubernetesAcces
     kubeconfig: kubeconfig === null ? null : nodeHomeFolder.expand(kubeconfig),
   });
   const args = [...commandArgs, ...options.flatMap(([name, value]) => (value === null ? [] : `--${name}=${value}`))];
-  const plan = prepareSpawnArguments(program, args, { platform: process.platform, cwd: process.cwd(), env: process.env });
+  const plan = prepareSpawnArguments(program, args, {
+    platform: process.platform,
+    cwd: process.cwd(),
+    env: process.env,
+  });
   const child =
     process.platform === 'win32'
       ? spawn(plan.command, plan.args, { ...plan.options, windowsHide: true })
@@ -63,7 +70,10 @@ export function startKubectl({ context, namespace, kubeconfig }: KubernetesAcces
   child.stderr
     .setEncoding('utf8')
     .on('data', (text: string) => (stderrTail = (stderrTail + text).slice(-MAX_STDERR_LENGTH)));
-  const notFoundError = createKubernetesError('NoKubectl', `${program} was not found: install kubectl, or name it in ZOOSCOPE_KUBECTL`);
+  const notFoundError = createKubernetesError(
+    'NoKubectl',
+    `${program} was not found: install kubectl, or name it in ZOOSCOPE_KUBECTL`,
+  );
   return {
     stdout: child.stdout.setEncoding('utf8'),
     ended: new Promise((resolve) => {
@@ -85,7 +95,10 @@ export function startKubectl({ context, namespace, kubeconfig }: KubernetesAcces
 
 /** Creates the error that is reported when kubectl times out. */
 export const createKubectlTimeoutError = (): DialError =>
-  createKubernetesError('KubeUnreachable', `kubectl got no answer from the cluster in ${KUBECTL_TIMEOUT_MS / 1_000} seconds`);
+  createKubernetesError(
+    'KubeUnreachable',
+    `kubectl got no answer from the cluster in ${KUBECTL_TIMEOUT_MS / 1_000} seconds`,
+  );
 
 /**
  * Runs kubectl with `--output=json` and returns the parsed output.
@@ -103,7 +116,10 @@ export async function runKubectlJson(
   let output = '';
   kubectl.stdout.on('data', (text: string) => {
     if (output.length < MAX_STDOUT_LENGTH) output += text;
-    else kubectl.stop(createKubernetesError('KubectlFailed', 'the namespace has too much to list: type the names of the servers'));
+    else
+      kubectl.stop(
+        createKubernetesError('KubectlFailed', 'the namespace has too much to list: type the names of the servers'),
+      );
   });
   const timer = setTimeout(() => kubectl.stop(createKubectlTimeoutError()), KUBECTL_TIMEOUT_MS);
   const removeCancelListener = onCancel(signal, () => kubectl.stop());

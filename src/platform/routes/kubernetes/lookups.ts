@@ -4,7 +4,12 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import type { KubeContext, KubernetesPort, KubernetesAccess, KubeServerGroup } from '../../../app/service/access-ports.ts';
+import type {
+  KubeContext,
+  KubernetesPort,
+  KubernetesAccess,
+  KubeServerGroup,
+} from '../../../app/service/access-ports.ts';
 import { DialError } from '../dial.ts';
 import { createKubernetesError } from './kubectl-failures.ts';
 import { runKubectlJson } from './kubectl.ts';
@@ -59,7 +64,10 @@ async function listContexts({ kubeconfig }: KubernetesAccess, signal: CancelSign
  * @throws DialError if kubectl fails or the context does not exist.
  * @throws CancelledError if the signal is aborted.
  */
-export async function resolveKubernetesContext(access: KubernetesAccess, signal: CancelSignal): Promise<PinnedKubernetesAccess> {
+export async function resolveKubernetesContext(
+  access: KubernetesAccess,
+  signal: CancelSignal,
+): Promise<PinnedKubernetesAccess> {
   const contexts = await listContexts(access, signal);
   const found = contexts.find(({ name, current }) => (access.context === null ? current : name === access.context));
   if (found !== undefined) return { ...access, context: found.name, namespace: access.namespace ?? found.namespace };
@@ -67,12 +75,17 @@ export async function resolveKubernetesContext(access: KubernetesAccess, signal:
     .slice(0, MAX_CONTEXTS_IN_MESSAGE)
     .map(({ name }) => name)
     .join(', ');
-  if (access.context === null) throw createKubernetesError('KubeConfig', `kubectl has no current context; name one of ${contextNames}`);
+  if (access.context === null)
+    throw createKubernetesError('KubeConfig', `kubectl has no current context; name one of ${contextNames}`);
   throw createKubernetesError('KubeConfig', `kubectl has no context ${access.context}; name one of ${contextNames}`);
 }
 
 async function discoverServers(access: KubernetesAccess, signal: CancelSignal): Promise<KubeServerGroup[]> {
-  const { items } = (await runKubectlJson(await resolveKubernetesContext(access, signal), ['get', 'pods,services'], signal)) as {
+  const { items } = (await runKubectlJson(
+    await resolveKubernetesContext(access, signal),
+    ['get', 'pods,services'],
+    signal,
+  )) as {
     readonly items: readonly PodOrService[];
   };
   const found = new Map<string, KubeServerGroup>();

@@ -5,7 +5,7 @@
 
 import { createInterface } from 'node:readline';
 import type { ServerAddress } from '../../../core/client/transport.ts';
-import { guessKubernetesTargets } from '../../../core/model/cluster-names.ts';
+import { guessKubernetesTargets } from '../../../core/model/kubernetes-names.ts';
 import { DialError } from '../dial.ts';
 import { createKubernetesError, parseKubectlError, findPodRefusalError } from './kubectl-failures.ts';
 import { KUBECTL_TIMEOUT_MS, startKubectl, createKubectlTimeoutError, type KubectlProcess } from './kubectl.ts';
@@ -55,7 +55,8 @@ export class KubectlPortForward {
     this.#streamCount++;
     clearTimeout(this.#idleTimer);
     return () => {
-      if (--this.#streamCount === 0 && !this.#ended) this.#idleTimer = setTimeout(() => this.close(), IDLE_TIMEOUT_MS).unref();
+      if (--this.#streamCount === 0 && !this.#ended)
+        this.#idleTimer = setTimeout(() => this.close(), IDLE_TIMEOUT_MS).unref();
     };
   }
 

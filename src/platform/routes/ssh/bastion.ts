@@ -7,13 +7,13 @@ import type { ServerAddress, RouteStep } from '../../../core/client/transport.ts
 import { UsageError } from '../../../core/model/errors.ts';
 import { waitForLoginPath } from '../../processes/login-path.ts';
 import type { DialError } from '../dial.ts';
-import { SshPromptResponder, type SshTunnelConsumer } from './answers.ts';
-import { ASKPASS_FILES } from './ask-door.ts';
-import { PerStreamLoginTunnel } from './own-logins.ts';
+import { SshPromptResponder, type SshTunnelConsumer } from './prompt-responder.ts';
+import { ASKPASS_FILES } from './askpass-listener.ts';
+import { PerStreamLoginTunnel } from './per-stream-login-tunnel.ts';
 import { createSshPrivateFolder, type SshPrivateFolder } from './private-folder.ts';
-import { SharedLoginTunnel } from './shared-login.ts';
+import { SharedLoginTunnel } from './shared-login-tunnel.ts';
 import type { SshDestination } from './ssh-command.ts';
-import { SSH_LOGIN_REFUSED_CODES, createSshTunnelError } from './ssh-report.ts';
+import { SSH_LOGIN_REFUSED_CODES, createSshTunnelError } from './ssh-output-parser.ts';
 import type { SshStreamProcessSpec } from './ssh-stream.ts';
 import type { LocalSshEnvironment, SshTunnel, SshTunnelDeps } from './tunnel.ts';
 
@@ -59,9 +59,14 @@ export class SshBastion {
     return true;
   }
 
-  async stream(server: ServerAddress, onStep: (step: RouteStep) => void, stopSsh: () => void): Promise<SshStreamProcessSpec> {
+  async stream(
+    server: ServerAddress,
+    onStep: (step: RouteStep) => void,
+    stopSsh: () => void,
+  ): Promise<SshStreamProcessSpec> {
     await waitForLoginPath();
-    if (this.#consumerCount === 0) throw createSshTunnelError(this.#destination.destination, 'TunnelClosed', 'the connection was closed');
+    if (this.#consumerCount === 0)
+      throw createSshTunnelError(this.#destination.destination, 'TunnelClosed', 'the connection was closed');
     if (this.#refusal !== null && performance.now() < this.#refusal.untilMs) throw this.#refusal.error;
     this.#tunnel ??= this.#open();
     const onStepAndResetBackoff = (step: RouteStep): void => {
@@ -90,7 +95,9 @@ export class SshBastion {
     try {
       return createSshPrivateFolder(ASKPASS_FILES, fallbackFolders);
     } catch (error) {
-      throw error instanceof UsageError ? createSshTunnelError(this.#destination.destination, 'NoPrivateFolder', error.message) : error;
+      throw error instanceof UsageError
+        ? createSshTunnelError(this.#destination.destination, 'NoPrivateFolder', error.message)
+        : error;
     }
   }
 }

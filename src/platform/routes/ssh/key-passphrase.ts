@@ -3,7 +3,7 @@
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { openAskpassListener } from './ask-door.ts';
+import { openAskpassListener } from './askpass-listener.ts';
 import type { SshVariant } from './askpass-command.ts';
 import { ENGLISH_LOCALE_ENV } from './ssh-command.ts';
 import type { SshTunnelDeps } from './tunnel.ts';

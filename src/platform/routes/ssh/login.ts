@@ -1,15 +1,15 @@
 /** Tracks one SSH login: its prompts, its debug output and its result. */
 
 import { spawn, type ChildProcess } from 'node:child_process';
-import { openAskpassListener, type AskpassListener } from './ask-door.ts';
-import type { SshLoginResponder } from './answers.ts';
+import { openAskpassListener, type AskpassListener } from './askpass-listener.ts';
+import type { SshLoginResponder } from './prompt-responder.ts';
 import { detectSshVariant } from './askpass-command.ts';
 import { isSshKeyPassphrase } from './key-passphrase.ts';
 import type { DialError } from '../dial.ts';
 import { readEffectiveSshConfig, type EffectiveSshConfig } from './effective-config.ts';
 import { SSH_FOREGROUND_ARGS, getSshInstallAdvice, ENGLISH_LOCALE_ENV } from './ssh-command.ts';
 import { parseSshPrompt, type SshPrompt } from './ssh-prompts.ts';
-import { SSH_LOGIN_REFUSED_CODES, SshOutputParser, createSshTunnelError } from './ssh-report.ts';
+import { SSH_LOGIN_REFUSED_CODES, SshOutputParser, createSshTunnelError } from './ssh-output-parser.ts';
 import type { SshTunnelDeps } from './tunnel.ts';
 
 /** The state of one ssh process that is logging in, including the listener for its prompts. */
@@ -121,7 +121,11 @@ export class SshLogin {
 export function createSshStartError(destination: string, error: Error): DialError {
   if ((error as NodeJS.ErrnoException).code !== 'ENOENT')
     return createSshTunnelError(destination, 'SshFailed', `ssh could not be started (${error.message})`);
-  return createSshTunnelError(destination, 'NoSsh', `there is no ssh on this machine: ${getSshInstallAdvice(process.platform)}`);
+  return createSshTunnelError(
+    destination,
+    'NoSsh',
+    `there is no ssh on this machine: ${getSshInstallAdvice(process.platform)}`,
+  );
 }
 
 /**

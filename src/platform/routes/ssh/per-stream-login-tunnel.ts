@@ -6,7 +6,7 @@
 import type { ServerAddress, RouteStep } from '../../../core/client/transport.ts';
 import { SshLogin, createSshStartError } from './login.ts';
 import { buildSshStandaloneStreamArgs } from './ssh-command.ts';
-import { createSshForwardError } from './ssh-report.ts';
+import { createSshForwardError } from './ssh-output-parser.ts';
 import type { SshStreamProcessSpec } from './ssh-stream.ts';
 import type { SshTunnel, SshTunnelDeps } from './tunnel.ts';
 
@@ -19,7 +19,11 @@ export class PerStreamLoginTunnel implements SshTunnel {
     this.#deps = deps;
   }
 
-  async stream(server: ServerAddress, onStep: (step: RouteStep) => void, stopSsh: () => void): Promise<SshStreamProcessSpec> {
+  async stream(
+    server: ServerAddress,
+    onStep: (step: RouteStep) => void,
+    stopSsh: () => void,
+  ): Promise<SshStreamProcessSpec> {
     const { ssh, to, recordLoginFailure } = this.#deps;
     onStep({ layer: 'tunnel', detail: to.destination, waits: true });
     const releaseTurn = await this.#waitForTurn();

@@ -7,8 +7,8 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { accessSync, constants, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { encodeUtf8 } from '../../../core/base/text.ts';
-import { errorMessage } from '../../../core/base/thrown.ts';
+import { encodeUtf8 } from '../../../core/base/utf8.ts';
+import { errorMessage } from '../../../core/base/error-info.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 
 /**
@@ -22,7 +22,8 @@ const OWNER_EXECUTABLE_MODE = 0o700;
  * The script reads a process id for each login, and an empty line when none is running. When its input closes, it kills
  * the latest process and deletes the folder.
  */
-const CLEANUP_SCRIPT = 'pid=; while read -r line; do pid=$line; done; [ -z "$pid" ] || kill "$pid" 2>/dev/null; rm -rf "$1"';
+const CLEANUP_SCRIPT =
+  'pid=; while read -r line; do pid=$line; done; [ -z "$pid" ] || kill "$pid" 2>/dev/null; rm -rf "$1"';
 
 export interface SshPrivateFolder {
   readonly path: string;
@@ -44,7 +45,10 @@ export interface ExecutableScriptFile {
  * @param fallbackParents The directories to try after the system's temporary directory.
  * @throws UsageError with code NoPrivateFolder if no candidate works.
  */
-export function createSshPrivateFolder(files: readonly ExecutableScriptFile[], fallbackParents: readonly string[]): SshPrivateFolder {
+export function createSshPrivateFolder(
+  files: readonly ExecutableScriptFile[],
+  fallbackParents: readonly string[],
+): SshPrivateFolder {
   const isWindows = process.platform === 'win32';
   let failure = 'the paths are too long for a socket';
   for (const parent of [tmpdir(), ...(isWindows ? [] : ['/tmp']), ...fallbackParents]) {

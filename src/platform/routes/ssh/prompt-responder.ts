@@ -6,11 +6,16 @@
  * host.
  */
 
-import type { RoutePrompter, RoutePromptAnswer, RoutePromptRequest, RouteSettings } from '../../../app/service/ports.ts';
+import type {
+  RoutePrompter,
+  RoutePromptAnswer,
+  RoutePromptRequest,
+  RouteSettings,
+} from '../../../app/service/ports.ts';
 import type { DialError } from '../dial.ts';
 import { formatSavedSshSecret, parseSavedSshSecret, type SavedSshSecret } from './saved-secret.ts';
 import type { SshPrompt } from './ssh-prompts.ts';
-import { createSshTunnelError } from './ssh-report.ts';
+import { createSshTunnelError } from './ssh-output-parser.ts';
 
 /**
  * A connection or job that uses a tunnel. It provides a way to prompt the user, a way to save a secret, and its saved
@@ -103,7 +108,9 @@ export class SshPromptResponder {
   }
 
   get #savedSecrets(): SavedSshSecret[] {
-    return [...this.#consumers.keys()].flatMap(({ secret }) => (secret === undefined ? [] : [parseSavedSshSecret(secret)]));
+    return [...this.#consumers.keys()].flatMap(({ secret }) =>
+      secret === undefined ? [] : [parseSavedSshSecret(secret)],
+    );
   }
 
   /**
@@ -229,7 +236,8 @@ export class SshLoginResponder {
     const answer = await this.#responder.promptUser(question, signal);
     if (answer === 'nobody') this.#onAbandoned(this.#explainMissingAnswer(prompt, last !== undefined));
     // A prompt or notice can also close because ssh has moved on. Only a cancellation by the user abandons the login.
-    else if (answer === null && !signal.aborted) this.#onAbandoned(createCancelledLoginError(prompt, this.#destination));
+    else if (answer === null && !signal.aborted)
+      this.#onAbandoned(createCancelledLoginError(prompt, this.#destination));
     if (answer === null || answer === 'nobody') return null;
     this.hasUserAnswered = true;
     this.#lastAnswers.set(key, { prompt, text: answer.text, saveFor: answer.keep ? answer.user : null });
@@ -238,7 +246,9 @@ export class SshLoginResponder {
 
   #explainMissingAnswer(prompt: LocatedPrompt, refused: boolean): DialError {
     const isWithheld = prompt.kind === 'password' && prompt.isDestination && this.#responder.hasSavedPassphrase;
-    const why = isWithheld ? PASSPHRASE_WITHHELD_MESSAGE : explainNonInteractiveFailure(prompt, this.#destination, refused);
+    const why = isWithheld
+      ? PASSPHRASE_WITHHELD_MESSAGE
+      : explainNonInteractiveFailure(prompt, this.#destination, refused);
     return createSshTunnelError(this.#destination, 'NobodyToAsk', why);
   }
 
@@ -264,8 +274,16 @@ export class SshLoginResponder {
 
 function createCancelledLoginError({ kind, about }: SshPrompt, destination: string): DialError {
   if (kind === 'hostKey')
-    return createSshTunnelError(destination, 'HostKeyRefused', `the host key of ${about ?? 'the host'} was not accepted`);
-  return createSshTunnelError(destination, 'LoginCancelled', 'the login was cancelled; open the connection again to be asked again');
+    return createSshTunnelError(
+      destination,
+      'HostKeyRefused',
+      `the host key of ${about ?? 'the host'} was not accepted`,
+    );
+  return createSshTunnelError(
+    destination,
+    'LoginCancelled',
+    'the login was cancelled; open the connection again to be asked again',
+  );
 }
 
 /**
@@ -273,7 +291,11 @@ function createCancelledLoginError({ kind, about }: SshPrompt, destination: stri
  *
  * @param refused Whether a supplied secret was already tried and refused.
  */
-function explainNonInteractiveFailure({ kind, about, text, isDestination }: LocatedPrompt, destination: string, refused: boolean): string {
+function explainNonInteractiveFailure(
+  { kind, about, text, isDestination }: LocatedPrompt,
+  destination: string,
+  refused: boolean,
+): string {
   const cannotPrompt = 'nobody can be asked here';
   const setVariableAdvice = 'set ZOOSCOPE_SSH_PASSWORD';
   if (kind === 'hostKey')

@@ -11,7 +11,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { ServerAddress, RouteStep } from '../../../core/client/transport.ts';
 import { SshLogin, createSshStartError, spawnDetachedSsh } from './login.ts';
 import { buildSshControlMasterArgs, ENGLISH_LOCALE_ENV, buildSshSharedStreamArgs } from './ssh-command.ts';
-import { createSshForwardError, SshOutputParser, createSshTunnelError } from './ssh-report.ts';
+import { createSshForwardError, SshOutputParser, createSshTunnelError } from './ssh-output-parser.ts';
 import type { SshStreamProcessSpec } from './ssh-stream.ts';
 import type { SshTunnelDeps, SshTunnel } from './tunnel.ts';
 
@@ -80,7 +80,11 @@ export class SharedLoginTunnel implements SshTunnel {
         login.close();
         throw createSshTunnelError(to.destination, 'TunnelClosed', 'the connection was closed');
       }
-      const child = spawnDetachedSsh(ssh.program, [...login.overrides, ...buildSshControlMasterArgs(ssh, to, controlPath)], login.env);
+      const child = spawnDetachedSsh(
+        ssh.program,
+        [...login.overrides, ...buildSshControlMasterArgs(ssh, to, controlPath)],
+        login.env,
+      );
       this.#child = child;
       folder.setGuardedPid(child.pid ?? null);
       return await new Promise<ControlMaster>((resolve, reject) => {

@@ -5,7 +5,7 @@
  */
 
 import type { ServerAddress } from '../../../core/client/transport.ts';
-import { formatAddress } from '../../../core/model/server-names.ts';
+import { formatAddress } from '../../../core/model/server-address.ts';
 
 export interface SshProgram {
   /** A program name to look up on the PATH, or a path. */
@@ -40,7 +40,8 @@ const DISABLED_FEATURE_OPTIONS = [
  * the file.
  */
 export function resolveSshProgram(env: Readonly<Record<string, string | undefined>>): SshProgram {
-  const readVariable = (name: string): string | null => (env[name] === undefined || env[name] === '' ? null : env[name]);
+  const readVariable = (name: string): string | null =>
+    env[name] === undefined || env[name] === '' ? null : env[name];
   return { program: readVariable('ZOOSCOPE_SSH') ?? 'ssh', configFile: readVariable('ZOOSCOPE_SSH_CONFIG') };
 }
 
@@ -72,7 +73,11 @@ export const SSH_FOREGROUND_ARGS: readonly string[] = ['-o', 'ForkAfterAuthentic
 /**
  * Returns the arguments for the ControlMaster process. It logs in once and serves all streams through a private socket.
  */
-export function buildSshControlMasterArgs({ configFile }: SshProgram, to: SshDestination, controlPath: string): string[] {
+export function buildSshControlMasterArgs(
+  { configFile }: SshProgram,
+  to: SshDestination,
+  controlPath: string,
+): string[] {
   return [
     '-v',
     '-N',
@@ -110,7 +115,11 @@ export function buildSshSharedStreamArgs(controlPath: string, server: ServerAddr
 }
 
 /** Returns the arguments for a stream with its own login, for systems on which ssh cannot share a connection. */
-export function buildSshStandaloneStreamArgs({ configFile }: SshProgram, to: SshDestination, server: ServerAddress): string[] {
+export function buildSshStandaloneStreamArgs(
+  { configFile }: SshProgram,
+  to: SshDestination,
+  server: ServerAddress,
+): string[] {
   return [
     '-v',
     '-v',

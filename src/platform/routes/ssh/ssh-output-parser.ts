@@ -13,7 +13,11 @@ const MAX_LINE_LENGTH = 1_000;
 /** The error codes that mean that the SSH host refused the user's credentials. */
 export const SSH_LOGIN_REFUSED_CODES: readonly string[] = ['LoginRefused', 'TooManyKeys'];
 
-type FailureRule = readonly [pattern: RegExp, code: SshTunnelErrorCode, say: (match: RegExpExecArray, report: SshOutputParser) => string];
+type FailureRule = readonly [
+  pattern: RegExp,
+  code: SshTunnelErrorCode,
+  say: (match: RegExpExecArray, report: SshOutputParser) => string,
+];
 
 /**
  * The first rule that matches any line determines the error. The order matters, because a failure at a jump host causes
@@ -143,7 +147,11 @@ export class SshOutputParser {
       if (match !== null) return createSshTunnelError(destination, code, formatMessage(match, this));
     }
     const last = this.#lines.filter((line) => line.trim() !== '').at(-1);
-    return createSshTunnelError(destination, 'SshFailed', last === undefined ? 'ssh ended without a word' : last.trim());
+    return createSshTunnelError(
+      destination,
+      'SshFailed',
+      last === undefined ? 'ssh ended without a word' : last.trim(),
+    );
   }
 
   #read(line: string): void {
@@ -163,7 +171,9 @@ export class SshOutputParser {
     }
     const authenticated = /^Authenticat(?:ed to .* using "|ion succeeded \()([\w-]+)[")]/.exec(message);
     if (authenticated !== null) this.method = authenticated[1] ?? null;
-    const key = /^(?:Offering public key|Trying private key): (.+?)(?: (?:RSA|DSA|ECDSA|ED25519)\S* .*)?$/.exec(message);
+    const key = /^(?:Offering public key|Trying private key): (.+?)(?: (?:RSA|DSA|ECDSA|ED25519)\S* .*)?$/.exec(
+      message,
+    );
     if (key !== null) this.#triedMethods.add(`key ${key[1]}`);
     const methodName = /^Next authentication method: (\S+)$/.exec(message)?.[1];
     if (methodName !== undefined && methodName !== 'publickey') this.#triedMethods.add(methodName);

@@ -7,10 +7,10 @@ import { invariant } from '../../../core/base/invariant.ts';
 import type { RouteSettings } from '../../../app/service/ports.ts';
 import { getRunAsNodeEnv } from '../../processes/run-as-node.ts';
 import type { ClosableDialer } from '../dial.ts';
-import type { SshTunnelConsumer } from './answers.ts';
+import type { SshTunnelConsumer } from './prompt-responder.ts';
 import { SshBastion } from './bastion.ts';
 import { validateSshDestination, resolveSshProgram, type SshDestination } from './ssh-command.ts';
-import { createSshTunnelError } from './ssh-report.ts';
+import { createSshTunnelError } from './ssh-output-parser.ts';
 import { SshStream } from './ssh-stream.ts';
 import type { LocalSshEnvironment } from './tunnel.ts';
 
@@ -27,7 +27,10 @@ export type OpenSshTunnel = (settings: RouteSettings) => ClosableDialer;
  * @param folder The fallback parent for private folders if the system's temporary directory is unusable.
  * @param nodeEnv The variables that make `process.execPath` run as plain Node if it is Electron.
  */
-export function createLocalSshEnvironment(folder: string, nodeEnv: Readonly<Record<string, string>> = getRunAsNodeEnv()): LocalSshEnvironment {
+export function createLocalSshEnvironment(
+  folder: string,
+  nodeEnv: Readonly<Record<string, string>> = getRunAsNodeEnv(),
+): LocalSshEnvironment {
   const { env, execPath, platform } = process;
   return {
     ssh: resolveSshProgram(env),

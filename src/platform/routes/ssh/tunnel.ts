@@ -5,8 +5,8 @@
 
 import type { ServerAddress, RouteStep } from '../../../core/client/transport.ts';
 import type { DialError } from '../dial.ts';
-import type { SshPromptResponder } from './answers.ts';
-import type { NodeExecutable } from './ask-door.ts';
+import type { SshPromptResponder } from './prompt-responder.ts';
+import type { NodeExecutable } from './askpass-listener.ts';
 import type { SshPrivateFolder } from './private-folder.ts';
 import type { SshDestination, SshProgram } from './ssh-command.ts';
 import type { SshStreamProcessSpec } from './ssh-stream.ts';

@@ -70,7 +70,9 @@ async function readCaFile(file: string): Promise<readonly string[]> {
 export function hasTrustedSigner(chain: readonly X509Certificate[], trusted: readonly string[]): boolean {
   const authorities = trusted.map((pem) => new X509Certificate(pem));
   return chain.some((certificate, index) => {
-    const isChainValidSoFar = chain.slice(0, index).every((one, at) => isSignerOf(chain[at + 1] as X509Certificate, one));
+    const isChainValidSoFar = chain
+      .slice(0, index)
+      .every((one, at) => isSignerOf(chain[at + 1] as X509Certificate, one));
     return (
       isChainValidSoFar &&
       authorities.some(

@@ -5,7 +5,7 @@ import { isIP } from 'node:net';
 import type { TLSSocket } from 'node:tls';
 import type { ServerAddress } from '../../../core/client/transport.ts';
 import type { CertificateInfo, CertificateProblem, TlsHandshakeReport } from '../../../core/model/certificate.ts';
-import { hasTrustedSigner } from './authorities.ts';
+import { hasTrustedSigner } from './ca-certificates.ts';
 import type { TlsAccess } from './tls-files.ts';
 
 /** Limits the length of a chain, because no legitimate chain is longer. */
@@ -117,7 +117,8 @@ function findCertificateProblem(
   const leaf = chain[0] as X509Certificate;
   if (
     verdict !== null &&
-    (UNTRUSTED_ERROR_CODES.includes(verdict) || (DATE_ERROR_CODES.includes(verdict) && !hasTrustedSigner(chain, trusted)))
+    (UNTRUSTED_ERROR_CODES.includes(verdict) ||
+      (DATE_ERROR_CODES.includes(verdict) && !hasTrustedSigner(chain, trusted)))
   ) {
     return leaf.checkIssued(leaf) ? 'selfSigned' : 'untrusted';
   }
@@ -134,7 +135,10 @@ function matchesHost(certificate: X509Certificate, host: string): boolean {
  * Returns the error code that OpenSSL would report for a chain. It is used when the handshake failed before OpenSSL
  * verified the chain.
  */
-export function inferChainVerificationError(chain: readonly X509Certificate[], trusted: readonly string[]): string | null {
+export function inferChainVerificationError(
+  chain: readonly X509Certificate[],
+  trusted: readonly string[],
+): string | null {
   if (!hasTrustedSigner(chain, trusted)) return 'CERT_UNTRUSTED';
   const nowMs = Date.now();
   if (chain.some(({ validTo }) => Date.parse(validTo) < nowMs)) return 'CERT_HAS_EXPIRED';

@@ -10,8 +10,8 @@ import { connect as connectTls, type TLSSocket } from 'node:tls';
 import type { ServerAddress } from '../../../core/client/transport.ts';
 import type { TlsHandshakeReport } from '../../../core/model/certificate.ts';
 import { DialError, type StreamDialer } from '../dial.ts';
-import { HTTP_PORT_DIAGNOSIS, type ProtocolProber } from '../first-words.ts';
-import { DeferredStream } from '../late-stream.ts';
+import { HTTP_PORT_DIAGNOSIS, type ProtocolProber } from '../protocol-probe.ts';
+import { DeferredStream } from '../deferred-stream.ts';
 import { buildCertificateReport, getPeerCertificateChain, inferChainVerificationError } from './certificate-report.ts';
 import {
   createServerCertificateError,
@@ -159,7 +159,10 @@ class Handshake {
     });
   }
 
-  async #toError(handshakeFailure: HandshakeFailure | null, report: TlsHandshakeReport | null): Promise<DialError | null> {
+  async #toError(
+    handshakeFailure: HandshakeFailure | null,
+    report: TlsHandshakeReport | null,
+  ): Promise<DialError | null> {
     // Report a bad server certificate first, even if the server also rejected the client. The user should not be told
     // to present a certificate to an untrusted server.
     if (report !== null && report.problem !== null && !report.accepted) {
@@ -171,13 +174,20 @@ class Handshake {
     }
     if (handshakeFailure === null || handshakeFailure instanceof DialError) return handshakeFailure;
     const error =
-      handshakeFailure !== 'ended' && isTlsError(handshakeFailure) ? toTlsHandshakeError(handshakeFailure, { hasOwn: this.#keys.hasOwn, report }) : null;
+      handshakeFailure !== 'ended' && isTlsError(handshakeFailure)
+        ? toTlsHandshakeError(handshakeFailure, { hasOwn: this.#keys.hasOwn, report })
+        : null;
     if (error !== null && error.failure.code !== 'SpeaksPlain') return error;
     if (report !== null) return createClientCertificateError(report, this.#keys.hasOwn);
     const { dial, prober } = this.#options;
     const probeResult = await prober.sendRuok('plain', dial, this.#server);
     if (error !== null && probeResult !== 'http') return error;
-    const { reason, failure } = probeResult === 'http' ? HTTP_PORT_DIAGNOSIS : probeResult === 'plain' ? PLAINTEXT_PORT_DIAGNOSIS : TLS_HANDSHAKE_CLOSED_DIAGNOSIS;
+    const { reason, failure } =
+      probeResult === 'http'
+        ? HTTP_PORT_DIAGNOSIS
+        : probeResult === 'plain'
+          ? PLAINTEXT_PORT_DIAGNOSIS
+          : TLS_HANDSHAKE_CLOSED_DIAGNOSIS;
     return new DialError(reason, failure);
   }
 }

@@ -2,10 +2,10 @@
 
 import type { CertificateInfo, CertificateProblem, TlsHandshakeReport } from '../../../core/model/certificate.ts';
 import type { TlsErrorCode } from '../../../core/model/failure-codes.ts';
-import { describeSocketError } from '../../network/socket-reason.ts';
+import { describeSocketError } from '../../network/socket-error.ts';
 import { getTlsErrorReason, USES_BORINGSSL } from '../../runtime/crypto-library.ts';
 import { DialError } from '../dial.ts';
-import type { ConnectionDiagnosis } from '../first-words.ts';
+import type { ConnectionDiagnosis } from '../protocol-probe.ts';
 
 const ERROR_CODES_BY_PROBLEM: Readonly<Record<CertificateProblem, TlsErrorCode>> = {
   name: 'CertificateName',
@@ -16,7 +16,10 @@ const ERROR_CODES_BY_PROBLEM: Readonly<Record<CertificateProblem, TlsErrorCode>>
   other: 'CertificateRefused',
 };
 
-const createDiagnosis = (code: TlsErrorCode, reason: string): ConnectionDiagnosis => ({ reason, failure: { layer: 'tls', code } });
+const createDiagnosis = (code: TlsErrorCode, reason: string): ConnectionDiagnosis => ({
+  reason,
+  failure: { layer: 'tls', code },
+});
 
 export const TLS_ONLY_PORT_DIAGNOSIS = createDiagnosis(
   'SpeaksTls',
@@ -119,7 +122,10 @@ function diagnoseTlsError(
   }
   if (/HANDSHAKE_FAILURE|ALERT_INSUFFICIENT_SECURITY|NO_SHARED_CIPHER/.test(code))
     return report !== null && !hasOwn ? CLIENT_CERTIFICATE_REQUIRED_DIAGNOSIS : NO_COMMON_CIPHER_DIAGNOSIS;
-  return createDiagnosis('TlsFailed', `the TLS handshake failed: ${getTlsErrorReason(error) ?? describeSocketError(error)}`);
+  return createDiagnosis(
+    'TlsFailed',
+    `the TLS handshake failed: ${getTlsErrorReason(error) ?? describeSocketError(error)}`,
+  );
 }
 
 /**

@@ -11,7 +11,7 @@ import { TLS_ALGORITHM_OPTIONS } from '../../runtime/crypto-library.ts';
 import { computeFilesSignature } from '../../tls/store-watch.ts';
 import { readRegularFile } from '../../transfer/regular-file.ts';
 import { DialError } from '../dial.ts';
-import { loadSystemCaCertificates } from './authorities.ts';
+import { loadSystemCaCertificates } from './ca-certificates.ts';
 
 export type TlsAccess = NonNullable<RouteSettings['access']['tls']>;
 export type TlsFileSetting = 'trustFile' | 'certificateFile' | 'keyFile';
@@ -63,7 +63,9 @@ export class TlsCredentialsLoader {
    */
   async load(): Promise<TlsClientCredentials> {
     const { trustFile, certificateFile, keyFile } = this.#settings;
-    const signature = await computeFilesSignature([trustFile, certificateFile, keyFile].filter((file) => file !== null));
+    const signature = await computeFilesSignature(
+      [trustFile, certificateFile, keyFile].filter((file) => file !== null),
+    );
     if (this.#credentials === null || signature !== this.#signature) {
       this.#signature = signature;
       this.#credentials = this.#read();
@@ -143,7 +145,9 @@ export class TlsCredentialsLoader {
 function createFileError(name: TlsFileSetting, file: string | null, error: unknown): TlsFileError {
   const isContentError = error instanceof Unreadable;
   const { code } = error as { readonly code?: string };
-  const reason = isContentError ? error.message : (READ_ERROR_MESSAGES[code ?? ''] ?? `it cannot be read (${code ?? 'unknown error'})`);
+  const reason = isContentError
+    ? error.message
+    : (READ_ERROR_MESSAGES[code ?? ''] ?? `it cannot be read (${code ?? 'unknown error'})`);
   return new TlsFileError(
     name,
     `${FILE_LABELS[name]}, ${file ?? ''}: ${reason}`,

@@ -4,12 +4,18 @@
  */
 
 import type { AdminView, AdminConnectionView } from '../admin-view.ts';
-import { listConnectionsOnPort } from '../connection-words.ts';
+import { listConnectionsOnPort } from '../connection-commands.ts';
 import { listServerMetrics } from '../mntr.ts';
-import { formatJavaDouble } from '../java-text.ts';
+import { formatJavaDouble } from '../java-format.ts';
 import { SERVER_VERSION } from '../version.ts';
-import { getLeaderCommandFields, getObserversCommandFields, getProposalStatsFields, getVotingViewFields, getZabStateFields } from './ensemble-commands.ts';
-import { RawJsonNumber, type AdminJsonValue, type AdminJsonObject } from './json.ts';
+import {
+  getLeaderCommandFields,
+  getObserversCommandFields,
+  getProposalStatsFields,
+  getVotingViewFields,
+  getZabStateFields,
+} from './ensemble-commands.ts';
+import { RawJsonNumber, type AdminJsonValue, type AdminJsonObject } from './admin-json.ts';
 
 /** The result of an admin command. An error is reported together with any other fields. */
 export interface AdminCommandResult {
@@ -99,7 +105,10 @@ export const ADMIN_COMMANDS: readonly AdminCommand[] = [
     view.stats.reset();
     return {};
   }),
-  defineCommand(['stats', 'stat'], async (view) => ({ ...(await serverStats(view)), ...listConnectionFields(view, true) })),
+  defineCommand(['stats', 'stat'], async (view) => ({
+    ...(await serverStats(view)),
+    ...listConnectionFields(view, true),
+  })),
   defineCommand(['system_properties', 'sysp'], (view) => systemProperties(view)),
   defineCommand(['voting_view'], getVotingViewFields),
   defineCommand(['watch_summary', 'wchs'], (view) => {
@@ -237,7 +246,9 @@ function setTraceMask(view: AdminView, query: ReadonlyMap<string, string>): Admi
  */
 function redactSecrets(configuration: string): string {
   const entry = /^([ \t\f]*[^#!\s=:][^\s=:]*[ \t\f]*[=: \t\f])((?:[^\n\\]|\\[^]?)*)/gm;
-  return configuration.replace(entry, (whole, name: string) => (SECRET_KEY_PATTERN.test(name) ? `${name}(hidden)` : whole));
+  return configuration.replace(entry, (whole, name: string) =>
+    SECRET_KEY_PATTERN.test(name) ? `${name}(hidden)` : whole,
+  );
 }
 
 /** Unlike Apache's server, this omits properties that contain secrets, because the command needs no authentication. */

@@ -12,7 +12,8 @@ export class RawJsonNumber {
   }
 }
 
-export type AdminJsonValue = null | boolean | number | bigint | string | RawJsonNumber | readonly AdminJsonValue[] | AdminJsonObject;
+export type AdminJsonValue =
+  null | boolean | number | bigint | string | RawJsonNumber | readonly AdminJsonValue[] | AdminJsonObject;
 export interface AdminJsonObject {
   readonly [name: string]: AdminJsonValue;
 }

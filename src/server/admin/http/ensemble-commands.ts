@@ -5,9 +5,14 @@
 
 import { getZxidCounter, getZxidEpoch } from '../../../core/model/zxid.ts';
 import type { AdminView } from '../admin-view.ts';
-import { getActiveEnsembleView, type EnsembleAdminView, type MemberAdminView, type ObserverConnectionView } from '../ensemble-view.ts';
-import type { AdminJsonObject } from './json.ts';
-import { toUnsignedHex } from '../java-text.ts';
+import {
+  getActiveEnsembleView,
+  type EnsembleAdminView,
+  type MemberAdminView,
+  type ObserverConnectionView,
+} from '../ensemble-view.ts';
+import type { AdminJsonObject } from './admin-json.ts';
+import { toUnsignedHex } from '../java-format.ts';
 
 /** Returns the fields that identify the leader, or null on a standalone or read-only server. */
 export function getLeaderCommandFields(view: AdminView): AdminJsonObject | null {

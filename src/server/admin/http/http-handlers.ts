@@ -1,13 +1,13 @@
 /** The HTTP handlers of the AdminServer and the metrics endpoint (JettyAdminServer, PrometheusMetricsProvider). */
 
-import { encodeUtf8 } from '../../../core/base/text.ts';
+import { encodeUtf8 } from '../../../core/base/utf8.ts';
 import type { SnapshotCommandSettings } from '../../config/admin-settings.ts';
 import type { AdminControl } from '../admin-control.ts';
 import { ADMIN_COMMANDS, findAdminCommand } from './admin-commands.ts';
-import type { HttpHandler, HttpResponse } from './http-exchange.ts';
-import { formatAdminJson } from './json.ts';
+import type { HttpHandler, HttpResponse } from './http-types.ts';
+import { formatAdminJson } from './admin-json.ts';
 import { formatPrometheusMetrics } from './prometheus.ts';
-import { findSnapshotRestoreCommand, SNAPSHOT_RESTORE_COMMANDS, SnapshotRestoreHandler } from './state-commands.ts';
+import { findSnapshotRestoreCommand, SNAPSHOT_RESTORE_COMMANDS, SnapshotRestoreHandler } from './snapshot-commands.ts';
 
 const textResponse = (status: number, body: string, contentType = 'text/plain; charset=utf-8'): HttpResponse => ({
   status,
@@ -24,7 +24,11 @@ const READ_METHODS: ReadonlySet<string> = new Set(['GET', 'HEAD']);
  *
  * @param url The value of admin.commandURL, such as /commands.
  */
-export function createAdminServerHandler(server: AdminControl, url: string, settings: SnapshotCommandSettings): HttpHandler {
+export function createAdminServerHandler(
+  server: AdminControl,
+  url: string,
+  settings: SnapshotCommandSettings,
+): HttpHandler {
   const snapshotCommands = new SnapshotRestoreHandler(server, settings);
   return async (request) => {
     const { method, path, query } = request;
@@ -33,7 +37,8 @@ export function createAdminServerHandler(server: AdminControl, url: string, sett
         ? textResponse(200, renderCommandLinks(url), 'text/html; charset=utf-8')
         : textResponse(405, `${method} is not allowed\n`);
     }
-    if (!path.startsWith(`${url}/`)) return textResponse(404, `there is nothing at ${path}; the commands are at ${url}\n`);
+    if (!path.startsWith(`${url}/`))
+      return textResponse(404, `there is nothing at ${path}; the commands are at ${url}\n`);
     const name = path.slice(url.length + 1);
     const snapshotCommand = findSnapshotRestoreCommand(name);
     if (snapshotCommand === undefined ? !READ_METHODS.has(method) : method !== snapshotCommand.method)

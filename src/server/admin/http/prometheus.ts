@@ -4,14 +4,21 @@
  */
 
 import type { AdminView } from '../admin-view.ts';
-import { listServerCounters, listServerGauges, listQuorumGauges, getSummaryTotal, listServerSummaries } from '../mntr.ts';
+import {
+  listServerCounters,
+  listServerGauges,
+  listQuorumGauges,
+  getSummaryTotal,
+  listServerSummaries,
+} from '../mntr.ts';
 
 /** Returns the complete response body of the metrics endpoint. */
 export function formatPrometheusMetrics(view: AdminView): string {
   const lines: string[] = [];
   for (const [name, value] of [...listServerGauges(view), ...listQuorumGauges(view)])
     lines.push(...formatFamilyHeader(name, 'gauge'), `${name} ${formatDouble(value)}`);
-  for (const [name, value] of listServerCounters(view)) lines.push(...formatFamilyHeader(name, 'counter'), `${name} ${formatDouble(value)}`);
+  for (const [name, value] of listServerCounters(view))
+    lines.push(...formatFamilyHeader(name, 'counter'), `${name} ${formatDouble(value)}`);
   for (const { name, values } of listServerSummaries(view)) {
     lines.push(
       ...formatFamilyHeader(name, 'summary'),

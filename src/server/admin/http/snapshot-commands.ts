@@ -3,15 +3,15 @@
  * Both are rate limited and require all permissions on the root znode.
  */
 
-import { encodeUtf8 } from '../../../core/base/text.ts';
-import { errorMessage } from '../../../core/base/thrown.ts';
+import { encodeUtf8 } from '../../../core/base/utf8.ts';
+import { errorMessage } from '../../../core/base/error-info.ts';
 import { Perms, type Id } from '../../../core/model/acl.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { SnapshotCommandSettings } from '../../config/admin-settings.ts';
 import type { AdminControl } from '../admin-control.ts';
 import type { AdminView } from '../admin-view.ts';
-import type { HttpRequest, HttpResponse } from './http-exchange.ts';
-import { formatAdminJson, type AdminJsonObject } from './json.ts';
+import type { HttpRequest, HttpResponse } from './http-types.ts';
+import { formatAdminJson, type AdminJsonObject } from './admin-json.ts';
 
 interface SnapshotCommand {
   readonly names: readonly string[];
@@ -127,7 +127,9 @@ function checkAuthorization(
   const identities = authenticateHeader(access, authorization, remoteAddress);
   if (identities.length === 0) return { status: 401, error: 'Not authenticated' };
   const acl = tree.node('/')?.acl ?? [];
-  return ALL_PERMS.every((perm) => access.allows(acl, perm, identities)) ? null : { status: 403, error: 'Not authorized' };
+  return ALL_PERMS.every((perm) => access.allows(acl, perm, identities))
+    ? null
+    : { status: 403, error: 'Not authorized' };
 }
 
 function authenticateHeader(access: AdminView['access'], authorization: string, remoteAddress: string): readonly Id[] {

@@ -1,6 +1,16 @@
 /** The configuration keys for admin commands, metrics, auditing and logging. */
 
-import { booleanKey, ignoredKeyWithWarning, portKey, rejectedKey, rejectedKeyIfFeatureEnabled, textKey, integerKey, ignoredKey, type ConfigKeyDefinition } from './key-row.ts';
+import {
+  booleanKey,
+  ignoredKeyWithWarning,
+  portKey,
+  rejectedKey,
+  rejectedKeyIfFeatureEnabled,
+  textKey,
+  integerKey,
+  ignoredKey,
+  type ConfigKeyDefinition,
+} from './key-definition.ts';
 
 export const ADMIN_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   textKey('4lw.commands.whitelist', 'srvr', '`*`: all words; `srvr` may be asked whatever stands here'),

@@ -1,6 +1,15 @@
 /** The configuration keys for directories, ports, timeouts and load limits. */
 
-import { decimalKey, booleanKey, hexIntegerKey, portKey, textKey, integerKey, ignoredKey, type ConfigKeyDefinition } from './key-row.ts';
+import {
+  decimalKey,
+  booleanKey,
+  hexIntegerKey,
+  portKey,
+  textKey,
+  integerKey,
+  ignoredKey,
+  type ConfigKeyDefinition,
+} from './key-definition.ts';
 
 export const BASIC_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   textKey(

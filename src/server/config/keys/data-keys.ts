@@ -1,11 +1,26 @@
 /** The configuration keys for the transaction log, snapshots and znodes. */
 
-import { booleanKey, hexIntegerKey, ignoredKeyWithWarning, rejectedKey, textKey, integerKey, ignoredKey, yesNoKey, type ConfigKeyDefinition } from './key-row.ts';
+import {
+  booleanKey,
+  hexIntegerKey,
+  ignoredKeyWithWarning,
+  rejectedKey,
+  textKey,
+  integerKey,
+  ignoredKey,
+  yesNoKey,
+  type ConfigKeyDefinition,
+} from './key-definition.ts';
 
 export const STORAGE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
-  hexIntegerKey('snapCount', '100000', 'a snapshot after half of so many transactions, and up to as much again by chance', {
-    min: 0,
-  }),
+  hexIntegerKey(
+    'snapCount',
+    '100000',
+    'a snapshot after half of so many transactions, and up to as much again by chance',
+    {
+      min: 0,
+    },
+  ),
   hexIntegerKey('snapSizeLimitInKb', '4194304', 'the same by bytes of log; 0 or less: by count only', { min: -1024 }),
   hexIntegerKey('txnLogSizeLimitInKb', '-1', 'a log that has grown past it is followed by a new one', { min: -1 }),
   hexIntegerKey('preAllocSize', '65536', 'KiB of room made ahead in a log; 0: none', { min: 0 }),
@@ -43,7 +58,11 @@ export const STORAGE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
 
 export const ZNODE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   booleanKey('extendedTypesEnabled', 'false', 'TTL nodes'),
-  ignoredKeyWithWarning('emulate353TTLNodes', 'false', 'TTL nodes that a server of 3.5.3 made stay when their time is up'),
+  ignoredKeyWithWarning(
+    'emulate353TTLNodes',
+    'false',
+    'TTL nodes that a server of 3.5.3 made stay when their time is up',
+  ),
   hexIntegerKey(
     'znode.container.checkIntervalMs',
     '60000',
@@ -65,8 +84,16 @@ export const ZNODE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   ignoredKey('watcherCleanIntervalInSeconds', null, 'likewise'),
   ignoredKey('watcherCleanThreshold', null, 'likewise'),
   ignoredKey('maxInProcessingDeadWatchers', null, 'likewise'),
-  booleanKey('zooscope.existsNeedsRead', 'true', 'ours: `false` for `exists` without the right to read, as before 3.8.4'),
-  booleanKey('zooscope.eventsNeedRead', 'true', 'ours: `false` for watch events without the right to read, as before 3.8.4'),
+  booleanKey(
+    'zooscope.existsNeedsRead',
+    'true',
+    'ours: `false` for `exists` without the right to read, as before 3.8.4',
+  ),
+  booleanKey(
+    'zooscope.eventsNeedRead',
+    'true',
+    'ours: `false` for watch events without the right to read, as before 3.8.4',
+  ),
   booleanKey(
     'zooscope.replayedEventsNeedRead',
     'true',

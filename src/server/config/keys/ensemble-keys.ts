@@ -11,7 +11,7 @@ import {
   ignoredKey,
   yesNoKey,
   type ConfigKeyDefinition,
-} from './key-row.ts';
+} from './key-definition.ts';
 
 export const ENSEMBLE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   textKey(
@@ -40,11 +40,7 @@ export const ENSEMBLE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
     named: 'in file',
   }),
   integerKey('electionAlg', '3', 'others are refused', { of: 'ensemble', named: 'in file' }),
-  ignoredKey(
-    'syncEnabled',
-    'true',
-    'an observer always keeps log and snapshots, and so comes back by what it lacks',
-  ),
+  ignoredKey('syncEnabled', 'true', 'an observer always keeps log and snapshots, and so comes back by what it lacks'),
   booleanKey('quorumListenOnAllIPs', 'false', '`true`: election and leader port are on every address', {
     of: 'ensemble',
     named: 'in file',
@@ -92,7 +88,10 @@ export const REPLICATION_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
     'ms after which a vote that nobody answers is told again; doubled each time',
     { min: 1, of: 'ensemble' },
   ),
-  hexIntegerKey('fastleader.maxNotificationInterval', '60000', 'ms: the longest of these times', { min: 1, of: 'ensemble' }),
+  hexIntegerKey('fastleader.maxNotificationInterval', '60000', 'ms: the longest of these times', {
+    min: 1,
+    of: 'ensemble',
+  }),
   hexIntegerKey(
     'leader.maxTimeToWaitForEpoch',
     '-1',
@@ -119,10 +118,15 @@ export const REPLICATION_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
     min: 1,
     of: 'ensemble',
   }),
-  hexIntegerKey('commitLogCount', '500', 'committed transactions kept in memory for learners that come back; at least 500', {
-    min: 0,
-    of: 'ensemble',
-  }),
+  hexIntegerKey(
+    'commitLogCount',
+    '500',
+    'committed transactions kept in memory for learners that come back; at least 500',
+    {
+      min: 0,
+      of: 'ensemble',
+    },
+  ),
   decimalKey(
     'snapshotSizeFactor',
     '0.33',
@@ -136,10 +140,15 @@ export const REPLICATION_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
     'ms that an observer waits at most, by chance, before it looks for a leader again',
     { min: 0, of: 'ensemble' },
   ),
-  hexIntegerKey('observer.reconnectDelayMs', '0', 'ms that it waits at most, by chance, before it connects to the leader', {
-    min: 0,
-    of: 'ensemble',
-  }),
+  hexIntegerKey(
+    'observer.reconnectDelayMs',
+    '0',
+    'ms that it waits at most, by chance, before it connects to the leader',
+    {
+      min: 0,
+      of: 'ensemble',
+    },
+  ),
   ignoredKey('observer.syncEnabled', null, 'see `syncEnabled`'),
   ignoredKey(
     'observerMaster.sizeLimit',

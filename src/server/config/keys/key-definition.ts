@@ -58,7 +58,10 @@ export const yesNoKey = defineSupportedKey('yesNo');
  */
 export const ignoredKey = defineUnsupportedKey('no effect');
 /** Defines a key for an optional feature that this server does not implement. Setting it logs a warning. */
-export const ignoredKeyWithWarning: DefineKey = (key, standard, does) => ({ ...ignoredKey(key, standard, does), told: true });
+export const ignoredKeyWithWarning: DefineKey = (key, standard, does) => ({
+  ...ignoredKey(key, standard, does),
+  told: true,
+});
 export const rejectedKey = defineUnsupportedKey('refused');
 export const rejectedKeyIfFeatureEnabled: DefineKey = (key, standard, does, { named } = {}) => ({
   ...rejectedKey(key, standard, does),

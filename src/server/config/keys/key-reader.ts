@@ -3,9 +3,15 @@
  * an error that names the key and the value.
  */
 
-import type { ConfigKeyDefinition } from './key-row.ts';
-import { getKeyDefinition } from './keys.ts';
-import { parseConfigDecimal, parseConfigBoolean, parseConfigIntegerOrHex, parseConfigInteger, parseConfigYesNo } from '../values.ts';
+import type { ConfigKeyDefinition } from './key-definition.ts';
+import { getKeyDefinition } from './key-registry.ts';
+import {
+  parseConfigDecimal,
+  parseConfigBoolean,
+  parseConfigIntegerOrHex,
+  parseConfigInteger,
+  parseConfigYesNo,
+} from '../value-parsers.ts';
 import type { JavaProperties } from '../zoo-cfg.ts';
 
 const MAX_PORT = 65_535;

@@ -5,8 +5,8 @@ import { ADMIN_CONFIG_KEYS } from './admin-keys.ts';
 import { LIMIT_CONFIG_KEYS, BASIC_CONFIG_KEYS } from './client-keys.ts';
 import { STORAGE_CONFIG_KEYS, ZNODE_CONFIG_KEYS } from './data-keys.ts';
 import { ENSEMBLE_CONFIG_KEYS, REPLICATION_CONFIG_KEYS } from './ensemble-keys.ts';
-import type { ConfigKeyDefinition } from './key-row.ts';
-import { QUORUM_SECURITY_CONFIG_KEYS } from './member-security-keys.ts';
+import type { ConfigKeyDefinition } from './key-definition.ts';
+import { QUORUM_SECURITY_CONFIG_KEYS } from './quorum-security-keys.ts';
 import { AUTH_CONFIG_KEYS, CLIENT_TLS_CONFIG_KEYS } from './security-keys.ts';
 
 /** Each group corresponds to one table in the configuration reference. */
@@ -23,7 +23,9 @@ export const CONFIG_KEY_GROUPS: readonly (readonly ConfigKeyDefinition[])[] = [
   QUORUM_SECURITY_CONFIG_KEYS,
 ];
 
-const DEFINITIONS: ReadonlyMap<string, ConfigKeyDefinition> = new Map(CONFIG_KEY_GROUPS.flat().map((definition) => [definition.key, definition]));
+const DEFINITIONS: ReadonlyMap<string, ConfigKeyDefinition> = new Map(
+  CONFIG_KEY_GROUPS.flat().map((definition) => [definition.key, definition]),
+);
 
 /** Returns whether the name, given without its `zookeeper.` prefix, is a known system property. */
 export function isKnownSystemProperty(key: string): boolean {

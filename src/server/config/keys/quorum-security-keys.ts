@@ -1,11 +1,21 @@
 /** The configuration keys for TLS and SASL between ensemble members. */
 
-import { booleanKey, rejectedKeyIfFeatureEnabled, textKey, integerKey, type ConfigKeyDefinition } from './key-row.ts';
+import {
+  booleanKey,
+  rejectedKeyIfFeatureEnabled,
+  textKey,
+  integerKey,
+  type ConfigKeyDefinition,
+} from './key-definition.ts';
 
 export const QUORUM_SECURITY_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   booleanKey('sslQuorum', 'false', 'members are called over TLS, and must come over TLS unless `portUnification`'),
   booleanKey('portUnification', 'false', 'members may come over TLS or in the clear'),
-  booleanKey('sslQuorumReloadCertFiles', 'false', 'keys and certificates that are put in place of others are read anew'),
+  booleanKey(
+    'sslQuorumReloadCertFiles',
+    'false',
+    'keys and certificates that are put in place of others are read anew',
+  ),
   textKey(
     'ssl.quorum.keyStore.location',
     null,

@@ -1,6 +1,14 @@
 /** The configuration keys for client authentication and for TLS on the client ports. */
 
-import { booleanKey, rejectedKey, rejectedKeyIfFeatureEnabled, textKey, integerKey, ignoredKey, type ConfigKeyDefinition } from './key-row.ts';
+import {
+  booleanKey,
+  rejectedKey,
+  rejectedKeyIfFeatureEnabled,
+  textKey,
+  integerKey,
+  ignoredKey,
+  type ConfigKeyDefinition,
+} from './key-definition.ts';
 
 export const AUTH_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
   textKey(

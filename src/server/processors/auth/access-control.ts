@@ -8,7 +8,7 @@ import { createDigestAuthProvider } from './digest-provider.ts';
 import { sortIdentitiesLikeApache } from './identity-order.ts';
 import { ipAuthProvider } from './ip-provider.ts';
 import type { MessageDigests } from '../../../core/base/message-digests.ts';
-import type { AuthProvider, AuthProviders } from './provider.ts';
+import type { AuthProvider, AuthProviders } from './auth-provider.ts';
 
 export interface AccessControlOptions {
   /** Whether all ACL checks are disabled (skipACL). */
@@ -32,7 +32,9 @@ export class AccessControl {
     this.#skip = options.skipAcl;
     const providers: AuthProvider[] = [ipAuthProvider];
     if (options.digestEnabled) {
-      providers.push(createDigestAuthProvider({ algorithm: options.digestAlgorithm, superDigest: options.superDigest }, digests));
+      providers.push(
+        createDigestAuthProvider({ algorithm: options.digestAlgorithm, superDigest: options.superDigest }, digests),
+      );
     }
     if (options.sasl != null) providers.push(options.sasl);
     if (options.x509 != null) providers.push(options.x509);
@@ -75,7 +77,9 @@ export class AccessControl {
       if (isAnyone(entry.id)) {
         out.push(entry);
       } else if (scheme === 'auth') {
-        const authenticated = identities.filter((identity) => this.#providers.get(identity.scheme)?.authenticates === true);
+        const authenticated = identities.filter(
+          (identity) => this.#providers.get(identity.scheme)?.authenticates === true,
+        );
         if (authenticated.length === 0) return null;
         for (const identity of authenticated) out.push({ perms: entry.perms, id: identity });
       } else {

@@ -1,6 +1,6 @@
 /** The ip scheme (IPAuthenticationProvider). An id is an IPv4 or IPv6 `address` or `address/bits`. */
 
-import type { AuthProvider } from './provider.ts';
+import type { AuthProvider } from './auth-provider.ts';
 
 /** Returns the 4 or 16 bytes of an IP address, or null if the text is not a valid address. */
 export function parseIpAddressBytes(text: string): Uint8Array | null {

@@ -7,8 +7,13 @@ import { invariant } from '../../../core/base/invariant.ts';
 import { sortLikeClonedHashSet } from '../../../core/base/java-hash.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import type { NodeSummary, TreeReader } from '../../tree/tree-reader.ts';
-import { computeNodeContentChecksum, computeDigestFromContent, isIncludedInDigest, updateTreeDigest } from '../../txn/tree-digest.ts';
-import { rejectRequest } from '../refusal.ts';
+import {
+  computeNodeContentChecksum,
+  computeDigestFromContent,
+  isIncludedInDigest,
+  updateTreeDigest,
+} from '../../txn/tree-digest.ts';
+import { rejectRequest } from '../reject-request.ts';
 
 /** A mutable copy of a znode's metadata, used to build its next state. */
 export type MutableNodeSummary = { -readonly [K in keyof NodeSummary]: NodeSummary[K] };

@@ -4,7 +4,7 @@
  * every transaction can be applied unconditionally.
  */
 
-import { decodeUtf8 } from '../../../core/base/text.ts';
+import { decodeUtf8 } from '../../../core/base/utf8.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError, WireError } from '../../../core/model/errors.ts';
 import { CreateRequest } from '../../../core/wire/operations/create.ts';
@@ -16,13 +16,13 @@ import { SetAclRequest } from '../../../core/wire/operations/set-acl.ts';
 import { SetDataRequest } from '../../../core/wire/operations/set-data.ts';
 import { intCodec } from '../../../core/wire/jute/codec.ts';
 import type { Transaction, TxnBody } from '../../txn/transaction.ts';
-import { OpCode, type ServerRequest } from '../request.ts';
+import { OpCode, type ServerRequest } from '../server-request.ts';
 import { decodeRequestBody, PrepareContext, type PrepareDeps } from './prepare-context.ts';
 import { prepareCreate } from './prepare-create.ts';
 import { prepareDelete, prepareDeleteContainer } from './prepare-delete.ts';
 import { prepareMulti } from './prepare-multi.ts';
 import { prepareReconfig } from './prepare-reconfig.ts';
-import { rejectRequest } from '../refusal.ts';
+import { rejectRequest } from '../reject-request.ts';
 import { prepareCloseSession, prepareCreateSession } from './prepare-session.ts';
 import { prepareSetAcl } from './prepare-set-acl.ts';
 import { prepareSetData } from './prepare-set-data.ts';

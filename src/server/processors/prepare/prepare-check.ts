@@ -3,7 +3,13 @@
 import { getRequiredPerms } from '../../../core/wire/operation.ts';
 import { CHECK_OPERATION, type CheckVersionRequest } from '../../../core/wire/operations/check.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
-import { assertAccessAllowed, assertPathValid, assertSessionValid, checkAndIncrementVersion, type PrepareContext } from './prepare-context.ts';
+import {
+  assertAccessAllowed,
+  assertPathValid,
+  assertSessionValid,
+  checkAndIncrementVersion,
+  type PrepareContext,
+} from './prepare-context.ts';
 
 /** @throws KeeperError with the error code for the client if the check fails. */
 export function prepareCheck(context: PrepareContext, request: CheckVersionRequest): TxnBody {

@@ -2,16 +2,16 @@
 
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import type { Acl } from '../../../core/model/acl.ts';
-import { CONFIG_NODE_PATH, describeInvalidPath } from '../../../core/model/zpath.ts';
+import { CONFIG_NODE_PATH, describeInvalidPath } from '../../../core/model/znode-path.ts';
 import type { JuteCodec } from '../../../core/wire/jute/codec.ts';
 import { JuteReader } from '../../../core/wire/jute/jute-reader.ts';
 import type { ReconfigRequest } from '../../../core/wire/operations/reconfig.ts';
 import type { TreeReader } from '../../tree/tree-reader.ts';
 import type { AccessControl } from '../auth/access-control.ts';
-import type { ServerRequest } from '../request.ts';
+import type { ServerRequest } from '../server-request.ts';
 import type { SessionValidator } from '../sessions.ts';
 import type { OutstandingChanges } from './outstanding-changes.ts';
-import { rejectRequest } from '../refusal.ts';
+import { rejectRequest } from '../reject-request.ts';
 
 export interface PrepareOptions {
   readonly extendedTypes: boolean;
@@ -36,7 +36,13 @@ export type ReconfigHandler = (request: ReconfigRequest, zxid: bigint) => Uint8A
  * @param used The usage that the write would result in.
  * @param hard Whether this is a hard limit, which rejects the write.
  */
-export type QuotaExceededListener = (quotaRoot: string, limitKind: 'count' | 'bytes', used: number, limit: number, hard: boolean) => void;
+export type QuotaExceededListener = (
+  quotaRoot: string,
+  limitKind: 'count' | 'bytes',
+  used: number,
+  limit: number,
+  hard: boolean,
+) => void;
 
 /** The dependencies that are the same for every write. */
 export interface PrepareDeps {

@@ -13,17 +13,24 @@ import {
   encodeTtlOwner,
   type CreateMode,
 } from '../../../core/model/create-mode.ts';
-import { formatSequenceSuffix } from '../../../core/model/zpath.ts';
+import { formatSequenceSuffix } from '../../../core/model/znode-path.ts';
 import { getRequiredPerms } from '../../../core/wire/operation.ts';
 import { CREATE_OPERATION } from '../../../core/wire/operations/create.ts';
 import type { NodeSummary } from '../../tree/tree-reader.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
-import { OpCode } from '../request.ts';
-import { assertAccessAllowed, assertPathValid, assertSessionValid, resolveRequestedAcl, getUncheckedParentPath, type PrepareContext } from './prepare-context.ts';
+import { OpCode } from '../server-request.ts';
+import {
+  assertAccessAllowed,
+  assertPathValid,
+  assertSessionValid,
+  resolveRequestedAcl,
+  getUncheckedParentPath,
+  type PrepareContext,
+} from './prepare-context.ts';
 import { copyNodeSummary } from './outstanding-changes.ts';
 import { checkQuota } from './quota-check.ts';
 import { validateQuotaNode } from './quota-validation.ts';
-import { rejectRequest } from '../refusal.ts';
+import { rejectRequest } from '../reject-request.ts';
 
 export interface CreateRequestFields {
   readonly path: string;
@@ -37,7 +44,12 @@ export interface CreateRequestFields {
  * @param ttlMs The time to live for createTTL, and -1 for the other operations.
  * @throws KeeperError with the error code for the client if the request is rejected.
  */
-export function prepareCreate(context: PrepareContext, type: number, request: CreateRequestFields, ttlMs = -1n): TxnBody {
+export function prepareCreate(
+  context: PrepareContext,
+  type: number,
+  request: CreateRequestFields,
+  ttlMs = -1n,
+): TxnBody {
   const mode = checkMode(context, type, request, ttlMs);
   const requestedPath = request.path;
   if (!requestedPath.includes('/') || requestedPath.includes('\0')) rejectRequest(ErrorCode.BadArguments);

@@ -18,7 +18,7 @@ import {
   type PrepareContext,
 } from './prepare-context.ts';
 import { copyNodeSummary } from './outstanding-changes.ts';
-import { rejectRequest } from '../refusal.ts';
+import { rejectRequest } from '../reject-request.ts';
 
 /** @throws KeeperError with the error code for the client if the request is rejected. */
 export function prepareDelete(context: PrepareContext, request: DeleteRequest): TxnBody {
@@ -41,7 +41,8 @@ export function prepareDeleteContainer(context: PrepareContext, path: string): T
   const parent = getValidatedParent(context, path);
   const node = context.outstanding.get(path);
   if (node.childCount > 0) rejectRequest(ErrorCode.NotEmpty);
-  if (classifyEphemeralOwner(node.ephemeralOwner, context.options.extendedTypes) === 'session') rejectRequest(ErrorCode.BadVersion);
+  if (classifyEphemeralOwner(node.ephemeralOwner, context.options.extendedTypes) === 'session')
+    rejectRequest(ErrorCode.BadVersion);
   recordNodeRemoval(context, parent, node);
   return { type: 20, path };
 }

@@ -9,12 +9,12 @@ import { CreateMode, isCreateMode, isTtlMode } from '../../../core/model/create-
 import { KeeperError } from '../../../core/model/errors.ts';
 import type { MultiOp } from '../../../core/wire/operations/multi.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
-import { OpCode } from '../request.ts';
+import { OpCode } from '../server-request.ts';
 import { prepareCheck } from './prepare-check.ts';
 import type { PrepareContext } from './prepare-context.ts';
 import { prepareCreate } from './prepare-create.ts';
 import { prepareDelete } from './prepare-delete.ts';
-import { rejectRequest } from '../refusal.ts';
+import { rejectRequest } from '../reject-request.ts';
 import { prepareSetData } from './prepare-set-data.ts';
 
 /** @throws KeeperError (MarshallingError) if an operation is malformed. No change of the multi remains in that case. */

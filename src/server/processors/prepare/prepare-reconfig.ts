@@ -4,13 +4,13 @@
  */
 
 import { ErrorCode } from '../../../core/model/error-code.ts';
-import { CONFIG_NODE_PATH } from '../../../core/model/zpath.ts';
+import { CONFIG_NODE_PATH } from '../../../core/model/znode-path.ts';
 import { getRequiredPerms } from '../../../core/wire/operation.ts';
 import { RECONFIG_OPERATION, type ReconfigRequest } from '../../../core/wire/operations/reconfig.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
 import { assertAccessAllowed, assertSessionValid, type PrepareContext } from './prepare-context.ts';
 import { copyNodeSummary } from './outstanding-changes.ts';
-import { rejectRequest } from '../refusal.ts';
+import { rejectRequest } from '../reject-request.ts';
 
 /** The config znode always has this version. The configuration's own version is stored in the znode's data. */
 const CONFIG_ZNODE_VERSION = -1;

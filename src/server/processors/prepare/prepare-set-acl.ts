@@ -6,7 +6,14 @@
 import { getRequiredPerms } from '../../../core/wire/operation.ts';
 import { SET_ACL_OPERATION, type SetAclRequest } from '../../../core/wire/operations/set-acl.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
-import { assertAccessAllowed, assertPathValid, assertSessionValid, resolveRequestedAcl, checkAndIncrementVersion, type PrepareContext } from './prepare-context.ts';
+import {
+  assertAccessAllowed,
+  assertPathValid,
+  assertSessionValid,
+  resolveRequestedAcl,
+  checkAndIncrementVersion,
+  type PrepareContext,
+} from './prepare-context.ts';
 import { copyNodeSummary } from './outstanding-changes.ts';
 
 /** @throws KeeperError with the error code for the client if the request is rejected. */

@@ -3,7 +3,13 @@
 import { getRequiredPerms } from '../../../core/wire/operation.ts';
 import { SET_DATA_OPERATION, type SetDataRequest } from '../../../core/wire/operations/set-data.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
-import { assertAccessAllowed, assertPathValid, assertSessionValid, checkAndIncrementVersion, type PrepareContext } from './prepare-context.ts';
+import {
+  assertAccessAllowed,
+  assertPathValid,
+  assertSessionValid,
+  checkAndIncrementVersion,
+  type PrepareContext,
+} from './prepare-context.ts';
 import { copyNodeSummary } from './outstanding-changes.ts';
 import { checkQuota } from './quota-check.ts';
 import { validateQuotaNode } from './quota-validation.ts';

@@ -4,11 +4,11 @@
  */
 
 import { ErrorCode } from '../../../core/model/error-code.ts';
-import { listPathsFromRoot } from '../../../core/model/zpath.ts';
+import { listPathsFromRoot } from '../../../core/model/znode-path.ts';
 import { getQuotaLimitsPath, parseQuota, getQuotaStatsPath } from '../../../core/model/quota-nodes.ts';
 import type { TreeReader } from '../../tree/tree-reader.ts';
 import type { PrepareContext } from './prepare-context.ts';
-import { rejectRequest } from '../refusal.ts';
+import { rejectRequest } from '../reject-request.ts';
 
 /**
  * Checks a write against the nearest quota if enforceQuota is on. A soft limit applies only if no hard limit is set.

@@ -3,10 +3,15 @@
  * tolerates them, but they crash older Apache servers that follow our leader or start on our data directory.
  */
 
-import { decodeUtf8 } from '../../../core/base/text.ts';
+import { decodeUtf8 } from '../../../core/base/utf8.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
-import { getQuotaLimitsPath, QUOTA_ROOT, resolveQuotaTargetPath, getQuotaStatsPath } from '../../../core/model/quota-nodes.ts';
-import { rejectRequest } from '../refusal.ts';
+import {
+  getQuotaLimitsPath,
+  QUOTA_ROOT,
+  resolveQuotaTargetPath,
+  getQuotaStatsPath,
+} from '../../../core/model/quota-nodes.ts';
+import { rejectRequest } from '../reject-request.ts';
 
 /** These would describe a quota on the empty path. */
 const NODES_WITHOUT_SUBJECT = [getQuotaLimitsPath(''), getQuotaStatsPath('')];
@@ -16,7 +21,8 @@ export function validateQuotaNode(path: string, data: Uint8Array | null): void {
   if (!path.startsWith(QUOTA_ROOT)) return;
   if (NODES_WITHOUT_SUBJECT.includes(path)) rejectRequest(ErrorCode.BadArguments);
   if (resolveQuotaTargetPath(path) === path) return;
-  if (data === null || !splitLikeJava(decodeUtf8(data), /[,;]+/).every(isValidEntry)) rejectRequest(ErrorCode.BadArguments);
+  if (data === null || !splitLikeJava(decodeUtf8(data), /[,;]+/).every(isValidEntry))
+    rejectRequest(ErrorCode.BadArguments);
 }
 
 /** Text after a second `=` is ignored, because the format ends the `bytes` entry with one. */

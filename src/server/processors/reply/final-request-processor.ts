@@ -9,16 +9,22 @@ import { Perms } from '../../../core/model/acl.ts';
 import { KeeperError, WireError } from '../../../core/model/errors.ts';
 import { ReservedXid } from '../../../core/wire/records/headers.ts';
 import type { TxnApplyResult, TreeReader } from '../../tree/tree-reader.ts';
-import type { TreeChange } from '../../tree/changes.ts';
-import type { ConnectionKey, WatchNotification, ServerWatchRegistry } from '../../watches/watch-managers.ts';
+import type { TreeChange } from '../../tree/tree-change.ts';
+import type { ConnectionKey, WatchNotification, ServerWatchRegistry } from '../../watches/server-watches.ts';
 import type { AccessControl } from '../auth/access-control.ts';
-import { isRejectedByEagerAclCheck } from '../eager-check.ts';
-import { OpCode, type ServerRequest } from '../request.ts';
+import { isRejectedByEagerAclCheck } from '../eager-acl-check.ts';
+import { OpCode, type ServerRequest } from '../server-request.ts';
 import { encodeWatchEventFrame, encodeReplyFrame } from './reply-frames.ts';
-import { ZNODE_READ_HANDLERS } from './reads.ts';
-import type { ReplyPayload, ReadRequestContext, ReadHandler, ReadPermissionOptions, ReadHandlerDeps } from './reply-tools.ts';
-import { WATCH_REQUEST_HANDLERS } from './watch-requests.ts';
-import { buildWriteReply } from './writes.ts';
+import { ZNODE_READ_HANDLERS } from './read-handlers.ts';
+import type {
+  ReplyPayload,
+  ReadRequestContext,
+  ReadHandler,
+  ReadPermissionOptions,
+  ReadHandlerDeps,
+} from './reply-helpers.ts';
+import { WATCH_REQUEST_HANDLERS } from './watch-handlers.ts';
+import { buildWriteReply } from './write-replies.ts';
 
 export interface EncodedReply {
   /** The encoded frame, which is valid only until the next reply is built. */

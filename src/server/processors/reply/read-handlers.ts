@@ -4,7 +4,7 @@ import { sortLikeClonedHashSet } from '../../../core/base/java-hash.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { Perms, type Acl, type Id } from '../../../core/model/acl.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
-import { rejectRequest } from '../refusal.ts';
+import { rejectRequest } from '../reject-request.ts';
 import { nullableUstringCodec, type JuteCodec } from '../../../core/wire/jute/codec.ts';
 import { getRequiredPerms, type WireOperation } from '../../../core/wire/operation.ts';
 import { EXISTS_OPERATION, PathWatchRequest } from '../../../core/wire/operations/exists.ts';
@@ -12,10 +12,14 @@ import { GET_ACL_OPERATION } from '../../../core/wire/operations/get-acl.ts';
 import { GET_CHILDREN_OPERATION, GET_CHILDREN2_OPERATION } from '../../../core/wire/operations/get-children.ts';
 import { GET_DATA_OPERATION } from '../../../core/wire/operations/get-data.ts';
 import { MULTI_READ_OPERATION, type MultiReadOp, type MultiResult } from '../../../core/wire/operations/multi.ts';
-import { GET_ALL_CHILDREN_NUMBER_OPERATION, GET_EPHEMERALS_OPERATION, WHO_AM_I_OPERATION } from '../../../core/wire/operations/queries.ts';
+import {
+  GET_ALL_CHILDREN_NUMBER_OPERATION,
+  GET_EPHEMERALS_OPERATION,
+  WHO_AM_I_OPERATION,
+} from '../../../core/wire/operations/queries.ts';
 import { StatRecord } from '../../../core/wire/records/shared.ts';
 import type { NodeForReply } from '../../tree/tree-reader.ts';
-import { OpCode } from '../request.ts';
+import { OpCode } from '../server-request.ts';
 import {
   createReplyPayload,
   readRequestBody,
@@ -25,7 +29,7 @@ import {
   type ReadRequestContext,
   type ReadHandler,
   type ReadHandlerDeps,
-} from './reply-tools.ts';
+} from './reply-helpers.ts';
 
 /** @throws KeeperError with the code NoNode or NoAuth. */
 function getReadableNode(deps: ReadHandlerDeps, path: string, perms: number, identities: readonly Id[]): NodeForReply {
@@ -53,7 +57,9 @@ function defineNodeHandler<Req extends { readonly path: string; readonly watch?:
 }
 
 /** Defines the handler of getChildren or getChildren2, which uses the tree's pre-encoded child names. */
-function defineChildrenHandler(operation: typeof GET_CHILDREN_OPERATION | typeof GET_CHILDREN2_OPERATION): readonly [number, ReadHandler] {
+function defineChildrenHandler(
+  operation: typeof GET_CHILDREN_OPERATION | typeof GET_CHILDREN2_OPERATION,
+): readonly [number, ReadHandler] {
   const perms = getRequiredPerms(operation);
   const response: Pick<JuteCodec<{ readonly names: Uint8Array; readonly node: NodeForReply }>, 'write'> = {
     write(writer, { names, node }) {
@@ -77,7 +83,8 @@ function readExists(deps: ReadHandlerDeps, { connection, request }: ReadRequestC
   if (path.includes('\0')) return ErrorCode.BadArguments;
   const node = deps.tree.getNodeForReply(path);
   // `exists` has required READ only since 3.8.4, so this permission is not in the operation table.
-  if (node !== undefined && deps.options.existsNeedsRead) requirePermission(deps, node.acl, Perms.READ, request.identities);
+  if (node !== undefined && deps.options.existsNeedsRead)
+    requirePermission(deps, node.acl, Perms.READ, request.identities);
   // Register the watch even if the znode is missing, because clients use it to wait for the znode's creation.
   if (watch) deps.watches.add(connection, path, 'exist');
   return node === undefined ? ErrorCode.NoNode : createReplyPayload(StatRecord, node.stat);
@@ -88,7 +95,9 @@ export const ZNODE_READ_HANDLERS: readonly (readonly [number, ReadHandler])[] = 
   defineNodeHandler(GET_DATA_OPERATION, (_tools, node) => node, 'data'),
   defineChildrenHandler(GET_CHILDREN_OPERATION),
   defineChildrenHandler(GET_CHILDREN2_OPERATION),
-  defineNodeHandler(GET_ALL_CHILDREN_NUMBER_OPERATION, (deps, { path }) => ({ totalNumber: deps.tree.allChildrenNumber(path) })),
+  defineNodeHandler(GET_ALL_CHILDREN_NUMBER_OPERATION, (deps, { path }) => ({
+    totalNumber: deps.tree.allChildrenNumber(path),
+  })),
   defineNodeHandler(GET_ACL_OPERATION, (deps, { acl, stat }, { request }) => {
     const isAdmin = deps.access.allows(acl, Perms.ADMIN, request.identities);
     return { acl: isAdmin ? acl : acl.map(maskDigest), stat };
@@ -98,7 +107,10 @@ export const ZNODE_READ_HANDLERS: readonly (readonly [number, ReadHandler])[] = 
     clientInfo: request.identities.map((id) => ({ authScheme: id.scheme, user: deps.access.userName(id) })),
   })),
   // A standalone server is always up to date, so sync only echoes the path, which may be null.
-  [OpCode.sync, (_tools, { request }) => createReplyPayload(nullableUstringCodec, readRequestBody(nullableUstringCodec, request))],
+  [
+    OpCode.sync,
+    (_tools, { request }) => createReplyPayload(nullableUstringCodec, readRequestBody(nullableUstringCodec, request)),
+  ],
   // Each operation succeeds or fails independently, and none registers a watch.
   defineReadHandler(MULTI_READ_OPERATION, (deps, ops, { request }) => readMany(deps, ops, request.identities)),
 ];
@@ -115,10 +127,16 @@ function readEphemerals(deps: ReadHandlerDeps, { request }: ReadRequestContext):
   const all = sortLikeClonedHashSet(deps.tree.ephemeralsOf(request.sessionId));
   const prefix = prefixPath.trim();
   const ephemerals = prefix === '' || prefix === '/' ? all : all.filter((path) => path.startsWith(prefixPath));
-  return createReplyPayload(GET_EPHEMERALS_OPERATION.response as NonNullable<typeof GET_EPHEMERALS_OPERATION.response>, { ephemerals });
+  return createReplyPayload(
+    GET_EPHEMERALS_OPERATION.response as NonNullable<typeof GET_EPHEMERALS_OPERATION.response>,
+    { ephemerals },
+  );
 }
 
-const MULTI_READ_PERMS = { [OpCode.getData]: getRequiredPerms(GET_DATA_OPERATION), [OpCode.getChildren]: getRequiredPerms(GET_CHILDREN_OPERATION) };
+const MULTI_READ_PERMS = {
+  [OpCode.getData]: getRequiredPerms(GET_DATA_OPERATION),
+  [OpCode.getChildren]: getRequiredPerms(GET_CHILDREN_OPERATION),
+};
 
 /**
  * Reads within the limits of 3.9.7. Without them, a small request that names a large znode many times would exhaust the

@@ -2,14 +2,14 @@
 
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import type { Acl, Id } from '../../../core/model/acl.ts';
-import { rejectRequest } from '../refusal.ts';
+import { rejectRequest } from '../reject-request.ts';
 import type { JuteCodec } from '../../../core/wire/jute/codec.ts';
 import { JuteReader } from '../../../core/wire/jute/jute-reader.ts';
 import type { WireOperation } from '../../../core/wire/operation.ts';
 import type { TreeReader } from '../../tree/tree-reader.ts';
-import type { ConnectionKey, WatchNotification, ServerWatchRegistry } from '../../watches/watch-managers.ts';
+import type { ConnectionKey, WatchNotification, ServerWatchRegistry } from '../../watches/server-watches.ts';
 import type { AccessControl } from '../auth/access-control.ts';
-import type { ServerRequest } from '../request.ts';
+import type { ServerRequest } from '../server-request.ts';
 
 export interface ReadPermissionOptions {
   /** Whether `exists` requires READ permission, as in ZooKeeper 3.8.4 and later. */
@@ -81,6 +81,11 @@ export function defineReadHandler<Req, Res>(
 }
 
 /** @throws KeeperError (NoAuth) if the ACL does not grant the permission to these identities. */
-export function requirePermission(deps: ReadHandlerDeps, acl: readonly Acl[], perm: number, identities: readonly Id[]): void {
+export function requirePermission(
+  deps: ReadHandlerDeps,
+  acl: readonly Acl[],
+  perm: number,
+  identities: readonly Id[],
+): void {
   if (!deps.access.allows(acl, perm, identities)) rejectRequest(ErrorCode.NoAuth);
 }

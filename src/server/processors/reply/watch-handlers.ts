@@ -2,7 +2,7 @@
 
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { WireError } from '../../../core/model/errors.ts';
-import { rejectRequest } from '../refusal.ts';
+import { rejectRequest } from '../reject-request.ts';
 import { AddWatchMode, WatcherType } from '../../../core/model/watch.ts';
 import {
   ADD_WATCH_OPERATION,
@@ -13,7 +13,7 @@ import {
   type SetWatches2Request,
   type SetWatchesRequest,
 } from '../../../core/wire/operations/watches.ts';
-import { defineReadHandler, type ReadRequestContext, type ReadHandler, type ReadHandlerDeps } from './reply-tools.ts';
+import { defineReadHandler, type ReadRequestContext, type ReadHandler, type ReadHandlerDeps } from './reply-helpers.ts';
 
 const WATCHER_TYPES: ReadonlySet<number> = new Set(Object.values(WatcherType));
 
@@ -29,7 +29,11 @@ function assertWatcherFound(found: boolean): void {
 }
 
 /** Registers a reconnected client's watches again. Events that it missed are sent before the reply. */
-function handleSetWatches(deps: ReadHandlerDeps, lists: SetWatchesRequest | SetWatches2Request, { connection }: ReadRequestContext): void {
+function handleSetWatches(
+  deps: ReadHandlerDeps,
+  lists: SetWatchesRequest | SetWatches2Request,
+  { connection }: ReadRequestContext,
+): void {
   const events = deps.watches.setWatches(connection, lists.relativeZxid, lists, deps.tree);
   deps.notify(deps.options.replayedEventsNeedRead ? events : events.map((event) => ({ ...event, acl: null })));
 }

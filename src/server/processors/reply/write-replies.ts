@@ -4,8 +4,8 @@ import { invariant } from '../../../core/base/invariant.ts';
 import { OpCode, OPERATIONS_BY_CODE } from '../../../core/wire/operations.ts';
 import { MultiRequest, MultiResponse, type MultiResult } from '../../../core/wire/operations/multi.ts';
 import type { TxnApplyResult } from '../../tree/tree-reader.ts';
-import type { ServerRequest } from '../request.ts';
-import { createReplyPayload, readRequestBody, type ReplyPayload } from './reply-tools.ts';
+import type { ServerRequest } from '../server-request.ts';
+import { createReplyPayload, readRequestBody, type ReplyPayload } from './reply-helpers.ts';
 
 /** Returns the reply payload of a write, or its error code if the write was rejected. */
 export function buildWriteReply(result: TxnApplyResult, request: ServerRequest): ReplyPayload {
@@ -28,7 +28,9 @@ function toMultiResults(parts: readonly TxnApplyResult[], request: ServerRequest
 function toMultiResult(part: TxnApplyResult, withStat: boolean): MultiResult {
   switch (part.type) {
     case OpCode.create:
-      return withStat ? { type: OpCode.create2, path: part.path, stat: part.stat } : { type: OpCode.create, path: part.path };
+      return withStat
+        ? { type: OpCode.create2, path: part.path, stat: part.stat }
+        : { type: OpCode.create, path: part.path };
     case OpCode.create2:
     case OpCode.createContainer:
     case OpCode.createTtl:

@@ -6,9 +6,9 @@
 
 import type { CancelTimer, Clock } from '../../../core/base/clock.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
-import type { ConnectionKey } from '../../watches/watch-managers.ts';
-import { OpCode, type ServerRequest } from '../request.ts';
-import type { ServerStats } from '../stats.ts';
+import type { ConnectionKey } from '../../watches/server-watches.ts';
+import { OpCode, type ServerRequest } from '../server-request.ts';
+import type { ServerStats } from '../server-stats.ts';
 
 export interface RequestThrottlerOptions {
   /** The maximum number of requests in the processor pipeline, or 0 for no limit. */

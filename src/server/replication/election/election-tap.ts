@@ -34,7 +34,8 @@ export class ElectionEventTap {
     try {
       const { leader, round, state } = decodeElectionNotification(payload);
       // A LOOKING notification to or from an observer only repeats the last known result, so it is not a vote.
-      const isRepeat = state === PEER_STATE.looking && [peer, this.#sid].some((sid) => this.#voters?.has(sid) === false);
+      const isRepeat =
+        state === PEER_STATE.looking && [peer, this.#sid].some((sid) => this.#voters?.has(sid) === false);
       const leaderField = leader < 0n || isRepeat ? {} : { leader: Number(leader) };
       this.#emit({
         kind,

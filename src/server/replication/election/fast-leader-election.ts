@@ -5,13 +5,25 @@
  */
 
 import type { Logger } from '../../../core/base/logger.ts';
-import { PEER_STATE, decodeElectionNotification, encodeElectionNotification, type ElectionNotification } from '../../../core/wire/quorum/notification.ts';
+import {
+  PEER_STATE,
+  decodeElectionNotification,
+  encodeElectionNotification,
+  type ElectionNotification,
+} from '../../../core/wire/quorum/notification.ts';
 import { QuorumWireError } from '../../../core/wire/quorum/quorum-wire-error.ts';
-import { parseMembershipLeniently } from '../quorum/agreed.ts';
+import { parseMembershipLeniently } from '../quorum/lenient-membership.ts';
 import { formatMembership, type EnsembleMembership } from '../quorum/membership.ts';
-import { NonVoterReplyLimiter } from './answered.ts';
+import { NonVoterReplyLimiter } from './non-voter-reply-limiter.ts';
 import { createEmptyElectionEffects, type ElectionEffects } from './election-effects.ts';
-import { isCurrentOrNextVoter, isObserver, adoptNewerConfig, areConfigsFullyParsed, getCurrentAndNextVoters, type ActiveAndPendingConfigs } from './memberships.ts';
+import {
+  isCurrentOrNextVoter,
+  isObserver,
+  adoptNewerConfig,
+  areConfigsFullyParsed,
+  getCurrentAndNextVoters,
+  type ActiveAndPendingConfigs,
+} from './memberships.ts';
 import { isBetterCandidate, tallyVotes, toVote, type LeaderCandidate, type Vote } from './vote.ts';
 
 export interface ElectionOptions {
@@ -72,7 +84,14 @@ export class FastLeaderElection {
     this.#options = options;
     this.#replyLimiter = new NonVoterReplyLimiter(options.minIntervalMs);
     this.#memberships = options.memberships;
-    this.#vote = { leader: options.sid, zxid: 0n, peerEpoch: 0n, round: NO_ROUND, state: PEER_STATE.looking, version: 0 };
+    this.#vote = {
+      leader: options.sid,
+      zxid: 0n,
+      peerEpoch: 0n,
+      round: NO_ROUND,
+      state: PEER_STATE.looking,
+      version: 0,
+    };
   }
 
   get state(): number {
@@ -193,7 +212,8 @@ export class FastLeaderElection {
         this.#vote.leader,
         this.#memberships.current.version,
       ];
-      if (this.#replyLimiter.shouldReply(sid, fingerprint.join(' '), nowMs)) this.#sendVote(sid, this.#vote, this.#round);
+      if (this.#replyLimiter.shouldReply(sid, fingerprint.join(' '), nowMs))
+        this.#sendVote(sid, this.#vote, this.#round);
       return;
     }
     if (message.state < PEER_STATE.looking || message.state > PEER_STATE.observing) return;
@@ -234,7 +254,8 @@ export class FastLeaderElection {
   }
 
   #consider(sid: bigint, message: ElectionNotification, looking: ActiveElection, nowMs: number): void {
-    const valid = isCurrentOrNextVoter(this.#memberships, sid) && isCurrentOrNextVoter(this.#memberships, message.leader);
+    const valid =
+      isCurrentOrNextVoter(this.#memberships, sid) && isCurrentOrNextVoter(this.#memberships, message.leader);
     if (looking.agreed !== null) {
       if (!valid || !this.#isBetter(message, this.#proposal)) {
         looking.deadlineMs = nowMs + this.#options.finalizeWaitMs;

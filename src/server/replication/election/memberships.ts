@@ -47,7 +47,10 @@ export function getElectionAddresses({ current, lastSeen }: ActiveAndPendingConf
 }
 
 /** Replaces the active configuration with a newer one (QuorumPeer.setQuorumVerifier). */
-export function adoptNewerConfig(before: ActiveAndPendingConfigs, next: EnsembleMembership): { memberships: ActiveAndPendingConfigs; same: boolean } {
+export function adoptNewerConfig(
+  before: ActiveAndPendingConfigs,
+  next: EnsembleMembership,
+): { memberships: ActiveAndPendingConfigs; same: boolean } {
   const lastSeen = next.version > before.lastSeen.version ? next : before.lastSeen;
   return { memberships: { current: next, lastSeen }, same: isSameMembership(next, before.current) };
 }

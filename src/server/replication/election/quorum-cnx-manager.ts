@@ -5,12 +5,16 @@
 
 import type { Logger } from '../../../core/base/logger.ts';
 import { ElectionFrameDecoder, encodeElectionFrame } from '../../../core/wire/quorum/election-frame.ts';
-import { ElectionInitialMessageReader, encodeElectionInitialMessage, type ElectionInitialMessage } from '../../../core/wire/quorum/election-greeting.ts';
+import {
+  ElectionInitialMessageReader,
+  encodeElectionInitialMessage,
+  type ElectionInitialMessage,
+} from '../../../core/wire/quorum/election-initial-message.ts';
 import { QuorumWireError } from '../../../core/wire/quorum/quorum-wire-error.ts';
 import type { PeerAuthResult, PeerAuthExchange, PeerAuthProgress, PeerAuthenticator } from '../quorum/peer-auth.ts';
 import type { HostPort } from '../quorum/server-spec.ts';
 import type { ElectionLinkId, ElectionNetworkEffect, ElectionNetworkInput } from './network.ts';
-import { UnreachableMemberLogger } from './unreached-members.ts';
+import { UnreachableMemberLogger } from './unreachable-member-logger.ts';
 
 export interface QuorumCnxManagerOptions {
   readonly sid: bigint;
@@ -162,7 +166,10 @@ export class QuorumCnxManager {
   }
 
   #onAccepted(link: ElectionLinkId, nowMs: number): void {
-    this.#unidentified.set(link, { reader: new ElectionInitialMessageReader(), deadlineMs: nowMs + this.#options.greetingTimeoutMs });
+    this.#unidentified.set(link, {
+      reader: new ElectionInitialMessageReader(),
+      deadlineMs: nowMs + this.#options.greetingTimeoutMs,
+    });
     if (this.#unidentified.size + this.#authenticating.size <= MAX_UNKNOWN_ELECTION_PEERS) return;
     // A real member sends its initial message immediately, so drop the connection that has been silent the longest.
     const [oldest = link] = this.#unidentified.keys();
@@ -213,11 +220,25 @@ export class QuorumCnxManager {
     const sid = claimedSid === OBSERVER_ID ? this.#anonymous-- : claimedSid;
     const { auth } = this.#options;
     if (auth === undefined) this.#finishIncoming(link, sid, addresses);
-    else this.#startAuth(link, sid, auth.createIncomingExchange(), nowMs, () => this.#finishIncoming(link, sid, addresses));
+    else
+      this.#startAuth(link, sid, auth.createIncomingExchange(), nowMs, () =>
+        this.#finishIncoming(link, sid, addresses),
+      );
   }
 
-  #startAuth(link: ElectionLinkId, sid: bigint, exchange: PeerAuthExchange, nowMs: number, onAuthenticated: () => void): void {
-    this.#authenticating.set(link, { sid, exchange, onAuthenticated, deadlineMs: nowMs + this.#options.greetingTimeoutMs });
+  #startAuth(
+    link: ElectionLinkId,
+    sid: bigint,
+    exchange: PeerAuthExchange,
+    nowMs: number,
+    onAuthenticated: () => void,
+  ): void {
+    this.#authenticating.set(link, {
+      sid,
+      exchange,
+      onAuthenticated,
+      deadlineMs: nowMs + this.#options.greetingTimeoutMs,
+    });
     this.#applyAuthProgress(link, exchange.begin());
   }
 

@@ -9,11 +9,11 @@ import type { Transaction } from '../../txn/transaction.ts';
 import type { LeaderMessage, LearnerLinkId } from '../messages.ts';
 import { SyncLimitCheck } from '../sync-limit-check.ts';
 import { getRequiredQuorumRules, type LeaderOptions } from './leader-input.ts';
-import type { LearnerRegistry } from './learners.ts';
-import type { LearnerLivenessTracker } from './liveness.ts';
+import type { LearnerRegistry } from './learner-registry.ts';
+import type { LearnerLivenessTracker } from './learner-liveness.ts';
 import type { LeaderOutbox } from './outbox.ts';
 import { OutstandingProposals } from './proposals.ts';
-import { PendingSyncQueue } from './syncs.ts';
+import { PendingSyncQueue } from './pending-syncs.ts';
 
 /** The transaction type of a reconfiguration (ZooDefs.OpCode.reconfig). */
 const RECONFIG = 16;

@@ -4,7 +4,7 @@ import type { Transaction } from '../../txn/transaction.ts';
 import type { ReplicationDiskTask } from '../effects.ts';
 import type { LearnerMessage, LearnerLinkId, QuorumRule } from '../messages.ts';
 import type { CommittedLog } from './committed-log.ts';
-import type { LearnerLivenessOptions } from './liveness.ts';
+import type { LearnerLivenessOptions } from './learner-liveness.ts';
 
 export interface LeaderOptions extends LearnerLivenessOptions {
   readonly sid: bigint;

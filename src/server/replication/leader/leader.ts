@@ -15,8 +15,13 @@ import { ZabBroadcast } from './broadcast.ts';
 import { EpochAgreement } from './epoch-agreement.ts';
 import { getRequiredQuorumRules, type LeaderInput, type LeaderOptions } from './leader-input.ts';
 import { LeaderOutbox } from './outbox.ts';
-import { LearnerLivenessTracker } from './liveness.ts';
-import { LearnerRegistry, PRE_SYNC_LEARNER_STAGES, type LearnerProgress, type LearnerStatus } from './learners.ts';
+import { LearnerLivenessTracker } from './learner-liveness.ts';
+import {
+  LearnerRegistry,
+  PRE_SYNC_LEARNER_STAGES,
+  type LearnerProgress,
+  type LearnerStatus,
+} from './learner-registry.ts';
 import { buildSyncMessages, planLearnerSync } from './sync-plan.ts';
 
 /** The request type of a sync (ZooDefs.OpCode.sync). */
@@ -266,7 +271,10 @@ export class LeaderStateMachine {
   }
 
   #ack(learner: LearnerProgress, zxid: bigint, nowMs: number): void {
-    if (PRE_SYNC_LEARNER_STAGES.has(learner.stage) || (learner.stage === 'syncing' && zxid !== makeZxid(this.#epoch(), 0))) {
+    if (
+      PRE_SYNC_LEARNER_STAGES.has(learner.stage) ||
+      (learner.stage === 'syncing' && zxid !== makeZxid(this.#epoch(), 0))
+    ) {
       this.#drop(learner.link, true);
       return;
     }

@@ -82,5 +82,9 @@ export class LearnerRegistry {
 }
 
 /** The stages in which a learner has not been sent anything that it could acknowledge. */
-export const PRE_SYNC_LEARNER_STAGES: ReadonlySet<LearnerStage> = new Set<LearnerStage>(['epoch', 'promised', 'reading']);
+export const PRE_SYNC_LEARNER_STAGES: ReadonlySet<LearnerStage> = new Set<LearnerStage>([
+  'epoch',
+  'promised',
+  'reading',
+]);
 const FORWARDING_STAGES: ReadonlySet<LearnerStage> = new Set<LearnerStage>(['syncing', 'acked', 'serving']);

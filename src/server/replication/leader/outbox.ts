@@ -3,8 +3,8 @@
 import type { Transaction } from '../../txn/transaction.ts';
 import type { LeaderEffects, LeaderEvent, LeaderStep, ReplicationDiskTask } from '../effects.ts';
 import type { LeaderMessage, LearnerLinkId } from '../messages.ts';
-import type { LearnerRegistry } from './learners.ts';
-import type { SyncRequester } from './syncs.ts';
+import type { LearnerRegistry } from './learner-registry.ts';
+import type { SyncRequester } from './pending-syncs.ts';
 
 interface MutableEffects {
   persist: Transaction[];
@@ -15,7 +15,14 @@ interface MutableEffects {
   ended: string | null;
 }
 
-const createEmptyEffects = (): MutableEffects => ({ persist: [], tasks: [], send: [], steps: [], close: [], ended: null });
+const createEmptyEffects = (): MutableEffects => ({
+  persist: [],
+  tasks: [],
+  send: [],
+  steps: [],
+  close: [],
+  ended: null,
+});
 
 export class LeaderOutbox {
   #draft = createEmptyEffects();

@@ -49,7 +49,10 @@ export class OutstandingProposals {
   /** @param rules The rules that must each have a quorum before the transaction commits. */
   add(txn: Transaction, rules: readonly QuorumRule[]): void {
     const { zxid } = txn.header;
-    invariant(zxid === this.#lastProposed + 1n, `${formatHexId(zxid)} proposed after ${formatHexId(this.#lastProposed)}`);
+    invariant(
+      zxid === this.#lastProposed + 1n,
+      `${formatHexId(zxid)} proposed after ${formatHexId(this.#lastProposed)}`,
+    );
     this.#lastProposed = zxid;
     this.#outstanding.push({ txn, rules });
   }

@@ -261,7 +261,8 @@ export class LearnerStateMachine {
   }
 
   #onTaskDone(task: ReplicationDiskTask): void {
-    if (task.kind === 'saveAcceptedEpoch' && this.#phase === 'promising') this.#sendAckEpoch(this.#options.currentEpoch);
+    if (task.kind === 'saveAcceptedEpoch' && this.#phase === 'promising')
+      this.#sendAckEpoch(this.#options.currentEpoch);
     else if ((task.kind === 'truncate' || task.kind === 'install') && this.#phase === 'replacing') {
       this.#lastLogged = task.zxid;
       this.#durable = task.zxid;
@@ -303,7 +304,9 @@ export class LearnerStateMachine {
     const last = this.#lastLogged;
     const next = zxid === last + 1n || (getZxidCounter(zxid) === 1 && getZxidEpoch(zxid) > getZxidEpoch(last));
     if (!next) {
-      this.#end(`the leader proposes ${formatHexId(zxid)} after ${formatHexId(last)}: something is missing between them`);
+      this.#end(
+        `the leader proposes ${formatHexId(zxid)} after ${formatHexId(last)}: something is missing between them`,
+      );
       return false;
     }
     this.#lastLogged = zxid;
@@ -356,7 +359,10 @@ export class LearnerStateMachine {
     const limit = isSynced ? syncLimit : initLimit;
     if (nowMs - this.#lastMessageMs > limit * tickMs) this.#end(`nothing was heard of the leader for ${limit} ticks`);
     // With a stalled disk nothing can be applied, so clients would read stale data and their writes would hang.
-    if (this.#phase === 'serving' && this.#disk.measureLagMs(this.#durable, this.#lastLogged, nowMs) > syncLimit * tickMs) {
+    if (
+      this.#phase === 'serving' &&
+      this.#disk.measureLagMs(this.#durable, this.#lastLogged, nowMs) > syncLimit * tickMs
+    ) {
       this.#end(`this server’s disk did not take in for ${syncLimit} ticks what the leader has`);
     }
   }

@@ -7,8 +7,8 @@ import { makeZxid } from '../../../core/model/zxid.ts';
 import type { Transaction } from '../../txn/transaction.ts';
 import type { LeaderEffects, ReplicationDiskTask } from '../effects.ts';
 import type { CommittedLog } from '../leader/committed-log.ts';
-import { LearnerRegistry, type LearnerProgress } from '../leader/learners.ts';
-import { LearnerLivenessTracker, type LearnerLivenessOptions } from '../leader/liveness.ts';
+import { LearnerRegistry, type LearnerProgress } from '../leader/learner-registry.ts';
+import { LearnerLivenessTracker, type LearnerLivenessOptions } from '../leader/learner-liveness.ts';
 import { LeaderOutbox } from '../leader/outbox.ts';
 import { buildSyncMessages, planLearnerSync } from '../leader/sync-plan.ts';
 import type { LearnerMessage, LearnerLinkId } from '../messages.ts';
@@ -42,7 +42,10 @@ export type ObserverMasterInput =
   | { readonly kind: 'tick'; readonly nowMs: number };
 
 /** The stages in which an observer receives every newly committed transaction. */
-const FORWARDING_STAGES: ReadonlySet<LearnerProgress['stage']> = new Set<LearnerProgress['stage']>(['syncing', 'serving']);
+const FORWARDING_STAGES: ReadonlySet<LearnerProgress['stage']> = new Set<LearnerProgress['stage']>([
+  'syncing',
+  'serving',
+]);
 
 export class ObserverMaster {
   readonly #options: ObserverMasterOptions;
@@ -171,7 +174,8 @@ export class ObserverMaster {
     }
     observer.bySnapshot = plan.kind === 'snap';
     if (
-      this.#observers.countSyncing(observer.bySnapshot) >= this.#options.syncsMax[plan.kind === 'snap' ? 'snap' : 'diff']
+      this.#observers.countSyncing(observer.bySnapshot) >=
+      this.#options.syncsMax[plan.kind === 'snap' ? 'snap' : 'diff']
     ) {
       this.#drop(link, true);
       return;
@@ -204,7 +208,8 @@ export class ObserverMaster {
 
   #tick(nowMs: number): void {
     for (const link of this.#liveness.findUnresponsive(0n, nowMs)) this.#drop(link, true);
-    for (const { link } of this.#observers.listInStage('serving')) this.#out.send(link, { kind: 'ping', zxid: this.#lastSentZxid });
+    for (const { link } of this.#observers.listInStage('serving'))
+      this.#out.send(link, { kind: 'ping', zxid: this.#lastSentZxid });
   }
 
   /** @param close Whether the connection is still open and must be closed. */

@@ -6,8 +6,14 @@
  */
 
 import { ConfigError } from '../../config/config-error.ts';
-import { parseJavaProperties } from '../../config/properties.ts';
-import { formatMembership, createMembership, parseMembershipText, parseMembershipVersion, type EnsembleMembership } from './membership.ts';
+import { parseJavaProperties } from '../../config/java-properties.ts';
+import {
+  formatMembership,
+  createMembership,
+  parseMembershipText,
+  parseMembershipVersion,
+  type EnsembleMembership,
+} from './membership.ts';
 import { parseServerSpec, type QuorumServerSpec } from './server-spec.ts';
 
 const LENIENT_OPTIONS = { standaloneEnabled: false, multiAddress: true, agreed: true } as const;

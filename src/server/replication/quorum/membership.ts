@@ -5,10 +5,21 @@
  */
 
 import { ConfigError } from '../../config/config-error.ts';
-import { parseJavaProperties } from '../../config/properties.ts';
+import { parseJavaProperties } from '../../config/java-properties.ts';
 import { sortLikeJavaLongMap, sortLikeJavaProperties } from './java-order.ts';
-import { createHierarchicalVerifier, createMajorityVerifier, type QuorumGroupConfig, type QuorumVerifier } from '../../../core/model/quorum.ts';
-import { formatServerSpec, parseServerSpec, isSameServerSpec, type QuorumServerSpec, type ServerSpecOptions } from './server-spec.ts';
+import {
+  createHierarchicalVerifier,
+  createMajorityVerifier,
+  type QuorumGroupConfig,
+  type QuorumVerifier,
+} from '../../../core/model/quorum.ts';
+import {
+  formatServerSpec,
+  parseServerSpec,
+  isSameServerSpec,
+  type QuorumServerSpec,
+  type ServerSpecOptions,
+} from './server-spec.ts';
 
 export interface EnsembleMembership {
   /** The members by id, in the order in which Apache prints them. */
@@ -63,7 +74,10 @@ export function isMembershipKey(key: string): boolean {
  *
  * @throws ConfigError with a message that names the line and the problem.
  */
-export function parseMembership(entries: ReadonlyMap<string, string>, options: MembershipOptions = {}): EnsembleMembership {
+export function parseMembership(
+  entries: ReadonlyMap<string, string>,
+  options: MembershipOptions = {},
+): EnsembleMembership {
   const keys = sortLikeJavaProperties([...entries.keys()]).filter(isMembershipKey);
   const valueOf = (key: string): string => entries.get(key)?.trim() ?? '';
   const servers = new Map<bigint, QuorumServerSpec>();
@@ -71,7 +85,9 @@ export function parseMembership(entries: ReadonlyMap<string, string>, options: M
     const sid = numberAfterDot(key);
     servers.set(sid, parseServerSpec(sid, valueOf(key), options));
   }
-  const members = new Map(sortLikeJavaLongMap([...servers.keys()]).map((sid) => [sid, servers.get(sid) as QuorumServerSpec]));
+  const members = new Map(
+    sortLikeJavaLongMap([...servers.keys()]).map((sid) => [sid, servers.get(sid) as QuorumServerSpec]),
+  );
   const grouped = keys.filter((key) => key.startsWith('group') || key.startsWith('weight'));
   const grouping = grouped.length === 0 ? null : parseGrouping(grouped, valueOf, members);
   checkRoles(members, options);
@@ -85,7 +101,9 @@ export function createMembership(
   grouping: QuorumGroupConfig | null = null,
 ): EnsembleMembership {
   const bySid = new Map(specs.map((spec) => [spec.sid, spec]));
-  const members = new Map(sortLikeJavaLongMap([...bySid.keys()]).map((sid) => [sid, bySid.get(sid) as QuorumServerSpec]));
+  const members = new Map(
+    sortLikeJavaLongMap([...bySid.keys()]).map((sid) => [sid, bySid.get(sid) as QuorumServerSpec]),
+  );
   return buildMembership(members, grouping, version);
 }
 
@@ -112,7 +130,8 @@ export function isSameMembership(a: EnsembleMembership, b: EnsembleMembership): 
     const other = b.members.get(spec.sid);
     if (other === undefined || !isSameServerSpec(spec, other)) return false;
   }
-  const groupsOf = (one: EnsembleMembership): string => (one.grouping === null ? '' : formatGroupingLines(one.grouping).join(''));
+  const groupsOf = (one: EnsembleMembership): string =>
+    one.grouping === null ? '' : formatGroupingLines(one.grouping).join('');
   return groupsOf(a) === groupsOf(b);
 }
 
@@ -161,11 +180,16 @@ function parseGrouping(
 }
 
 function formatGroupingLines({ groups, weights }: QuorumGroupConfig): string[] {
-  const lines = sortLikeJavaLongMap([...groups.keys()]).map((id) => `group.${id}=${(groups.get(id) ?? []).join(':')}\n`);
+  const lines = sortLikeJavaLongMap([...groups.keys()]).map(
+    (id) => `group.${id}=${(groups.get(id) ?? []).join(':')}\n`,
+  );
   return [...lines, ...sortLikeJavaLongMap([...weights.keys()]).map((sid) => `weight.${sid}=${weights.get(sid)}\n`)];
 }
 
-function checkRoles(members: ReadonlyMap<bigint, QuorumServerSpec>, { standaloneEnabled = true }: MembershipOptions): void {
+function checkRoles(
+  members: ReadonlyMap<bigint, QuorumServerSpec>,
+  { standaloneEnabled = true }: MembershipOptions,
+): void {
   const specs = [...members.values()];
   const participants = specs.filter(({ role }) => role === 'participant').length;
   if (participants === 0 && !standaloneEnabled)

@@ -43,7 +43,10 @@ export function applyMembershipChange(
   return next;
 }
 
-function applyIncrementalChange(previous: EnsembleMembership, { joiningServers, leavingServers }: MembershipChange): readonly QuorumServerSpec[] {
+function applyIncrementalChange(
+  previous: EnsembleMembership,
+  { joiningServers, leavingServers }: MembershipChange,
+): readonly QuorumServerSpec[] {
   if (previous.grouping !== null)
     throw new ConfigError('an ensemble with groups can only be reconfigured as a whole (newMembers)');
   const members = new Map(previous.members);

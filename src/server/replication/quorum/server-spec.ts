@@ -96,7 +96,9 @@ export function formatServerSpec({ addresses, role, client, secureClient, unread
   );
   const formatClient = (at: HostPort | null): string => (at === null ? '' : `;${bracketIfIpv6(at.host)}:${at.port}`);
   const clients =
-    secureClient === null ? formatClient(client) : `${client === null ? ';' : formatClient(client)}${formatClient(secureClient)}`;
+    secureClient === null
+      ? formatClient(client)
+      : `${client === null ? ';' : formatClient(client)}${formatClient(secureClient)}`;
   return `${servers.join('|')}:${role}${unreadClients === null ? clients : `;${unreadClients}`}`;
 }
 
@@ -110,7 +112,11 @@ export function isSameServerSpec(a: QuorumServerSpec, b: QuorumServerSpec): bool
   return a.sid === b.sid && formatServerSpec(a).toLowerCase() === formatServerSpec(b).toLowerCase();
 }
 
-function parseAddress(sid: bigint, text: string, part: string): { address: QuorumServerAddress; role: MemberRole | null } {
+function parseAddress(
+  sid: bigint,
+  text: string,
+  part: string,
+): { address: QuorumServerAddress; role: MemberRole | null } {
   const [host, quorum, election, role, ...more] = splitHostAndPorts(sid, text, part);
   if (host === undefined || quorum === undefined || election === undefined || more.length > 0)
     throw specError(sid, text, BAD_FORMAT_MESSAGE);

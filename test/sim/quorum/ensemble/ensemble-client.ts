@@ -5,7 +5,7 @@
  */
 
 import { randomIntBelow, type Random } from '../../../../src/core/base/random.ts';
-import { requestBody } from '../../../interop/server-conversation.ts';
+import { requestBody } from '../../../interop/server-scenario.ts';
 import { encodeConnectPayload, jute, parseReply } from '../../../support/raw-client.ts';
 import type { SimScheduler } from '../scheduler.ts';
 import type { SimNetwork, SimSocket } from '../sim-network.ts';
@@ -139,7 +139,12 @@ export class EnsembleClient {
     }
     const batchSize = 1 + randomIntBelow(random, 3);
     for (let i = 0; i < batchSize && this.#sent.length < MAX_IN_FLIGHT && this.#session?.closing === false; i++) {
-      for (const request of createNextRequests(random, this.#deps.sizes, `${this.name}:${this.#xid}`, this.#deps.reconfigurable))
+      for (const request of createNextRequests(
+        random,
+        this.#deps.sizes,
+        `${this.name}:${this.#xid}`,
+        this.#deps.reconfigurable,
+      ))
         this.#call(request);
     }
   }
@@ -205,7 +210,9 @@ export class EnsembleClient {
         this.#received = Buffer.alloc(0);
         this.#record = { wire: socket.wire, server, watches: [] };
         const { id = 0n, password = Buffer.alloc(16) } = this.session ?? {};
-        this.#writeFrame(encodeConnectPayload({ timeoutMs, sessionId: id, password, lastZxidSeen: this.#lastZxidSeen }));
+        this.#writeFrame(
+          encodeConnectPayload({ timeoutMs, sessionId: id, password, lastZxidSeen: this.#lastZxidSeen }),
+        );
         this.#sentMs.set(0, scheduler.nowMs);
         return {
           onData: (bytes) => {
@@ -286,7 +293,14 @@ export class EnsembleClient {
   #restoreWatches(record: ClientConnectionRecord, before: readonly WatchRecord[]): void {
     if (before.length === 0) return;
     for (const { kind, path } of before)
-      record.watches.push({ kind, path, since: this.#lastZxidSeen, seenBefore: this.#lastZxidSeen, fired: false, seenAfter: null });
+      record.watches.push({
+        kind,
+        path,
+        since: this.#lastZxidSeen,
+        seenBefore: this.#lastZxidSeen,
+        fired: false,
+        seenAfter: null,
+      });
     const paths = (kind: string): string[] => before.filter((watch) => watch.kind === kind).map(({ path }) => path);
     this.#call({
       type: 101,
@@ -310,7 +324,9 @@ export class EnsembleClient {
     }
     this.#session?.heard.push(this.#sentMs.get(reply.xid) ?? 0);
     if (reply.zxid < this.#lastZxidSeen)
-      this.#deps.fail(`${this.name} saw ${this.#lastZxidSeen.toString(16)} and is answered at ${reply.zxid.toString(16)}`);
+      this.#deps.fail(
+        `${this.name} saw ${this.#lastZxidSeen.toString(16)} and is answered at ${reply.zxid.toString(16)}`,
+      );
     this.#lastZxidSeen = reply.zxid;
     for (const watch of this.#record?.watches ?? []) {
       if (!watch.fired) watch.seenBefore = reply.zxid;
@@ -319,7 +335,10 @@ export class EnsembleClient {
     if ('asked' in expected) this.#completeCall(expected, reply);
   }
 
-  #completeCall(call: RecordedCall, reply: { readonly zxid: bigint; readonly err: number; readonly body: Buffer }): void {
+  #completeCall(
+    call: RecordedCall,
+    reply: { readonly zxid: bigint; readonly err: number; readonly body: Buffer },
+  ): void {
     Object.assign(call, { answered: this.#deps.count(), zxid: reply.zxid, err: reply.err, body: reply.body });
     const {
       asked: { watch, path, writes, type },
@@ -350,7 +369,8 @@ export class EnsembleClient {
     // A deleted znode causes two events if both its data watch and its child watch were restored, so watches that have
     // already fired also match.
     const matching = (this.#record?.watches ?? []).filter((watch) => watch.path === path && kinds.includes(watch.kind));
-    if (matching.length === 0) this.#deps.fail(`${this.name} is told of ${path} (event ${type}), and does not watch it`);
+    if (matching.length === 0)
+      this.#deps.fail(`${this.name} is told of ${path} (event ${type}), and does not watch it`);
     for (const watch of matching) watch.fired = true;
   }
 }

@@ -13,7 +13,7 @@ import { SimNetwork } from '../sim-network.ts';
 import { EnsembleClient } from './ensemble-client.ts';
 import { planFaults, type PlannedFault, type ProcessFault } from './faults.ts';
 import { CommitHistory } from './history.ts';
-import { verifyClientRecords } from './judge.ts';
+import { verifyClientRecords } from './verify-clients.ts';
 import { createSimMembership } from './member-network.ts';
 import { setProbeListener } from './probes.ts';
 import { setOldMemberPredicate } from './old-member.ts';
@@ -193,7 +193,8 @@ class EnsembleSimulation {
   }
 
   async #runPhases(): Promise<void> {
-    for (const member of this.#members) this.#scheduler.after(randomIntBelow(this.#random, 1_000), () => member.start());
+    for (const member of this.#members)
+      this.#scheduler.after(randomIntBelow(this.#random, 1_000), () => member.start());
     await this.#runUntil(FAULT_PERIOD_MS, () => false);
     this.#log('the faults stop');
     this.#network.heal();
@@ -208,7 +209,8 @@ class EnsembleSimulation {
       () =>
         this.#hasStableLeader() &&
         this.#clients.every(
-          ({ answeredWrites, serving }, i) => serving && answeredWrites >= (before[i] as number) + MIN_WRITES_AFTER_FAULTS,
+          ({ answeredWrites, serving }, i) =>
+            serving && answeredWrites >= (before[i] as number) + MIN_WRITES_AFTER_FAULTS,
         ),
     );
     if (!progress)

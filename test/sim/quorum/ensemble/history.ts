@@ -74,7 +74,9 @@ export class CommitHistory {
     this.#established.push({ epoch, sid, start });
     for (const zxid of this.#applied) {
       if (getZxidEpoch(zxid) < epoch && zxid > start)
-        this.#fail(`${sid} leads epoch ${epoch} from ${formatHexId(start)}, without the committed ${formatHexId(zxid)}`);
+        this.#fail(
+          `${sid} leads epoch ${epoch} from ${formatHexId(start)}, without the committed ${formatHexId(zxid)}`,
+        );
     }
   }
 
@@ -112,7 +114,9 @@ export class CommitHistory {
     if (!this.#follows(zxid, before)) this.#fail(`${sid} applies ${formatHexId(zxid)} after ${formatHexId(before)}`);
     const truncatingEpoch = this.#findTruncatingEpoch(zxid);
     if (truncatingEpoch !== undefined)
-      this.#fail(`${sid} applies ${formatHexId(zxid)}, and epoch ${truncatingEpoch.epoch} began at ${formatHexId(truncatingEpoch.start)} without it`);
+      this.#fail(
+        `${sid} applies ${formatHexId(zxid)}, and epoch ${truncatingEpoch.epoch} began at ${formatHexId(truncatingEpoch.start)} without it`,
+      );
     this.#applied.add(zxid);
   }
 
@@ -129,7 +133,9 @@ export class CommitHistory {
    * has it.
    */
   isEpochStart(zxid: bigint): boolean {
-    return zxid === 0n || (getZxidCounter(zxid) === 0 && this.#established.some(({ epoch }) => epoch === getZxidEpoch(zxid)));
+    return (
+      zxid === 0n || (getZxidCounter(zxid) === 0 && this.#established.some(({ epoch }) => epoch === getZxidEpoch(zxid)))
+    );
   }
 
   #append(sid: bigint, bytes: Buffer, atMs: number): void {

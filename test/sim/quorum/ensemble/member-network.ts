@@ -2,11 +2,14 @@
 
 import type { SocketListener, SocketHandler } from '../../../../src/server/clients/listener.ts';
 import type { ElectionNetwork, QuorumNetwork } from '../../../../src/server/peer/quorum-network.ts';
-import type { ElectionNetworkEffect, ElectionNetworkInput } from '../../../../src/server/replication/election/network.ts';
+import type {
+  ElectionNetworkEffect,
+  ElectionNetworkInput,
+} from '../../../../src/server/replication/election/network.ts';
 import { createMembership, type EnsembleMembership } from '../../../../src/server/replication/quorum/membership.ts';
 import type { SimScheduler } from '../scheduler.ts';
 import type { SimSocketHandler, SimNetwork, SimSocket } from '../sim-network.ts';
-import { SimSocketAdapter, type RunInProcess } from './carried-socket.ts';
+import { SimSocketAdapter, type RunInProcess } from './sim-socket-adapter.ts';
 
 export interface MemberNetworkContext {
   readonly host: string;
@@ -38,7 +41,11 @@ type Accept = (socket: SimSocketAdapter) => SocketHandler | null;
  * @param at The port to listen on. Any host in it is ignored, because a simulated server always listens on its own
  *   host.
  */
-export function listenOnSimNetwork(context: MemberNetworkContext, at: { readonly port: number }, accept: Accept): Promise<SocketListener> {
+export function listenOnSimNetwork(
+  context: MemberNetworkContext,
+  at: { readonly port: number },
+  accept: Accept,
+): Promise<SocketListener> {
   const { host, scheduler, network, enter } = context;
   const stop = network.listen(host, at.port, (socket) => {
     const adapter = new SimSocketAdapter(scheduler, socket, enter);

@@ -4,8 +4,8 @@
  */
 
 import { getZxidEpoch, formatHexId } from '../../../../src/core/model/zxid.ts';
-import { QuorumConfigTracker } from '../../../../src/server/peer/configurations.ts';
-import { MemberDatabase } from '../../../../src/server/peer/stored-database.ts';
+import { QuorumConfigTracker } from '../../../../src/server/peer/quorum-config-tracker.ts';
+import { MemberDatabase } from '../../../../src/server/peer/member-database.ts';
 import type { LeaderEffects } from '../../../../src/server/replication/effects.ts';
 import { LeaderStateMachine } from '../../../../src/server/replication/leader/leader.ts';
 import { LearnerStateMachine } from '../../../../src/server/replication/learner/learner.ts';
@@ -109,6 +109,8 @@ function checkSyncMessages({ send }: LeaderEffects, lastZxidByLink: ReadonlyMap<
     const isHistoryReplayed = send[i + 2]?.link === link && send[i + 2]?.message.kind === 'commit';
     if (kind !== 'trunc' || end === undefined || !isHistoryReplayed) return;
     if (getZxidEpoch(message.zxid) !== getZxidEpoch(end))
-      listener?.onProtocolViolation(`a TRUNC from ${formatHexId(end)} to ${formatHexId(message.zxid)}, across an epoch`);
+      listener?.onProtocolViolation(
+        `a TRUNC from ${formatHexId(end)} to ${formatHexId(message.zxid)}, across an epoch`,
+      );
   });
 }

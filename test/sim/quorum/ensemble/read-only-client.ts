@@ -5,7 +5,7 @@
 
 import { randomIntBelow, createSeededRandom, type Random } from '../../../../src/core/base/random.ts';
 import { formatHexId } from '../../../../src/core/model/zxid.ts';
-import { requestBody } from '../../../interop/server-conversation.ts';
+import { requestBody } from '../../../interop/server-scenario.ts';
 import { encodeConnectPayload, jute, parseReply } from '../../../support/raw-client.ts';
 import type { SimScheduler } from '../scheduler.ts';
 import type { SimNetwork, SimSocket } from '../sim-network.ts';

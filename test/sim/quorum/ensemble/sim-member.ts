@@ -8,7 +8,7 @@ import type { Clock } from '../../../../src/core/base/clock.ts';
 import { silentLogger, type Logger } from '../../../../src/core/base/logger.ts';
 import type { ZooCfg } from '../../../../src/server/config/zoo-cfg.ts';
 import { QuorumPeer, type QuorumPeerEnvironment } from '../../../../src/server/peer/quorum-peer.ts';
-import type { MemberDatabase } from '../../../../src/server/peer/stored-database.ts';
+import type { MemberDatabase } from '../../../../src/server/peer/member-database.ts';
 import {
   formatMembership,
   createMembership,
@@ -172,8 +172,12 @@ export class SimMember {
    */
   #getStartupMembership(): EnsembleMembership {
     const { membership } = this.#deps;
-    if (this.#savedMembership === null || this.#savedMembership.members.has(this.sid)) return this.#savedMembership ?? membership;
-    return createMembership([...this.#savedMembership.members.values(), membership.members.get(this.sid) as QuorumServerSpec]);
+    if (this.#savedMembership === null || this.#savedMembership.members.has(this.sid))
+      return this.#savedMembership ?? membership;
+    return createMembership([
+      ...this.#savedMembership.members.values(),
+      membership.members.get(this.sid) as QuorumServerSpec,
+    ]);
   }
 
   /** Gives the process no CPU time for `ms` milliseconds. Events that arrive in the meantime are queued. */
@@ -240,7 +244,13 @@ export class SimMember {
     this.disk.onProcessKilled();
     const storage = this.disk.open();
     const enter = (fn: () => void): void => this.#enter(life, fn);
-    const networkContext: MemberNetworkContext = { host: this.host, scheduler, network, enter, alive: () => !life.over };
+    const networkContext: MemberNetworkContext = {
+      host: this.host,
+      scheduler,
+      network,
+      enter,
+      alive: () => !life.over,
+    };
     return {
       clock: this.#createClock(enter),
       random: createSeededRandom(random.uint32()),

@@ -1,14 +1,17 @@
 /** Compares a server's tree with the tree that the commit history produces. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { walkTree, type WalkedNode } from '../../../unit/ensemble/tree/walk.ts';
+import { walkTree, type WalkedNode } from '../../../unit/server/tree/walk.ts';
 
 /** Each server writes /zookeeper/config without a transaction and at its own time, so that znode cannot be compared. */
 const omitConfigNode = (nodes: readonly WalkedNode[]): WalkedNode[] =>
   nodes.filter(({ path }) => path !== '/zookeeper/config');
 
 /** @returns A description of the first znode that differs, or null if the trees are equal. */
-export function describeTreeDifference(tree: Parameters<typeof walkTree>[0], history: readonly WalkedNode[]): string | null {
+export function describeTreeDifference(
+  tree: Parameters<typeof walkTree>[0],
+  history: readonly WalkedNode[],
+): string | null {
   const actual = omitConfigNode(walkTree(tree));
   const expected = omitConfigNode(history);
   if (isDeepStrictEqual(actual, expected)) return null;

@@ -7,7 +7,7 @@ import { formatHexId } from '../../../../src/core/model/zxid.ts';
 import type { TxnApplyResult } from '../../../../src/server/tree/tree-reader.ts';
 import type { Stat } from '../../../../src/core/model/stat.ts';
 import type { Transaction, TxnBody } from '../../../../src/server/txn/transaction.ts';
-import { ReferenceDataTree } from '../../../unit/ensemble/tree/simple-tree.ts';
+import { ReferenceDataTree } from '../../../unit/server/tree/reference-tree.ts';
 import type { RecordedCall, EnsembleClient, WatchRecord } from './ensemble-client.ts';
 import type { CommitHistory, ProposedTransaction } from './history.ts';
 
@@ -287,7 +287,10 @@ class Replay {
   }
 
   /** Checks that the write succeeded or was rejected as the state of the tree before it requires. */
-  #verifyErrorCode({ asked: { kind, path, version, sequential } }: RecordedCall, { header: { zxid }, body }: Transaction): void {
+  #verifyErrorCode(
+    { asked: { kind, path, version, sequential } }: RecordedCall,
+    { header: { zxid }, body }: Transaction,
+  ): void {
     const err = body.type === -1 ? body.err : 0;
     const node = this.tree.nodes.get(path);
     let expected = 0;
@@ -346,7 +349,8 @@ class Replay {
       at += 4 + length;
     }
     const expected = this.tree.children(path).map((child) => child.slice(child.lastIndexOf('/') + 1));
-    if (names.sort().join() !== expected.sort().join()) wrong(`shows [${names.join(' ')}], and not [${expected.join(' ')}]`);
+    if (names.sort().join() !== expected.sort().join())
+      wrong(`shows [${names.join(' ')}], and not [${expected.join(' ')}]`);
   }
 }
 

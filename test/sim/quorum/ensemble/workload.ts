@@ -5,7 +5,7 @@
 
 import { randomIntBelow, type Random } from '../../../../src/core/base/random.ts';
 import { jute } from '../../../support/raw-client.ts';
-import { requestBody } from '../../../interop/server-conversation.ts';
+import { requestBody } from '../../../interop/server-scenario.ts';
 
 export interface WorkloadRequest {
   readonly type: number;
@@ -44,10 +44,12 @@ const LARGE_ONE_IN = 500;
 /** Pads a value to a random size. A large value is split into chunks at every stage that it passes through. */
 const padToRandomSize = (random: Random, tag: string): string =>
   tag.padEnd(Math.min(MAX_DATA_BYTES, randomIntBelow(random, 2 ** (10 + randomIntBelow(random, 11)))), '.');
-const padOccasionally = (random: Random, tag: string): string => (randomIntBelow(random, LARGE_ONE_IN) === 0 ? padToRandomSize(random, tag) : tag);
+const padOccasionally = (random: Random, tag: string): string =>
+  randomIntBelow(random, LARGE_ONE_IN) === 0 ? padToRandomSize(random, tag) : tag;
 
 /** Returns the last write of a run. Its value is usually larger than the rest of the tree. */
-export const createFinalRequest = (random: Random, tag: string): WorkloadRequest => create('/last', padToRandomSize(random, tag), 0, 1);
+export const createFinalRequest = (random: Random, tag: string): WorkloadRequest =>
+  create('/last', padToRandomSize(random, tag), 0, 1);
 
 /** The reconfigurations that clients are allowed to request. */
 export interface ReconfigScope {
@@ -110,7 +112,9 @@ export function createNextRequests(
         ? [{ type: -11, kind: 'close', path: '', body: Buffer.alloc(0), writes: true }]
         : [sync(path)];
     default:
-      return [setData(path, padOccasionally(sizes, tag), randomIntBelow(random, 2) === 0 ? randomIntBelow(random, 6) : -1)];
+      return [
+        setData(path, padOccasionally(sizes, tag), randomIntBelow(random, 2) === 0 ? randomIntBelow(random, 6) : -1),
+      ];
   }
 }
 
@@ -123,7 +127,15 @@ function remove(path: string, version: number): WorkloadRequest {
 }
 
 function setData(path: string, data: string, version: number): WorkloadRequest {
-  return { type: 5, kind: 'setData', path, data, version, writes: true, body: requestBody.setData(path, data, version) };
+  return {
+    type: 5,
+    kind: 'setData',
+    path,
+    data,
+    version,
+    writes: true,
+    body: requestBody.setData(path, data, version),
+  };
 }
 
 function sync(path: string): WorkloadRequest {

@@ -2,10 +2,13 @@
 
 import { expect, test } from 'vitest';
 import type { Terminal } from '../../../../src/app/cli/terminal.ts';
-import { createTerminalRoutePrompter } from '../../../../src/app/cli/way-questions.ts';
+import { createTerminalRoutePrompter } from '../../../../src/app/cli/route-prompts.ts';
 import type { RoutePrompter, RoutePromptRequest } from '../../../../src/app/service/ports.ts';
 
-const createPrompt = (kind: RoutePromptRequest['kind'], overrides: Partial<RoutePromptRequest> = {}): RoutePromptRequest => ({
+const createPrompt = (
+  kind: RoutePromptRequest['kind'],
+  overrides: Partial<RoutePromptRequest> = {},
+): RoutePromptRequest => ({
   kind,
   through: 'bastion',
   about: null,
@@ -16,7 +19,11 @@ const createPrompt = (kind: RoutePromptRequest['kind'], overrides: Partial<Route
   ...overrides,
 });
 
-function createPrompter(): { readonly ask: RoutePrompter; readonly seen: string[]; readonly answer: (text: string | null) => void } {
+function createPrompter(): {
+  readonly ask: RoutePrompter;
+  readonly seen: string[];
+  readonly answer: (text: string | null) => void;
+} {
   const output: string[] = [];
   let settle: (text: string | null) => void = () => undefined;
   const createAskFake =

@@ -10,10 +10,15 @@ import {
 
 const SYSTEM = String.raw`C:\Program Files\WindowsPowerShell\Modules;C:\Windows\system32\WindowsPowerShell\v1.0\Modules`;
 
-test('PowerShell is detected by the user\'s module folder, only on Windows and unless overridden', () => {
+test("PowerShell is detected by the user's module folder, only on Windows and unless overridden", () => {
   const powerShell5Env = { PSModulePath: `C:\\Users\\a\\文档\\WindowsPowerShell\\Modules;${SYSTEM}` };
   const powerShell7Env = { PSModulePath: `C:\\Users\\a\\Documents\\PowerShell\\Modules;${SYSTEM}` };
-  const peers = [powerShell5Env, powerShell7Env, { PSModulePath: SYSTEM }, { ...powerShell5Env, ZOOSCOPE_RAW_PIPES: '1' }];
+  const peers = [
+    powerShell5Env,
+    powerShell7Env,
+    { PSModulePath: SYSTEM },
+    { ...powerShell5Env, ZOOSCOPE_RAW_PIPES: '1' },
+  ];
   expect(peers.map((env) => guessPipePeer('win32', env))).toEqual(['powershell5', 'powershell7', 'unknown', null]);
   expect(guessPipePeer('linux', powerShell5Env)).toBeNull();
 });

@@ -4,16 +4,16 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import zlib from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { silentLogger } from '../../../src/core/base/logger.ts';
-import { PROFILE_DEFAULTS } from '../../../src/app/contract/connections.ts';
-import { locateAppFiles } from '../../../src/app/node/app-files.ts';
-import { composeApp, type ComposedApp } from '../../../src/app/node/compose.ts';
-import { serveRenderer } from '../../../src/app/node/view-session.ts';
-import { createMemorySecretStore } from '../../../src/platform/secrets/memory-secrets.ts';
-import { createApi, type Api } from '../../../src/app/view/api/api-client.ts';
-import { createMemoryLinkPair } from '../../../src/app/view/api/memory-link.ts';
-import { removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
-import { BACKEND_FEATURES } from '../../../src/hosts/features.ts';
+import { silentLogger } from '../../../../src/core/base/logger.ts';
+import { PROFILE_DEFAULTS } from '../../../../src/app/contract/connections.ts';
+import { locateAppFiles } from '../../../../src/app/node/app-files.ts';
+import { composeApp, type ComposedApp } from '../../../../src/app/node/compose.ts';
+import { serveRenderer } from '../../../../src/app/node/renderer-session.ts';
+import { createMemorySecretStore } from '../../../../src/platform/secrets/memory-secrets.ts';
+import { createApi, type Api } from '../../../../src/app/view/api/api-client.ts';
+import { createMemoryLinkPair } from '../../../../src/app/view/api/memory-link.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../support/process-guard.ts';
+import { BACKEND_FEATURES } from '../../../../src/hosts/features.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -46,7 +46,9 @@ describe('the composed app', () => {
   });
 
   test('reports its version, host and platform', async () => {
-    const { version } = JSON.parse(readFileSync(join(locateAppFiles(import.meta.dirname).root, 'package.json'), 'utf8')) as {
+    const { version } = JSON.parse(
+      readFileSync(join(locateAppFiles(import.meta.dirname).root, 'package.json'), 'utf8'),
+    ) as {
       version: string;
     };
     expect(await connectApi(await compose()).call('app.info', {})).toStrictEqual({

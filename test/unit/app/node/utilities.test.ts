@@ -2,12 +2,12 @@
 
 import { existsSync } from 'node:fs';
 import { expect, describe, test, vi } from 'vitest';
-import { SERVER_VERSION } from '../../../src/server/admin/version.ts';
-import { locateAppFiles } from '../../../src/app/node/app-files.ts';
-import { decodeMessagePackFrame, encodeMessagePackFrame } from '../../../src/app/node/message-pack.ts';
-import { unshareByteArrays } from '../../../src/app/node/own-bytes.ts';
-import { parseLogLevel, createStreamLogger } from '../../../src/app/node/stream-logger.ts';
-import { decodeRpcFrame as decodeInView, encodeRpcFrame as encodeInView } from '../../../src/app/view/api/frames.ts';
+import { SERVER_VERSION } from '../../../../src/server/admin/version.ts';
+import { locateAppFiles } from '../../../../src/app/node/app-files.ts';
+import { decodeMessagePackFrame, encodeMessagePackFrame } from '../../../../src/app/node/message-pack.ts';
+import { unshareByteArrays } from '../../../../src/app/node/unshare-bytes.ts';
+import { parseLogLevel, createStreamLogger } from '../../../../src/app/node/stream-logger.ts';
+import { decodeRpcFrame as decodeInView, encodeRpcFrame as encodeInView } from '../../../../src/app/view/api/frames.ts';
 
 describe('unshareByteArrays', () => {
   test('returns the same object when no byte array shares its buffer', () => {
@@ -59,12 +59,12 @@ describe('the stream logger', () => {
   });
 
   test('parses its level from a name, and defaults to warn', () => {
-    expect([parseLogLevel('debug'), parseLogLevel('bogus'), parseLogLevel(undefined), parseLogLevel('toString')]).toStrictEqual([
-      'debug',
-      'warn',
-      'warn',
-      'warn',
-    ]);
+    expect([
+      parseLogLevel('debug'),
+      parseLogLevel('bogus'),
+      parseLogLevel(undefined),
+      parseLogLevel('toString'),
+    ]).toStrictEqual(['debug', 'warn', 'warn', 'warn']);
   });
 });
 

@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
-import { Perms, type Acl } from '../../../src/core/model/acl.ts';
-import { computeDigestId } from '../../../src/app/service/acl/digest.ts';
-import { matchesIpPattern } from '../../../src/core/model/ip-address.ts';
-import { getEffectivePermissions } from '../../../src/core/model/acl-rights.ts';
-import { createServiceHarness } from './harness.ts';
+import { Perms, type Acl } from '../../../../src/core/model/acl.ts';
+import { computeDigestId } from '../../../../src/app/service/acl/digest.ts';
+import { matchesIpPattern } from '../../../../src/core/model/ip-address.ts';
+import { getEffectivePermissions } from '../../../../src/core/model/acl-rights.ts';
+import { createServiceHarness } from './service-harness.ts';
 
 const entry = (perms: number, scheme: string, id: string): Acl => ({ perms, id: { scheme, id } });
 const hash = { sha1: (bytes: Uint8Array) => new Uint8Array(createHash('sha1').update(bytes).digest()) };
@@ -48,8 +48,10 @@ describe('effective permissions', () => {
   const read = (acl: Acl[], identities: Parameters<typeof getEffectivePermissions>[1]): boolean | null =>
     getEffectivePermissions(acl, identities).read;
 
-  test('are granted by world:anyone, an empty ACL, the session\'s own digest or the super scheme', () => {
-    expect(getEffectivePermissions([entry(Perms.READ | Perms.CREATE, 'world', 'anyone')], { own: [], reported: null })).toEqual({
+  test("are granted by world:anyone, an empty ACL, the session's own digest or the super scheme", () => {
+    expect(
+      getEffectivePermissions([entry(Perms.READ | Perms.CREATE, 'world', 'anyone')], { own: [], reported: null }),
+    ).toEqual({
       read: true,
       write: false,
       create: true,

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import type { ServerStatus } from '../../../src/app/contract/cluster.ts';
-import { parseEnsembleConfig } from '../../../src/app/service/cluster/parse-config.ts';
-import { parseMntr, parseSrvr } from '../../../src/app/service/cluster/parse-srvr.ts';
-import { ConnectionLostError } from '../../../src/core/model/errors.ts';
+import type { ServerStatus } from '../../../../src/app/contract/cluster.ts';
+import { parseEnsembleConfig } from '../../../../src/app/service/cluster/parse-config.ts';
+import { parseMntr, parseSrvr } from '../../../../src/app/service/cluster/parse-srvr.ts';
+import { ConnectionLostError } from '../../../../src/core/model/errors.ts';
 import { flushAsyncWork } from './fake-clock.ts';
-import { createServiceHarness, type ServiceHarness } from './harness.ts';
+import { createServiceHarness, type ServiceHarness } from './service-harness.ts';
 
 const srvrOutput = (
   mode: string,
@@ -88,7 +88,8 @@ describe('parseConfig', () => {
       host: name.slice(0, name.lastIndexOf(':')),
       port: Number(name.slice(name.lastIndexOf(':') + 1)),
     }));
-  const serversOf = (text: string, ...names: string[]) => parseEnsembleConfig(text, toAddresses(...names))?.map(({ server }) => server);
+  const serversOf = (text: string, ...names: string[]) =>
+    parseEnsembleConfig(text, toAddresses(...names))?.map(({ server }) => server);
 
   test('matches members by client address, by an alias of it, or by host if the line has no client address', () => {
     const lines =
@@ -181,7 +182,10 @@ describe('cluster.status', () => {
   test('derives lag and recent latency from two polls, with no lag for the leader and no latency for an idle server', async () => {
     const h = createServiceHarness();
     const stubSrvr = (server: string, role: string, zxid: string, avg: string, sent: number) =>
-      h.commandReplies.set(`${server} srvr`, srvrOutput(role, zxid, `0/${avg}/900`).replace('Sent: 119', `Sent: ${sent}`));
+      h.commandReplies.set(
+        `${server} srvr`,
+        srvrOutput(role, zxid, `0/${avg}/900`).replace('Sent: 119', `Sent: ${sent}`),
+      );
     const connectionId = await h.open({ connectString: THREE_SERVERS });
     const poll = async () => (await h.call('cluster.status', { connectionId })).servers;
     stubSrvr('zk1:2181', 'leader', '0x100000100', '1.5', 1_000);
@@ -304,7 +308,7 @@ describe('cluster.watch', () => {
     const h = createServiceHarness();
     stubServers(h, [['zk1:2181', 'standalone', '0x1']]);
     const connectionId = await h.open({ connectString: 'zk1:2181' });
-    const { createCallDispatcher } = await import('../../../src/app/node/dispatcher.ts');
+    const { createCallDispatcher } = await import('../../../../src/app/node/dispatcher.ts');
     const other = createCallDispatcher(h.services);
     await h.call('cluster.watch', { connectionId, on: true });
     await other.call('1', 'cluster.watch', { connectionId, on: true });
@@ -357,7 +361,12 @@ describe('cluster.watch', () => {
     h.commandReplies.delete('zk3:2181 srvr');
     h.commandReplies.set('zk2:2181 mntr', 'zk_synced_followers\t2\nzk_synced_non_voting_followers\t1\n');
     await h.clock.advance(12_000);
-    expect(h.sentCommands.slice(9).sort()).toEqual(['zk1:2181 srvr', 'zk2:2181 mntr', 'zk2:2181 srvr', 'zk3:2181 srvr']);
+    expect(h.sentCommands.slice(9).sort()).toEqual([
+      'zk1:2181 srvr',
+      'zk2:2181 mntr',
+      'zk2:2181 srvr',
+      'zk3:2181 srvr',
+    ]);
     expect(column(h.emitted('cluster.changed').at(-1)?.servers ?? [], 'syncedFollowers')).toEqual([null, 1, null]);
     // After a change, more may follow, so the next poll comes early. The poll after that is slow again.
     await h.clock.advance(2_000);

@@ -2,12 +2,12 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { createDirectAccess } from '../../../src/app/contract/access.ts';
-import { PROFILE_DEFAULTS, type ConnectionProfile } from '../../../src/app/contract/connections.ts';
-import { UsageError } from '../../../src/core/model/errors.ts';
-import type { HomeFolderPort } from '../../../src/app/service/access-ports.ts';
-import { selectDraftsToSave, planConnectionImport } from '../../../src/app/service/profiles/files/import-plan.ts';
-import { formatTeamConnectionFile } from '../../../src/app/service/profiles/files/team-file.ts';
+import { createDirectAccess } from '../../../../src/app/contract/access.ts';
+import { PROFILE_DEFAULTS, type ConnectionProfile } from '../../../../src/app/contract/connections.ts';
+import { UsageError } from '../../../../src/core/model/errors.ts';
+import type { HomeFolderPort } from '../../../../src/app/service/access-ports.ts';
+import { selectDraftsToSave, planConnectionImport } from '../../../../src/app/service/profiles/files/import-plan.ts';
+import { formatTeamConnectionFile } from '../../../../src/app/service/profiles/files/team-file.ts';
 
 const readSample = (name: string): string =>
   readFileSync(new URL(`../../vectors/connection-files/${name}`, import.meta.url), 'utf8');
@@ -156,24 +156,23 @@ test.each(SAMPLES)('%s gives the same result with a byte order mark, CRLF line e
     expect(plan(Buffer.from(text, encoding))).toEqual(plan(readSample(name)));
 });
 
-test.each(SAMPLES)(
-  '%s never leaks a password in a message when it is truncated or lacks any one character',
-  (name) => {
-    const text = readSample(name);
-    const collectMessages = (content: string): string => {
-      try {
-        return plan(content)
-          .entries.flatMap(({ notes }) => notes)
-          .join();
-      } catch (error) {
-        if (error instanceof UsageError) return error.message;
-        throw error;
-      }
-    };
-    for (let index = 0; index < text.length; index++)
-      expect(collectMessages(text.slice(0, index)) + collectMessages(text.slice(0, index) + text.slice(index + 1))).not.toContain('secret');
-  },
-);
+test.each(SAMPLES)('%s never leaks a password in a message when it is truncated or lacks any one character', (name) => {
+  const text = readSample(name);
+  const collectMessages = (content: string): string => {
+    try {
+      return plan(content)
+        .entries.flatMap(({ notes }) => notes)
+        .join();
+    } catch (error) {
+      if (error instanceof UsageError) return error.message;
+      throw error;
+    }
+  };
+  for (let index = 0; index < text.length; index++)
+    expect(
+      collectMessages(text.slice(0, index)) + collectMessages(text.slice(0, index) + text.slice(index + 1)),
+    ).not.toContain('secret');
+});
 
 test('an import skips connections that are already saved, and numbers duplicate names', () => {
   const saved = [createProfile({ connectString: 'localhost:2181' })];

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { ProfileDraft, ConnectionTestStep } from '../../../src/app/contract/connections.ts';
-import { Perms } from '../../../src/core/model/acl.ts';
+import type { ProfileDraft, ConnectionTestStep } from '../../../../src/app/contract/connections.ts';
+import { Perms } from '../../../../src/core/model/acl.ts';
 import { flushAsyncWork } from './fake-clock.ts';
-import { createServiceHarness, createProfileDraft, type ServiceHarness } from './harness.ts';
+import { createServiceHarness, createProfileDraft, type ServiceHarness } from './service-harness.ts';
 
 const formatSteps = (steps: readonly ConnectionTestStep[]): string[] =>
   steps.map(({ step, server, outcome }) => [step, ...(server === null ? [] : [server]), outcome].join(' '));
@@ -12,7 +12,10 @@ async function runTest(h: ServiceHarness, draft: Partial<ProfileDraft> = {}): Pr
 }
 
 /** Runs a connection test and advances the clock past its timeouts. */
-async function runTestWithTimeouts(h: ServiceHarness, draft: Partial<ProfileDraft> = {}): Promise<ConnectionTestStep[]> {
+async function runTestWithTimeouts(
+  h: ServiceHarness,
+  draft: Partial<ProfileDraft> = {},
+): Promise<ConnectionTestStep[]> {
   const result = runTest(h, draft);
   await h.clock.advance(60_000);
   return result;
@@ -167,8 +170,8 @@ describe('the connection test', () => {
 
   test('rejects an invalid connect string', async () => {
     const h = createServiceHarness();
-    expect((await h.fail('profiles.test', { testId: 't', draft: createProfileDraft({ connectString: 'zk:x' }) })).code).toBe(
-      'BadConnectString',
-    );
+    expect(
+      (await h.fail('profiles.test', { testId: 't', draft: createProfileDraft({ connectString: 'zk:x' }) })).code,
+    ).toBe('BadConnectString');
   });
 });

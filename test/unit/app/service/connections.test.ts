@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { flushAsyncWork } from './fake-clock.ts';
-import { createServiceHarness, createProfileDraft } from './harness.ts';
+import { createServiceHarness, createProfileDraft } from './service-harness.ts';
 
 describe('opening a connection', () => {
   test('returns immediately while connecting, and reports the state through events', async () => {
@@ -27,7 +27,7 @@ describe('opening a connection', () => {
     expect((await h.call('profiles.list', {}))[0]?.lastOpenedMs).not.toBeNull();
   });
 
-  test('passes the profile\'s settings and secrets to the client', async () => {
+  test("passes the profile's settings and secrets to the client", async () => {
     const h = createServiceHarness();
     await h.open({
       sessionTimeoutMs: 9_000,
@@ -98,21 +98,24 @@ describe('a missing chroot', () => {
 });
 
 describe('writes on a read-only connection', () => {
-  test.each(['by itself', 'on demand'])('can be allowed for ten minutes without changing the profile, and the permission ends %s', async (trigger) => {
-    const h = createServiceHarness();
-    const connectionId = await h.open({ readOnly: true });
-    expect(await h.call('connections.allowWrites', { connectionId, allowed: true })).toMatchObject({
-      readOnly: false,
-      writableUntilMs: h.clock.wallMs() + 600_000,
-    });
-    await h.clock.advance(599_000);
-    expect(await h.call('connections.list', {})).toMatchObject([{ readOnly: false }]);
-    expect(await h.call('profiles.list', {})).toMatchObject([{ readOnly: true }]);
-    if (trigger === 'on demand') await h.call('connections.allowWrites', { connectionId, allowed: false });
-    await h.clock.advance(trigger === 'on demand' ? 300 : 1_300);
-    expect(h.emitted('connections.changed').at(-1)?.readOnly).toBe(true);
-    expect(await h.fail('connections.makeChroot', { connectionId })).toMatchObject({ code: 'ReadOnlyConnection' });
-  });
+  test.each(['by itself', 'on demand'])(
+    'can be allowed for ten minutes without changing the profile, and the permission ends %s',
+    async (trigger) => {
+      const h = createServiceHarness();
+      const connectionId = await h.open({ readOnly: true });
+      expect(await h.call('connections.allowWrites', { connectionId, allowed: true })).toMatchObject({
+        readOnly: false,
+        writableUntilMs: h.clock.wallMs() + 600_000,
+      });
+      await h.clock.advance(599_000);
+      expect(await h.call('connections.list', {})).toMatchObject([{ readOnly: false }]);
+      expect(await h.call('profiles.list', {})).toMatchObject([{ readOnly: true }]);
+      if (trigger === 'on demand') await h.call('connections.allowWrites', { connectionId, allowed: false });
+      await h.clock.advance(trigger === 'on demand' ? 300 : 1_300);
+      expect(h.emitted('connections.changed').at(-1)?.readOnly).toBe(true);
+      expect(await h.fail('connections.makeChroot', { connectionId })).toMatchObject({ code: 'ReadOnlyConnection' });
+    },
+  );
 });
 
 describe('connection state', () => {

@@ -5,10 +5,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { expect, onTestFinished, test } from 'vitest';
-import { createJsonFileStore } from '../../../src/platform/files/node-store.ts';
-import { openStoredDocument } from '../../../src/app/service/shell/documents.ts';
-import { readProfiles } from '../../../src/app/service/profiles/profiles-service.ts';
-import { translateErrorCause } from '../../../src/app/view/i18n/causes.ts';
+import { createJsonFileStore } from '../../../../src/platform/files/json-file-store.ts';
+import { openStoredDocument } from '../../../../src/app/service/shell/documents.ts';
+import { readProfiles } from '../../../../src/app/service/profiles/profiles-service.ts';
+import { translateErrorCause } from '../../../../src/app/view/i18n/causes.ts';
 
 function writeProfiles(content: string | Buffer): string {
   const directory = mkdtempSync(join(tmpdir(), 'zooscope-test-'));

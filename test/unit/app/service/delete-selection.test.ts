@@ -4,10 +4,10 @@
  */
 
 import { describe, expect, test } from 'vitest';
-import type { CommandParams } from '../../../src/app/contract/contract.ts';
-import { Perms, type Acl } from '../../../src/core/model/acl.ts';
-import { ConnectionLostError } from '../../../src/core/model/errors.ts';
-import { createServiceHarness } from './harness.ts';
+import type { CommandParams } from '../../../../src/app/contract/contract.ts';
+import { Perms, type Acl } from '../../../../src/core/model/acl.ts';
+import { ConnectionLostError } from '../../../../src/core/model/errors.ts';
+import { createServiceHarness } from './service-harness.ts';
 
 const BOB_ONLY: Acl[] = [{ perms: Perms.ALL, id: { scheme: 'digest', id: 'bob:hash' } }];
 const READ_ONLY: Acl[] = [{ perms: Perms.READ, id: { scheme: 'world', id: 'anyone' } }, ...BOB_ONLY];

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { Perms, type Acl } from '../../../src/core/model/acl.ts';
-import { ConnectionLostError } from '../../../src/core/model/errors.ts';
+import { Perms, type Acl } from '../../../../src/core/model/acl.ts';
+import { ConnectionLostError } from '../../../../src/core/model/errors.ts';
 import { flushAsyncWork } from './fake-clock.ts';
-import { createServiceHarness, type ServiceHarness } from './harness.ts';
+import { createServiceHarness, type ServiceHarness } from './service-harness.ts';
 
 const inaccessibleAcl: Acl[] = [{ perms: Perms.ALL, id: { scheme: 'digest', id: 'bob:x' } }];
 
@@ -16,7 +16,8 @@ const preview = (h: ServiceHarness, connectionId: string, path = '/t', limit = 1
   h.call('node.deletePreview', { connectionId, path, limit, jobId: 'look' });
 const run = (h: ServiceHarness, connectionId: string, token: string, path = '/t') =>
   h.call('node.delete', { connectionId, path, token, jobId: 'delete' });
-const remainingPaths = (h: ServiceHarness): string[] => [...h.ensemble.nodes.keys()].filter((path) => path.startsWith('/t')).sort();
+const remainingPaths = (h: ServiceHarness): string[] =>
+  [...h.ensemble.nodes.keys()].filter((path) => path.startsWith('/t')).sort();
 
 describe('the delete preview', () => {
   test('counts znodes, bytes and ephemerals with one request per znode, without reading data', async () => {
@@ -86,7 +87,7 @@ describe('the delete preview', () => {
     });
   });
 
-  test('can be cancelled, and rejects ZooKeeper\'s system znodes', async () => {
+  test("can be cancelled, and rejects ZooKeeper's system znodes", async () => {
     const h = createServiceHarness();
     const connectionId = await h.open();
     for (let i = 0; i < 300; i++) h.ensemble.put(`/t/n${i}`);
@@ -147,7 +148,7 @@ describe('a deletion', () => {
     expect(operations).toMatchObject([{ kind: 'delete', path: '/t', below: true, nodes: 4 }]);
   });
 
-  test('rejects invalid relative paths and ZooKeeper\'s system znodes', async () => {
+  test("rejects invalid relative paths and ZooKeeper's system znodes", async () => {
     const h = createServiceHarness();
     const connectionId = await setUpSubtree(h);
     for (const [path, name] of [

@@ -1,11 +1,15 @@
 /** Tests how the ensemble's configuration updates the server list of an open connection. */
 
 import { describe, expect, test } from 'vitest';
-import { formatServer, parseConnectString } from '../../../src/core/client/connect-string.ts';
-import { createDirectAccess, type AccessSettings } from '../../../src/app/contract/access.ts';
-import { reconcileServerList, parseConfigMembers, listMemberHostNames } from '../../../src/app/service/connections/ensemble-servers.ts';
+import { formatServer, parseConnectString } from '../../../../src/core/client/connect-string.ts';
+import { createDirectAccess, type AccessSettings } from '../../../../src/app/contract/access.ts';
+import {
+  reconcileServerList,
+  parseConfigMembers,
+  listMemberHostNames,
+} from '../../../../src/app/service/connections/ensemble-servers.ts';
 import { flushAsyncWork } from './fake-clock.ts';
-import { createServiceHarness, type ServiceHarness } from './harness.ts';
+import { createServiceHarness, type ServiceHarness } from './service-harness.ts';
 
 const tls = { trustFile: null, certificateFile: null, keyFile: null, accepted: [] };
 const config = (...lines: string[]): string =>
@@ -48,7 +52,13 @@ describe('followServers', () => {
       { wereMembers: ['zk1:2181', 'zk2:2181', 'zk3:2181'] },
       'zk1:2181,zk3:2181',
     ],
-    ['one that may be a member by another name', 'zk1,alias', config(serverLine(1), serverLine(2)), {}, 'zk1:2181,alias:2181,zk2:2181'],
+    [
+      'one that may be a member by another name',
+      'zk1,alias',
+      config(serverLine(1), serverLine(2)),
+      {},
+      'zk1:2181,alias:2181,zk2:2181',
+    ],
     ['a name for all of them', 'zk.example', config(serverLine(1), serverLine(2)), {}, null],
     ['forwarded ports', 'localhost:32181,localhost:32182', config(serverLine(1), serverLine(2)), {}, null],
     ['a server alone', 'zk1', 'version=0', {}, null],
@@ -103,14 +113,28 @@ describe('followServers', () => {
       'zk1:2281,zk2:2282',
     ],
     ['TLS on ports that are not named', 'zk1:2281', config(serverLine(1), serverLine(2)), { access: { tls } }, null],
-    ['TLS on the port for everybody', 'zk1:2181', config(serverLine(1), serverLine(2)), { access: { tls } }, 'zk1:2181,zk2:2181'],
-    ['no TLS, and ports for it', 'zk1:2181', config(serverLine(1, '2181;2281'), serverLine(2, '2181;2282')), {}, 'zk1:2181,zk2:2181'],
+    [
+      'TLS on the port for everybody',
+      'zk1:2181',
+      config(serverLine(1), serverLine(2)),
+      { access: { tls } },
+      'zk1:2181,zk2:2181',
+    ],
+    [
+      'no TLS, and ports for it',
+      'zk1:2181',
+      config(serverLine(1, '2181;2281'), serverLine(2, '2181;2282')),
+      {},
+      'zk1:2181,zk2:2181',
+    ],
   ])('computes the server list for this case: %s', (_name, list, text, options, expected) => {
     expect(follow(list, text, options)).toBe(expected);
   });
 
   test('looks up only host names that have no configured address', () => {
-    const members = parseConfigMembers(config(serverLine(1), serverLine(2), serverLine(3), '10.0.0.4:1:2;2181', 'x:1:2;[::1]:2181'));
+    const members = parseConfigMembers(
+      config(serverLine(1), serverLine(2), serverLine(3), '10.0.0.4:1:2;2181', 'x:1:2;[::1]:2181'),
+    );
     expect(listMemberHostNames(members, { tls: null, ...mapped })).toEqual(['zk3']);
   });
 });
@@ -140,7 +164,7 @@ describe('an open connection', () => {
     expect(await readState(h)).toMatchObject({ outdated: false, ensemble: { connectString: null } });
   });
 
-  test('reports unresolvable host names, and suggests addresses based on the servers\' conf output', async () => {
+  test("reports unresolvable host names, and suggests addresses based on the servers' conf output", async () => {
     const h = createServiceHarness();
     for (const name of ['zk1', 'zk2', 'zk3'])
       h.names.set(name, { ok: false, code: 'ENOTFOUND', reason: 'the name is not known' });

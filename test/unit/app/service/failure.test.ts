@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { InvariantError } from '../../../src/core/base/invariant.ts';
-import { FAILURE_HINT_KEYS } from '../../../src/app/contract/hints.ts';
-import { FailureSchema } from '../../../src/app/contract/shapes.ts';
-import { ErrorCode, type ErrorCodeName } from '../../../src/core/model/error-code.ts';
+import { InvariantError } from '../../../../src/core/base/invariant.ts';
+import { FAILURE_HINT_KEYS } from '../../../../src/app/contract/hints.ts';
+import { FailureSchema } from '../../../../src/app/contract/shapes.ts';
+import { ErrorCode, type ErrorCodeName } from '../../../../src/core/model/error-code.ts';
 import {
   AuthFailedError,
   CancelledError,
@@ -11,9 +11,9 @@ import {
   SessionExpiredError,
   UsageError,
   WireError,
-} from '../../../src/core/model/errors.ts';
-import { createFailure, registerFailures, toFailure } from '../../../src/app/service/failure.ts';
-import { dataDirFailures } from '../../../src/features/data-dir/contract.ts';
+} from '../../../../src/core/model/errors.ts';
+import { createFailure, registerFailures, toFailure } from '../../../../src/app/service/failure.ts';
+import { dataDirFailures } from '../../../../src/features/data-dir/contract.ts';
 import * as v from 'valibot';
 
 describe('toFailure', () => {
@@ -55,7 +55,7 @@ describe('toFailure', () => {
     expect(toFailure(new UsageError('PortTaken', 'port 2181 is taken'))).not.toHaveProperty('reason');
   });
 
-  test('prefers the error\'s own path to the caller\'s', () => {
+  test("prefers the error's own path to the caller's", () => {
     expect(toFailure(new KeeperError(ErrorCode.NoNode, '/own'), '/given').path).toBe('/own');
     expect(toFailure(new ConnectionLostError('lost', true), '/given').path).toBe('/given');
   });

@@ -4,8 +4,8 @@
  */
 
 import { createHash } from 'node:crypto';
-import { Emitter } from '../../../src/core/base/emitter.ts';
-import { onCancel } from '../../../src/core/base/signal.ts';
+import { Emitter } from '../../../../src/core/base/emitter.ts';
+import { onCancel } from '../../../../src/core/base/signal.ts';
 import type {
   CallOptions,
   ClientOptions,
@@ -15,12 +15,12 @@ import type {
   WatchedEvent,
   Watcher,
   ZooKeeper,
-} from '../../../src/core/client/api.ts';
-import { parseConnectString } from '../../../src/core/client/connect-string.ts';
-import { OPEN_ACL, Perms, type Acl } from '../../../src/core/model/acl.ts';
-import { deriveCapabilities, parseSrvrProbeInfo } from '../../../src/core/model/capabilities.ts';
-import { CreateMode, isEphemeralMode, isSequentialMode } from '../../../src/core/model/create-mode.ts';
-import { ErrorCode, getErrorCodeName } from '../../../src/core/model/error-code.ts';
+} from '../../../../src/core/client/api.ts';
+import { parseConnectString } from '../../../../src/core/client/connect-string.ts';
+import { OPEN_ACL, Perms, type Acl } from '../../../../src/core/model/acl.ts';
+import { deriveCapabilities, parseSrvrProbeInfo } from '../../../../src/core/model/capabilities.ts';
+import { CreateMode, isEphemeralMode, isSequentialMode } from '../../../../src/core/model/create-mode.ts';
+import { ErrorCode, getErrorCodeName } from '../../../../src/core/model/error-code.ts';
 import {
   AuthFailedError,
   CancelledError,
@@ -28,10 +28,16 @@ import {
   SessionExpiredError,
   UsageError,
   type ZooError,
-} from '../../../src/core/model/errors.ts';
-import type { Stat } from '../../../src/core/model/stat.ts';
-import { AddWatchMode, EventType, KeeperState } from '../../../src/core/model/watch.ts';
-import { formatSequenceSuffix, isInSubtree, joinPath, nodeName, parentPath } from '../../../src/core/model/zpath.ts';
+} from '../../../../src/core/model/errors.ts';
+import type { Stat } from '../../../../src/core/model/stat.ts';
+import { AddWatchMode, EventType, KeeperState } from '../../../../src/core/model/watch.ts';
+import {
+  formatSequenceSuffix,
+  isInSubtree,
+  joinPath,
+  nodeName,
+  parentPath,
+} from '../../../../src/core/model/znode-path.ts';
 
 interface FakeNode {
   data: Uint8Array | null;
@@ -126,7 +132,9 @@ export class FakeEnsemble {
   }
 
   children(path: string): string[] {
-    return [...this.nodes.keys()].filter((candidate) => candidate !== '/' && parentPath(candidate) === path).map(nodeName);
+    return [...this.nodes.keys()]
+      .filter((candidate) => candidate !== '/' && parentPath(candidate) === path)
+      .map(nodeName);
   }
 
   fire(type: EventType, path: string | null): void {

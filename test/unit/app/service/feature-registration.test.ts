@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { createCallDispatcher } from '../../../src/app/node/dispatcher.ts';
-import { defineFeature, type BackendFeature } from '../../../src/app/service/feature.ts';
-import type { ServiceGraph } from '../../../src/app/service/service-graph.ts';
-import { ServiceKey, ServiceRegistry } from '../../../src/app/service/service-registry.ts';
-import { createServices } from '../../../src/app/service/services.ts';
-import { quotaCommands } from '../../../src/features/quotas/contract.ts';
-import { createQuotasFeature } from '../../../src/features/quotas/service/register.ts';
+import { createCallDispatcher } from '../../../../src/app/node/dispatcher.ts';
+import { defineFeature, type BackendFeature } from '../../../../src/app/service/feature.ts';
+import type { ServiceGraph } from '../../../../src/app/service/service-graph.ts';
+import { ServiceKey, ServiceRegistry } from '../../../../src/app/service/service-registry.ts';
+import { createServices } from '../../../../src/app/service/services.ts';
+import { quotaCommands } from '../../../../src/features/quotas/contract.ts';
+import { createQuotasFeature } from '../../../../src/features/quotas/service/register.ts';
 import { flushAsyncWork } from './fake-clock.ts';
-import { createServiceHarness, createProfileDraft } from './harness.ts';
+import { createServiceHarness, createProfileDraft } from './service-harness.ts';
 
 function startBackend(...features: BackendFeature[]) {
   const services = createServices(createServiceHarness().ports, features);

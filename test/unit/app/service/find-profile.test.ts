@@ -1,9 +1,9 @@
 /** Tests finding saved connections by name and by target. */
 
 import { describe, expect, test } from 'vitest';
-import { createDirectAccess, type AccessSettings } from '../../../src/app/contract/access.ts';
-import { PROFILE_DEFAULTS, type ConnectionProfile } from '../../../src/app/contract/connections.ts';
-import { getProfileByName, findProfileByTarget } from '../../../src/app/service/profiles/by-name.ts';
+import { createDirectAccess, type AccessSettings } from '../../../../src/app/contract/access.ts';
+import { PROFILE_DEFAULTS, type ConnectionProfile } from '../../../../src/app/contract/connections.ts';
+import { getProfileByName, findProfileByTarget } from '../../../../src/app/service/profiles/find-profile.ts';
 
 const createProfile = (name: string, overrides: Partial<ConnectionProfile> = {}): ConnectionProfile => ({
   ...PROFILE_DEFAULTS,
@@ -63,5 +63,7 @@ test('finding a profile by target ignores accepted certificates and address over
   ];
   expect(findProfileByTarget(profiles, 'a:1', { ...createDirectAccess(), tls })?.name).toBe('secure');
   expect(findProfileByTarget(profiles, 'b:1', createDirectAccess())?.name).toBe('other');
-  expect(findProfileByTarget(profiles, 'a:1', { ...createDirectAccess(), tls, ssh: { destination: 'h', port: null } })).toBeUndefined();
+  expect(
+    findProfileByTarget(profiles, 'a:1', { ...createDirectAccess(), tls, ssh: { destination: 'h', port: null } }),
+  ).toBeUndefined();
 });

@@ -1,8 +1,8 @@
 /** Tests a job's report at its size limit. */
 
 import { expect, test } from 'vitest';
-import type { TransferItem } from '../../../src/app/contract/jobs.ts';
-import { MAX_JOB_ITEMS, JobItemList } from '../../../src/app/service/jobs/job-items.ts';
+import type { TransferItem } from '../../../../src/app/contract/jobs.ts';
+import { MAX_JOB_ITEMS, JobItemList } from '../../../../src/app/service/jobs/job-items.ts';
 
 test('a page reports that the list was truncated, even when it is filtered to failures', () => {
   const created = { path: 'a', action: 'create' } as TransferItem;

@@ -1,13 +1,13 @@
 /** Tests that limits also hold for concurrent calls, when none of the calls has finished yet. */
 
 import { expect, test } from 'vitest';
-import { MAX_OPEN_CONNECTIONS } from '../../../src/app/service/connections/connections-service.ts';
-import { MAX_LOCAL_ENSEMBLES } from '../../../src/features/local-ensemble/service/local-ensembles.ts';
-import { MAX_OPEN_FILES } from '../../../src/app/service/sources/opened-files.ts';
-import { MAX_USER_WATCHES } from '../../../src/app/service/watches/watches-service.ts';
-import { createLocalEnsembleOptions } from '../../support/lab-options.ts';
-import { buildExport, createNodeRecord } from '../transfer/memory-export.ts';
-import { createServiceHarness, createProfileDraft, toBytes } from './harness.ts';
+import { MAX_OPEN_CONNECTIONS } from '../../../../src/app/service/connections/connections-service.ts';
+import { MAX_LOCAL_ENSEMBLES } from '../../../../src/features/local-ensemble/service/local-ensemble-service.ts';
+import { MAX_OPEN_FILES } from '../../../../src/app/service/sources/opened-files.ts';
+import { MAX_USER_WATCHES } from '../../../../src/app/service/watches/watches-service.ts';
+import { createLocalEnsembleOptions } from '../../../support/local-ensemble-options.ts';
+import { buildExport, createNodeRecord } from '../../core/transfer/memory-export.ts';
+import { createServiceHarness, createProfileDraft, toBytes } from './service-harness.ts';
 
 const EXCESS_CALLS = 5;
 

@@ -1,9 +1,9 @@
 /** In-memory logs and export files. Tests can make log writes fail. */
 
-import { UsageError } from '../../../src/core/model/errors.ts';
-import { nodeTransferTools } from '../../../src/platform/transfer/tools.ts';
-import type { ExportFileSystem, LogFolder, TransferPorts } from '../../../src/app/service/ports.ts';
-import type { AppendOnlyLog, ExportOutput } from '../../../src/core/transfer/ports.ts';
+import { UsageError } from '../../../../src/core/model/errors.ts';
+import { nodeTransferTools } from '../../../../src/platform/transfer/tools.ts';
+import type { ExportFileSystem, LogFolder, TransferPorts } from '../../../../src/app/service/ports.ts';
+import type { AppendOnlyLog, ExportOutput } from '../../../../src/core/transfer/ports.ts';
 
 export interface MemoryLogFolder extends LogFolder {
   readonly files: Map<string, string[]>;

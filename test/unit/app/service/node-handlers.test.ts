@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { ConnectionLostError } from '../../../src/core/model/errors.ts';
-import { WORLD_ANYONE_ID, Perms, type Acl } from '../../../src/core/model/acl.ts';
-import { createServiceHarness, toBytes } from './harness.ts';
+import { ConnectionLostError } from '../../../../src/core/model/errors.ts';
+import { WORLD_ANYONE_ID, Perms, type Acl } from '../../../../src/core/model/acl.ts';
+import { createServiceHarness, toBytes } from './service-harness.ts';
 
 const readOnlyAcl: Acl[] = [{ perms: Perms.READ, id: { scheme: 'world', id: 'anyone' } }];
 

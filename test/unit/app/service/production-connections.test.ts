@@ -1,11 +1,11 @@
 /** Tests that a production mark survives an import, and applies to the same servers under any other name. */
 
 import { describe, expect, test } from 'vitest';
-import { createDirectAccess, type AccessSettings } from '../../../src/app/contract/access.ts';
-import { PROFILE_DEFAULTS, type ConnectionProfile } from '../../../src/app/contract/connections.ts';
-import { planConnectionImport } from '../../../src/app/service/profiles/files/import-plan.ts';
-import { findProductionProfile } from '../../../src/app/service/profiles/production-match.ts';
-import { createServiceHarness, createProfileDraft } from './harness.ts';
+import { createDirectAccess, type AccessSettings } from '../../../../src/app/contract/access.ts';
+import { PROFILE_DEFAULTS, type ConnectionProfile } from '../../../../src/app/contract/connections.ts';
+import { planConnectionImport } from '../../../../src/app/service/profiles/files/import-plan.ts';
+import { findProductionProfile } from '../../../../src/app/service/profiles/production-match.ts';
+import { createServiceHarness, createProfileDraft } from './service-harness.ts';
 
 function createProfile(fields: Partial<ConnectionProfile>): ConnectionProfile {
   return {
@@ -54,12 +54,20 @@ describe('importing a manually written connection', () => {
 });
 
 describe('matching servers with a saved production connection', () => {
-  const viaSsh = (destination: string): AccessSettings => ({ ...createDirectAccess(), ssh: { destination, port: null } });
+  const viaSsh = (destination: string): AccessSettings => ({
+    ...createDirectAccess(),
+    ssh: { destination, port: null },
+  });
   const inNamespace = (namespace: string): AccessSettings => ({
     ...createDirectAccess(),
     kubernetes: { context: null, namespace, kubeconfig: null },
   });
-  function matches(saved: string, connectString: string, savedAccess = createDirectAccess(), access = createDirectAccess()): boolean {
+  function matches(
+    saved: string,
+    connectString: string,
+    savedAccess = createDirectAccess(),
+    access = createDirectAccess(),
+  ): boolean {
     const production = createProfile({ environment: 'production', connectString: saved, access: savedAccess });
     return findProductionProfile([production], { connectString, access }) !== undefined;
   }
@@ -83,7 +91,9 @@ describe('matching servers with a saved production connection', () => {
     expect(matches('10.0.0.1', '10.0.0.1', viaSsh('prod'), viaSsh('staging'))).toBe(false);
     expect(matches('zk1', 'zk1', viaSsh('prod'))).toBe(true);
     expect(matches('zk-0', 'zk-0', inNamespace('prod'), inNamespace('test'))).toBe(false);
-    expect(matches('zk1', '10.0.0.1', { ...createDirectAccess(), addresses: [{ name: 'zk1', address: '10.0.0.1' }] })).toBe(true);
+    expect(
+      matches('zk1', '10.0.0.1', { ...createDirectAccess(), addresses: [{ name: 'zk1', address: '10.0.0.1' }] }),
+    ).toBe(true);
   });
 });
 
@@ -94,7 +104,10 @@ test('an open connection counts as production exactly while a saved production c
     await h.clock.advance(300);
     return h.emitted('connections.changed').at(-1);
   };
-  const { id } = await h.call('profiles.save', createProfileDraft({ name: 'orders', environment: 'production', readOnly: true }));
+  const { id } = await h.call(
+    'profiles.save',
+    createProfileDraft({ name: 'orders', environment: 'production', readOnly: true }),
+  );
   expect(await currentState()).toMatchObject({ environment: 'production', productionAlias: 'orders', outdated: false });
   expect(await h.call('connections.reopen', { connectionId })).toMatchObject({ productionAlias: 'orders' });
   expect((await h.call('profiles.list', {}))[0]?.environment).toBe('development');

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { createServiceHarness, createProfileDraft, createMemoryStore } from './harness.ts';
+import { createServiceHarness, createProfileDraft, createMemoryStore } from './service-harness.ts';
 
 describe('profiles', () => {
   test('are listed without their secrets after saving, and emit a change event', async () => {
@@ -41,7 +41,8 @@ describe('profiles', () => {
     await h.call('profiles.save', createProfileDraft({ id, auth: [{ ...entry, secret: 'two' }] }));
     expect([...h.secrets.map.values()]).toEqual(['two']);
     expect(
-      (await h.call('profiles.save', createProfileDraft({ id, auth: [{ ...entry, secret: null }] }))).auth[0]?.hasSecret,
+      (await h.call('profiles.save', createProfileDraft({ id, auth: [{ ...entry, secret: null }] }))).auth[0]
+        ?.hasSecret,
     ).toBe(false);
     expect(h.secrets.map.size).toBe(0);
   });
@@ -58,14 +59,17 @@ describe('profiles', () => {
       }),
     );
     const { auth } = (await h.call('profiles.list', {}))[0] as { auth: { id: string }[] };
-    await h.call('profiles.save', createProfileDraft({ id, auth: [{ id: auth[1]?.id ?? null, scheme: 'digest', user: 'bob' }] }));
+    await h.call(
+      'profiles.save',
+      createProfileDraft({ id, auth: [{ id: auth[1]?.id ?? null, scheme: 'digest', user: 'bob' }] }),
+    );
     expect([...h.secrets.map.values()]).toEqual(['b']);
     await h.call('profiles.remove', { id });
     expect(h.secrets.map.size).toBe(0);
     expect(await h.call('profiles.list', {})).toEqual([]);
   });
 
-  test('cannot take over another profile\'s secret by reusing its entry id', async () => {
+  test("cannot take over another profile's secret by reusing its entry id", async () => {
     const h = createServiceHarness();
     const first = await h.call(
       'profiles.save',

@@ -1,21 +1,27 @@
 /** Tests renaming a znode. The whole subtree is renamed in one transaction, or nothing changes. */
 
 import { expect, test } from 'vitest';
-import { Perms, type Acl } from '../../../src/core/model/acl.ts';
-import { createServiceHarness, type ServiceHarness } from './harness.ts';
+import { Perms, type Acl } from '../../../../src/core/model/acl.ts';
+import { createServiceHarness, type ServiceHarness } from './service-harness.ts';
 
 const readOnlyAcl: Acl[] = [{ perms: Perms.READ, id: { scheme: 'world', id: 'anyone' } }];
 const inaccessibleAcl: Acl[] = [{ perms: Perms.ALL, id: { scheme: 'digest', id: 'bob:x' } }];
 
-async function setUpTree(): Promise<{ h: ServiceHarness; connectionId: string; rename: (to: string) => Promise<unknown> }> {
+async function setUpTree(): Promise<{
+  h: ServiceHarness;
+  connectionId: string;
+  rename: (to: string) => Promise<unknown>;
+}> {
   const h = createServiceHarness();
   const connectionId = await h.open();
   for (const path of ['/t/a/1', '/t/a/2/x', '/t/b']) h.ensemble.put(path, path);
   h.ensemble.put('/t/a/closed', 'c', readOnlyAcl);
   return { h, connectionId, rename: (to) => h.call('node.rename', { connectionId, path: '/t/a', to }) };
 }
-const listPaths = (h: ServiceHarness): string[] => [...h.ensemble.nodes.keys()].filter((path) => path.startsWith('/t/')).sort();
-const readText = (h: ServiceHarness, path: string): string => new TextDecoder().decode(h.ensemble.node(path).data ?? undefined);
+const listPaths = (h: ServiceHarness): string[] =>
+  [...h.ensemble.nodes.keys()].filter((path) => path.startsWith('/t/')).sort();
+const readText = (h: ServiceHarness, path: string): string =>
+  new TextDecoder().decode(h.ensemble.node(path).data ?? undefined);
 
 test('a rename moves values, ACLs and descendants, and History lists it under the old path', async () => {
   const { h, connectionId, rename } = await setUpTree();

@@ -1,9 +1,9 @@
 /** Tests that a connection prompts for its missing secrets before it opens a session. */
 
 import { describe, expect, test } from 'vitest';
-import type { Transport } from '../../../src/core/client/transport.ts';
+import type { Transport } from '../../../../src/core/client/transport.ts';
 import { flushAsyncWork } from './fake-clock.ts';
-import { createServiceHarness, createProfileDraft, type ServiceHarness } from './harness.ts';
+import { createServiceHarness, createProfileDraft, type ServiceHarness } from './service-harness.ts';
 
 const ANN = { id: null, scheme: 'digest', user: 'ann', secret: 'a' };
 const BOB = { id: null, scheme: 'digest', user: 'bob', secret: 'b' };
@@ -16,7 +16,8 @@ async function afterRestart(): Promise<{ h: ServiceHarness; profileId: string }>
   return { h, profileId: id };
 }
 
-const sentCredentials = (h: ServiceHarness): string[] => (h.client.options.auth ?? []).map(({ auth }) => new TextDecoder().decode(auth));
+const sentCredentials = (h: ServiceHarness): string[] =>
+  (h.client.options.auth ?? []).map(({ auth }) => new TextDecoder().decode(auth));
 const listMissingIds = async (h: ServiceHarness, profileId: string): Promise<string[]> =>
   (await h.call('connections.needs', { profileId })).map(({ id }) => id);
 
@@ -124,8 +125,7 @@ describe('secrets that are not stored', () => {
     );
     expect(await listUnanswered()).toEqual(['keyFile']);
     // The settings count as the cause of a failure only until a connection succeeds.
-    const needsUser = async (): Promise<boolean | undefined> =>
-      (await h.call('connections.list', {}))[0]?.needsPerson;
+    const needsUser = async (): Promise<boolean | undefined> => (await h.call('connections.list', {}))[0]?.needsPerson;
     h.client.change('connecting', 'refused');
     expect(await needsUser()).toBe(true);
     h.client.change('connected', null);

@@ -4,7 +4,7 @@
  */
 
 import { expect, test } from 'vitest';
-import { createServiceHarness, type ServiceHarness } from './harness.ts';
+import { createServiceHarness, type ServiceHarness } from './service-harness.ts';
 
 const SERVERS = ['127.0.0.1:2181', '127.0.0.1:2182', '127.0.0.1:2183'] as const;
 const CONFIG = [1, 2, 3].map((id) => `server.${id}=127.0.0.1:288${id}:388${id}:participant`).join('\n');

@@ -2,31 +2,44 @@
 
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { Emitter } from '../../../src/core/base/emitter.ts';
-import { createSeededRandom } from '../../../src/core/base/random.ts';
-import { silentLogger } from '../../../src/core/base/logger.ts';
-import type { Transport } from '../../../src/core/client/transport.ts';
-import { PROFILE_DEFAULTS, type ProfileDraft } from '../../../src/app/contract/connections.ts';
-import type { CommandName, EventName, EventPayload, CommandParams, CommandResult } from '../../../src/app/contract/contract.ts';
-import type { ApacheInstallationInfo } from '../../../src/features/local-ensemble/contract.ts';
-import type { Failure } from '../../../src/app/contract/shapes.ts';
-import { createNodeConsoleMachine } from '../../../src/features/console/node/console-machine.ts';
-import { nodeMessageDigests } from '../../../src/platform/runtime/node-digests.ts';
-import { createCallDispatcher, type CallDispatcher } from '../../../src/app/node/dispatcher.ts';
-import type { ServerCommandSender, DnsLookupResult, SecretStorageState, SecretStore, DocumentStore, DocumentLoadResult } from '../../../src/app/service/ports.ts';
+import { Emitter } from '../../../../src/core/base/emitter.ts';
+import { createSeededRandom } from '../../../../src/core/base/random.ts';
+import { silentLogger } from '../../../../src/core/base/logger.ts';
+import type { Transport } from '../../../../src/core/client/transport.ts';
+import { PROFILE_DEFAULTS, type ProfileDraft } from '../../../../src/app/contract/connections.ts';
+import type {
+  CommandName,
+  EventName,
+  EventPayload,
+  CommandParams,
+  CommandResult,
+} from '../../../../src/app/contract/contract.ts';
+import type { ApacheInstallationInfo } from '../../../../src/features/local-ensemble/contract.ts';
+import type { Failure } from '../../../../src/app/contract/shapes.ts';
+import { createNodeConsoleMachine } from '../../../../src/features/console/node/console-machine.ts';
+import { nodeMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
+import { createCallDispatcher, type CallDispatcher } from '../../../../src/app/node/dispatcher.ts';
+import type {
+  ServerCommandSender,
+  DnsLookupResult,
+  SecretStorageState,
+  SecretStore,
+  DocumentStore,
+  DocumentLoadResult,
+} from '../../../../src/app/service/ports.ts';
 import type {
   LocalServerExit,
   LocalServerProcess,
   LocalServerManager,
-} from '../../../src/features/local-ensemble/service/ports.ts';
-import type { AppServices } from '../../../src/app/service/services.ts';
-import { ConnectionLostError, UsageError } from '../../../src/core/model/errors.ts';
+} from '../../../../src/features/local-ensemble/service/ports.ts';
+import type { AppServices } from '../../../../src/app/service/services.ts';
+import { ConnectionLostError, UsageError } from '../../../../src/core/model/errors.ts';
 import * as v from 'valibot';
 import { expect } from 'vitest';
 import { createFakeClock, flushAsyncWork, type FakeClock } from './fake-clock.ts';
 import { createMemoryTransferPorts, type MemoryTransferPorts } from './memory-logs.ts';
 import { FakeEnsemble, FakeZooKeeper } from './fake-zookeeper.ts';
-import { createTestServices, type TestPorts } from '../../support/features.ts';
+import { createTestServices, type TestPorts } from '../../../support/features.ts';
 
 type StoreName = 'profiles' | 'settings' | 'lab';
 
@@ -223,7 +236,9 @@ function buildSrvrReply(servers: FakeLocalServers, port: number): string | undef
 }
 
 /** Creates a transport on which each listed server accepts connections, refuses them or never responds. */
-export function createFakeTransport(behaviour: Map<string, 'open' | 'refuse' | 'silent'>): Transport & { open: number } {
+export function createFakeTransport(
+  behaviour: Map<string, 'open' | 'refuse' | 'silent'>,
+): Transport & { open: number } {
   const transport = {
     open: 0,
     connect: ((address, events) => {
@@ -303,7 +318,12 @@ export function createServiceHarness(options: ServiceHarnessOptions = {}): Servi
   const clock = createFakeClock();
   const ensemble = new FakeEnsemble();
   const clients: FakeZooKeeper[] = [];
-  const stores = { profiles: createMemoryStore(), settings: createMemoryStore(), lab: createMemoryStore(), ...options.stores };
+  const stores = {
+    profiles: createMemoryStore(),
+    settings: createMemoryStore(),
+    lab: createMemoryStore(),
+    ...options.stores,
+  };
   const secrets = createMemorySecretStore();
   const localServers = options.localServers ?? createFakeLocalServers();
   const sampleClients = new Set<string>();
@@ -314,7 +334,9 @@ export function createServiceHarness(options: ServiceHarnessOptions = {}): Servi
   const sentCommands: string[] = [];
   const askServer: ServerCommandSender = async ({ host, port }, command) => {
     sentCommands.push(`${host}:${port} ${command}`);
-    const reply = commandReplies.get(`${host}:${port} ${command}`) ?? (command === 'srvr' ? buildSrvrReply(localServers, port) : undefined);
+    const reply =
+      commandReplies.get(`${host}:${port} ${command}`) ??
+      (command === 'srvr' ? buildSrvrReply(localServers, port) : undefined);
     if (reply === undefined) throw new ConnectionLostError(`${host}:${port}: connection refused`, false);
     return typeof reply === 'string' ? reply : reply();
   };
@@ -335,7 +357,10 @@ export function createServiceHarness(options: ServiceHarnessOptions = {}): Servi
       return { stop: async () => void sampleClients.delete(connectString) };
     },
     transport,
-    consoleMachine: { ...createNodeConsoleMachine({ dataDirectory: '.', folder: '.' }), histories: createMemoryTransferPorts().history },
+    consoleMachine: {
+      ...createNodeConsoleMachine({ dataDirectory: '.', folder: '.' }),
+      histories: createMemoryTransferPorts().history,
+    },
     resolver: { lookup: async (host) => names.get(host) ?? { ok: true, addresses: ['10.0.0.1'] } },
     digests: nodeMessageDigests,
     hash: { sha1: (bytes) => new Uint8Array(createHash('sha1').update(bytes).digest()) },

@@ -1,9 +1,9 @@
 /** Tests which profile changes require a new session, and what is lost when the session is replaced. */
 
 import { describe, expect, test } from 'vitest';
-import type { ProfileDraft } from '../../../src/app/contract/connections.ts';
+import type { ProfileDraft } from '../../../../src/app/contract/connections.ts';
 import { flushAsyncWork } from './fake-clock.ts';
-import { createServiceHarness, type ServiceHarness } from './harness.ts';
+import { createServiceHarness, type ServiceHarness } from './service-harness.ts';
 
 const ANN = { id: null, scheme: 'digest', user: 'ann', secret: 'a' };
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { Perms, type Acl } from '../../../src/core/model/acl.ts';
+import { Perms, type Acl } from '../../../../src/core/model/acl.ts';
 import { flushAsyncWork } from './fake-clock.ts';
 import { encodeNamesVector } from './fake-zookeeper.ts';
-import { createServiceHarness } from './harness.ts';
+import { createServiceHarness } from './service-harness.ts';
 
 const onlyBob: Acl[] = [{ perms: Perms.ALL, id: { scheme: 'digest', id: 'bob:WGAwC+XYxdw8bJ5K6KcPh8oL58U=' } }];
 
@@ -61,7 +61,9 @@ describe('tree.children', () => {
       layer: 'node',
       path: '/gone',
     });
-    expect(await h.fail('tree.children', { ...common, path: '/gone', wideAbove: null })).toMatchObject({ code: 'NoNode' });
+    expect(await h.fail('tree.children', { ...common, path: '/gone', wideAbove: null })).toMatchObject({
+      code: 'NoNode',
+    });
     expect(await h.fail('tree.children', { ...common, path: '/locked', wideAbove: null })).toMatchObject({
       kind: 'answer',
       code: 'NoAuth',

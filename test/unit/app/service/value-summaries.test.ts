@@ -1,11 +1,11 @@
 /** Tests the one-line value summaries that lists of znodes show. */
 
 import { expect, test } from 'vitest';
-import { encodeUtf8 } from '../../../src/core/base/text.ts';
-import { ErrorCode } from '../../../src/core/model/error-code.ts';
-import { KeeperError } from '../../../src/core/model/errors.ts';
-import { readValueSummaries } from '../../../src/app/service/nodes/brief.ts';
-import type { NodeSource } from '../../../src/app/service/sources/source.ts';
+import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
+import { ErrorCode } from '../../../../src/core/model/error-code.ts';
+import { KeeperError } from '../../../../src/core/model/errors.ts';
+import { readValueSummaries } from '../../../../src/app/service/nodes/value-summaries.ts';
+import type { NodeSource } from '../../../../src/app/service/sources/node-source.ts';
 
 const signal = { aborted: false, addEventListener: () => undefined, removeEventListener: () => undefined } as never;
 

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { flushAsyncWork } from './fake-clock.ts';
-import { Perms } from '../../../src/core/model/acl.ts';
-import { createServiceHarness, toBytes, type ServiceHarness } from './harness.ts';
+import { Perms } from '../../../../src/core/model/acl.ts';
+import { createServiceHarness, toBytes, type ServiceHarness } from './service-harness.ts';
 
 const digestOf = (pair: string): string =>
   `${pair.split(':')[0] as string}:${createHash('sha1').update(pair).digest('base64')}`;
@@ -40,12 +40,14 @@ describe('watches', () => {
     h.client.expire();
     await h.call('connections.reopen', { connectionId });
     await flushAsyncWork();
-    expect(await h.call('watches.list', { connectionId })).toMatchObject([{ watchId: replacement.watchId, ended: 'fired' }]);
+    expect(await h.call('watches.list', { connectionId })).toMatchObject([
+      { watchId: replacement.watchId, ended: 'fired' },
+    ]);
     await h.call('watches.remove', { connectionId, watchId: replacement.watchId });
     expect(await h.call('watches.list', { connectionId })).toEqual([]);
   });
 
-  test('a persistent watch keeps firing, and each new value is the next event\'s old value', async () => {
+  test("a persistent watch keeps firing, and each new value is the next event's old value", async () => {
     const h = createServiceHarness();
     const connectionId = await h.open();
     h.ensemble.put('/a', 'one');
@@ -174,7 +176,7 @@ describe('reads at a path with a persistent watch', () => {
     expect(h.client.watches.map(({ kind }) => kind)).toEqual(['data']);
   });
 
-  test('learn of child changes from a recursive watch\'s create and delete events', async () => {
+  test("learn of child changes from a recursive watch's create and delete events", async () => {
     const h = createServiceHarness();
     const connectionId = await h.open();
     h.ensemble.put('/a/b');

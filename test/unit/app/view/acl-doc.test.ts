@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { AclReadResult } from '../../../src/app/contract/nodes.ts';
-import type { Failure } from '../../../src/app/contract/shapes.ts';
-import { OPEN_ACL, READ_ACL, type Acl } from '../../../src/core/model/acl.ts';
+import type { AclReadResult } from '../../../../src/app/contract/nodes.ts';
+import type { Failure } from '../../../../src/app/contract/shapes.ts';
+import { OPEN_ACL, READ_ACL, type Acl } from '../../../../src/core/model/acl.ts';
 import {
   applyAclRead,
   applyAclReadFailure,
@@ -9,9 +9,10 @@ import {
   applyAclEdit,
   INITIAL_ACL_EDITOR_STATE,
   setAclSubtreeMode,
-} from '../../../src/app/view/stores/acl-doc.ts';
+} from '../../../../src/app/view/stores/acl-doc.ts';
 
-const createAclValue = (acl: readonly Acl[], aversion: number) => ({ acl, stat: { aversion, czxid: 1n } }) as AclReadResult;
+const createAclValue = (acl: readonly Acl[], aversion: number) =>
+  ({ acl, stat: { aversion, czxid: 1n } }) as AclReadResult;
 const loaded = applyAclRead(INITIAL_ACL_EDITOR_STATE, createAclValue(OPEN_ACL, 0));
 const edited = applyAclEdit(loaded, READ_ACL);
 

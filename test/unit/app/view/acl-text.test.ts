@@ -1,10 +1,10 @@
 import { afterEach, expect, test } from 'vitest';
-import { compareAcls } from '../../../src/core/model/acl-comparison.ts';
-import { OPEN_ACL, Perms } from '../../../src/core/model/acl.ts';
-import { jobToConsoleCommand } from '../../../src/app/view/components/base/job-command.ts';
-import { describeAclChange, formatConjunctionList } from '../../../src/app/view/components/node/acl-text.ts';
-import { i18n } from '../../../src/app/view/i18n/i18n.ts';
-import * as chinese from '../../../src/app/view/i18n/zh-cn/acl-editor.ts';
+import { compareAcls } from '../../../../src/core/model/acl-comparison.ts';
+import { OPEN_ACL, Perms } from '../../../../src/core/model/acl.ts';
+import { jobToConsoleCommand } from '../../../../src/app/view/components/base/job-command.ts';
+import { describeAclChange, formatConjunctionList } from '../../../../src/app/view/components/node/acl-text.ts';
+import { i18n } from '../../../../src/app/view/i18n/i18n.ts';
+import * as chinese from '../../../../src/app/view/i18n/zh-cn/acl-editor.ts';
 
 afterEach(() => void (i18n.global.locale.value = 'en'));
 

@@ -1,8 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { runSlicedTaskSync, runSlicedTask } from '../../../src/app/view/base/steps.ts';
-import { compareNames, findNameIndex, NATURAL_NAME_ORDER, type NameOrder } from '../../../src/app/view/base/tree/name-order.ts';
-import { NamesError, readNameOffsets, PackedNames } from '../../../src/app/view/base/tree/names.ts';
-import { sortNameVector } from '../../../src/app/view/base/tree/sort-names.ts';
+import { runSlicedTaskSync, runSlicedTask } from '../../../../src/app/view/base/time-slicing.ts';
+import {
+  compareNames,
+  findNameIndex,
+  NATURAL_NAME_ORDER,
+  type NameOrder,
+} from '../../../../src/app/view/base/tree/name-order.ts';
+import { NamesError, readNameOffsets, PackedNames } from '../../../../src/app/view/base/tree/child-names.ts';
+import { sortNameVector } from '../../../../src/app/view/base/tree/sort-names.ts';
 
 const parseNames = (raw: Uint8Array): string[] => [...new PackedNames(raw, runSlicedTaskSync(readNameOffsets(raw)))];
 const sortNames = (names: readonly string[], order: NameOrder): string[] => [
@@ -157,7 +162,9 @@ describe('sorting siblings', () => {
     (extraName) => {
       const names = [...Array.from({ length: 40 }, (_, i) => `n-${String((i * 7) % 40).padStart(2, '0')}`), extraName];
       for (const input of [names, names.toReversed()])
-        expect(sortNames(input, NATURAL_NAME_ORDER)).toEqual(names.toSorted((a, b) => compareNames(a, b, NATURAL_NAME_ORDER)));
+        expect(sortNames(input, NATURAL_NAME_ORDER)).toEqual(
+          names.toSorted((a, b) => compareNames(a, b, NATURAL_NAME_ORDER)),
+        );
     },
   );
 

@@ -1,13 +1,19 @@
 /** Tests that the command and view registries are consistent. */
 
 import { describe, expect, test } from 'vitest';
-import { canRunCommand, listCommandIds, getCommandDefinition, isCommandAvailableOffline, getMenuGroups } from '../../../src/app/view/base/commands.ts';
-import { listKeyBindings } from '../../../src/app/view/base/key-bindings.ts';
-import { closeTab, isViewTabPath, EMPTY_TAB_SET, openTab } from '../../../src/app/view/base/tab-set.ts';
-import { listConnectionViews } from '../../../src/app/view/base/views.ts';
-import { getCommandLabelKey } from '../../../src/app/view/i18n/command-name.ts';
-import { i18n } from '../../../src/app/view/i18n/i18n.ts';
-import { findDialog } from '../../../src/app/view/stores/dialogs.ts';
+import {
+  canRunCommand,
+  listCommandIds,
+  getCommandDefinition,
+  isCommandAvailableOffline,
+  getMenuGroups,
+} from '../../../../src/app/view/base/commands.ts';
+import { listKeyBindings } from '../../../../src/app/view/base/key-bindings.ts';
+import { closeTab, isViewTabPath, EMPTY_TAB_SET, openTab } from '../../../../src/app/view/base/tab-set.ts';
+import { listConnectionViews } from '../../../../src/app/view/base/views.ts';
+import { getCommandLabelKey } from '../../../../src/app/view/i18n/command-name.ts';
+import { i18n } from '../../../../src/app/view/i18n/i18n.ts';
+import { findDialog } from '../../../../src/app/view/stores/dialogs.ts';
 import './load-features.ts';
 
 describe('commands', () => {
@@ -37,12 +43,16 @@ describe('commands', () => {
       false,
       false,
     ]);
-    expect([isCommandAvailableOffline('importNode', 'dataDir'), isCommandAvailableOffline('copyNode', 'json')]).toEqual([false, true]);
+    expect([isCommandAvailableOffline('importNode', 'dataDir'), isCommandAvailableOffline('copyNode', 'json')]).toEqual(
+      [false, true],
+    );
   });
 
   test('cannot write on a read-only connection, and cannot remove the root', () => {
     const listEnabled = (path: string | null, readOnly: boolean): string[] =>
-      listCommandIds().filter((id) => getCommandDefinition(id)?.when !== undefined && canRunCommand(id, { path, readOnly }));
+      listCommandIds().filter(
+        (id) => getCommandDefinition(id)?.when !== undefined && canRunCommand(id, { path, readOnly }),
+      );
     expect(listEnabled('/a', true)).toEqual([
       'readNewest',
       'searchBelow',

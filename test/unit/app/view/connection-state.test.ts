@@ -1,11 +1,11 @@
 import { createPinia, setActivePinia } from 'pinia';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { computed, shallowRef } from 'vue';
-import type { ConnectionState } from '../../../src/app/contract/connections.ts';
-import { provideBackend } from '../../../src/app/view/stores/backend.ts';
-import { onConnectionClosed, useConnectionState } from '../../../src/app/view/stores/connection-state.ts';
-import { useConnectionsStore } from '../../../src/app/view/stores/connections.ts';
-import { deleteEntry, setEntry } from '../../../src/app/view/stores/map-ref.ts';
+import type { ConnectionState } from '../../../../src/app/contract/connections.ts';
+import { provideBackend } from '../../../../src/app/view/stores/backend.ts';
+import { onConnectionClosed, useConnectionState } from '../../../../src/app/view/stores/connection-state.ts';
+import { useConnectionsStore } from '../../../../src/app/view/stores/connections.ts';
+import { deleteEntry, setEntry } from '../../../../src/app/view/stores/map-ref.ts';
 import { createFakeApi, type FakeApi } from './fake-api.ts';
 
 const INITIAL = { count: 0, name: '' };

@@ -1,9 +1,16 @@
 /** Tests the UI of the connection test: when it starts automatically, and how its steps are summarized per server. */
 
 import { describe, expect, test } from 'vitest';
-import { PROFILE_DEFAULTS, type ConnectionTestStep } from '../../../src/app/contract/connections.ts';
-import { isSafeToAutoTest, isConnectStringComplete } from '../../../src/app/view/components/connection/harmless-test.ts';
-import { listFailedServers, groupTestStepsByServer, getConnectionTestVerdict } from '../../../src/app/view/components/connection/test-lines.ts';
+import { PROFILE_DEFAULTS, type ConnectionTestStep } from '../../../../src/app/contract/connections.ts';
+import {
+  isSafeToAutoTest,
+  isConnectStringComplete,
+} from '../../../../src/app/view/components/connection/auto-test-rules.ts';
+import {
+  listFailedServers,
+  groupTestStepsByServer,
+  getConnectionTestVerdict,
+} from '../../../../src/app/view/components/connection/connection-test-summary.ts';
 
 const createStep = (
   server: string | null,
@@ -34,7 +41,9 @@ describe('the automatic connection test', () => {
     ['SSH', { ...access, ssh: { destination: 'bastion', port: null } }, [], false],
     ['SASL', { ...access, sasl: { mechanism: 'DIGEST-MD5' as const, user: 'ann' } }, [], false],
     ['credentials', access, [{ id: null, scheme: 'digest', user: 'ann', secret: 'x' }], false],
-  ])('runs only if it needs no credentials: %s', (_, settings, auth, expected) => expect(isSafeToAutoTest({ access: settings, auth })).toBe(expected));
+  ])('runs only if it needs no credentials: %s', (_, settings, auth, expected) =>
+    expect(isSafeToAutoTest({ access: settings, auth })).toBe(expected),
+  );
 
   test.each([
     'zk',
@@ -82,19 +91,40 @@ describe('the test summary', () => {
 
   test('treats an unreachable server as a warning if the session was opened on another one', () => {
     const missing = createStep('a', 'socket', 'failed', 'SocketFailed');
-    expect(getConnectionTestVerdict([missing, createStep(null, 'session', 'ok')])).toEqual({ tone: 'warning', step: null });
-    expect(listFailedServers([createStep('b', 'socket', 'ok'), missing, createStep(null, 'session', 'ok')])).toEqual(['a']);
-    expect(getConnectionTestVerdict([missing, createStep(null, 'session', 'skipped')])).toEqual({ tone: 'failed', step: 'socket' });
-    expect(getConnectionTestVerdict([createStep(null, 'session', 'ok'), createStep(null, 'auth', 'failed', 'AuthFailed')])).toEqual({
+    expect(getConnectionTestVerdict([missing, createStep(null, 'session', 'ok')])).toEqual({
+      tone: 'warning',
+      step: null,
+    });
+    expect(listFailedServers([createStep('b', 'socket', 'ok'), missing, createStep(null, 'session', 'ok')])).toEqual([
+      'a',
+    ]);
+    expect(getConnectionTestVerdict([missing, createStep(null, 'session', 'skipped')])).toEqual({
+      tone: 'failed',
+      step: 'socket',
+    });
+    expect(
+      getConnectionTestVerdict([createStep(null, 'session', 'ok'), createStep(null, 'auth', 'failed', 'AuthFailed')]),
+    ).toEqual({
       tone: 'failed',
       step: 'auth',
     });
-    expect(getConnectionTestVerdict([missing, createStep(null, 'session', 'ok'), createStep(null, 'auth', 'failed', 'AuthFailed')])).toEqual({
+    expect(
+      getConnectionTestVerdict([
+        missing,
+        createStep(null, 'session', 'ok'),
+        createStep(null, 'auth', 'failed', 'AuthFailed'),
+      ]),
+    ).toEqual({
       tone: 'failed',
       step: 'auth',
     });
     const plaintextFailure = createStep(null, 'session', 'failed', 'SpeaksTls');
-    expect(getConnectionTestVerdict([missing, { ...plaintextFailure, failure: { ...plaintextFailure.failure!, layer: 'tls' } }])).toEqual({
+    expect(
+      getConnectionTestVerdict([
+        missing,
+        { ...plaintextFailure, failure: { ...plaintextFailure.failure!, layer: 'tls' } },
+      ]),
+    ).toEqual({
       tone: 'failed',
       step: 'tls',
     });

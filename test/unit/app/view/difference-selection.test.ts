@@ -4,8 +4,8 @@ import {
   hasCheckedAncestor,
   isPathChecked,
   type SelectableDifference,
-} from '../../../src/app/view/base/difference-choice.ts';
-import { buildDifferenceRows } from '../../../src/app/view/base/difference-tree.ts';
+} from '../../../../src/app/view/base/difference-selection.ts';
+import { buildDifferenceRows } from '../../../../src/app/view/base/difference-tree.ts';
 
 const item = (path: string, action: string): SelectableDifference => ({ path, action });
 const ITEMS = [
@@ -35,7 +35,9 @@ describe('the selection in a comparison', () => {
       'config/db/replica',
     ]);
     // In the other direction, the znode is deleted, so no ancestor is needed.
-    expect(paths(getNodesToApply(ITEMS, new Set(['config/db/replica']), 'remove', true))).toEqual(['config/db/replica']);
+    expect(paths(getNodesToApply(ITEMS, new Set(['config/db/replica']), 'remove', true))).toEqual([
+      'config/db/replica',
+    ]);
   });
 
   test('selects the whole subtree of a branch if the list of differences is incomplete', () => {
@@ -61,7 +63,8 @@ describe('the selection in a comparison', () => {
 describe('the tree of differences', () => {
   const formatRows = (closed: readonly string[]): string[] =>
     buildDifferenceRows(ITEMS, new Set(closed), 'root').map(
-      ({ depth, name, below, item: difference }) => `${'.'.repeat(depth)}${name}${difference === null ? '' : '*'} ${below}`,
+      ({ depth, name, below, item: difference }) =>
+        `${'.'.repeat(depth)}${name}${difference === null ? '' : '*'} ${below}`,
     );
 
   test('counts the differences below each branch, and marks znodes that differ themselves', () => {

@@ -1,7 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { appendLogEntries, EMPTY_ENTRY_LOG, findGapBeforeBatch, type EntryLog } from '../../../src/app/view/stores/entry-log.ts';
-import { createEntryLogTracker } from '../../../src/app/view/stores/entry-tracker.ts';
-import { computeRequestTotals, type RequestLogRow } from '../../../src/app/view/stores/requests.ts';
+import {
+  appendLogEntries,
+  EMPTY_ENTRY_LOG,
+  findGapBeforeBatch,
+  type EntryLog,
+} from '../../../../src/app/view/stores/entry-log.ts';
+import { createEntryLogTracker } from '../../../../src/app/view/stores/entry-tracker.ts';
+import { computeRequestTotals, type RequestLogRow } from '../../../../src/app/view/stores/requests.ts';
 import { flushMicrotasks } from './fake-api.ts';
 
 interface Entry {
@@ -16,7 +21,11 @@ const listSequenceNumbers = (log: EntryLog<Entry> | undefined): (number | string
 
 describe('an entry log', () => {
   it('merges batches, ignores duplicates and sorts the entries', () => {
-    const log = appendLogEntries(appendLogEntries(EMPTY_ENTRY_LOG as EntryLog<Entry>, entriesBetween(1, 3), 10), [...entriesBetween(5, 5), ...entriesBetween(2, 4)], 10);
+    const log = appendLogEntries(
+      appendLogEntries(EMPTY_ENTRY_LOG as EntryLog<Entry>, entriesBetween(1, 3), 10),
+      [...entriesBetween(5, 5), ...entriesBetween(2, 4)],
+      10,
+    );
     expect(listSequenceNumbers(log)).toEqual([1, 2, 3, 4, 5]);
   });
 
@@ -25,7 +34,13 @@ describe('an entry log', () => {
     expect(listSequenceNumbers(log)).toEqual([100, 101]);
     expect(findGapBeforeBatch(log, entriesBetween(105, 106))).toBe(101);
     expect(findGapBeforeBatch(log, entriesBetween(102, 103))).toBeNull();
-    expect(listSequenceNumbers(appendLogEntries(log, entriesBetween(105, 106), 10))).toEqual([100, 101, '102-104', 105, 106]);
+    expect(listSequenceNumbers(appendLogEntries(log, entriesBetween(105, 106), 10))).toEqual([
+      100,
+      101,
+      '102-104',
+      105,
+      106,
+    ]);
   });
 
   it('keeps no more rows than its limit', () => {

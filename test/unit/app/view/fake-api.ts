@@ -1,16 +1,25 @@
 /** A fake Api. Tests stub its replies and emit its events. */
 
-import { ApiError, type Api } from '../../../src/app/view/api/api-client.ts';
-import type { CommandName, EventName, EventPayload, CommandParams, CommandResult } from '../../../src/app/contract/contract.ts';
-import type { Failure } from '../../../src/app/contract/shapes.ts';
-import type { NodeReadResult } from '../../../src/app/contract/nodes.ts';
+import { ApiError, type Api } from '../../../../src/app/view/api/api-client.ts';
+import type {
+  CommandName,
+  EventName,
+  EventPayload,
+  CommandParams,
+  CommandResult,
+} from '../../../../src/app/contract/contract.ts';
+import type { Failure } from '../../../../src/app/contract/shapes.ts';
+import type { NodeReadResult } from '../../../../src/app/contract/nodes.ts';
 
 type CallHandler = (params: never, signal: AbortSignal | undefined) => unknown;
 
 export interface FakeApi extends Api {
   stub<N extends CommandName>(
     name: N,
-    handler: (params: CommandParams<N>, signal: AbortSignal | undefined) => CommandResult<N> | Promise<CommandResult<N>>,
+    handler: (
+      params: CommandParams<N>,
+      signal: AbortSignal | undefined,
+    ) => CommandResult<N> | Promise<CommandResult<N>>,
   ): void;
   emit<N extends EventName>(name: N, payload: EventPayload<N>): void;
   readonly calls: readonly { readonly name: string; readonly params: unknown }[];

@@ -1,11 +1,11 @@
 import { createPinia, setActivePinia } from 'pinia';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { getInitialNodeViewTab, rememberNodeViewTab } from '../../../src/app/view/components/node/last-part.ts';
-import { provideBackend } from '../../../src/app/view/stores/backend.ts';
-import { sourceMovedListeners } from '../../../src/app/view/stores/source-events.ts';
-import type { SearchHit } from '../../../src/features/search/contract.ts';
-import { knownPathSources } from '../../../src/app/view/stores/paths.ts';
-import { useSearchStore } from '../../../src/features/search/view/store.ts';
+import { getInitialNodeViewTab, rememberNodeViewTab } from '../../../../src/app/view/components/node/last-node-tab.ts';
+import { provideBackend } from '../../../../src/app/view/stores/backend.ts';
+import { sourceMovedListeners } from '../../../../src/app/view/stores/source-events.ts';
+import type { SearchHit } from '../../../../src/features/search/contract.ts';
+import { knownPathSources } from '../../../../src/app/view/stores/path-completion.ts';
+import { useSearchStore } from '../../../../src/features/search/view/store.ts';
 import { createFakeApi } from './fake-api.ts';
 import './load-features.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, test, vi } from 'vitest';
-import { runSlicedTaskSync } from '../../../src/app/view/base/steps.ts';
-import type { ChildNames } from '../../../src/app/view/base/tree/names.ts';
-import { FlatTree, NOTE_ROW, type TreeNodeRef } from '../../../src/app/view/base/tree/flat-tree.ts';
-import type { ListingNote } from '../../../src/app/view/base/tree/listing.ts';
-import { compareNames, NATURAL_NAME_ORDER } from '../../../src/app/view/base/tree/name-order.ts';
+import { runSlicedTaskSync } from '../../../../src/app/view/base/time-slicing.ts';
+import type { ChildNames } from '../../../../src/app/view/base/tree/child-names.ts';
+import { FlatTree, NOTE_ROW, type TreeNodeRef } from '../../../../src/app/view/base/tree/flat-tree.ts';
+import type { ListingNote } from '../../../../src/app/view/base/tree/listing.ts';
+import { compareNames, NATURAL_NAME_ORDER } from '../../../../src/app/view/base/tree/name-order.ts';
 
 /** A simple reference implementation of the tree, which uses objects and recomputes all rows on every call. */
 class ReferenceTree {
@@ -48,7 +48,8 @@ const createReferenceNode = (name: string): ReferenceNode => ({ name, children: 
 function rowsOf(tree: FlatTree): string[] {
   return Array.from({ length: tree.rowCount }, (_, row) => {
     const position = tree.at(row);
-    if (position.index === NOTE_ROW) return `${position.listing.depth} (${position.listing.note?.kind}) ${position.listing.path}`;
+    if (position.index === NOTE_ROW)
+      return `${position.listing.depth} (${position.listing.note?.kind}) ${position.listing.path}`;
     return `${position.listing.depth} ${tree.pathOf(position)}`;
   });
 }

@@ -1,25 +1,25 @@
 import { createPinia, setActivePinia } from 'pinia';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { nextTick, ref, type Ref } from 'vue';
-import type { ClusterStatus, ServerStatus } from '../../../src/app/contract/cluster.ts';
-import type { ConnectionState } from '../../../src/app/contract/connections.ts';
-import type { HealthAlert, HealthMonitorState } from '../../../src/features/health/contract.ts';
-import type { LocalEnsembleInfo } from '../../../src/features/local-ensemble/contract.ts';
-import { createHealthFinding } from '../../../src/features/health/core/rules/breaches.ts';
-import { isWindowVisible } from '../../../src/app/view/base/window-shown.ts';
-import { useHealthText } from '../../../src/app/view/components/status/use-health-text.ts';
-import { useAppStore } from '../../../src/app/view/stores/app.ts';
-import { provideBackend } from '../../../src/app/view/stores/backend.ts';
-import { useClusterStore } from '../../../src/app/view/stores/cluster.ts';
-import { useConnectionsStore } from '../../../src/app/view/stores/connections.ts';
-import { useEnsembleStatusStore } from '../../../src/app/view/stores/status-store.ts';
-import { useHealthStore } from '../../../src/features/health/view/store.ts';
-import { useLocalEnsemblesStore } from '../../../src/features/local-ensemble/view/store.ts';
-import { createFakeClusterStatus } from '../../support/fake-screens.ts';
+import type { ClusterStatus, ServerStatus } from '../../../../src/app/contract/cluster.ts';
+import type { ConnectionState } from '../../../../src/app/contract/connections.ts';
+import type { HealthAlert, HealthMonitorState } from '../../../../src/features/health/contract.ts';
+import type { LocalEnsembleInfo } from '../../../../src/features/local-ensemble/contract.ts';
+import { createHealthFinding } from '../../../../src/features/health/core/rules/violations.ts';
+import { isWindowVisible } from '../../../../src/app/view/base/window-visibility.ts';
+import { useHealthText } from '../../../../src/app/view/components/status/use-health-text.ts';
+import { useAppStore } from '../../../../src/app/view/stores/app.ts';
+import { provideBackend } from '../../../../src/app/view/stores/backend.ts';
+import { useClusterStore } from '../../../../src/app/view/stores/cluster.ts';
+import { useConnectionsStore } from '../../../../src/app/view/stores/connections.ts';
+import { useEnsembleStatusStore } from '../../../../src/app/view/stores/status-store.ts';
+import { useHealthStore } from '../../../../src/features/health/view/store.ts';
+import { useLocalEnsemblesStore } from '../../../../src/features/local-ensemble/view/store.ts';
+import { createFakeClusterStatus } from '../../../support/fake-cluster.ts';
 import { createFakeApi, flushMicrotasks, type FakeApi } from './fake-api.ts';
 import './load-features.ts';
 
-vi.mock('../../../src/app/view/base/window-shown.ts', () => ({ windowShown: ref(true) }));
+vi.mock('../../../../src/app/view/base/window-visibility.ts', () => ({ windowShown: ref(true) }));
 const page = { show: (on: boolean) => void ((isWindowVisible as Ref<boolean>).value = on) };
 
 let api: FakeApi;
@@ -89,7 +89,7 @@ describe('the health of a connection', () => {
     };
   };
 
-  it('is not healthy while an alert is active, unless the alert\'s server has already recovered', async () => {
+  it("is not healthy while an alert is active, unless the alert's server has already recovered", async () => {
     await openConnection();
     const health = useEnsembleStatusStore();
     const fire = (code: 'errors' | 'down'): string[] => {

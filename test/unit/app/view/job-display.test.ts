@@ -1,8 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { createFakeTransferItems, createFakeTransferJobs } from '../../support/fake-transfers.ts';
-import { useJobItemDescription } from '../../../src/app/view/components/jobs/item-what.ts';
-import { getJobKind, getJobNodeCount, formatJobPaths, listJobSides } from '../../../src/app/view/components/jobs/job-words.ts';
-import { useFormat } from '../../../src/app/view/i18n/use-format.ts';
+import { createFakeTransferItems, createFakeTransferJobs } from '../../../support/fake-transfers.ts';
+import { useJobItemDescription } from '../../../../src/app/view/components/jobs/use-item-description.ts';
+import {
+  getJobKind,
+  getJobNodeCount,
+  formatJobPaths,
+  listJobSides,
+} from '../../../../src/app/view/components/jobs/job-display.ts';
+import { useFormat } from '../../../../src/app/view/i18n/use-format.ts';
 
 const findJob = (kind: string) => {
   const found = createFakeTransferJobs().find((candidate) => getJobKind(candidate) === kind);
@@ -38,12 +43,12 @@ describe('the description of a job', () => {
       at: { session: 1n, path: '/', onlyDeletions: false },
     } as const;
     const restore = { ...copy, work: { ...copy.work, from }, nodes: 17, counts, endedAtMs: 1 };
-    expect([getJobKind(restore), formatJobPaths(restore), getJobNodeCount(restore), getJobNodeCount({ ...restore, endedAtMs: null })]).toEqual([
-      'putBack',
-      '/config',
-      1,
-      17,
-    ]);
+    expect([
+      getJobKind(restore),
+      formatJobPaths(restore),
+      getJobNodeCount(restore),
+      getJobNodeCount({ ...restore, endedAtMs: null }),
+    ]).toEqual(['putBack', '/config', 1, 17]);
   });
 
   test('shows one location for a job on a single subtree', () => {

@@ -1,14 +1,22 @@
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import type { Stat } from '../../../src/core/model/stat.ts';
-import { encodeValueLayers } from '../../../src/core/values/open-value.ts';
-import { isNodeChangePreview, previewValueEdit } from '../../../src/features/bulk-edit/view/preview-rows.ts';
-import { detectSingleLineJsonStyle } from '../../../src/core/values/json-text.ts';
-import { hasJsonTable, findJsonTables } from '../../../src/app/view/editor/value/json-tables.ts';
-import { getLayerNames, decodeWithPreferredLayers, buildValueDiffSides } from '../../../src/app/view/editor/value/layered-value.ts';
-import { createTextReplaceEdit } from '../../../src/app/view/editor/value/value-edits.ts';
-import { toPathPattern, saveValueViewPreference, loadValueViewPreference } from '../../../src/app/view/stores/value-views.ts';
+import type { Stat } from '../../../../src/core/model/stat.ts';
+import { encodeValueLayers } from '../../../../src/core/values/decode-value.ts';
+import { isNodeChangePreview, previewValueEdit } from '../../../../src/features/bulk-edit/view/preview-rows.ts';
+import { detectSingleLineJsonStyle } from '../../../../src/core/values/json-text.ts';
+import { hasJsonTable, findJsonTables } from '../../../../src/app/view/editor/value/json-tables.ts';
+import {
+  getLayerNames,
+  decodeWithPreferredLayers,
+  buildValueDiffSides,
+} from '../../../../src/app/view/editor/value/layered-value.ts';
+import { createTextReplaceEdit } from '../../../../src/app/view/editor/value/value-edits.ts';
+import {
+  toPathPattern,
+  saveValueViewPreference,
+  loadValueViewPreference,
+} from '../../../../src/app/view/stores/value-view-preferences.ts';
 
 function createStorage(initial: string) {
   let stored = initial;
@@ -22,22 +30,24 @@ test('layers that were selected for one value are not forced on a value that the
     encodeValueLayers([], '订单'),
     encodeValueLayers(['gzip'], 'a'),
   ];
-  expect(values.map((value) => getLayerNames(decodeWithPreferredLayers(value, ['gbk'])))).toEqual([['gbk'], ['gbk'], [], ['gzip']]);
+  expect(values.map((value) => getLayerNames(decodeWithPreferredLayers(value, ['gbk'])))).toEqual([
+    ['gbk'],
+    ['gbk'],
+    [],
+    ['gzip'],
+  ]);
   expect(getLayerNames(decodeWithPreferredLayers(encodeValueLayers([], 'true'), ['base64']))).toEqual([]);
 });
 
 test('values are compared as decoded text, or as bytes if one of them is binary', () => {
   const counter = Uint8Array.of(0, 0, 0, 7);
   const latin = encodeValueLayers(['gzip', 'latin-1'], 'café');
-  expect(buildValueDiffSides([counter, latin]).map(({ data, chain }) => `${chain}: ${Buffer.from(data!).toString()}`)).toEqual([
-    'int/long: 7',
-    'gzip › Latin-1: café',
-  ]);
-  expect(buildValueDiffSides([counter, latin, Uint8Array.of(1)]).map(({ data }) => Buffer.from(data!).toString('hex'))).toEqual([
-    '00000007',
-    '636166e9',
-    '01',
-  ]);
+  expect(
+    buildValueDiffSides([counter, latin]).map(({ data, chain }) => `${chain}: ${Buffer.from(data!).toString()}`),
+  ).toEqual(['int/long: 7', 'gzip › Latin-1: café']);
+  expect(
+    buildValueDiffSides([counter, latin, Uint8Array.of(1)]).map(({ data }) => Buffer.from(data!).toString('hex')),
+  ).toEqual(['00000007', '636166e9', '01']);
 });
 
 test('similar objects in an array or a map form a table, and long numbers keep all their digits', () => {
@@ -66,12 +76,11 @@ test('view preferences apply to all paths of the same pattern, even if the store
 
 test('view preferences stored as version 1 load completely', () => {
   const storage = createStorage(
-    readFileSync(new URL('../../vectors/stored/92c7d5b/value-views.json', import.meta.url), 'utf8'),
+    readFileSync(new URL('../../../vectors/stored/92c7d5b/value-views.json', import.meta.url), 'utf8'),
   );
-  expect(['/collections/a/state.json', '/jobs/counter-7'].map((path) => loadValueViewPreference('p', path, storage))).toEqual([
-    { mode: 'json', look: 'table', layers: ['gzip', 'gbk'] },
-    { reader: 'number-le' },
-  ]);
+  expect(
+    ['/collections/a/state.json', '/jobs/counter-7'].map((path) => loadValueViewPreference('p', path, storage)),
+  ).toEqual([{ mode: 'json', look: 'table', layers: ['gzip', 'gbk'] }, { reader: 'number-le' }]);
 });
 
 test('a bulk edit skips values that it would corrupt', () => {
@@ -111,5 +120,11 @@ test('JSON has a compact style only if its spacing is uniform', () => {
     { gap: '', tail: '' },
     { gap: ' ', tail: '\n' },
   ]);
-  expect(['{"a": [1,2]}', '[1,\t2]', ' [1]', '[1 ]', '[1,'].map(detectSingleLineJsonStyle)).toEqual([null, null, null, null, null]);
+  expect(['{"a": [1,2]}', '[1,\t2]', ' [1]', '[1 ]', '[1,'].map(detectSingleLineJsonStyle)).toEqual([
+    null,
+    null,
+    null,
+    null,
+    null,
+  ]);
 });

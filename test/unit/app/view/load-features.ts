@@ -3,5 +3,5 @@
  * files share processes, so a test that omits the import may pass or fail depending on which files ran before it.
  */
 
-import '../../../src/app/view/register.ts';
-import '../../../src/hosts/renderer/features.ts';
+import '../../../../src/app/view/register.ts';
+import '../../../../src/hosts/renderer/features.ts';

@@ -4,19 +4,19 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join, sep } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { nextTick, ref } from 'vue';
-import type { SpaceUsageReport } from '../../../src/features/search/contract.ts';
-import { escapeValueForDisplay } from '../../../src/core/model/visible-text.ts';
-import { getShortestUniqueSuffix } from '../../../src/app/view/base/short-names.ts';
-import { EMPTY_TAB_SET, openTab } from '../../../src/app/view/base/tab-set.ts';
-import { BUILT_IN_ALERT_RULES } from '../../../src/features/health/core/rules/rules.ts';
-import { getSizeLimitSeverity, findLargestSubtrees } from '../../../src/features/search/view/space/space-rows.ts';
-import { getColumnSortDirection } from '../../../src/app/view/components/patterns/table-rows.ts';
-import { useRowSelection } from '../../../src/app/view/components/patterns/use-chosen-rows.ts';
-import { useFormat } from '../../../src/app/view/i18n/use-format.ts';
-import { en, zhCn } from '../../support/messages.ts';
+import type { SpaceUsageReport } from '../../../../src/features/search/contract.ts';
+import { escapeValueForDisplay } from '../../../../src/core/model/display-escape.ts';
+import { getShortestUniqueSuffix } from '../../../../src/app/view/base/short-names.ts';
+import { EMPTY_TAB_SET, openTab } from '../../../../src/app/view/base/tab-set.ts';
+import { BUILT_IN_ALERT_RULES } from '../../../../src/features/health/core/rules/rules.ts';
+import { getSizeLimitSeverity, findLargestSubtrees } from '../../../../src/features/search/view/space/space-rows.ts';
+import { getColumnSortDirection } from '../../../../src/app/view/components/patterns/table-rows.ts';
+import { useRowSelection } from '../../../../src/app/view/components/patterns/use-row-selection.ts';
+import { useFormat } from '../../../../src/app/view/i18n/use-format.ts';
+import { en, zhCn } from '../../../support/messages.ts';
 import { flattenMessages } from './message-texts.ts';
 
-const SRC = join(import.meta.dirname, '../../../src');
+const SRC = join(import.meta.dirname, '../../../../src');
 const UI_FILE = /^(app\/view\/(base|components|pages|stores)|features\/[^/]+\/view)\/.*\.(ts|vue)$/;
 const sources = readdirSync(SRC, { recursive: true, encoding: 'utf8' })
   .filter((file) => UI_FILE.test(file.replaceAll(sep, '/')))
@@ -27,7 +27,9 @@ const chinese = flattenMessages(zhCn);
 describe('UI text', () => {
   test('ends with an ellipsis in both languages or in neither', () => {
     const endsWithEllipsis = (text = ''): boolean => /[^-]…$/.test(text);
-    expect([...english].filter(([key, text]) => endsWithEllipsis(text) !== endsWithEllipsis(chinese.get(key)))).toEqual([]);
+    expect([...english].filter(([key, text]) => endsWithEllipsis(text) !== endsWithEllipsis(chinese.get(key)))).toEqual(
+      [],
+    );
   });
 });
 
@@ -61,7 +63,9 @@ describe('shared UI code', () => {
     ).toEqual([]);
     const footers = allFooters.filter(({ footer }) => actionVariant.test(footer));
     expect(footers.length).toBeGreaterThan(20);
-    expect(footers.filter(({ footer }) => !actionVariant.test(footer.slice(footer.lastIndexOf('<Button'))))).toEqual([]);
+    expect(footers.filter(({ footer }) => !actionVariant.test(footer.slice(footer.lastIndexOf('<Button'))))).toEqual(
+      [],
+    );
   });
 });
 
@@ -132,7 +136,7 @@ test('the Space view descends to the subtree that holds most of the data, and no
   ]);
 });
 
-test('a view\'s preview tab is replaced by the next view, but not by a znode', () => {
+test("a view's preview tab is replaced by the next view, but not by a znode", () => {
   const { tabs } = ['/a', 'locks', 'search', '/b'].reduce((set, path) => openTab(set, path, false), EMPTY_TAB_SET);
   expect(tabs.map(({ path }) => path)).toEqual(['/b', 'search']);
 });
@@ -140,7 +144,11 @@ test('a view\'s preview tab is replaced by the next view, but not by a znode', (
 test('times use 00 for the hour after midnight', () => {
   const value = new Date(2026, 0, 2, 0, 5, 7).getTime();
   const { time, dateTime, shortTime } = useFormat();
-  expect([time(value), dateTime(value), shortTime(value, value)]).toEqual(['00:05:07', 'Jan 2, 2026, 00:05:07', '00:05']);
+  expect([time(value), dateTime(value), shortTime(value, value)]).toEqual([
+    '00:05:07',
+    'Jan 2, 2026, 00:05:07',
+    '00:05',
+  ]);
 });
 
 test('a value in a table keeps its spaces and escapes invisible characters', () => {

@@ -4,17 +4,17 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { parse as parseVue } from 'vue/compiler-sfc';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { FAILURE_HINT_KEYS } from '../../../src/app/contract/hints.ts';
-import { FAILURE_REASON_NAMES } from '../../../src/app/contract/reasons.ts';
-import { ErrorCode, describeErrorCode } from '../../../src/core/model/error-code.ts';
-import { describeSocketError } from '../../../src/platform/network/socket-reason.ts';
-import { translateErrorCause, listCausePatterns } from '../../../src/app/view/i18n/causes.ts';
-import { i18n, pickSupportedLanguage } from '../../../src/app/view/i18n/i18n.ts';
-import { registerMessages } from '../../../src/app/view/i18n/messages.ts';
-import { en, zhCn } from '../../support/messages.ts';
+import { FAILURE_HINT_KEYS } from '../../../../src/app/contract/hints.ts';
+import { FAILURE_REASON_NAMES } from '../../../../src/app/contract/reasons.ts';
+import { ErrorCode, describeErrorCode } from '../../../../src/core/model/error-code.ts';
+import { describeSocketError } from '../../../../src/platform/network/socket-error.ts';
+import { translateErrorCause, listCausePatterns } from '../../../../src/app/view/i18n/causes.ts';
+import { i18n, pickSupportedLanguage } from '../../../../src/app/view/i18n/i18n.ts';
+import { registerMessages } from '../../../../src/app/view/i18n/messages.ts';
+import { en, zhCn } from '../../../support/messages.ts';
 import { flattenMessages } from './message-texts.ts';
 
-const SRC = join(import.meta.dirname, '../../../src');
+const SRC = join(import.meta.dirname, '../../../../src');
 /** Every file below src, with forward slashes. */
 const sourceFiles = readdirSync(SRC, { recursive: true, encoding: 'utf8' })
   .map((file) => file.replaceAll(sep, '/'))
@@ -67,11 +67,13 @@ describe('messages', () => {
   });
 
   test('contain no untranslated English sentence in Chinese', () => {
-    const untranslated = [...english].filter(([key, text]) => chinese.get(key) === text && /[a-z]+ [a-z]+ [a-z]+/i.test(text));
+    const untranslated = [...english].filter(
+      ([key, text]) => chinese.get(key) === text && /[a-z]+ [a-z]+ [a-z]+/i.test(text),
+    );
     expect(untranslated.map(([key]) => key)).toEqual([]);
   });
 
-  test('keep ZooKeeper\'s English role names in Chinese', () => {
+  test("keep ZooKeeper's English role names in Chinese", () => {
     const translated = [...chinese].filter(([, text]) => /领导者|追随者|跟随者|观察者/.test(text));
     expect(translated).toEqual([]);
   });
@@ -110,7 +112,7 @@ describe('messages', () => {
       expect(english.has(`panels.feedPanel.${method === 'Write(' ? 'wrote' : 'types'}.${type}`), type).toBe(true);
   });
 
-  test('use the first supported language of the user\'s preferences', () => {
+  test("use the first supported language of the user's preferences", () => {
     expect(pickSupportedLanguage(['zh-TW', 'en'])).toBe('zh-CN');
     expect(pickSupportedLanguage(['de', 'en-GB', 'zh'])).toBe('en');
     expect(pickSupportedLanguage(['de'])).toBe('en');
@@ -205,7 +207,10 @@ function literalsIn(node: TemplateNode): string[] {
   const own =
     node.type === TEXT && typeof node.content === 'string' && hasWords(node.content) ? [node.content.trim()] : [];
   const attributes = (node.props ?? [])
-    .filter(({ type, name, value }) => type === ATTRIBUTE && USER_FACING_ATTRIBUTES.has(name) && hasWords(value?.content ?? ''))
+    .filter(
+      ({ type, name, value }) =>
+        type === ATTRIBUTE && USER_FACING_ATTRIBUTES.has(name) && hasWords(value?.content ?? ''),
+    )
     .map(({ name, value }) => `${name}="${value?.content ?? ''}"`);
   return [...own, ...attributes, ...(node.children ?? []).flatMap(literalsIn)];
 }

@@ -1,7 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { NodeCreatePlan } from '../../../src/app/contract/nodes.ts';
-import { OPEN_ACL, READ_ACL, parseAcl, type Acl } from '../../../src/core/model/acl.ts';
-import { findDeletedNodeAcl, previewNewNodeAcl, type NewNodeAclPreviewInput } from '../../../src/app/view/components/node/new-node-acl.ts';
+import type { NodeCreatePlan } from '../../../../src/app/contract/nodes.ts';
+import { OPEN_ACL, READ_ACL, parseAcl, type Acl } from '../../../../src/core/model/acl.ts';
+import {
+  findDeletedNodeAcl,
+  previewNewNodeAcl,
+  type NewNodeAclPreviewInput,
+} from '../../../../src/app/view/components/node/new-node-acl.ts';
 
 const parse = (text: string): Acl[] => text.split(',').map((entry) => parseAcl(entry) as Acl);
 const PROTECTED = parse('digest:bob:HASH:cdrwa');
@@ -16,7 +20,8 @@ const PLAN: NodeCreatePlan = {
 function preview(input: Partial<NewNodeAclPreviewInput>) {
   return previewNewNodeAcl({ plan: PLAN, choice: 'inherit', createsParents: false, previous: null, ...input });
 }
-const listWarnings = (input: Partial<NewNodeAclPreviewInput>): string[] => preview(input).warnings.map(({ kind }) => kind);
+const listWarnings = (input: Partial<NewNodeAclPreviewInput>): string[] =>
+  preview(input).warnings.map(({ kind }) => kind);
 
 describe('previewAcl', () => {
   it('does not warn about an inherited ACL that the session controls', () => {

@@ -12,10 +12,11 @@ import {
   rebaseNodeEdit,
   revertNodeEdit,
   isSameNodeData,
-} from '../../../src/app/view/stores/node-doc.ts';
+} from '../../../../src/app/view/stores/node-doc.ts';
 import { toUtf8Bytes, createApiError, createNodeValue } from './fake-api.ts';
 
-const openDoc = (text: string | null, version: number) => applyNodeRead(createNodeEditorState('c', '/a'), createNodeValue(text, version));
+const openDoc = (text: string | null, version: number) =>
+  applyNodeRead(createNodeEditorState('c', '/a'), createNodeValue(text, version));
 const displayedText = (doc: ReturnType<typeof openDoc>): string | null => {
   const data = getCurrentNodeData(doc);
   return data === null ? null : new TextDecoder().decode(data);
@@ -47,7 +48,10 @@ describe('an open znode', () => {
   });
 
   it('shows the banner again for a value newer than the one that the user has seen', () => {
-    const seen = { ...applyNodeRead(applyNodeEdit(openDoc('one', 0), toUtf8Bytes('mine')), createNodeValue('two', 1)), theirsSeen: true };
+    const seen = {
+      ...applyNodeRead(applyNodeEdit(openDoc('one', 0), toUtf8Bytes('mine')), createNodeValue('two', 1)),
+      theirsSeen: true,
+    };
     expect(applyNodeRead(seen, createNodeValue('two', 1)).theirsSeen).toBe(true);
     expect(applyNodeRead(seen, createNodeValue('three', 2)).theirsSeen).toBe(false);
   });
@@ -72,7 +76,10 @@ describe('an open znode', () => {
   });
 
   it('keeps text that was typed during a save, on top of the saved value', () => {
-    const typing = applyNodeEdit({ ...applyNodeEdit(openDoc('one', 0), toUtf8Bytes('sent')), busy: 'saving' }, toUtf8Bytes('sent and more'));
+    const typing = applyNodeEdit(
+      { ...applyNodeEdit(openDoc('one', 0), toUtf8Bytes('sent')), busy: 'saving' },
+      toUtf8Bytes('sent and more'),
+    );
     const doc = applyNodeWriteOutcome(typing, toUtf8Bytes('sent'), {
       kind: 'written',
       stat: createNodeValue('', 1).stat,
@@ -107,7 +114,10 @@ describe('an open znode', () => {
   });
 
   it('keeps its edit when a read fails', () => {
-    const doc = applyNodeReadFailure(applyNodeEdit(openDoc('one', 0), toUtf8Bytes('mine')), createApiError('ConnectionLoss').failure);
+    const doc = applyNodeReadFailure(
+      applyNodeEdit(openDoc('one', 0), toUtf8Bytes('mine')),
+      createApiError('ConnectionLoss').failure,
+    );
     expect(displayedText(doc)).toBe('mine');
     expect(doc.failure?.code).toBe('ConnectionLoss');
   });

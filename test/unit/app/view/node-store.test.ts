@@ -1,11 +1,18 @@
 import { createPinia, setActivePinia } from 'pinia';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import type { NodeReadResult } from '../../../src/app/contract/nodes.ts';
-import { READ_ACL } from '../../../src/core/model/acl.ts';
-import { onFlushPendingEdits } from '../../../src/app/view/base/pending-edits.ts';
-import { provideBackend } from '../../../src/app/view/stores/backend.ts';
-import { getCurrentNodeData, useNodeStore } from '../../../src/app/view/stores/node.ts';
-import { toUtf8Bytes, createApiError, createFakeApi, flushMicrotasks, createNodeValue, type FakeApi } from './fake-api.ts';
+import type { NodeReadResult } from '../../../../src/app/contract/nodes.ts';
+import { READ_ACL } from '../../../../src/core/model/acl.ts';
+import { onFlushPendingEdits } from '../../../../src/app/view/base/pending-edits.ts';
+import { provideBackend } from '../../../../src/app/view/stores/backend.ts';
+import { getCurrentNodeData, useNodeStore } from '../../../../src/app/view/stores/node.ts';
+import {
+  toUtf8Bytes,
+  createApiError,
+  createFakeApi,
+  flushMicrotasks,
+  createNodeValue,
+  type FakeApi,
+} from './fake-api.ts';
 
 let api: FakeApi;
 let store: ReturnType<typeof useNodeStore>;
@@ -40,13 +47,23 @@ describe('the node store', () => {
 
   it('saves with the version that was shown', async () => {
     await openNode(createNodeValue('one', 7));
-    api.stub('node.write', () => ({ kind: 'written', stat: createNodeValue('two', 8).stat, read: createNodeValue('two', 8).read }));
+    api.stub('node.write', () => ({
+      kind: 'written',
+      stat: createNodeValue('two', 8).stat,
+      read: createNodeValue('two', 8).read,
+    }));
     store.edit('c', '/a', toUtf8Bytes('two'));
     expect(store.dirtyDocs).toHaveLength(1);
     expect(await store.save('c', '/a')).toBe(true);
     expect(api.calls.at(-1)).toEqual({
       name: 'node.write',
-      params: { connectionId: 'c', path: '/a', data: toUtf8Bytes('two'), version: 7, shown: { czxid: 100n, ctime: 0n } },
+      params: {
+        connectionId: 'c',
+        path: '/a',
+        data: toUtf8Bytes('two'),
+        version: 7,
+        shown: { czxid: 100n, ctime: 0n },
+      },
     });
     expect(store.dirtyDocs).toHaveLength(0);
     expect(store.doc('c', '/a')?.base?.stat.version).toBe(8);
@@ -54,7 +71,11 @@ describe('the node store', () => {
 
   it('sends one write for two quick saves, and uses the new version for the next write', async () => {
     await openNode(createNodeValue('one', 7));
-    api.stub('node.write', () => ({ kind: 'written', stat: createNodeValue('two', 8).stat, read: createNodeValue('two', 8).read }));
+    api.stub('node.write', () => ({
+      kind: 'written',
+      stat: createNodeValue('two', 8).stat,
+      read: createNodeValue('two', 8).read,
+    }));
     store.edit('c', '/a', toUtf8Bytes('two'));
     await Promise.all([store.save('c', '/a'), store.save('c', '/a')]);
     store.edit('c', '/a', toUtf8Bytes('three'));
@@ -69,7 +90,11 @@ describe('the node store', () => {
     await openNode(createNodeValue('one', 7));
     let typed = 'two';
     const stop = onFlushPendingEdits(() => store.edit('c', '/a', toUtf8Bytes(typed)));
-    api.stub('node.write', () => ({ kind: 'written', stat: createNodeValue('two', 8).stat, read: createNodeValue('two', 8).read }));
+    api.stub('node.write', () => ({
+      kind: 'written',
+      stat: createNodeValue('two', 8).stat,
+      read: createNodeValue('two', 8).read,
+    }));
     expect(await store.save('c', '/a')).toBe(true);
     expect(api.calls.at(-1)?.params).toMatchObject({ data: toUtf8Bytes('two') });
     typed = 'three';
@@ -113,7 +138,11 @@ describe('the node store', () => {
     await openNode();
     let resolveRead: ((value: NodeReadResult) => void) | undefined;
     api.stub('node.read', () => new Promise<NodeReadResult>((resolve) => (resolveRead = resolve)));
-    api.stub('node.write', () => ({ kind: 'written', stat: createNodeValue('two', 1).stat, read: createNodeValue('two', 1).read }));
+    api.stub('node.write', () => ({
+      kind: 'written',
+      stat: createNodeValue('two', 1).stat,
+      read: createNodeValue('two', 1).read,
+    }));
     const reading = store.read('c', '/a');
     store.edit('c', '/a', toUtf8Bytes('two'));
     await store.save('c', '/a');

@@ -1,9 +1,9 @@
 /** Tests small pure functions of the znode view and the panels. */
 
 import { describe, expect, it } from 'vitest';
-import type { ServerStatus } from '../../../src/app/contract/cluster.ts';
-import type { AclReadResult } from '../../../src/app/contract/nodes.ts';
-import { getInitialNodeViewTab, rememberNodeViewTab } from '../../../src/app/view/components/node/last-part.ts';
+import type { ServerStatus } from '../../../../src/app/contract/cluster.ts';
+import type { AclReadResult } from '../../../../src/app/contract/nodes.ts';
+import { getInitialNodeViewTab, rememberNodeViewTab } from '../../../../src/app/view/components/node/last-node-tab.ts';
 import {
   isSequentialKind,
   validateNewNodePath,
@@ -12,8 +12,8 @@ import {
   predictSequentialPath,
   parseTtlMs,
   normalizeNewNodePath,
-} from '../../../src/app/view/components/node/new-node.ts';
-import { findChangedLines } from '../../../src/core/model/line-diff.ts';
+} from '../../../../src/app/view/components/node/new-node-form.ts';
+import { findChangedLines } from '../../../../src/core/model/line-diff.ts';
 import {
   applyAclRead,
   applyAclWriteOutcome,
@@ -21,9 +21,9 @@ import {
   revertAclEdit,
   getCurrentAclEntries,
   INITIAL_ACL_EDITOR_STATE,
-} from '../../../src/app/view/stores/acl-doc.ts';
-import { findServerOutliers } from '../../../src/app/view/stores/cluster-outliers.ts';
-import { NODE_CREATE_MODES } from '../../../src/app/view/stores/node-jobs.ts';
+} from '../../../../src/app/view/stores/acl-doc.ts';
+import { findServerOutliers } from '../../../../src/app/view/stores/cluster-outliers.ts';
+import { NODE_CREATE_MODES } from '../../../../src/app/view/stores/node-jobs.ts';
 import { createNodeValue } from './fake-api.ts';
 
 describe('the form for a new znode', () => {
@@ -58,7 +58,7 @@ describe('the form for a new znode', () => {
     expect(normalizeNewNodePath('/a/', true)).toBe('/a/');
   });
 
-  it('predicts the number of a sequential znode from its parent\'s stat', () => {
+  it("predicts the number of a sequential znode from its parent's stat", () => {
     expect(predictSequentialPath('/q/n-', { cversion: 7, numChildren: 3 })).toBe('/q/n-0000000005');
     expect(getParentOfPathInput('/q/n-')).toBe('/q');
     expect(getParentOfPathInput('/q/')).toBe('/q');
@@ -70,14 +70,17 @@ describe('the initial tab of a znode', () => {
   it('is the one last used on this connection, or the children tab if there is no value', () => {
     expect(getInitialNodeViewTab('a', false, true)).toBe('data');
     rememberNodeViewTab('a', 'acl');
-    expect([getInitialNodeViewTab('a', false, true), getInitialNodeViewTab('a', true, true), getInitialNodeViewTab('b', false, true)]).toEqual([
-      'acl',
-      'acl',
-      'data',
-    ]);
+    expect([
+      getInitialNodeViewTab('a', false, true),
+      getInitialNodeViewTab('a', true, true),
+      getInitialNodeViewTab('b', false, true),
+    ]).toEqual(['acl', 'acl', 'data']);
     expect(getInitialNodeViewTab('a', true, false)).toBe('children');
     rememberNodeViewTab('a', 'children');
-    expect([getInitialNodeViewTab('a', true, true), getInitialNodeViewTab('a', false, true)]).toEqual(['children', 'data']);
+    expect([getInitialNodeViewTab('a', true, true), getInitialNodeViewTab('a', false, true)]).toEqual([
+      'children',
+      'data',
+    ]);
   });
 });
 
@@ -171,7 +174,7 @@ describe('an ACL edit', () => {
     return { path: '/a', acl, stat: { ...stat, aversion }, rights, identities: null, masked: false, read };
   };
 
-  it('survives reads, and the server\'s newer ACL is stored separately', () => {
+  it("survives reads, and the server's newer ACL is stored separately", () => {
     const edited = applyAclEdit(applyAclRead(INITIAL_ACL_EDITOR_STATE, value(open, 0)), readable);
     expect(applyAclRead(edited, value(open, 0)).theirs).toBeNull();
     const changed = applyAclRead(edited, value([...open, ...readable], 1));

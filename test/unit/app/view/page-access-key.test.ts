@@ -1,7 +1,7 @@
 /** Tests how a page obtains its access key, and what it does if that fails. */
 
 import { expect, test } from 'vitest';
-import { PageAccessKey, type AccessKeyWindow } from '../../../src/app/view/api/page-key.ts';
+import { PageAccessKey, type AccessKeyWindow } from '../../../../src/app/view/api/page-access-key.ts';
 
 interface FakePage {
   readonly page: AccessKeyWindow;

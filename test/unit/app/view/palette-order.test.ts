@@ -1,37 +1,44 @@
 /** Tests which command Enter runs after the user opens the palette or types into it. */
 
 import { expect, test } from 'vitest';
-import { listCommandIds } from '../../../src/app/view/base/commands.ts';
-import { isDestructiveCommand, getInitialPaletteIndex, sortPaletteEntries } from '../../../src/app/view/base/palette-order.ts';
-import { getCommandLabelKey } from '../../../src/app/view/i18n/command-name.ts';
-import { en, zhCn } from '../../support/messages.ts';
+import { listCommandIds } from '../../../../src/app/view/base/commands.ts';
+import {
+  isDestructiveCommand,
+  getInitialPaletteIndex,
+  sortPaletteEntries,
+} from '../../../../src/app/view/base/palette-order.ts';
+import { getCommandLabelKey } from '../../../../src/app/view/i18n/command-name.ts';
+import { en, zhCn } from '../../../support/messages.ts';
 import { flattenMessages } from './message-texts.ts';
 import './load-features.ts';
 
 const ALL = { en: flattenMessages(en), 'zh-CN': flattenMessages(zhCn) };
 
-test.each(['en', 'zh-CN'] as const)('a destructive command is never preselected, whatever is typed (%s)', (language) => {
-  const entries = listCommandIds().map((command) => ({
-    command,
-    title: ALL[language].get(getCommandLabelKey(command)) ?? '',
-  }));
-  const substrings = new Set(
-    entries.flatMap(({ title }) =>
-      Array.from({ length: title.length }, (_, index) =>
-        [1, 2, 3, 99].map((n) => title.slice(index, index + n).toLowerCase()),
-      ).flat(),
-    ),
-  );
-  for (const typed of ['', ...substrings]) {
-    const found = sortPaletteEntries(
-      entries.filter(({ title }) => title.toLowerCase().includes(typed)),
-      ['closeConnection', 'deleteNode'],
-      language,
+test.each(['en', 'zh-CN'] as const)(
+  'a destructive command is never preselected, whatever is typed (%s)',
+  (language) => {
+    const entries = listCommandIds().map((command) => ({
+      command,
+      title: ALL[language].get(getCommandLabelKey(command)) ?? '',
+    }));
+    const substrings = new Set(
+      entries.flatMap(({ title }) =>
+        Array.from({ length: title.length }, (_, index) =>
+          [1, 2, 3, 99].map((n) => title.slice(index, index + n).toLowerCase()),
+        ).flat(),
+      ),
     );
-    const selected = found[getInitialPaletteIndex(found)];
-    expect([typed, selected !== undefined && isDestructiveCommand(selected.command)]).toEqual([typed, false]);
-  }
-});
+    for (const typed of ['', ...substrings]) {
+      const found = sortPaletteEntries(
+        entries.filter(({ title }) => title.toLowerCase().includes(typed)),
+        ['closeConnection', 'deleteNode'],
+        language,
+      );
+      const selected = found[getInitialPaletteIndex(found)];
+      expect([typed, selected !== undefined && isDestructiveCommand(selected.command)]).toEqual([typed, false]);
+    }
+  },
+);
 
 test('recent commands come first, then common ones, and saving and closing come last', () => {
   const entries = ['closeConnection', 'save', 'copyName', 'goToPath', 'showCluster'].map((command) => ({

@@ -1,11 +1,11 @@
 /** Tests parsing the connection settings that users paste from files, terminals and chats. */
 
 import { describe, expect, test } from 'vitest';
-import { createSeededRandom, randomIntBelow } from '../../../src/core/base/random.ts';
-import { validateConnectString } from '../../../src/app/view/base/connect-string.ts';
-import { parsePastedConnectionSettings } from '../../../src/app/view/base/paste/read-pasted.ts';
-import { JAAS_PROPERTIES, JAAS_SAMPLES } from '../../support/jaas-samples.ts';
-import { pickForSuite } from '../../support/soak.ts';
+import { createSeededRandom, randomIntBelow } from '../../../../src/core/base/random.ts';
+import { validateConnectString } from '../../../../src/app/view/base/connect-string.ts';
+import { parsePastedConnectionSettings } from '../../../../src/app/view/base/paste/parse-pasted-settings.ts';
+import { JAAS_PROPERTIES, JAAS_SAMPLES } from '../../../support/jaas-samples.ts';
+import { pickForSuite } from '../../../support/soak.ts';
 
 const THREE_SERVERS = 'zk1.example:2181,zk2.example:2181,zk3.example:2181';
 
@@ -86,10 +86,14 @@ test('a whole server.properties yields the servers, the TLS files and passwords,
   });
 });
 
-test('a client\'s JVM options on one line yield the TLS settings', () => {
+test("a client's JVM options on one line yield the TLS settings", () => {
   const text =
     'export CLIENT_JVMFLAGS="-Dzookeeper.client.secure=true -Dzookeeper.ssl.keyStore.location=/k.p12 -Dzookeeper.ssl.keyStore.password=x"';
-  expect(parsePastedConnectionSettings(text)).toMatchObject({ connectString: null, tls: true, certificateFile: '/k.p12' });
+  expect(parsePastedConnectionSettings(text)).toMatchObject({
+    connectString: null,
+    tls: true,
+    certificateFile: '/k.p12',
+  });
 });
 
 describe('pasted TLS settings', () => {
@@ -132,7 +136,7 @@ describe('pasted TLS settings', () => {
     expect(parsePastedConnectionSettings([...kafkaSettings, line].join('\n'))?.tls).not.toBe(true);
   });
 
-  test('without a prefix are accepted in ZooKeeper\'s client.properties', () => {
+  test("without a prefix are accepted in ZooKeeper's client.properties", () => {
     const text =
       'zookeeper.client.secure=true\nzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty\nssl.keyStore.location=/k.p12\nssl.keyStore.password=a\nssl.trustStore.location=/t.p12\nssl.trustStore.password=b';
     expect(parsePastedConnectionSettings(text)).toMatchObject({
@@ -182,11 +186,18 @@ describe('a pasted jaas.conf', () => {
 
   test('yields a user and a password', () => {
     const text = `Server { ${digest} user_bob="x"; };\nClient {\n  ${digest}\n  username="bob"\n  password="a \\"b\\" c";\n};`;
-    expect(parsePastedConnectionSettings(text)).toMatchObject({ sasl: { user: 'bob' }, secrets: { sasl: 'a "b" c' }, ignored: 0 });
+    expect(parsePastedConnectionSettings(text)).toMatchObject({
+      sasl: { user: 'bob' },
+      secrets: { sasl: 'a "b" c' },
+      ignored: 0,
+    });
   });
 
   test.each(JAAS_SAMPLES)('is parsed as Java parses it: %s', (_title, text, user, password) => {
-    expect(parsePastedConnectionSettings(`${text}\n${JAAS_PROPERTIES}`)).toMatchObject({ sasl: { user }, secrets: { sasl: password } });
+    expect(parsePastedConnectionSettings(`${text}\n${JAAS_PROPERTIES}`)).toMatchObject({
+      sasl: { user },
+      secrets: { sasl: password },
+    });
   });
 
   test.each([
@@ -230,10 +241,16 @@ describe('a pasted jaas.conf', () => {
   test('yields the Kerberos principal and keytab, and the related JVM options', () => {
     const text =
       'Client { com.sun.security.auth.module.Krb5LoginModule required useKeyTab=true keyTab="/k" principal="ann@EXAMPLE"; };';
-    expect(parsePastedConnectionSettings(text)).toMatchObject({ sasl: null, kerberos: { principal: 'ann@EXAMPLE', keytab: '/k' } });
+    expect(parsePastedConnectionSettings(text)).toMatchObject({
+      sasl: null,
+      kerberos: { principal: 'ann@EXAMPLE', keytab: '/k' },
+    });
     expect(parsePastedConnectionSettings(text.replace('=true', '=false'))?.kerberos?.keytab).toBe('');
     const options = '-Dzookeeper.sasl.client.username=zk -Djava.security.krb5.conf=/c';
-    expect(parsePastedConnectionSettings(`${text}\n${options}`)?.kerberos).toMatchObject({ serverPrincipal: 'zk', configFile: '/c' });
+    expect(parsePastedConnectionSettings(`${text}\n${options}`)?.kerberos).toMatchObject({
+      serverPrincipal: 'zk',
+      configFile: '/c',
+    });
     expect(parsePastedConnectionSettings(`zookeeper.connect=a:2181\n${options}`)?.kerberos).toBeNull();
   });
 });
@@ -266,7 +283,10 @@ test('servers extracted from random text always form a valid connect string', ()
   let taken = 0;
   const rounds = pickForSuite({ regular: 4_000, soak: 20_000 });
   for (let round = 0; round < rounds; round++) {
-    const text = Array.from({ length: 1 + randomIntBelow(random, 12) }, () => fragments[randomIntBelow(random, fragments.length)]).join('');
+    const text = Array.from(
+      { length: 1 + randomIntBelow(random, 12) },
+      () => fragments[randomIntBelow(random, fragments.length)],
+    ).join('');
     const connectString = parsePastedConnectionSettings(text)?.connectString ?? null;
     if (connectString === null) continue;
     taken++;

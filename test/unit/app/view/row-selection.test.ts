@@ -8,8 +8,8 @@ import {
   pruneRowSelection,
   toggleRowSelection,
   type RowSelection,
-} from '../../../src/app/view/base/chosen-rows.ts';
-import { groupUnderCommonParent } from '../../../src/app/view/base/together.ts';
+} from '../../../../src/app/view/base/row-selection.ts';
+import { groupUnderCommonParent } from '../../../../src/app/view/base/common-parent.ts';
 
 const ROWS = ['a', 'b', 'c', 'd', 'e'];
 const names = (selection: RowSelection): string[] => [...selection.names];

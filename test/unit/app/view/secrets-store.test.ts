@@ -2,13 +2,19 @@
 
 import { createPinia, setActivePinia } from 'pinia';
 import { expect, test, vi } from 'vitest';
-import type { RequiredSecret } from '../../../src/app/contract/connections.ts';
-import { ApiError } from '../../../src/app/view/api/api-client.ts';
-import { provideBackend } from '../../../src/app/view/stores/backend.ts';
-import { withSecretPrompts, useSecretsStore } from '../../../src/app/view/stores/secrets.ts';
+import type { RequiredSecret } from '../../../../src/app/contract/connections.ts';
+import { ApiError } from '../../../../src/app/view/api/api-client.ts';
+import { provideBackend } from '../../../../src/app/view/stores/backend.ts';
+import { withSecretPrompts, useSecretsStore } from '../../../../src/app/view/stores/secrets.ts';
 import { createFakeApi, flushMicrotasks, type FakeApi } from './fake-api.ts';
 
-const createRequiredSecret = (id: string): RequiredSecret => ({ id, kind: 'auth', scheme: 'digest', user: id, answered: false });
+const createRequiredSecret = (id: string): RequiredSecret => ({
+  id,
+  kind: 'auth',
+  scheme: 'digest',
+  user: id,
+  answered: false,
+});
 
 /** Sets up an app in which the given profiles have no stored password. */
 function setUpMissingSecrets(...profiles: string[]): {
@@ -67,7 +73,9 @@ test('a job between two ensembles prompts for each password in turn, then runs',
 
 test('two calls for one profile share one prompt, and dismissing it cancels both', async () => {
   const { api, store, resume } = setUpMissingSecrets('orders');
-  const outcomes = [resume(), resume()].map((call) => call.catch((thrown: unknown) => (thrown as ApiError).failure.kind));
+  const outcomes = [resume(), resume()].map((call) =>
+    call.catch((thrown: unknown) => (thrown as ApiError).failure.kind),
+  );
   await flushMicrotasks();
   store.cancel();
   expect(await Promise.all(outcomes)).toEqual(['cancelled', 'cancelled']);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { getNodesForDifference } from '../../../src/app/view/base/difference-choice.ts';
-import { toTransferSelection } from '../../../src/app/view/base/selection-choices.ts';
+import { getNodesForDifference } from '../../../../src/app/view/base/difference-selection.ts';
+import { toTransferSelection } from '../../../../src/app/view/base/selection-choices.ts';
 
 test('search results are transferred without descendants, and their parents only where missing', () => {
   expect(toTransferSelection(['a', 'a/b/c'], false)).toEqual([

@@ -9,11 +9,14 @@ import {
   keyPressToShortcut,
   formatShortcut,
   type KeyPress,
-} from '../../../src/app/view/base/key-bindings.ts';
-import { listConnectionViews } from '../../../src/app/view/base/views.ts';
+} from '../../../../src/app/view/base/key-bindings.ts';
+import { listConnectionViews } from '../../../../src/app/view/base/views.ts';
 import './load-features.ts';
 
-const BINDINGS = [...listKeyBindings(), ...listConnectionViews(undefined).map(({ keys = [] }) => ({ keys, scope: 'global' }))];
+const BINDINGS = [
+  ...listKeyBindings(),
+  ...listConnectionViews(undefined).map(({ keys = [] }) => ({ keys, scope: 'global' })),
+];
 const listKeys = (mac: boolean): string[] => BINDINGS.flatMap(({ keys }) => keysOnPlatform(keys, mac));
 
 const NO_MODIFIERS = { ctrlKey: false, metaKey: false, altKey: false, shiftKey: false };
@@ -51,7 +54,9 @@ describe('macOS', () => {
   });
 
   test('menus prefer a shortcut that needs no Fn key', () => {
-    const shown = ['refresh', 'deleteNode', 'closeConnection'].map((id) => formatShortcut(getPrimaryShortcut(id, true) ?? '', true));
+    const shown = ['refresh', 'deleteNode', 'closeConnection'].map((id) =>
+      formatShortcut(getPrimaryShortcut(id, true) ?? '', true),
+    );
     expect(shown).toEqual(['⌘R', '⌘⌫', '⌃⇧W']);
   });
 });

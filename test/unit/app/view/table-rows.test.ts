@@ -1,7 +1,13 @@
 /** Tests sorting, grouping and truncating the rows of tables. */
 
 import { describe, expect, test } from 'vitest';
-import { limitGroupedRows, groupTableRows, sortTableRows, getNextSortOrder, type TableColumn } from '../../../src/app/view/components/patterns/table-rows.ts';
+import {
+  limitGroupedRows,
+  groupTableRows,
+  sortTableRows,
+  getNextSortOrder,
+  type TableColumn,
+} from '../../../../src/app/view/components/patterns/table-rows.ts';
 
 interface Client {
   readonly name: string;

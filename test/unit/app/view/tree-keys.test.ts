@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { createTreeKeyHandler } from '../../../src/app/view/components/tree/tree-keys.ts';
-import { provideBackend } from '../../../src/app/view/stores/backend.ts';
-import { TreeSession } from '../../../src/app/view/stores/tree/tree-session.ts';
+import { createTreeKeyHandler } from '../../../../src/app/view/components/tree/tree-keys.ts';
+import { provideBackend } from '../../../../src/app/view/stores/backend.ts';
+import { TreeSession } from '../../../../src/app/view/stores/tree/tree-session.ts';
 import { createFakeApi } from './fake-api.ts';
 
 let tree: TreeSession;

@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import type { CommandResult } from '../../../src/app/contract/contract.ts';
-import { TreeNodeFlag } from '../../../src/app/view/base/tree/listing.ts';
-import { NATURAL_NAME_ORDER } from '../../../src/app/view/base/tree/name-order.ts';
-import { buildTreeRowView } from '../../../src/app/view/components/tree/row-view.ts';
-import { provideBackend } from '../../../src/app/view/stores/backend.ts';
-import { resolveTypedPath } from '../../../src/app/view/stores/tree/existence.ts';
-import { TreeSession } from '../../../src/app/view/stores/tree/tree-session.ts';
-import { FakeZnodeTree } from '../../support/fake-tree.ts';
+import type { CommandResult } from '../../../../src/app/contract/contract.ts';
+import { TreeNodeFlag } from '../../../../src/app/view/base/tree/listing.ts';
+import { NATURAL_NAME_ORDER } from '../../../../src/app/view/base/tree/name-order.ts';
+import { buildTreeRowView } from '../../../../src/app/view/components/tree/tree-row-view.ts';
+import { provideBackend } from '../../../../src/app/view/stores/backend.ts';
+import { resolveTypedPath } from '../../../../src/app/view/stores/tree/existence.ts';
+import { TreeSession } from '../../../../src/app/view/stores/tree/tree-session.ts';
+import { FakeZnodeTree } from '../../../support/fake-tree.ts';
 import { createApiError, createFakeApi, type FakeApi } from './fake-api.ts';
 
 const WIDE_ABOVE = 50;
@@ -401,7 +401,9 @@ describe('the child counts of visible rows', () => {
 
   test('are requested once each, in batches of at most 60', async () => {
     fixture.tree.setVisibleRows(10, 109);
-    await vi.waitFor(() => expect(fixture.tree.model.at(109).listing.marks[fixture.tree.model.at(109).index]).not.toBe(0));
+    await vi.waitFor(() =>
+      expect(fixture.tree.model.at(109).listing.marks[fixture.tree.model.at(109).index]).not.toBe(0),
+    );
     const requested = (callsTo('tree.stats') as { paths: string[] }[]).map(({ paths }) => paths);
     expect(Math.max(...requested.map(({ length }) => length))).toBeLessThanOrEqual(60);
     expect(new Set(requested.flat()).size).toBe(100);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { useAttempt } from '../../../src/app/view/components/base/use-attempt.ts';
+import { useAttempt } from '../../../../src/app/view/components/base/use-attempt.ts';
 import { createApiError } from './fake-api.ts';
 
 describe('useAttempt', () => {

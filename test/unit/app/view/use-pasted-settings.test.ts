@@ -2,9 +2,9 @@
 
 import { expect, test } from 'vitest';
 import { reactive } from 'vue';
-import { PROFILE_DEFAULTS } from '../../../src/app/contract/connections.ts';
-import { toProfileForm } from '../../../src/app/view/components/connection/draft-form.ts';
-import { usePastedConnectionSettings } from '../../../src/app/view/components/connection/use-pasted.ts';
+import { PROFILE_DEFAULTS } from '../../../../src/app/contract/connections.ts';
+import { toProfileForm } from '../../../../src/app/view/components/connection/profile-form.ts';
+import { usePastedConnectionSettings } from '../../../../src/app/view/components/connection/use-pasted-settings.ts';
 
 const TWO_SERVERS = 'zk-1:2181,zk-2:2181';
 

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { ref } from 'vue';
-import { useTextLayout } from '../../../src/app/view/components/node/use-look.ts';
+import { useTextLayout } from '../../../../src/app/view/components/node/use-text-layout.ts';
 
 const COMPACT = '{"host":"a, b: c","id":12345678901234567890,"ports":[1,2]}';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { computeValueDifference } from '../../../src/app/view/editor/value/value-difference.ts';
+import { computeValueDifference } from '../../../../src/app/view/editor/value/value-difference.ts';
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 const UNCHANGED = { lineEnding: null, bom: null };
@@ -13,15 +13,24 @@ it('shows two texts side by side as they are stored', () => {
     laidOut: false,
     unseen: UNCHANGED,
   });
-  expect(computeValueDifference(null, bytes('a: 1\nb: 2'))).toMatchObject({ kind: 'text', before: '', language: 'yaml' });
+  expect(computeValueDifference(null, bytes('a: 1\nb: 2'))).toMatchObject({
+    kind: 'text',
+    before: '',
+    language: 'yaml',
+  });
 });
 
 it('formats long lines, unless only the formatting differs', () => {
   const largeObject = { list: Array.from({ length: 60 }, (_, i) => i) };
-  const found = computeValueDifference(bytes(JSON.stringify(largeObject)), bytes(JSON.stringify({ ...largeObject, more: true })));
+  const found = computeValueDifference(
+    bytes(JSON.stringify(largeObject)),
+    bytes(JSON.stringify({ ...largeObject, more: true })),
+  );
   expect(found).toMatchObject({ kind: 'text', laidOut: true, language: 'json' });
   expect(found.kind === 'text' && found.after.split('\n').length).toBeGreaterThan(60);
-  expect(computeValueDifference(bytes(JSON.stringify(largeObject)), bytes(JSON.stringify(largeObject, null, 2)))).toMatchObject({
+  expect(
+    computeValueDifference(bytes(JSON.stringify(largeObject)), bytes(JSON.stringify(largeObject, null, 2))),
+  ).toMatchObject({
     kind: 'text',
     laidOut: false,
   });

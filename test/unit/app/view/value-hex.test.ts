@@ -1,7 +1,23 @@
 import { describe, expect, it } from 'vitest';
-import { createHexEditorState, redo, setHexDigit, spliceHexBytes, undo, type HexEditorState } from '../../../src/app/view/editor/value/hex-buffer.ts';
-import { byteToPrintableAscii, formatHexOffset, formatHexBytes, parsePastedHex } from '../../../src/app/view/editor/value/hex-text.ts';
-import { getMaxCreateDataBytes, getMaxSetDataBytes, getSetDataRequestSize } from '../../../src/app/view/editor/value/value-size.ts';
+import {
+  createHexEditorState,
+  redo,
+  setHexDigit,
+  spliceHexBytes,
+  undo,
+  type HexEditorState,
+} from '../../../../src/app/view/editor/value/hex-buffer.ts';
+import {
+  byteToPrintableAscii,
+  formatHexOffset,
+  formatHexBytes,
+  parsePastedHex,
+} from '../../../../src/app/view/editor/value/hex-text.ts';
+import {
+  getMaxCreateDataBytes,
+  getMaxSetDataBytes,
+  getSetDataRequestSize,
+} from '../../../../src/app/view/editor/value/value-size.ts';
 
 const bytes = (...values: number[]): Uint8Array => Uint8Array.from(values);
 
@@ -77,7 +93,9 @@ describe('hex text', () => {
     ['f', [15]],
   ])('parses %j', (text, expected) => expect(parsePastedHex(text)).toEqual(bytes(...expected)));
 
-  it.each(['', '  ', 'xyz', '123', 'hello world', '0x'])('rejects %j', (text) => expect(parsePastedHex(text)).toBeNull());
+  it.each(['', '  ', 'xyz', '123', 'hello world', '0x'])('rejects %j', (text) =>
+    expect(parsePastedHex(text)).toBeNull(),
+  );
 });
 
 describe('the request size', () => {

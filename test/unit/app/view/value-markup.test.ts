@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { formatJson, findJsonSyntaxProblem, minifyJson } from '../../../src/core/values/json-text.ts';
-import { formatXml, minifyXml } from '../../../src/app/view/editor/value/xml-layout.ts';
-import { findXmlProblem } from '../../../src/app/view/editor/value/xml-text.ts';
+import { formatJson, findJsonSyntaxProblem, minifyJson } from '../../../../src/core/values/json-text.ts';
+import { formatXml, minifyXml } from '../../../../src/app/view/editor/value/xml-layout.ts';
+import { findXmlProblem } from '../../../../src/app/view/editor/value/xml-text.ts';
 
 describe('JSON', () => {
   const valid = [
@@ -179,5 +179,6 @@ describe('XML', () => {
     expect(findXmlProblem('<a>'.repeat(200_000))?.fault).toBe('deep');
   });
 
-  it('reports the position of an error', () => expect(findXmlProblem('<a>\n <b>\n </c>\n</a>')).toMatchObject({ line: 3, column: 2 }));
+  it('reports the position of an error', () =>
+    expect(findXmlProblem('<a>\n <b>\n </c>\n</a>')).toMatchObject({ line: 3, column: 2 }));
 });

@@ -5,9 +5,13 @@ import {
   measureLines,
   decodeUtf8Text,
   convertLineEndings,
-} from '../../../src/app/view/editor/value/text-form.ts';
-import { resolveViewMode, getAllowedEditorFeatures } from '../../../src/app/view/editor/value/view-mode.ts';
-import { decodeCounterValue, detectValueKind, detectTextKind } from '../../../src/app/view/editor/value/value-kind.ts';
+} from '../../../../src/app/view/editor/value/utf8-text.ts';
+import { resolveViewMode, getAllowedEditorFeatures } from '../../../../src/app/view/editor/value/view-mode.ts';
+import {
+  decodeCounterValue,
+  detectValueKind,
+  detectTextKind,
+} from '../../../../src/app/view/editor/value/value-kind.ts';
 
 const utf8 = (text: string): Uint8Array => new TextEncoder().encode(text);
 

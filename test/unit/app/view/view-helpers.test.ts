@@ -1,21 +1,30 @@
 import { describe, expect, test } from 'vitest';
-import { getCommandDefinition } from '../../../src/app/view/base/commands.ts';
-import { validateConnectString } from '../../../src/app/view/base/connect-string.ts';
+import { getCommandDefinition } from '../../../../src/app/view/base/commands.ts';
+import { validateConnectString } from '../../../../src/app/view/base/connect-string.ts';
 import {
   findCommandForKeyPress,
   listKeyBindings,
   keyPressToShortcut,
   formatShortcut,
   type KeyPress,
-} from '../../../src/app/view/base/key-bindings.ts';
-import { parsePathCompletionQuery, getPathCompletions, normalizeTypedPath } from '../../../src/app/view/base/path-completion.ts';
-import { ScrollMap } from '../../../src/app/view/base/tree/scroll-map.ts';
-import { findTypeaheadRow } from '../../../src/app/view/base/tree/typeahead.ts';
-import { en } from '../../support/messages.ts';
+} from '../../../../src/app/view/base/key-bindings.ts';
+import {
+  parsePathCompletionQuery,
+  getPathCompletions,
+  normalizeTypedPath,
+} from '../../../../src/app/view/base/path-completion.ts';
+import { ScrollMap } from '../../../../src/app/view/base/tree/scroll-map.ts';
+import { findTypeaheadRow } from '../../../../src/app/view/base/tree/typeahead.ts';
+import { en } from '../../../support/messages.ts';
 import './load-features.ts';
 
 const NO_MODIFIERS = { ctrlKey: false, metaKey: false, altKey: false, shiftKey: false };
-const press = (key: string, code: string, modifiers: Partial<KeyPress> = {}): KeyPress => ({ ...NO_MODIFIERS, key, code, ...modifiers });
+const press = (key: string, code: string, modifiers: Partial<KeyPress> = {}): KeyPress => ({
+  ...NO_MODIFIERS,
+  key,
+  code,
+  ...modifiers,
+});
 
 describe('key bindings', () => {
   test('are unique within a scope', () => {
@@ -24,7 +33,8 @@ describe('key bindings', () => {
   });
 
   test('all belong to a named command', () => {
-    for (const { command } of listKeyBindings()) expect(en).toHaveProperty(getCommandDefinition(command)?.title ?? command);
+    for (const { command } of listKeyBindings())
+      expect(en).toHaveProperty(getCommandDefinition(command)?.title ?? command);
   });
 
   test('map Mod to Control, or to Command on a Mac', () => {
@@ -45,7 +55,7 @@ describe('key bindings', () => {
     expect(findCommandForKeyPress(press('Delete', 'Delete'), false, ['global'])).toBeNull();
   });
 
-  test('are displayed in the platform\'s notation', () => {
+  test("are displayed in the platform's notation", () => {
     expect(formatShortcut('Mod+Shift+P', false)).toBe('Ctrl+Shift+P');
     expect(formatShortcut('Mod+Shift+P', true)).toBe('⇧⌘P');
     expect(formatShortcut('Alt+ArrowLeft', false)).toBe('Alt+←');
@@ -61,12 +71,18 @@ describe('path completion', () => {
     ['a', null],
     ['//x', null],
     ['', null],
-  ])('splits "%s" into a parent and a prefix', (typed, query) => expect(parsePathCompletionQuery(typed)).toEqual(query));
+  ])('splits "%s" into a parent and a prefix', (typed, query) =>
+    expect(parsePathCompletionQuery(typed)).toEqual(query),
+  );
 
   test('ranks prefix matches above substring matches', () => {
     const names = ['backup', 'kafka', 'Kafka-2', 'x'];
     expect(getPathCompletions(names, { parent: '/', prefix: 'ka' }, 10)).toEqual(['/kafka', '/Kafka-2']);
-    expect(getPathCompletions(names, { parent: '/a', prefix: 'k' }, 10)).toEqual(['/a/kafka', '/a/Kafka-2', '/a/backup']);
+    expect(getPathCompletions(names, { parent: '/a', prefix: 'k' }, 10)).toEqual([
+      '/a/kafka',
+      '/a/Kafka-2',
+      '/a/backup',
+    ]);
     expect(getPathCompletions(names, { parent: '/a', prefix: '' }, 2)).toEqual(['/a/backup', '/a/kafka']);
   });
 
@@ -91,7 +107,9 @@ describe('connect strings', () => {
     ['a,,b/x/', ['a:2181', 'b:2181'], '/x'],
     ['a:2181,a', ['a:2181'], null],
     ['zookeeper://zk1,zk2/app', ['zk1:2181', 'zk2:2181'], '/app'],
-  ])('are parsed: %j', (typed, servers, chroot) => expect(validateConnectString(typed)).toEqual({ ok: true, servers, chroot }));
+  ])('are parsed: %j', (typed, servers, chroot) =>
+    expect(validateConnectString(typed)).toEqual({ ok: true, servers, chroot }),
+  );
 
   test.each([
     ['', 'required'],

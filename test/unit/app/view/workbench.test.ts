@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from 'vitest';
-import { PROFILE_DEFAULTS, type ConnectionProfile } from '../../../src/app/contract/connections.ts';
+import { PROFILE_DEFAULTS, type ConnectionProfile } from '../../../../src/app/contract/connections.ts';
 import {
   canNavigateTabHistory,
   closeOtherTabs,
@@ -12,11 +12,20 @@ import {
   EMPTY_TAB_SET,
   openTab,
   type TabSet,
-} from '../../../src/app/view/base/tab-set.ts';
-import { formToProfileDraft, toProfileForm, createCredentialsForm, validateProfileForm } from '../../../src/app/view/components/connection/draft-form.ts';
-import { groupProfiles, profileMatchesSearch } from '../../../src/app/view/components/start/profile-groups.ts';
-import { areServersBehindSession } from '../../../src/app/view/components/workbench/left-behind.ts';
-import { DEFAULT_WORKBENCH_LAYOUT, loadWorkbenchLayout, saveWorkbenchLayout } from '../../../src/app/view/stores/layout.ts';
+} from '../../../../src/app/view/base/tab-set.ts';
+import {
+  formToProfileDraft,
+  toProfileForm,
+  createCredentialsForm,
+  validateProfileForm,
+} from '../../../../src/app/view/components/connection/profile-form.ts';
+import { groupProfiles, profileMatchesSearch } from '../../../../src/app/view/components/start/profile-groups.ts';
+import { areServersBehindSession } from '../../../../src/app/view/components/workbench/servers-behind-session.ts';
+import {
+  DEFAULT_WORKBENCH_LAYOUT,
+  loadWorkbenchLayout,
+  saveWorkbenchLayout,
+} from '../../../../src/app/view/stores/layout.ts';
 import './load-features.ts';
 
 const paths = (set: TabSet): string[] =>
@@ -171,7 +180,11 @@ describe('the connection form', () => {
       const form = toProfileForm(saved, ['a1'], ['certificateFile', 'sasl', 'ssh']);
       Object.assign(form.access, { certificateFile: '/other.pem', login: 'none' });
       form.access.passwords.trustFile = 'changeit';
-      expect(formToProfileDraft(form).accessSecrets).toEqual({ trustFile: 'changeit', certificateFile: null, sasl: null });
+      expect(formToProfileDraft(form).accessSecrets).toEqual({
+        trustFile: 'changeit',
+        certificateFile: null,
+        sasl: null,
+      });
     });
 
     test.each([
@@ -212,9 +225,14 @@ test('servers are behind a session if all that replied since it was lost have a 
   const lost = { state: 'connecting', sinceMs: 100, lastZxid: 50n } as const;
   const serversAt = (atMs: number, ...zxids: (bigint | null)[]) => zxids.map((zxid) => ({ zxid, atMs }));
   expect(
-    [serversAt(101, 3n), serversAt(101, 3n, null), serversAt(101, 3n, 50n), serversAt(101, null), serversAt(99, 3n), []].map((servers) =>
-      areServersBehindSession(lost, servers),
-    ),
+    [
+      serversAt(101, 3n),
+      serversAt(101, 3n, null),
+      serversAt(101, 3n, 50n),
+      serversAt(101, null),
+      serversAt(99, 3n),
+      [],
+    ].map((servers) => areServersBehindSession(lost, servers)),
   ).toEqual([true, true, false, false, false, false]);
   expect(areServersBehindSession({ ...lost, state: 'connected' }, serversAt(101, 3n))).toBe(false);
 });
@@ -239,7 +257,8 @@ describe('saved connections on the start page', () => {
     expect(formatGroups(savedProfiles, '')).toEqual(['Recent: a b9', 'B: b10', 'Rest: x y z']);
   });
 
-  test('have no group of recent ones if there are only a few', () => expect(formatGroups(savedProfiles.slice(0, 3), '')).toEqual(['A: a', 'B: b9 b10']));
+  test('have no group of recent ones if there are only a few', () =>
+    expect(formatGroups(savedProfiles.slice(0, 3), '')).toEqual(['A: a', 'B: b9 b10']));
 
   test('match a search if every word occurs in the name, group or servers', () => {
     expect(formatGroups(savedProfiles, 'SHOP')).toEqual(['Rest: z']);
@@ -310,7 +329,11 @@ describe('the stored layout', () => {
   test('limits the length of its lists', () => {
     const storage = createStorage(null);
     const paths = Array.from({ length: 5_000 }, (_, i) => `/n-${i}`);
-    saveWorkbenchLayout('p1', { ...DEFAULT_WORKBENCH_LAYOUT, tabs: paths, expanded: paths, roots: paths, recent: paths }, storage);
+    saveWorkbenchLayout(
+      'p1',
+      { ...DEFAULT_WORKBENCH_LAYOUT, tabs: paths, expanded: paths, roots: paths, recent: paths },
+      storage,
+    );
     const { tabs, expanded, roots, recent } = loadWorkbenchLayout('p1', storage);
     expect([tabs.length, expanded.length, roots.length, recent.length]).toEqual([20, 100, 100, 30]);
   });

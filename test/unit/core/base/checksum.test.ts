@@ -1,8 +1,8 @@
 import { crc32 as nodeCrc32 } from 'node:zlib';
 import { deflateSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { adler32, crc32, crc32Text, setNativeCrc32 } from '../../../src/core/base/checksum.ts';
-import { randomIntBelow, createSeededRandom } from '../../../src/core/base/random.ts';
+import { adler32, crc32, crc32Text, setNativeCrc32 } from '../../../../src/core/base/checksum.ts';
+import { randomIntBelow, createSeededRandom } from '../../../../src/core/base/random.ts';
 
 /** Computes Adler-32 with zlib: a zlib stream ends with the checksum of its input. */
 const nodeAdler32 = (bytes: Uint8Array): number => deflateSync(bytes).readUInt32BE(deflateSync(bytes).length - 4);
@@ -24,9 +24,7 @@ test('crc32 and adler32 match zlib, in one pass and incrementally, including lon
   }
 });
 
-test('the native CRC-32 matches the built-in one for a byte range and a signed initial value', ({
-  onTestFinished,
-}) => {
+test('the native CRC-32 matches the built-in one for a byte range and a signed initial value', ({ onTestFinished }) => {
   const bytes = Uint8Array.from({ length: 5000 }, (_, n) => n * 7);
   const own = crc32(bytes, -5, 10, 4000);
   onTestFinished(() => setNativeCrc32(null));

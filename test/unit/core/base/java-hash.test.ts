@@ -1,5 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { computeHashMapCapacity, sortInJavaHashOrder, sortLikeClonedHashSet, javaStringHashCode } from '../../../src/core/base/java-hash.ts';
+import {
+  computeHashMapCapacity,
+  sortInJavaHashOrder,
+  sortLikeClonedHashSet,
+  javaStringHashCode,
+} from '../../../../src/core/base/java-hash.ts';
 
 describe('Java hash table iteration order', () => {
   test('hashes strings like String.hashCode', () => {

@@ -1,11 +1,17 @@
 /** Tests the Snappy block codec with round trips, handwritten blocks and corrupt input. */
 
 import { describe, expect, test } from 'vitest';
-import { randomIntBelow, createSeededRandom } from '../../../src/core/base/random.ts';
-import { MAX_SNAPPY_BLOCK_BYTES, compressSnappyBlock, decompressSnappyBlock, SnappyError } from '../../../src/core/base/snappy.ts';
+import { randomIntBelow, createSeededRandom } from '../../../../src/core/base/random.ts';
+import {
+  MAX_SNAPPY_BLOCK_BYTES,
+  compressSnappyBlock,
+  decompressSnappyBlock,
+  SnappyError,
+} from '../../../../src/core/base/snappy.ts';
 
 const random = createSeededRandom(5);
-const randomBytes = (length: number, distinctValues: number): Uint8Array => Uint8Array.from({ length }, () => randomIntBelow(random, distinctValues));
+const randomBytes = (length: number, distinctValues: number): Uint8Array =>
+  Uint8Array.from({ length }, () => randomIntBelow(random, distinctValues));
 
 describe('Snappy compression', () => {
   test.each([0, 1, 3, 4, 5, 59, 60, 61, 64, 68, 255, 256, 257, 4096, 32768, MAX_SNAPPY_BLOCK_BYTES])(
@@ -13,7 +19,9 @@ describe('Snappy compression', () => {
     (length) => {
       for (const distinctValues of [1, 2, 3, 20, 256]) {
         const bytes = randomBytes(length, distinctValues);
-        expect(Buffer.from(decompressSnappyBlock(compressSnappyBlock(bytes), length)).equals(Buffer.from(bytes))).toBe(true);
+        expect(Buffer.from(decompressSnappyBlock(compressSnappyBlock(bytes), length)).equals(Buffer.from(bytes))).toBe(
+          true,
+        );
       }
     },
   );
@@ -25,7 +33,8 @@ describe('Snappy compression', () => {
 });
 
 test('the Snappy decoder reads blocks written according to the format specification', () => {
-  const text = (bytes: readonly number[]): string => Buffer.from(decompressSnappyBlock(Uint8Array.from(bytes), 100)).toString();
+  const text = (bytes: readonly number[]): string =>
+    Buffer.from(decompressSnappyBlock(Uint8Array.from(bytes), 100)).toString();
   // The literal "ab", then a copy of 6 bytes at offset 2, in each of the three copy encodings.
   const literal = [1 << 2, 97, 98];
   expect(text([8, ...literal, ((6 - 4) << 2) | 1, 2])).toBe('abababab');
@@ -39,7 +48,10 @@ test('the Snappy decoder returns bounded output or throws SnappyError for corrup
   const compressed = compressSnappyBlock(randomBytes(3000, 4));
   let errors = 0;
   for (let i = 0; i < 3000; i++) {
-    const bytes = compressed.slice(0, randomIntBelow(random, 4) === 0 ? randomIntBelow(random, compressed.length) : undefined);
+    const bytes = compressed.slice(
+      0,
+      randomIntBelow(random, 4) === 0 ? randomIntBelow(random, compressed.length) : undefined,
+    );
     for (let n = randomIntBelow(random, 3); n >= 0 && bytes.length > 0; n--)
       bytes[randomIntBelow(random, bytes.length)] = randomIntBelow(random, 256);
     try {

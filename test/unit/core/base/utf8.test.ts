@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import { randomIntBelow, createSeededRandom, type Random } from '../../../src/core/base/random.ts';
-import { decodeUtf8, encodeUtf8, setNativeUtf8Codec } from '../../../src/core/base/text.ts';
-import { nodeTextRoutines } from '../../../src/platform/runtime/node-text.ts';
+import { randomIntBelow, createSeededRandom, type Random } from '../../../../src/core/base/random.ts';
+import { decodeUtf8, encodeUtf8, setNativeUtf8Codec } from '../../../../src/core/base/utf8.ts';
+import { nodeTextRoutines } from '../../../../src/platform/runtime/node-text.ts';
 
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 const encoder = new TextEncoder();
@@ -15,7 +15,9 @@ function randomAlmostUtf8(random: Random): Uint8Array {
     0xf4, 0xf5, 0xff,
   ];
   return Uint8Array.from({ length: randomIntBelow(random, 90) }, () =>
-    randomIntBelow(random, 3) === 0 ? randomIntBelow(random, 256) : (pool[randomIntBelow(random, pool.length)] as number),
+    randomIntBelow(random, 3) === 0
+      ? randomIntBelow(random, 256)
+      : (pool[randomIntBelow(random, pool.length)] as number),
   );
 }
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { concatBytes, equalBytes, fromHex, toHex } from '../../../src/core/base/bytes.ts';
-import { Emitter } from '../../../src/core/base/emitter.ts';
-import { invariant, InvariantError, unreachable } from '../../../src/core/base/invariant.ts';
-import { randomIntBelow, createSeededRandom, toShuffled } from '../../../src/core/base/random.ts';
-import { onCancel } from '../../../src/core/base/signal.ts';
+import { concatBytes, equalBytes, fromHex, toHex } from '../../../../src/core/base/bytes.ts';
+import { Emitter } from '../../../../src/core/base/emitter.ts';
+import { invariant, InvariantError, unreachable } from '../../../../src/core/base/invariant.ts';
+import { randomIntBelow, createSeededRandom, toShuffled } from '../../../../src/core/base/random.ts';
+import { onCancel } from '../../../../src/core/base/signal.ts';
 
 describe('byte utilities', () => {
   test('hex encoding round-trips, and invalid hex throws RangeError', () => {

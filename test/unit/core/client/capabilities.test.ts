@@ -1,17 +1,17 @@
 /** Tests how the client identifies a ZooKeeper server, and which requests it then sends. */
 
 import { describe, expect, test } from 'vitest';
-import { encodeUtf8 } from '../../../src/core/base/text.ts';
-import { compareVersions, deriveCapabilities, parseSrvrProbeInfo } from '../../../src/core/model/capabilities.ts';
-import { CreateMode } from '../../../src/core/model/create-mode.ts';
-import { ErrorCode } from '../../../src/core/model/error-code.ts';
-import { AddWatchMode, EventType } from '../../../src/core/model/watch.ts';
-import { framePart, type FramePart } from '../../../src/core/wire/framing.ts';
-import { getOperationName } from '../../../src/core/wire/operations.ts';
-import { StatResponse } from '../../../src/core/wire/operations/exists.ts';
-import { PathRecord } from '../../../src/core/wire/operations/get-acl.ts';
-import { GetDataResponse } from '../../../src/core/wire/operations/get-data.ts';
-import { createClientFixture } from './client-world.ts';
+import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
+import { compareVersions, deriveCapabilities, parseSrvrProbeInfo } from '../../../../src/core/model/capabilities.ts';
+import { CreateMode } from '../../../../src/core/model/create-mode.ts';
+import { ErrorCode } from '../../../../src/core/model/error-code.ts';
+import { AddWatchMode, EventType } from '../../../../src/core/model/watch.ts';
+import { framePart, type FramePart } from '../../../../src/core/wire/framing.ts';
+import { getOperationName } from '../../../../src/core/wire/operations.ts';
+import { StatResponse } from '../../../../src/core/wire/operations/exists.ts';
+import { PathRecord } from '../../../../src/core/wire/operations/get-acl.ts';
+import { GetDataResponse } from '../../../../src/core/wire/operations/get-data.ts';
+import { createClientFixture } from './client-fixture.ts';
 import { flushPromises } from './fake-clock.ts';
 import type { FakeLink } from './fake-net.ts';
 
@@ -164,7 +164,7 @@ describe('server identification', () => {
     expect(srvrLink.state).toBe('closedByClient');
   });
 
-  test('fails the create with the server\'s error when the server requires authentication', async () => {
+  test("fails the create with the server's error when the server requires authentication", async () => {
     const { zk, reply } = await connect({});
     const result = zk.create('/a', null).catch((error: unknown) => error);
     await reply(ErrorCode.SessionClosedRequireSaslAuth);

@@ -1,7 +1,7 @@
 /** Tests the client against servers that have lost its session but do not report it as expired. */
 
 import { expect, test } from 'vitest';
-import { createClientFixture, type ClientFixture } from './client-world.ts';
+import { createClientFixture, type ClientFixture } from './client-fixture.ts';
 import { flushPromises } from './fake-clock.ts';
 
 /** Creates a client with a 9 s session that has seen zxid 50 and has just lost its connection. */

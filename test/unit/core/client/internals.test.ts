@@ -1,21 +1,21 @@
 /** Tests the client's small components in isolation. */
 
 import { describe, expect, test } from 'vitest';
-import { InvariantError } from '../../../src/core/base/invariant.ts';
-import { createSeededRandom } from '../../../src/core/base/random.ts';
-import { opsWithChroot, resultsWithoutChroot, withChroot, withoutChroot } from '../../../src/core/client/chroot.ts';
-import { ClientCall } from '../../../src/core/client/call.ts';
-import { DELETE_CALL } from '../../../src/core/client/call-kinds.ts';
-import { FifoQueue } from '../../../src/core/client/fifo.ts';
-import { HostProvider } from '../../../src/core/client/host-list.ts';
-import { PendingCalls } from '../../../src/core/client/pending.ts';
-import { encodeRequestFrame } from '../../../src/core/client/request-frame.ts';
-import { assertPhaseTransition, isFinalPhase, type SessionPhase } from '../../../src/core/client/session-phase.ts';
-import { buildWatchRenewalBatches } from '../../../src/core/client/watch-renewal.ts';
-import { ZkWatchManager } from '../../../src/core/client/zk-watch-manager.ts';
-import { UsageError, WireError } from '../../../src/core/model/errors.ts';
-import { EventType, WatcherType } from '../../../src/core/model/watch.ts';
-import { nullableUstringCodec } from '../../../src/core/wire/jute/codec.ts';
+import { InvariantError } from '../../../../src/core/base/invariant.ts';
+import { createSeededRandom } from '../../../../src/core/base/random.ts';
+import { opsWithChroot, resultsWithoutChroot, withChroot, withoutChroot } from '../../../../src/core/client/chroot.ts';
+import { ClientCall } from '../../../../src/core/client/call.ts';
+import { DELETE_CALL } from '../../../../src/core/client/call-kinds.ts';
+import { FifoQueue } from '../../../../src/core/client/fifo.ts';
+import { HostProvider } from '../../../../src/core/client/host-provider.ts';
+import { PendingCalls } from '../../../../src/core/client/pending-calls.ts';
+import { encodeRequestFrame } from '../../../../src/core/client/request-frame.ts';
+import { assertPhaseTransition, isFinalPhase, type SessionPhase } from '../../../../src/core/client/session-phase.ts';
+import { buildWatchRenewalBatches } from '../../../../src/core/client/watch-renewal.ts';
+import { ZkWatchManager } from '../../../../src/core/client/zk-watch-manager.ts';
+import { UsageError, WireError } from '../../../../src/core/model/errors.ts';
+import { EventType, WatcherType } from '../../../../src/core/model/watch.ts';
+import { nullableUstringCodec } from '../../../../src/core/wire/jute/codec.ts';
 
 describe('HostProvider', () => {
   const servers = ['a', 'b', 'c'].map((host) => ({ host, port: 1 }));
@@ -42,7 +42,10 @@ describe('HostProvider', () => {
 
   test('shuffles the servers unless told to keep the order, and continues after a selected server', () => {
     const firsts = new Set(
-      Array.from({ length: 50 }, (_, seed) => new HostProvider(servers, createSeededRandom(seed), false).next().address.host),
+      Array.from(
+        { length: 50 },
+        (_, seed) => new HostProvider(servers, createSeededRandom(seed), false).next().address.host,
+      ),
     );
     expect([...firsts].sort()).toEqual(['a', 'b', 'c']);
     const hosts = new HostProvider(servers, createSeededRandom(1), true);
@@ -53,10 +56,10 @@ describe('HostProvider', () => {
   const toAddresses = (hosts: string) => [...hosts].map((host) => ({ host, port: 1 }));
   test('requests a reconnect only if the current server is not in the new list, ignoring case', () => {
     const hosts = new HostProvider(toAddresses('abc'), createSeededRandom(1), false);
-    expect([hosts.update(toAddresses('ACDEF'), toAddresses('a')[0]!), hosts.update(toAddresses('cd'), toAddresses('a')[0]!)]).toEqual([
-      false,
-      true,
-    ]);
+    expect([
+      hosts.update(toAddresses('ACDEF'), toAddresses('a')[0]!),
+      hosts.update(toAddresses('cd'), toAddresses('a')[0]!),
+    ]).toEqual([false, true]);
   });
 
   test('tries every new server before it backs off when the current server was removed', () => {
@@ -202,7 +205,7 @@ describe('PendingCalls', () => {
   });
 });
 
-test('encodeRequestFrame rejects a frame above the server\'s limit without affecting the next frame', () => {
+test("encodeRequestFrame rejects a frame above the server's limit without affecting the next frame", () => {
   const room = 100 - 8 - 4;
   expect(encodeRequestFrame(2, nullableUstringCodec, 'x'.repeat(room), 100)).toHaveLength(104);
   expect(() => encodeRequestFrame(2, nullableUstringCodec, 'x'.repeat(room + 1), 100)).toThrow(
@@ -244,13 +247,16 @@ describe('ZkWatchManager', () => {
     ],
     [EventType.NodeChildrenChanged, ['child', 'persistent'], ['persistent'], []],
     [99, [], [], []],
-  ])('event type %i triggers the right watchers the first time, the second time and for a descendant', (type, first, second, below) => {
-    const { fire } = createFilledRegistry('/a');
-    expect(fire(type, '/ab')).toEqual([]);
-    expect(fire(type, '/a/b')).toEqual(below);
-    expect(fire(type, '/a')).toEqual(first);
-    expect(fire(type, '/a')).toEqual(second);
-  });
+  ])(
+    'event type %i triggers the right watchers the first time, the second time and for a descendant',
+    (type, first, second, below) => {
+      const { fire } = createFilledRegistry('/a');
+      expect(fire(type, '/ab')).toEqual([]);
+      expect(fire(type, '/a/b')).toEqual(below);
+      expect(fire(type, '/a')).toEqual(first);
+      expect(fire(type, '/a')).toEqual(second);
+    },
+  );
 
   test('triggers a recursive watch on the root for every path', () => {
     const { fire } = createFilledRegistry('/');

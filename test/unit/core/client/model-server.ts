@@ -4,15 +4,15 @@
  * either.
  */
 
-import { encodeFrame, framePart, type FramePart } from '../../../src/core/wire/framing.ts';
-import { decodeJute } from '../../../src/core/wire/jute/encode.ts';
-import { JuteReader } from '../../../src/core/wire/jute/jute-reader.ts';
-import { PathWatchRequest, StatResponse } from '../../../src/core/wire/operations/exists.ts';
-import { GetDataResponse } from '../../../src/core/wire/operations/get-data.ts';
-import { SetDataRequest } from '../../../src/core/wire/operations/set-data.ts';
-import { SetWatchesRequest } from '../../../src/core/wire/operations/watches.ts';
-import { ConnectRequest, ConnectResponse } from '../../../src/core/wire/records/connect.ts';
-import { ReplyHeader, RequestHeader, WatcherEvent } from '../../../src/core/wire/records/headers.ts';
+import { encodeFrame, framePart, type FramePart } from '../../../../src/core/wire/framing.ts';
+import { decodeJute } from '../../../../src/core/wire/jute/encode.ts';
+import { JuteReader } from '../../../../src/core/wire/jute/jute-reader.ts';
+import { PathWatchRequest, StatResponse } from '../../../../src/core/wire/operations/exists.ts';
+import { GetDataResponse } from '../../../../src/core/wire/operations/get-data.ts';
+import { SetDataRequest } from '../../../../src/core/wire/operations/set-data.ts';
+import { SetWatchesRequest } from '../../../../src/core/wire/operations/watches.ts';
+import { ConnectRequest, ConnectResponse } from '../../../../src/core/wire/records/connect.ts';
+import { ReplyHeader, RequestHeader, WatcherEvent } from '../../../../src/core/wire/records/headers.ts';
 import type { FakeLink, FakeNet } from './fake-net.ts';
 
 interface Node {
@@ -118,7 +118,10 @@ export class ModelServer {
   }
 
   #sendEvent(server: ServerLink, path: string): void {
-    server.write(framePart(ReplyHeader, { xid: -1, zxid: -1n, err: 0 }), framePart(WatcherEvent, { type: 3, state: 3, path }));
+    server.write(
+      framePart(ReplyHeader, { xid: -1, zxid: -1n, err: 0 }),
+      framePart(WatcherEvent, { type: 3, state: 3, path }),
+    );
   }
 
   #handleRequest(server: ServerLink, payload: Uint8Array): void {

@@ -1,14 +1,14 @@
 /** Tests that the client logs in with SASL first on each connection. The interop tests cover logins to real servers. */
 
 import { describe, expect, test } from 'vitest';
-import { createSeededRandom } from '../../../src/core/base/random.ts';
-import { createDigestMd5Login, type SaslLogin, type SaslStep } from '../../../src/core/client/sasl.ts';
-import { AuthFailedError } from '../../../src/core/model/errors.ts';
-import { framePart } from '../../../src/core/wire/framing.ts';
-import { SaslToken } from '../../../src/core/wire/operations/session.ts';
-import { DigestMd5ServerExchange } from '../../../src/core/wire/sasl/digest-md5-server.ts';
-import { nodeMessageDigests } from '../../../src/platform/runtime/node-digests.ts';
-import { createClientFixture } from './client-world.ts';
+import { createSeededRandom } from '../../../../src/core/base/random.ts';
+import { createDigestMd5Login, type SaslLogin, type SaslStep } from '../../../../src/core/client/sasl.ts';
+import { AuthFailedError } from '../../../../src/core/model/errors.ts';
+import { framePart } from '../../../../src/core/wire/framing.ts';
+import { SaslToken } from '../../../../src/core/wire/operations/session.ts';
+import { DigestMd5ServerExchange } from '../../../../src/core/wire/sasl/digest-md5-server.ts';
+import { nodeMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
+import { createClientFixture } from './client-fixture.ts';
 import { flushPromises } from './fake-clock.ts';
 import type { FakeLink } from './fake-net.ts';
 

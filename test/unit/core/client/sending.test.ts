@@ -1,13 +1,13 @@
 /** Tests when requests are written, and that frames which share a buffer stay intact. */
 
 import { describe, expect, test } from 'vitest';
-import { joinBytes } from '../../../src/core/base/bytes.ts';
-import { MIN_IN_FLIGHT_TO_DELAY_FLUSH, MAX_FLUSH_DELAY_MS } from '../../../src/core/client/flusher.ts';
-import { encodeRequestFrame } from '../../../src/core/client/request-frame.ts';
-import { encodeFrame, framePart } from '../../../src/core/wire/framing.ts';
-import { bufferCodec, intCodec } from '../../../src/core/wire/jute/codec.ts';
-import { OpCode } from '../../../src/core/wire/operations.ts';
-import { createClientFixture } from './client-world.ts';
+import { joinBytes } from '../../../../src/core/base/bytes.ts';
+import { MIN_IN_FLIGHT_TO_DELAY_FLUSH, MAX_FLUSH_DELAY_MS } from '../../../../src/core/client/flush-scheduler.ts';
+import { encodeRequestFrame } from '../../../../src/core/client/request-frame.ts';
+import { encodeFrame, framePart } from '../../../../src/core/wire/framing.ts';
+import { bufferCodec, intCodec } from '../../../../src/core/wire/jute/codec.ts';
+import { OpCode } from '../../../../src/core/wire/operations.ts';
+import { createClientFixture } from './client-fixture.ts';
 import { flushPromises } from './fake-clock.ts';
 
 /** Creates a session with `inFlight` requests in flight, and issues one more request in a later tick. */
@@ -24,7 +24,9 @@ async function queueBehindInFlight(inFlight: number) {
 }
 
 test('a request is sent immediately when few are in flight', async () => {
-  expect((await queueBehindInFlight(MIN_IN_FLIGHT_TO_DELAY_FLUSH - 1)).link.requests()).toHaveLength(MIN_IN_FLIGHT_TO_DELAY_FLUSH);
+  expect((await queueBehindInFlight(MIN_IN_FLIGHT_TO_DELAY_FLUSH - 1)).link.requests()).toHaveLength(
+    MIN_IN_FLIGHT_TO_DELAY_FLUSH,
+  );
 });
 
 describe('a request issued while many are in flight', () => {
@@ -73,7 +75,9 @@ test('frames of any length stay intact while later frames are built or rejected'
     if (n % 9 === 0) expect(() => encodeRequestFrame(1, bufferCodec, value, 4)).toThrow('jute.maxbuffer');
     return encodeRequestFrame(1, bufferCodec, value, 50_000);
   });
-  const expected = values.map((value) => encodeFrame(framePart(intCodec, 0), framePart(intCodec, 1), framePart(bufferCodec, value)));
+  const expected = values.map((value) =>
+    encodeFrame(framePart(intCodec, 0), framePart(intCodec, 1), framePart(bufferCodec, value)),
+  );
   for (let n = 0; n < values.length; n++)
     expect(Buffer.concat(expected.slice(n, n + 3)).equals(joinBytes(frames.slice(n, n + 3))), `from ${n}`).toBe(true);
 });

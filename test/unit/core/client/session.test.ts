@@ -7,18 +7,18 @@ import {
   SessionExpiredError,
   UsageError,
   WireError,
-} from '../../../src/core/model/errors.ts';
-import { AddWatchMode, EventType } from '../../../src/core/model/watch.ts';
-import { framePart, rawFramePart } from '../../../src/core/wire/framing.ts';
-import { GetDataResponse } from '../../../src/core/wire/operations/get-data.ts';
-import { SetWatches2Request, SetWatchesRequest } from '../../../src/core/wire/operations/watches.ts';
-import { AuthPacket, ErrorResponse } from '../../../src/core/wire/records/headers.ts';
-import { createClientFixture } from './client-world.ts';
+} from '../../../../src/core/model/errors.ts';
+import { AddWatchMode, EventType } from '../../../../src/core/model/watch.ts';
+import { framePart, rawFramePart } from '../../../../src/core/wire/framing.ts';
+import { GetDataResponse } from '../../../../src/core/wire/operations/get-data.ts';
+import { SetWatches2Request, SetWatchesRequest } from '../../../../src/core/wire/operations/watches.ts';
+import { AuthPacket, ErrorResponse } from '../../../../src/core/wire/records/headers.ts';
+import { createClientFixture } from './client-fixture.ts';
 import { flushPromises } from './fake-clock.ts';
-import { createSeededRandom } from '../../../src/core/base/random.ts';
+import { createSeededRandom } from '../../../../src/core/base/random.ts';
 import { FakeClock } from './fake-clock.ts';
 import { FakeNet } from './fake-net.ts';
-import { connectZooKeeper } from '../../../src/core/client/connect-zookeeper.ts';
+import { connectZooKeeper } from '../../../../src/core/client/connect-zookeeper.ts';
 
 const stat = {
   czxid: 1n,
@@ -641,7 +641,11 @@ describe('read-only servers', () => {
     expect(zk.state).toBe('connecting');
     expect(net.last.address).toEqual(answered.address);
     net.last.open();
-    expect(net.last.readConnectRequest()).toMatchObject({ sessionId: 0n, password: new Uint8Array(16), readOnly: true });
+    expect(net.last.readConnectRequest()).toMatchObject({
+      sessionId: 0n,
+      password: new Uint8Array(16),
+      readOnly: true,
+    });
     await accept({ sessionId: 0x100n });
     expect(zk).toMatchObject({ state: 'connected', sessionId: 0x100n });
     const links = net.links.length;

@@ -10,15 +10,15 @@
  */
 
 import { expect, test } from 'vitest';
-import { randomIntBelow, createSeededRandom, type Random } from '../../../src/core/base/random.ts';
-import { CancelledError, ZooError } from '../../../src/core/model/errors.ts';
-import { connectZooKeeper } from '../../../src/core/client/connect-zookeeper.ts';
-import type { WatchedEvent, ZooKeeper } from '../../../src/core/client/api.ts';
-import { EventType } from '../../../src/core/model/watch.ts';
+import { randomIntBelow, createSeededRandom, type Random } from '../../../../src/core/base/random.ts';
+import { CancelledError, ZooError } from '../../../../src/core/model/errors.ts';
+import { connectZooKeeper } from '../../../../src/core/client/connect-zookeeper.ts';
+import type { WatchedEvent, ZooKeeper } from '../../../../src/core/client/api.ts';
+import { EventType } from '../../../../src/core/model/watch.ts';
 import { FakeClock, flushPromises } from './fake-clock.ts';
 import { FakeNet } from './fake-net.ts';
 import { ModelServer } from './model-server.ts';
-import { pickForSuite } from '../../support/soak.ts';
+import { pickForSuite } from '../../../support/soak.ts';
 
 const PATHS = ['/a', '/b', '/c'];
 const MAX_IN_FLIGHT = 4;
@@ -102,7 +102,9 @@ class SimulationRun {
     return read.then(({ stat }) => {
       for (const each of this.watches) {
         if (each.path === request.path && each.fired === 0 && stat.version > each.version) {
-          this.fail(`read ${request.index} shows version ${stat.version} before the watch set at ${each.version} fired`);
+          this.fail(
+            `read ${request.index} shows version ${stat.version} before the watch set at ${each.version} fired`,
+          );
         }
       }
       if (!watched) return;
@@ -127,7 +129,8 @@ class SimulationRun {
   #onSettled(request: TrackedRequest, error: unknown): void {
     request.settled++;
     if (error === null) {
-      if (request.index < this.lastAnswered) this.fail(`request ${request.index} was answered after ${this.lastAnswered}`);
+      if (request.index < this.lastAnswered)
+        this.fail(`request ${request.index} was answered after ${this.lastAnswered}`);
       this.lastAnswered = request.index;
       return;
     }

@@ -2,11 +2,11 @@
 
 import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
-import type { ZooKeeper } from '../../../src/core/client/api.ts';
-import { Op } from '../../../src/core/client/op.ts';
-import { WORLD_ANYONE_ID, OPEN_ACL } from '../../../src/core/model/acl.ts';
-import { CreateMode } from '../../../src/core/model/create-mode.ts';
-import { createClientFixture } from './client-world.ts';
+import type { ZooKeeper } from '../../../../src/core/client/api.ts';
+import { Op } from '../../../../src/core/client/op.ts';
+import { WORLD_ANYONE_ID, OPEN_ACL } from '../../../../src/core/model/acl.ts';
+import { CreateMode } from '../../../../src/core/model/create-mode.ts';
+import { createClientFixture } from './client-fixture.ts';
 import { flushPromises } from './fake-clock.ts';
 
 const untyped = (value: unknown): never => value as never;

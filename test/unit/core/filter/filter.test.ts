@@ -1,13 +1,18 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { randomIntBelow, createSeededRandom, type Random } from '../../../src/core/base/random.ts';
-import { parseDateTime } from '../../../src/core/filter/amounts.ts';
-import { FILTER_KEYWORD_EXAMPLES, type NodeFilter } from '../../../src/core/filter/filter.ts';
-import { canMatchInSubtree, getFilterRootPath, evaluateFilter, type FilterCandidateNode } from '../../../src/core/filter/matcher.ts';
-import { getFilterCompletions, suggestBroaderFilter } from '../../../src/core/filter/offers.ts';
-import { parseFilter } from '../../../src/core/filter/parse-filter.ts';
-import { quoteFilterText } from '../../../src/core/filter/tokens.ts';
-import { isInSubtree, listPathsFromRoot } from '../../../src/core/model/zpath.ts';
+import { randomIntBelow, createSeededRandom, type Random } from '../../../../src/core/base/random.ts';
+import { parseDateTime } from '../../../../src/core/filter/amounts.ts';
+import { FILTER_KEYWORD_EXAMPLES, type NodeFilter } from '../../../../src/core/filter/filter.ts';
+import {
+  canMatchInSubtree,
+  getFilterRootPath,
+  evaluateFilter,
+  type FilterCandidateNode,
+} from '../../../../src/core/filter/matcher.ts';
+import { getFilterCompletions, suggestBroaderFilter } from '../../../../src/core/filter/suggestions.ts';
+import { parseFilter } from '../../../../src/core/filter/parse-filter.ts';
+import { quoteFilterText } from '../../../../src/core/filter/tokenizer.ts';
+import { isInSubtree, listPathsFromRoot } from '../../../../src/core/model/znode-path.ts';
 
 const CONTEXT = {
   nowMs: Date.parse('2026-03-10T12:00Z'),
@@ -112,27 +117,41 @@ function parseOrThrow(text: string): NodeFilter {
 const pick = <T>(random: Random, from: readonly T[]): T => from[randomIntBelow(random, from.length)] as T;
 
 describe('the filter language', () => {
-  test.each(MATCHING)('matches the znode with %s', (text) => expect(evaluateFilter(parseOrThrow(text), NODE, CONTEXT)).toBe(true));
-  test.each(NOT_MATCHING)('does not match the znode with %s', (text) => expect(evaluateFilter(parseOrThrow(text), NODE, CONTEXT)).toBe(false));
+  test.each(MATCHING)('matches the znode with %s', (text) =>
+    expect(evaluateFilter(parseOrThrow(text), NODE, CONTEXT)).toBe(true),
+  );
+  test.each(NOT_MATCHING)('does not match the znode with %s', (text) =>
+    expect(evaluateFilter(parseOrThrow(text), NODE, CONTEXT)).toBe(false),
+  );
 
   test('matches a URL-encoded name by its decoded text', () => {
     expect(
-      evaluateFilter(parseOrThrow('name 10.0.0.7:20880'), { ...NODE, path: '/dubbo%3A%2F%2F10.0.0.7%3A20880' }, CONTEXT),
+      evaluateFilter(
+        parseOrThrow('name 10.0.0.7:20880'),
+        { ...NODE, path: '/dubbo%3A%2F%2F10.0.0.7%3A20880' },
+        CONTEXT,
+      ),
     ).toBe(true);
   });
 
   test('handles regular expressions with catastrophic backtracking and very deeply nested JSON', () => {
-    expect(evaluateFilter(parseOrThrow('value ~ "(a+)+$"'), { ...NODE, text: `${'a'.repeat(20_000)}!` }, CONTEXT)).toBe(false);
+    expect(evaluateFilter(parseOrThrow('value ~ "(a+)+$"'), { ...NODE, text: `${'a'.repeat(20_000)}!` }, CONTEXT)).toBe(
+      false,
+    );
     expect(evaluateFilter(parseOrThrow('value $.a'), { ...NODE, text: '['.repeat(200_000) }, CONTEXT)).toBe(false);
   });
 
   test('has every keyword in the manual, and every example there parses', () => {
     const rows = [
-      ...readFileSync(new URL('../../../docs/filter.md', import.meta.url), 'utf8').matchAll(/^\| (`.*?`) \|/gm),
+      ...readFileSync(new URL('../../../../docs/filter.md', import.meta.url), 'utf8').matchAll(/^\| (`.*?`) \|/gm),
     ];
     const examples = rows.flatMap(([, cell = '']) => cell.split('`').filter((_, at) => at % 2 === 1));
-    expect([...examples, ...Object.values(FILTER_KEYWORD_EXAMPLES)].filter((text) => parseFilter(text).problem !== null)).toEqual([]);
-    expect(Object.keys(FILTER_KEYWORD_EXAMPLES).filter((word) => !examples.some((text) => text.startsWith(word)))).toEqual([]);
+    expect(
+      [...examples, ...Object.values(FILTER_KEYWORD_EXAMPLES)].filter((text) => parseFilter(text).problem !== null),
+    ).toEqual([]);
+    expect(
+      Object.keys(FILTER_KEYWORD_EXAMPLES).filter((word) => !examples.some((text) => text.startsWith(word))),
+    ).toEqual([]);
   });
 });
 
@@ -165,16 +184,17 @@ test('completions and a broader filter are suggested for the typed text', () => 
     ['name x ch', 'kind e', '(acl x can w', 'value ch', 'szie > 1 n'].map((text) => getFilterCompletions(text).words),
   ).toEqual([['children', 'changed'], ['ephemeral'], ['write'], [], []]);
   expect(getFilterCompletions('not below /co')).toMatchObject({ start: 10, isPath: true });
-  expect(['below /a db-7.prod', 'value=db-7', 'value db-7'].map((text) => suggestBroaderFilter(parseOrThrow(text)))).toEqual([
-    'below /a value db-7.prod',
-    'value db-7',
-    null,
-  ]);
+  expect(
+    ['below /a db-7.prod', 'value=db-7', 'value db-7'].map((text) => suggestBroaderFilter(parseOrThrow(text))),
+  ).toEqual(['below /a value db-7.prod', 'value db-7', null]);
 });
 
 describe('random filters', () => {
   function composeRandomFilter(random: Random, depth: number): readonly [string, boolean] {
-    const leaf = pick(random, randomIntBelow(random, 3) === 0 ? ['below /config/', 'below /conf'] : [...MATCHING, ...NOT_MATCHING]);
+    const leaf = pick(
+      random,
+      randomIntBelow(random, 3) === 0 ? ['below /config/', 'below /conf'] : [...MATCHING, ...NOT_MATCHING],
+    );
     if (depth === 0) return [leaf, MATCHING.includes(leaf)];
     const [a, x] = composeRandomFilter(random, depth - 1);
     const [b, y] = composeRandomFilter(random, depth - 1);
@@ -195,7 +215,8 @@ describe('random filters', () => {
         expect(evaluateFilter(filter, { ...NODE, ...unknown }, CONTEXT) ?? matches, text).toBe(matches);
       if (matches)
         expect(
-          isInSubtree(NODE.path, getFilterRootPath(filter)) && listPathsFromRoot(NODE.path).every((path) => canMatchInSubtree(filter, path)),
+          isInSubtree(NODE.path, getFilterRootPath(filter)) &&
+            listPathsFromRoot(NODE.path).every((path) => canMatchInSubtree(filter, path)),
           text,
         ).toBe(true);
     }
@@ -203,12 +224,25 @@ describe('random filters', () => {
 
   test('parse or fail within the text, and any quoted text matches itself', () => {
     const random = createSeededRandom(19);
-    const fragments = [...Object.keys(FILTER_KEYWORD_EXAMPLES), ...'"\'“()[]*?\\$.~=<!/1 \n汉😀', 'or', 'not', 'like', ' ', ' ', ' '];
+    const fragments = [
+      ...Object.keys(FILTER_KEYWORD_EXAMPLES),
+      ...'"\'“()[]*?\\$.~=<!/1 \n汉😀',
+      'or',
+      'not',
+      'like',
+      ' ',
+      ' ',
+      ' ',
+    ];
     for (let round = 0; round < 3_000; round++) {
       const text = Array.from({ length: randomIntBelow(random, 9) }, () => pick(random, fragments)).join('');
       expect(parseFilter(text).problem?.end ?? 0).toBeLessThanOrEqual(text.length);
       expect(
-        evaluateFilter(parseOrThrow(`value ${quoteFilterText(text)} value = ${quoteFilterText(text)}`), { ...NODE, text }, CONTEXT),
+        evaluateFilter(
+          parseOrThrow(`value ${quoteFilterText(text)} value = ${quoteFilterText(text)}`),
+          { ...NODE, text },
+          CONTEXT,
+        ),
         text,
       ).toBe(true);
     }

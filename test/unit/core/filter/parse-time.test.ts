@@ -1,7 +1,7 @@
 /** Tests the parsing of typed times, in a time zone that switched to summer time last night. */
 
 import { expect, it } from 'vitest';
-import { parseTimeInput } from '../../../src/core/filter/read-time.ts';
+import { parseTimeInput } from '../../../../src/core/filter/parse-time.ts';
 
 const NOW = Date.parse('2026-03-29T10:00Z');
 const berlinOffsetMinutes = (atMs: number): number => (atMs < Date.parse('2026-03-29T01:00Z') ? 60 : 120);
@@ -18,7 +18,9 @@ it.each([
   ['2026-03-02T14:05Z', '02T14:05'],
   ['2026-03-02T14:05:09.001-03:30', '02T17:35:09.001'],
 ])('parseTimeInput parses %s', (input, expected) => {
-  expect(parseTimeInput(input, NOW, berlinOffsetMinutes)).toBe(Date.parse(`2026-03-${expected}${expected.includes('+') ? '' : 'Z'}`));
+  expect(parseTimeInput(input, NOW, berlinOffsetMinutes)).toBe(
+    Date.parse(`2026-03-${expected}${expected.includes('+') ? '' : 'Z'}`),
+  );
 });
 
 it.each(['', '12', '25:00', '2026-02-30', 'soon', 'yesterday noon'])('parseTimeInput rejects "%s"', (input) => {

@@ -1,7 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { toCanonicalAclKey, applyAclChange, assessAclChange, resolveAuthEntries } from '../../../src/core/model/acl-change.ts';
-import type { SessionIdentities } from '../../../src/core/model/acl-rights.ts';
-import { formatAcl, parseAcl, type Acl } from '../../../src/core/model/acl.ts';
+import {
+  toCanonicalAclKey,
+  applyAclChange,
+  assessAclChange,
+  resolveAuthEntries,
+} from '../../../../src/core/model/acl-change.ts';
+import type { SessionIdentities } from '../../../../src/core/model/acl-rights.ts';
+import { formatAcl, parseAcl, type Acl } from '../../../../src/core/model/acl.ts';
 
 const acl = (text: string): Acl[] => text.split(' ').map((entry) => parseAcl(entry) as Acl);
 const format = (entries: readonly Acl[] | null): string | null => entries?.map(formatAcl).join(' ') ?? null;

@@ -1,9 +1,13 @@
 /** Tests connect strings as users type them: how they are normalized, and which are rejected as ambiguous. */
 
 import { describe, expect, test } from 'vitest';
-import { randomIntBelow, createSeededRandom, type Random } from '../../../src/core/base/random.ts';
-import { MAX_CONNECT_STRING_LENGTH, formatConnectStringProblem, tryParseConnectString } from '../../../src/core/model/connect-string.ts';
-import { pickForSuite } from '../../support/soak.ts';
+import { randomIntBelow, createSeededRandom, type Random } from '../../../../src/core/base/random.ts';
+import {
+  MAX_CONNECT_STRING_LENGTH,
+  formatConnectStringProblem,
+  tryParseConnectString,
+} from '../../../../src/core/model/connect-string.ts';
+import { pickForSuite } from '../../../support/soak.ts';
 
 const normalize = (typed: string): string => {
   const result = tryParseConnectString(typed);

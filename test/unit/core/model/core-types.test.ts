@@ -1,5 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { equalAcls, formatAcl, formatPerms, OPEN_ACL, parseAcl, parsePerms, Perms } from '../../../src/core/model/acl.ts';
+import {
+  equalAcls,
+  formatAcl,
+  formatPerms,
+  OPEN_ACL,
+  parseAcl,
+  parsePerms,
+  Perms,
+} from '../../../../src/core/model/acl.ts';
 import {
   CONTAINER_EPHEMERAL_OWNER,
   CreateMode,
@@ -12,8 +20,8 @@ import {
   MAX_TTL_MS,
   decodeTtlFromOwner,
   encodeTtlOwner,
-} from '../../../src/core/model/create-mode.ts';
-import { ErrorCode, getErrorCodeName, describeErrorCode } from '../../../src/core/model/error-code.ts';
+} from '../../../../src/core/model/create-mode.ts';
+import { ErrorCode, getErrorCodeName, describeErrorCode } from '../../../../src/core/model/error-code.ts';
 import {
   CancelledError,
   ConnectionLostError,
@@ -21,9 +29,9 @@ import {
   UsageError,
   WireError,
   ZooError,
-} from '../../../src/core/model/errors.ts';
-import { getWatchEventName } from '../../../src/core/model/watch.ts';
-import { getZxidCounter, getZxidEpoch, formatHexId, makeZxid, parseHexId } from '../../../src/core/model/zxid.ts';
+} from '../../../../src/core/model/errors.ts';
+import { getWatchEventName } from '../../../../src/core/model/watch.ts';
+import { getZxidCounter, getZxidEpoch, formatHexId, makeZxid, parseHexId } from '../../../../src/core/model/zxid.ts';
 
 describe('ACLs', () => {
   test('round-trip their permission letters', () => {
@@ -96,7 +104,7 @@ describe('zxids and session ids', () => {
     expect([getZxidEpoch(makeZxid(0xffff_ffff, 0xffff_ffff)), getZxidCounter(-1n)]).toEqual([0xffff_ffff, 0xffff_ffff]);
   });
 
-  test('round-trip through the hex format of Apache\'s tools', () => {
+  test("round-trip through the hex format of Apache's tools", () => {
     expect(formatHexId(0x1000_0113_c830_000n)).toBe('0x10000113c830000');
     expect(formatHexId(-1n)).toBe('0xffffffffffffffff');
     for (const id of [0n, 1n, -1n, 2n ** 63n - 1n, -(2n ** 63n)]) expect(parseHexId(formatHexId(id))).toBe(id);
@@ -161,7 +169,7 @@ describe('errors', () => {
   });
 });
 
-test('watch event types have Apache\'s names, with a fallback for unknown types', () => {
+test("watch event types have Apache's names, with a fallback for unknown types", () => {
   expect([-1, 1, 2, 3, 4, 5, 6, 7, 99].map(getWatchEventName)).toEqual([
     'None',
     'NodeCreated',

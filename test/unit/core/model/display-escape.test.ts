@@ -1,6 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { randomIntBelow, createSeededRandom } from '../../../src/core/base/random.ts';
-import { escapeControlCharacters, toSingleLine, unescapeDisplayText, escapeForDisplay } from '../../../src/core/model/visible-text.ts';
+import { randomIntBelow, createSeededRandom } from '../../../../src/core/base/random.ts';
+import {
+  escapeControlCharacters,
+  toSingleLine,
+  unescapeDisplayText,
+  escapeForDisplay,
+} from '../../../../src/core/model/display-escape.ts';
 
 describe('escapeForDisplay', () => {
   test.each([
@@ -40,7 +45,10 @@ describe('escapeForDisplay', () => {
     const seen = new Map<string, string>();
     const failures: string[] = [];
     for (let i = 0; i < 20_000; i++) {
-      const name = Array.from({ length: randomIntBelow(random, 8) }, () => fragments[randomIntBelow(random, fragments.length)]).join('');
+      const name = Array.from(
+        { length: randomIntBelow(random, 8) },
+        () => fragments[randomIntBelow(random, fragments.length)],
+      ).join('');
       const escaped = escapeForDisplay(name);
       if (unescapeDisplayText(escaped) !== name || (seen.get(escaped) ?? name) !== name) failures.push(name);
       seen.set(escaped, name);

@@ -5,7 +5,7 @@ import {
   type ConfiguredMemberInfo,
   type EnsemblePollResult,
   type ServerProbeResult,
-} from '../../../src/core/model/ensemble-health.ts';
+} from '../../../../src/core/model/ensemble-health.ts';
 
 const ROLES = { L: 'leader', F: 'follower', O: 'observer', S: 'standalone', R: 'read-only' } as const;
 const PROBE_OUTCOMES: Readonly<Record<string, ServerProbeOutcome>> = {
@@ -80,7 +80,13 @@ describe('ensemble health', () => {
 
   test('reports how many more servers may fail', () => {
     const more = (text: string): number =>
-      assessEnsembleHealth({ servers: servers(text), members: null, grouping: null, takesWrites: false, isLocal: false }).more;
+      assessEnsembleHealth({
+        servers: servers(text),
+        members: null,
+        grouping: null,
+        takesWrites: false,
+        isLocal: false,
+      }).more;
     expect([more('L F F'), more('L F x'), more('L F F F F F x'), more('L F F F F F F')]).toEqual([1, 0, 2, 3]);
   });
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { parseLabScriptLeniently } from '../../../src/features/lab/core/script/parse.ts';
-import { tokenizeCommands, type CommandToken } from '../../../src/core/model/command-words.ts';
-import { toFileName } from '../../../src/core/model/windows-words.ts';
+import { parseLabScriptLeniently } from '../../../../src/features/lab/core/script/parse.ts';
+import { tokenizeCommands, type CommandToken } from '../../../../src/core/model/command-tokenizer.ts';
+import { toFileName } from '../../../../src/core/model/windows-words.ts';
 
 const { raw } = String;
 const firstToken = (text: string): CommandToken => tokenizeCommands(text).commands[0]?.[0] as CommandToken;
@@ -20,7 +20,11 @@ test.each([
   [raw`D:\my\ files\it\'s`, raw`D:\my files\it's`, raw`D:\my files\it's`],
 ])('the file name %s is %s on Windows, and %s elsewhere', (typed, onWindows, elsewhere) => {
   const token = firstToken(typed);
-  expect([toFileName(token, 'win32'), toFileName(token, 'linux'), token.text]).toEqual([onWindows, elsewhere, elsewhere]);
+  expect([toFileName(token, 'win32'), toFileName(token, 'linux'), token.text]).toEqual([
+    onWindows,
+    elsewhere,
+    elsewhere,
+  ]);
 });
 
 test('a lab script on Windows keeps the backslashes of paths, but not those of other arguments and values', () => {
@@ -32,6 +36,8 @@ test('a lab script on Windows keeps the backslashes of paths, but not those of o
 });
 
 test('a lab script on Windows rejects a folder whose last backslash would join two arguments', () => {
-  expect(parseLabScriptLeniently(raw`exec copy D:\a\ D:\b`, [], 'win32').mistakes[0]?.why).toContain('joins two arguments');
+  expect(parseLabScriptLeniently(raw`exec copy D:\a\ D:\b`, [], 'win32').mistakes[0]?.why).toContain(
+    'joins two arguments',
+  );
   expect(parseLabScriptLeniently(raw`exec type D:\my\ file "D:\a\ -b"`, [], 'win32').mistakes).toEqual([]);
 });

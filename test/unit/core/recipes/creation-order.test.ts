@@ -4,11 +4,11 @@
  */
 
 import { expect, test } from 'vitest';
-import { randomIntBelow, createSeededRandom, toShuffled, type Random } from '../../../src/core/base/random.ts';
-import { formatSequenceSuffix } from '../../../src/core/model/zpath.ts';
-import type { RecipeChildNode } from '../../../src/core/recipes/node.ts';
-import { recognizeRecipe } from '../../../src/core/recipes/recognise.ts';
-import { createStat } from './nodes.ts';
+import { randomIntBelow, createSeededRandom, toShuffled, type Random } from '../../../../src/core/base/random.ts';
+import { formatSequenceSuffix } from '../../../../src/core/model/znode-path.ts';
+import type { RecipeChildNode } from '../../../../src/core/recipes/types.ts';
+import { recognizeRecipe } from '../../../../src/core/recipes/recognize.ts';
+import { createStat } from './recipe-fixtures.ts';
 
 const randomHex = (random: Random): string =>
   Array.from({ length: 4 }, () => random.uint32().toString(16).padStart(8, '0')).join('');
@@ -22,7 +22,10 @@ interface Library {
 const LIBRARIES: readonly Library[] = [
   { write: (random) => `${randomProtectedPrefix(random)}lock-` },
   { write: (random) => `${randomProtectedPrefix(random)}latch-` },
-  { write: (random) => `${randomProtectedPrefix(random)}__WRIT__`, read: (random) => `${randomProtectedPrefix(random)}__READ__` },
+  {
+    write: (random) => `${randomProtectedPrefix(random)}__WRIT__`,
+    read: (random) => `${randomProtectedPrefix(random)}__READ__`,
+  },
   { write: (random) => `${randomHex(random)}__lock__`, read: (random) => `${randomHex(random)}__rlock__` },
 ];
 
@@ -32,7 +35,8 @@ interface GeneratedNode extends RecipeChildNode {
 
 /** Generates znodes in creation order. The sequence counter may overflow partway through. */
 function generateQueue(random: Random, library: Library, hasStats: boolean): GeneratedNode[] {
-  let sequence = randomIntBelow(random, 4) === 0 ? 0x7fff_ffff - randomIntBelow(random, 4) : randomIntBelow(random, 0x7fff_0000);
+  let sequence =
+    randomIntBelow(random, 4) === 0 ? 0x7fff_ffff - randomIntBelow(random, 4) : randomIntBelow(random, 0x7fff_0000);
   let czxid = BigInt(randomIntBelow(random, 1000));
   return Array.from({ length: 1 + randomIntBelow(random, 8) }, () => {
     const reads = library.read !== undefined && randomIntBelow(random, 2) === 0;
@@ -54,8 +58,11 @@ test.each([
     const recipe = recognizeRecipe({ path: '/x', children: toShuffled(random, nodes) });
     // The rule that all clients follow: a writer holds the lock only if it is first, and a reader only if no writer is
     // ahead of it.
-    const holds = nodes.map(({ reads }, index) => (reads ? nodes.slice(0, index).every((before) => before.reads) : index === 0));
-    const names = (held: boolean): string[] => nodes.filter((_, index) => holds[index] === held).map(({ name }) => `/${name}`);
+    const holds = nodes.map(({ reads }, index) =>
+      reads ? nodes.slice(0, index).every((before) => before.reads) : index === 0,
+    );
+    const names = (held: boolean): string[] =>
+      nodes.filter((_, index) => holds[index] === held).map(({ name }) => `/${name}`);
     expect(
       recipe?.holders.map(({ node }) => node),
       `round ${round}`,
@@ -98,12 +105,17 @@ test('recognition never throws on random names and values', () => {
     '99999999999',
   ];
   const randomName = (): string =>
-    Array.from({ length: 1 + randomIntBelow(random, 4) }, () => fragments[randomIntBelow(random, fragments.length)]).join('');
+    Array.from(
+      { length: 1 + randomIntBelow(random, 4) },
+      () => fragments[randomIntBelow(random, fragments.length)],
+    ).join('');
   for (let round = 0; round < 5_000; round++) {
     const children = Array.from({ length: randomIntBelow(random, 5) }, (): RecipeChildNode => ({
       name: randomName(),
       value: Uint8Array.from(randomName(), (letter) => letter.charCodeAt(0)),
-      ...(randomIntBelow(random, 2) === 0 ? {} : { stat: createStat({ ephemeralOwner: BigInt(randomIntBelow(random, 2)) }) }),
+      ...(randomIntBelow(random, 2) === 0
+        ? {}
+        : { stat: createStat({ ephemeralOwner: BigInt(randomIntBelow(random, 2)) }) }),
     }));
     const recipe = recognizeRecipe({ path: `/${randomName()}`, children });
     const queuedNodes = [...(recipe?.holders ?? []), ...(recipe?.waiting ?? [])].map(({ node }) => node);

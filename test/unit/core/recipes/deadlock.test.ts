@@ -1,10 +1,10 @@
 /** Tests the detection of cycles of clients that wait for each other's locks. */
 
 import { expect, test } from 'vitest';
-import { randomIntBelow, createSeededRandom } from '../../../src/core/base/random.ts';
-import { findDeadlocks, type LockSessions } from '../../../src/core/recipes/deadlock.ts';
+import { randomIntBelow, createSeededRandom } from '../../../../src/core/base/random.ts';
+import { findDeadlocks, type LockSessions } from '../../../../src/core/recipes/deadlock.ts';
 
-test('finds two sessions that each wait for the other\'s lock', () => {
+test("finds two sessions that each wait for the other's lock", () => {
   const locks = [
     { path: '/a', holders: [1n], waiting: [2n, 3n] },
     { path: '/b', holders: [2n], waiting: [1n] },
@@ -51,7 +51,8 @@ test('on random input, reports only real cycles, and reports none exactly when a
     let remaining = new Set(locks.flatMap(({ holders, waiting }) => [...holders, ...waiting]));
     const isBlocked = (sessionId: bigint): boolean =>
       locks.some(
-        ({ holders, waiting }) => waiting.includes(sessionId) && holders.some((holder) => holder !== sessionId && remaining.has(holder)),
+        ({ holders, waiting }) =>
+          waiting.includes(sessionId) && holders.some((holder) => holder !== sessionId && remaining.has(holder)),
       );
     for (let before = -1; before !== remaining.size;) {
       before = remaining.size;

@@ -1,10 +1,10 @@
 /** Tests that each recipe is recognized from its znodes, with its holders and waiters. */
 
 import { describe, expect, test } from 'vitest';
-import type { RecipeParentNode, RecipeChildNode } from '../../../src/core/recipes/node.ts';
-import { recognizeRecipe } from '../../../src/core/recipes/recognise.ts';
-import { encodeUtf8 } from '../../../src/core/base/text.ts';
-import { toProtectedName, createKazooPrefix, createRecipeNode, createStat } from './nodes.ts';
+import type { RecipeParentNode, RecipeChildNode } from '../../../../src/core/recipes/types.ts';
+import { recognizeRecipe } from '../../../../src/core/recipes/recognize.ts';
+import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
+import { toProtectedName, createKazooPrefix, createRecipeNode, createStat } from './recipe-fixtures.ts';
 
 /** Returns a short summary of the recipe that is recognized at `path`, or null if there is none. */
 function summarize(
@@ -16,12 +16,21 @@ function summarize(
   const recipe = recognizeRecipe({ path, children, ...overrides }, { limit });
   if (recipe === null) return null;
   const { kind, madeBy, holders, waiting } = recipe;
-  return { kind, madeBy, holders: holders.map((participant) => participant.node), waiting: waiting.map((participant) => participant.node) };
+  return {
+    kind,
+    madeBy,
+    holders: holders.map((participant) => participant.node),
+    waiting: waiting.map((participant) => participant.node),
+  };
 }
 
 describe('recipes with a wait queue', () => {
   test('the lowest sequence number holds a Curator lock, whatever the name prefixes are', () => {
-    const names = [toProtectedName(1, 'lock-0000000009'), toProtectedName(9, 'lock-0000000002'), toProtectedName(5, 'lock-0000000010')];
+    const names = [
+      toProtectedName(1, 'lock-0000000009'),
+      toProtectedName(9, 'lock-0000000002'),
+      toProtectedName(5, 'lock-0000000010'),
+    ];
     expect(
       summarize(
         '/jobs/nightly',
@@ -35,8 +44,11 @@ describe('recipes with a wait queue', () => {
     });
   });
 
-  test('a kazoo lock and a kazoo election are distinguished only by the parent\'s name', () => {
-    const children = [createRecipeNode(`${createKazooPrefix(9)}__lock__0000000003`), createRecipeNode(`${createKazooPrefix(1)}__lock__0000000004`)];
+  test("a kazoo lock and a kazoo election are distinguished only by the parent's name", () => {
+    const children = [
+      createRecipeNode(`${createKazooPrefix(9)}__lock__0000000003`),
+      createRecipeNode(`${createKazooPrefix(1)}__lock__0000000004`),
+    ];
     expect(summarize('/locks/a', children)).toMatchObject({
       kind: 'lock',
       madeBy: 'kazoo Lock',
@@ -46,12 +58,20 @@ describe('recipes with a wait queue', () => {
   });
 
   test('the elections of Curator, Solr and BookKeeper are recognized', () => {
-    expect(summarize('/latch', [createRecipeNode(toProtectedName(2, 'latch-0000000007')), createRecipeNode(toProtectedName(1, 'latch-0000000008'))])).toMatchObject({
+    expect(
+      summarize('/latch', [
+        createRecipeNode(toProtectedName(2, 'latch-0000000007')),
+        createRecipeNode(toProtectedName(1, 'latch-0000000008')),
+      ]),
+    ).toMatchObject({
       kind: 'election',
       madeBy: 'Curator LeaderLatch',
     });
     expect(
-      summarize('/overseer_elect/election', [createRecipeNode('144-core_node1-n_0000000002'), createRecipeNode('99-core_node2-n_0000000001')]),
+      summarize('/overseer_elect/election', [
+        createRecipeNode('144-core_node1-n_0000000002'),
+        createRecipeNode('99-core_node2-n_0000000001'),
+      ]),
     ).toMatchObject({ kind: 'election', madeBy: 'Solr', holders: ['/99-core_node2-n_0000000001'] });
     expect(summarize('/ledgers/underreplication/auditorelection', [createRecipeNode('V_0000000001')])).toMatchObject({
       kind: 'election',
@@ -71,7 +91,11 @@ describe('recipes with a wait queue', () => {
       ['read', 'read'],
       ['write', 'read'],
     ]);
-    expect(summarizeModes(createQueue('WRIT', 'READ', 'READ'))).toStrictEqual(['readWriteLock', ['write'], ['read', 'read']]);
+    expect(summarizeModes(createQueue('WRIT', 'READ', 'READ'))).toStrictEqual([
+      'readWriteLock',
+      ['write'],
+      ['read', 'read'],
+    ]);
   });
 
   test('a known limit turns a lock into a semaphore with several holders', () => {
@@ -82,7 +106,7 @@ describe('recipes with a wait queue', () => {
     });
   });
 
-  test('clients of two libraries ignore each other\'s znodes, so both hold the lock', () => {
+  test("clients of two libraries ignore each other's znodes, so both hold the lock", () => {
     const recipe = recognizeRecipe({
       path: '/locks/a',
       children: [
@@ -98,7 +122,9 @@ describe('recipes with a wait queue', () => {
     const children = [createRecipeNode('a-0000000002', 5n), createRecipeNode('b-0000000001', 6n)];
     expect(summarize('/locks/x', children)).toMatchObject({ kind: 'lock', madeBy: null, holders: ['/b-0000000001'] });
     expect(summarize('/x', children)).toMatchObject({ kind: 'group', waiting: [] });
-    expect(summarize('/orders', [createRecipeNode('a-0000000002', 0n), createRecipeNode('b-0000000001', 0n)])).toMatchObject({ kind: 'sequence' });
+    expect(
+      summarize('/orders', [createRecipeNode('a-0000000002', 0n), createRecipeNode('b-0000000001', 0n)]),
+    ).toMatchObject({ kind: 'sequence' });
     expect(summarize('/locks/x', [createRecipeNode('a-0000000002', 0n)])).toMatchObject({ kind: 'lock' });
     expect(summarize('/x', [createRecipeNode('a-0000000002', 5n), createRecipeNode('readme', 0n)])).toBeNull();
   });
@@ -107,9 +133,14 @@ describe('recipes with a wait queue', () => {
 describe('semaphores', () => {
   test('in a Curator semaphore, the newest lease belongs to the first waiter', () => {
     const children = [createRecipeNode('leases'), createRecipeNode('locks')];
-    expect(recognizeRecipe({ path: '/slots', children })).toMatchObject({ kind: 'semaphore', wants: ['/leases', '/locks'] });
-    const lease = (index: number): RecipeChildNode => createRecipeNode(toProtectedName(9 - index, `lease-000000000${index}`));
-    const lock = (index: number): RecipeChildNode => createRecipeNode(toProtectedName(9 - index, `lock-000000000${index}`));
+    expect(recognizeRecipe({ path: '/slots', children })).toMatchObject({
+      kind: 'semaphore',
+      wants: ['/leases', '/locks'],
+    });
+    const lease = (index: number): RecipeChildNode =>
+      createRecipeNode(toProtectedName(9 - index, `lease-000000000${index}`));
+    const lock = (index: number): RecipeChildNode =>
+      createRecipeNode(toProtectedName(9 - index, `lock-000000000${index}`));
     const full = recognizeRecipe({
       path: '/slots',
       children,
@@ -170,16 +201,28 @@ test('queue items are ordered by priority, then by sequence number, and taken it
 test('a queue is recognized while it contains the receipt znode of a put', () => {
   const receipt = createRecipeNode('_c_01234567-89ab-cdef-0123-456789abcdef-put', 5n);
   const beside = { '/entries': [createRecipeNode('entry-100-0000000001')], '/taken': [] };
-  expect(summarize('/q', [createRecipeNode('taken'), receipt, createRecipeNode('entries')], { beside })).toMatchObject({ kind: 'queue' });
+  expect(summarize('/q', [createRecipeNode('taken'), receipt, createRecipeNode('entries')], { beside })).toMatchObject({
+    kind: 'queue',
+  });
 });
 
 test('barriers, parties and groups are recognized', () => {
-  expect(summarize('/b', [createRecipeNode('ready', 0n), createRecipeNode(createKazooPrefix(1), 5n)])).toMatchObject({ kind: 'barrier', holders: [`/${createKazooPrefix(1)}`] });
-  expect(summarize('/p', [createRecipeNode(`${createKazooPrefix(1)}__party__`), createRecipeNode(`${createKazooPrefix(2)}__party__`)])).toMatchObject({
+  expect(summarize('/b', [createRecipeNode('ready', 0n), createRecipeNode(createKazooPrefix(1), 5n)])).toMatchObject({
+    kind: 'barrier',
+    holders: [`/${createKazooPrefix(1)}`],
+  });
+  expect(
+    summarize('/p', [
+      createRecipeNode(`${createKazooPrefix(1)}__party__`),
+      createRecipeNode(`${createKazooPrefix(2)}__party__`),
+    ]),
+  ).toMatchObject({
     kind: 'group',
     madeBy: 'kazoo Party',
   });
-  expect(summarize('/live_nodes', [createRecipeNode('10.0.0.1:8983_solr', 5n), createRecipeNode('10.0.0.2:8983_solr', 6n)])).toMatchObject({
+  expect(
+    summarize('/live_nodes', [createRecipeNode('10.0.0.1:8983_solr', 5n), createRecipeNode('10.0.0.2:8983_solr', 6n)]),
+  ).toMatchObject({
     kind: 'group',
     madeBy: null,
   });
@@ -195,10 +238,15 @@ test('a lease reports its expiry time, or null if the time is invalid', () => {
     holders: [{ who: 'host-1' }],
   });
   for (const end of ['1970-01-01T00:00:00', '2024-02-29T23:59:59', '2100-03-01T12:00:00.5', '1999-12-31T00:00:01']) {
-    const lease = recognizeRecipe({ path: '/lease', children: [createRecipeNode('lease_holder', 0n, JSON.stringify({ end }))] });
+    const lease = recognizeRecipe({
+      path: '/lease',
+      children: [createRecipeNode('lease_holder', 0n, JSON.stringify({ end }))],
+    });
     expect(lease?.untilMs).toBe(Math.floor(Date.parse(`${end}Z`) / 1000) * 1000);
   }
-  expect(recognizeRecipe({ path: '/lease', children: [createRecipeNode('lease_holder', 0n, '{"end": 5}')] })).toMatchObject({
+  expect(
+    recognizeRecipe({ path: '/lease', children: [createRecipeNode('lease_holder', 0n, '{"end": 5}')] }),
+  ).toMatchObject({
     untilMs: null,
   });
 });
@@ -228,7 +276,11 @@ test('elections that use a single znode are recognized', () => {
     holders: [{ node: '', who: 'host-1', stat: { ephemeralOwner: 7n } }],
   });
   expect(
-    recognizeRecipe({ path: '/controller', value: encodeUtf8('{"version":1,"brokerid":2,"timestamp":"1"}'), children: [] }),
+    recognizeRecipe({
+      path: '/controller',
+      value: encodeUtf8('{"version":1,"brokerid":2,"timestamp":"1"}'),
+      children: [],
+    }),
   ).toMatchObject({ holders: [{ who: 'broker 2' }] });
 });
 
@@ -240,7 +292,9 @@ test('the instances of a service are recognized', () => {
     madeBy: 'Curator',
     holders: ['/9f'],
   });
-  expect(summarize('/dubbo/com.Api/providers', [createRecipeNode('dubbo%3A%2F%2F10.0.0.1%3A20880%2Fcom.Api')])).toMatchObject({
+  expect(
+    summarize('/dubbo/com.Api/providers', [createRecipeNode('dubbo%3A%2F%2F10.0.0.1%3A20880%2Fcom.Api')]),
+  ).toMatchObject({
     kind: 'service',
     madeBy: 'Dubbo',
   });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { parseAclEntries, formatAclAt, createEnsembleWithAcls } from './acl-support.ts';
-import { createLiveSide, runJob } from './engine-support.ts';
+import { parseAclEntries, formatAclAt, createEnsembleWithAcls } from './acl-helpers.ts';
+import { createLiveSide, runJob } from './engine-helpers.ts';
 
 test.each(['/a', '/'])('setAcl on %s skips an excluded branch, but not a similarly named sibling', async (root) => {
   const paths = ['/a', '/a/secret', '/a/secret/key', '/a/secret2'];

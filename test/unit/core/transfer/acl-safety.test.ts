@@ -1,13 +1,29 @@
 /** Tests that no default, retry or interruption of a job leaves a znode more accessible than the user asked for. */
 
 import { describe, expect, test } from 'vitest';
-import { encodeUtf8 } from '../../../src/core/base/text.ts';
-import { getGrantedPerms } from '../../../src/core/model/acl-comparison.ts';
-import { WORLD_ANYONE_ID, Perms } from '../../../src/core/model/acl.ts';
-import { CancelledError } from '../../../src/core/model/errors.ts';
-import type { JobSpec } from '../../../src/core/transfer/api.ts';
-import { parseAclEntries, formatAclAt, ALICE_ID, createCopyWork, createEnsembleWithAcls, readTextAt, SUPER_ID, createWriteWork } from './acl-support.ts';
-import { createFileSide, listOutcomesAt, createLiveSide, MemoryExportFile, runJob, startJob } from './engine-support.ts';
+import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
+import { getGrantedPerms } from '../../../../src/core/model/acl-comparison.ts';
+import { WORLD_ANYONE_ID, Perms } from '../../../../src/core/model/acl.ts';
+import { CancelledError } from '../../../../src/core/model/errors.ts';
+import type { JobSpec } from '../../../../src/core/transfer/api.ts';
+import {
+  parseAclEntries,
+  formatAclAt,
+  ALICE_ID,
+  createCopyWork,
+  createEnsembleWithAcls,
+  readTextAt,
+  SUPER_ID,
+  createWriteWork,
+} from './acl-helpers.ts';
+import {
+  createFileSide,
+  listOutcomesAt,
+  createLiveSide,
+  MemoryExportFile,
+  runJob,
+  startJob,
+} from './engine-helpers.ts';
 
 const PRIVATE = 'digest:alice:hash:cdrwa';
 const LOCAL = 'ip:127.0.0.0/8:cdrwa';
@@ -19,12 +35,19 @@ describe('temporary ACLs', () => {
     ['an ACL that covers the session needs none', LOCAL, {}, LOCAL],
     ['an old server is left to match the address', LOCAL, OLD_SERVER, LOCAL],
     ['an anonymous session uses its address', 'world:anyone:r', {}, 'world:anyone:r,ip:127.0.0.1:ca'],
-    ['a login is preferred to the address', 'world:anyone:r', { ids: [ALICE_ID] }, 'world:anyone:r,digest:alice:hash:ca'],
+    [
+      'a login is preferred to the address',
+      'world:anyone:r',
+      { ids: [ALICE_ID] },
+      'world:anyone:r,digest:alice:hash:ca',
+    ],
   ])('%s', async (_title, finalAcl, session, initial) => {
     const target = createEnsembleWithAcls();
     const seen: string[] = [];
     target.after = (operation) => void (operation === 'create' && seen.push(formatAclAt(target, '/a')));
-    await runJob(createCopyWork(createEnsembleWithAcls({ '/a': `v ${finalAcl}`, '/a/b': 'v' }), target.source(session)));
+    await runJob(
+      createCopyWork(createEnsembleWithAcls({ '/a': `v ${finalAcl}`, '/a/b': 'v' }), target.source(session)),
+    );
     expect(seen).toEqual([initial, initial]);
     expect(formatAclAt(target, '/a')).toBe(finalAcl);
   });
@@ -57,7 +80,9 @@ describe('temporary ACLs', () => {
   test('an entry that a user added later is not treated as a leftover', async () => {
     const target = createEnsembleWithAcls({ '/a': 'v' });
     target.setAcl('/a', parseAclEntries(LOCAL, 'world:anyone:ca'));
-    const { items } = await runJob(createCopyWork(createEnsembleWithAcls({ '/a': `v ${LOCAL}` }), target.source(), { policy: 'skip' }));
+    const { items } = await runJob(
+      createCopyWork(createEnsembleWithAcls({ '/a': `v ${LOCAL}` }), target.source(), { policy: 'skip' }),
+    );
     expect(listOutcomesAt(items, '')).toEqual(['leave exists']);
   });
 
@@ -104,9 +129,17 @@ describe('inherited ACLs', () => {
 
   test('a copy with openAcl creates open znodes, even below a parent whose ACL is hidden', async () => {
     const target = createEnsembleWithAcls({ '/p': 'v world:anyone:c' });
-    const work = createCopyWork(createEnsembleWithAcls({ '/a': 'v', '/a/x': `v ${LOCAL}` }), target.source(), {}, '/p/a');
+    const work = createCopyWork(
+      createEnsembleWithAcls({ '/a': 'v', '/a/x': `v ${LOCAL}` }),
+      target.source(),
+      {},
+      '/p/a',
+    );
     await runJob(work, { acl: false, openAcl: true });
-    expect([formatAclAt(target, '/p/a'), formatAclAt(target, '/p/a/x')]).toEqual(['world:anyone:cdrwa', 'world:anyone:cdrwa']);
+    expect([formatAclAt(target, '/p/a'), formatAclAt(target, '/p/a/x')]).toEqual([
+      'world:anyone:cdrwa',
+      'world:anyone:cdrwa',
+    ]);
   });
 
   test('an implicit parent of a selection exceeds neither its ancestor nor its source', async () => {
@@ -117,18 +150,25 @@ describe('inherited ACLs', () => {
       { path: 'b', below: true },
     ];
     await runJob(createCopyWork(source, target.source(), { only }, '/p/a'));
-    expect([formatAclAt(target, '/p/a'), formatAclAt(target, '/p/a/b')]).toEqual(['ip:127.0.0.0/8:cdr', 'world:anyone:cdrwa']);
+    expect([formatAclAt(target, '/p/a'), formatAclAt(target, '/p/a/b')]).toEqual([
+      'ip:127.0.0.0/8:cdr',
+      'world:anyone:cdrwa',
+    ]);
   });
 
   test.each([`${PRIVATE},world:anyone:cr`, 'world:anyone:c'])('nothing inherits from a hidden %s', async (parent) => {
     const target = createEnsembleWithAcls({ '/p': `v ${parent}` });
-    const { items } = await runJob(createCopyWork(createEnsembleWithAcls({ '/a': 'v' }), target.source(), {}, '/p/a'), { acl: false });
+    const { items } = await runJob(createCopyWork(createEnsembleWithAcls({ '/a': 'v' }), target.source(), {}, '/p/a'), {
+      acl: false,
+    });
     expect(listOutcomesAt(items, '')).toEqual(['fail parentAclUnknown']);
   });
 
   test('a file without ACLs does not open a znode that it overwrites', async () => {
     const target = createEnsembleWithAcls({ '/a': 'v', '/a/x': `old ${LOCAL}` });
-    await runJob(createWriteWork(fileSideOf('{"/x":{"content":"bmV3"}}'), target.source(), '/a', { policy: 'overwrite' }));
+    await runJob(
+      createWriteWork(fileSideOf('{"/x":{"content":"bmV3"}}'), target.source(), '/a', { policy: 'overwrite' }),
+    );
     expect([readTextAt(target, '/a/x'), formatAclAt(target, '/a/x')]).toEqual(['new', LOCAL]);
   });
 
@@ -162,15 +202,23 @@ describe('overwriting with a narrower ACL', () => {
     });
   });
 
-  test.each(['world:anyone:rw', 'world:anyone:rw,digest:bob:hash:a'])('a move onto %s writes nothing', async (oldAcl) => {
-    const source = createEnsembleWithAcls({ '/a': `secret ${PRIVATE}` });
-    const target = createEnsembleWithAcls({ '/a': `old ${oldAcl}` });
-    const from = createLiveSide(source.source({ ids: [SUPER_ID] }), '/a');
-    const work: JobSpec = { kind: 'move', from, to: createLiveSide(target.source({ ids: [ALICE_ID] }), '/a'), policy: 'overwrite' };
-    const { items } = await runJob(work);
-    expect(listOutcomesAt(items, '')).toEqual(['fail wouldExpose']);
-    expect([readTextAt(source, '/a'), readTextAt(target, '/a')]).toEqual(['secret', 'old']);
-  });
+  test.each(['world:anyone:rw', 'world:anyone:rw,digest:bob:hash:a'])(
+    'a move onto %s writes nothing',
+    async (oldAcl) => {
+      const source = createEnsembleWithAcls({ '/a': `secret ${PRIVATE}` });
+      const target = createEnsembleWithAcls({ '/a': `old ${oldAcl}` });
+      const from = createLiveSide(source.source({ ids: [SUPER_ID] }), '/a');
+      const work: JobSpec = {
+        kind: 'move',
+        from,
+        to: createLiveSide(target.source({ ids: [ALICE_ID] }), '/a'),
+        policy: 'overwrite',
+      };
+      const { items } = await runJob(work);
+      expect(listOutcomesAt(items, '')).toEqual(['fail wouldExpose']);
+      expect([readTextAt(source, '/a'), readTextAt(target, '/a')]).toEqual(['secret', 'old']);
+    },
+  );
 });
 
 describe.each([true, false])('warnings with dryRun %s', (dryRun) => {
@@ -186,7 +234,10 @@ describe.each([true, false])('warnings with dryRun %s', (dryRun) => {
   });
 
   test('are tentative where the server does not report the address', async () => {
-    const work = createCopyWork(createEnsembleWithAcls({ '/a': `v ${LOCAL}` }), createEnsembleWithAcls().source(OLD_SERVER));
+    const work = createCopyWork(
+      createEnsembleWithAcls({ '/a': `v ${LOCAL}` }),
+      createEnsembleWithAcls().source(OLD_SERVER),
+    );
     expect((await runJob(work, { dryRun })).end.warnings).toMatchObject([{ kind: 'possibleLockout' }]);
   });
 });

@@ -1,13 +1,18 @@
 import { expect, test } from 'vitest';
-import { encodeUtf8 } from '../../../src/core/base/text.ts';
-import { nodeTransferTools as tools } from '../../../src/platform/transfer/tools.ts';
-import { EDITED_EXPORT_MESSAGE_KEY } from '../../../src/core/transfer/format/layout.ts';
-import { validateExportFile } from '../../../src/core/transfer/format/open.ts';
+import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
+import { nodeTransferTools as tools } from '../../../../src/platform/transfer/tools.ts';
+import { EDITED_EXPORT_MESSAGE_KEY } from '../../../../src/core/transfer/format/layout.ts';
+import { validateExportFile } from '../../../../src/core/transfer/format/open.ts';
 import { buildExport, createMemoryInput, createNodeRecord } from './memory-export.ts';
 
-const exportWith = (value: string): string => buildExport([createNodeRecord(''), createNodeRecord('a', { data: encodeUtf8(value) })]).text;
+const exportWith = (value: string): string =>
+  buildExport([createNodeRecord(''), createNodeRecord('a', { data: encodeUtf8(value) })]).text;
 const check = (file: string | Uint8Array, edited = false): Promise<unknown> =>
-  validateExportFile({ ...createMemoryInput(typeof file === 'string' ? encodeUtf8(file) : file), edited }, tools, () => undefined);
+  validateExportFile(
+    { ...createMemoryInput(typeof file === 'string' ? encodeUtf8(file) : file), edited },
+    tools,
+    () => undefined,
+  );
 const failsWith = (key: string) => ({ code: 'BadExport', reason: { key } });
 
 // These strings were recorded from .NET's System.Text.Encoding, which PowerShell uses to decode the output of programs.

@@ -1,12 +1,12 @@
 /** Tests user control of a running job (pause, cancel, rate limit), and the failures that end a job early. */
 
 import { describe, expect, test } from 'vitest';
-import { encodeUtf8 } from '../../../src/core/base/text.ts';
-import { AuthFailedError, UsageError } from '../../../src/core/model/errors.ts';
-import type { JobProgress } from '../../../src/core/transfer/api.ts';
-import { JobController } from '../../../src/core/transfer/control.ts';
-import { JobProgressMeter } from '../../../src/core/transfer/meter.ts';
-import { createFakeClock, flushAsyncWork } from '../services/fake-clock.ts';
+import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
+import { AuthFailedError, UsageError } from '../../../../src/core/model/errors.ts';
+import type { JobProgress } from '../../../../src/core/transfer/api.ts';
+import { JobController } from '../../../../src/core/transfer/control.ts';
+import { JobProgressMeter } from '../../../../src/core/transfer/meter.ts';
+import { createFakeClock, flushAsyncWork } from '../../app/service/fake-clock.ts';
 import {
   dumpCopyableNodes,
   FakeTransferEnsemble,
@@ -17,7 +17,7 @@ import {
   runJob,
   createSeededRandom,
   startJob,
-} from './engine-support.ts';
+} from './engine-helpers.ts';
 
 const ALICE = { scheme: 'digest', id: 'alice:hash' };
 const connectAsAlice = (ensemble: FakeTransferEnsemble) => ensemble.source({ ids: [ALICE] });
@@ -197,7 +197,8 @@ describe('a running job', () => {
 describe('a job that ends early', () => {
   test('stops when the disk is full, and resumes when there is space', async () => {
     const ensemble = createRandomEnsemble(33, 2_000);
-    const work = (to: MemoryExportFile) => ({ kind: 'export', from: createLiveSide(connectAsAlice(ensemble), '/src'), to }) as const;
+    const work = (to: MemoryExportFile) =>
+      ({ kind: 'export', from: createLiveSide(connectAsAlice(ensemble), '/src'), to }) as const;
     const complete = new MemoryExportFile();
     await runJob(work(complete));
     class SmallDisk extends MemoryExportFile {
@@ -227,7 +228,11 @@ describe('a job that ends early', () => {
         return super.append(lines);
       }
     }
-    const { end } = await runJob({ kind: 'delete', at: createLiveSide(connectAsAlice(ensemble), '/src') }, {}, { log: new FullLog() });
+    const { end } = await runJob(
+      { kind: 'delete', at: createLiveSide(connectAsAlice(ensemble), '/src') },
+      {},
+      { log: new FullLog() },
+    );
     expect(end).toMatchObject({ state: 'stopped', failure: { code: 'FileFailed' } });
   });
 
@@ -235,12 +240,16 @@ describe('a job that ends early', () => {
     const ensemble = createRandomEnsemble(35, 200);
     const before = ensemble.dump('/');
     const save = (): Promise<void> => Promise.reject(new UsageError('FileFailed', 'no space left on the device'));
-    const { end } = await runJob({ kind: 'delete', at: createLiveSide(connectAsAlice(ensemble), '/src') }, {}, { before: { save } });
+    const { end } = await runJob(
+      { kind: 'delete', at: createLiveSide(connectAsAlice(ensemble), '/src') },
+      {},
+      { before: { save } },
+    );
     expect(end).toMatchObject({ state: 'stopped', failure: { code: 'FileFailed' } });
     expect(ensemble.dump('/')).toEqual(before);
   });
 
-  test('always stores a znode\'s before-image before it changes or deletes the znode', async () => {
+  test("always stores a znode's before-image before it changes or deletes the znode", async () => {
     const ensemble = createRandomEnsemble(36, 300);
     for (const path of ensemble.dump('/src').keys()) {
       const copy = path === '' ? '/dst' : `/dst/${path}`;
@@ -306,14 +315,19 @@ describe('a job that ends early', () => {
 
   test('gives up on an unreachable ensemble after a timeout, and reports the last error', async () => {
     const ensemble = createRandomEnsemble(38, 100);
-    const unreachable = { ...connectAsAlice(ensemble), open: () => Promise.reject(new UsageError('BadConnectString', 'no such host')) };
+    const unreachable = {
+      ...connectAsAlice(ensemble),
+      open: () => Promise.reject(new UsageError('BadConnectString', 'no such host')),
+    };
     const { end } = await runJob({ kind: 'delete', at: createLiveSide(unreachable, '/src') }, {}, { patienceMs: 50 });
     expect(end).toMatchObject({ state: 'stopped', failure: { code: 'BadConnectString' } });
     const silent = { ...connectAsAlice(ensemble), open: () => source().then((client) => (client.cut(), client)) };
     const source = async () =>
-      (await connectAsAlice(ensemble).open()) as unknown as { cut(): void; ready: () => Promise<void>; state: string } & Awaited<
-        ReturnType<ReturnType<typeof connectAsAlice>['open']>
-      >;
+      (await connectAsAlice(ensemble).open()) as unknown as {
+        cut(): void;
+        ready: () => Promise<void>;
+        state: string;
+      } & Awaited<ReturnType<ReturnType<typeof connectAsAlice>['open']>>;
     const neverReady = {
       ...silent,
       open: async () =>

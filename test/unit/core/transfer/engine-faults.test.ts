@@ -3,11 +3,11 @@
  */
 
 import { describe, expect, test } from 'vitest';
-import { randomIntBelow, createSeededRandom } from '../../../src/core/base/random.ts';
-import type { Clock } from '../../../src/core/base/clock.ts';
-import type { Acl } from '../../../src/core/model/acl.ts';
-import { nodeClock } from '../../../src/platform/runtime/node-clock.ts';
-import type { JobResult, JobSpec } from '../../../src/core/transfer/api.ts';
+import { randomIntBelow, createSeededRandom } from '../../../../src/core/base/random.ts';
+import type { Clock } from '../../../../src/core/base/clock.ts';
+import type { Acl } from '../../../../src/core/model/acl.ts';
+import { nodeClock } from '../../../../src/platform/runtime/node-clock.ts';
+import type { JobResult, JobSpec } from '../../../../src/core/transfer/api.ts';
 import {
   dumpCopyableNodes,
   createFileSide,
@@ -18,8 +18,8 @@ import {
   MemoryAppendLog,
   runJob,
   startJob,
-} from './engine-support.ts';
-import { pickForSuite } from '../../support/soak.ts';
+} from './engine-helpers.ts';
+import { pickForSuite } from '../../../support/soak.ts';
 
 const ALICE = { scheme: 'digest', id: 'alice:hash' };
 const OTHER_ACL: readonly Acl[] = [{ perms: 31, id: ALICE }];
@@ -44,7 +44,11 @@ function createDivergentTrees(seed: number): FakeTransferEnsemble {
     const copy = `/dst${path.slice(4)}`;
     const parent = copy.slice(0, copy.lastIndexOf('/')) || '/';
     if (!keeper.nodes.has(parent) && parent !== '/') continue;
-    keeper.put(copy, randomIntBelow(random, 6) === 0 ? 'changed' : node.data, randomIntBelow(random, 6) === 0 ? OTHER_ACL : node.acl);
+    keeper.put(
+      copy,
+      randomIntBelow(random, 6) === 0 ? 'changed' : node.data,
+      randomIntBelow(random, 6) === 0 ? OTHER_ACL : node.acl,
+    );
     if (randomIntBelow(random, 10) === 0) keeper.put(`${copy}/extra`, 'extra');
   }
   return keeper;
@@ -65,7 +69,11 @@ const SCENARIOS: Readonly<Record<string, (seed: number) => Promise<Scenario>>> =
   export: async (seed) => {
     const keeper = createRandomEnsemble(seed, NODES);
     const file = new MemoryExportFile();
-    return Promise.resolve({ keeper, file, work: { kind: 'export', from: createLiveSide(source(keeper), '/src'), to: file } });
+    return Promise.resolve({
+      keeper,
+      file,
+      work: { kind: 'export', from: createLiveSide(source(keeper), '/src'), to: file },
+    });
   },
   import: async (seed) => {
     const file = await exportRandomTree(seed);
@@ -164,7 +172,8 @@ describe.each(Object.keys(SCENARIOS))('the %s job', (name) => {
     const { end } = await runJob(scenario.work);
     expect(end.state).toBe('done');
     if (name === 'copy over') expect(dumpCopyableNodes(scenario.keeper, '/dst')).toEqual(expected);
-    if (name === 'import') expect(scenario.keeper.dump('/dst')).toEqual(dumpCopyableNodes(createRandomEnsemble(1, NODES), '/src'));
+    if (name === 'import')
+      expect(scenario.keeper.dump('/dst')).toEqual(dumpCopyableNodes(createRandomEnsemble(1, NODES), '/src'));
     if (name === 'export') expect(end.progress.counts.create).toBe(expected?.size);
   });
 
@@ -188,33 +197,38 @@ describe.each(Object.keys(SCENARIOS))('the %s job', (name) => {
     },
   );
 
-  test.each([1, 2, 3, 4, 5, 6])('gives the same result when it is killed at log append %i and resumed', async (killAt) => {
-    const seed = 20;
-    const expected = await runBaseline(name, seed);
-    const scenario = await (SCENARIOS[name] as (typeof SCENARIOS)[string])(seed);
-    const random = createSeededRandom(seed);
-    let killed = false;
-    let lines: readonly string[] = [];
-    await new Promise<void>((resolve) => {
-      const log = new MemoryAppendLog([], killAt, () => {
-        killed = true;
-        for (const session of scenario.keeper.sessions) session.abandon();
-        if (scenario.work.kind === 'export') scenario.file.kill(random);
-        lines = log.lines;
-        resolve();
+  test.each([1, 2, 3, 4, 5, 6])(
+    'gives the same result when it is killed at log append %i and resumed',
+    async (killAt) => {
+      const seed = 20;
+      const expected = await runBaseline(name, seed);
+      const scenario = await (SCENARIOS[name] as (typeof SCENARIOS)[string])(seed);
+      const random = createSeededRandom(seed);
+      let killed = false;
+      let lines: readonly string[] = [];
+      await new Promise<void>((resolve) => {
+        const log = new MemoryAppendLog([], killAt, () => {
+          killed = true;
+          for (const session of scenario.keeper.sessions) session.abandon();
+          if (scenario.work.kind === 'export') scenario.file.kill(random);
+          lines = log.lines;
+          resolve();
+        });
+        const { job } = startJob(scenario.work, {}, { log, clock: fastClock });
+        void job.run().then(() => resolve());
       });
-      const { job } = startJob(scenario.work, {}, { log, clock: fastClock });
-      void job.run().then(() => resolve());
-    });
-    // Every job appends at least twice: its header and a checkpoint.
-    expect(killed || killAt > 2).toBe(true);
-    if (!killed) return;
-    const file = new MemoryExportFile(scenario.file.bytes);
-    const work = scenario.work.kind === 'export' ? { ...scenario.work, to: file } : scenario.work;
-    if (scenario.work.kind !== 'export') scenario.file.dead = false;
-    const { end } = await runJob(work, {}, { log: new MemoryAppendLog(lines) });
-    expect(end.failure).toBeNull();
-    expect(captureState({ ...scenario, file: scenario.work.kind === 'export' ? file : scenario.file })).toEqual(expected.traces);
-    expect(end.state).toBe('done');
-  });
+      // Every job appends at least twice: its header and a checkpoint.
+      expect(killed || killAt > 2).toBe(true);
+      if (!killed) return;
+      const file = new MemoryExportFile(scenario.file.bytes);
+      const work = scenario.work.kind === 'export' ? { ...scenario.work, to: file } : scenario.work;
+      if (scenario.work.kind !== 'export') scenario.file.dead = false;
+      const { end } = await runJob(work, {}, { log: new MemoryAppendLog(lines) });
+      expect(end.failure).toBeNull();
+      expect(captureState({ ...scenario, file: scenario.work.kind === 'export' ? file : scenario.file })).toEqual(
+        expected.traces,
+      );
+      expect(end.state).toBe('done');
+    },
+  );
 });

@@ -3,18 +3,26 @@
  * job runners.
  */
 
-import { concatBytes } from '../../../src/core/base/bytes.ts';
-import { randomIntBelow, createSeededRandom, type Random } from '../../../src/core/base/random.ts';
-import { OPEN_ACL, type Acl } from '../../../src/core/model/acl.ts';
-import { CreateMode } from '../../../src/core/model/create-mode.ts';
-import { joinPath, describeInvalidPath } from '../../../src/core/model/zpath.ts';
-import { nodeClock } from '../../../src/platform/runtime/node-clock.ts';
-import { nodeTransferTools } from '../../../src/platform/transfer/tools.ts';
-import type { BeforeImage, JobHandle, JobDeps, JobResult, JobNodeResult, JobOptions, JobSpec } from '../../../src/core/transfer/api.ts';
-import type { JobSessionProvider } from '../../../src/core/transfer/endpoint.ts';
-import { createJob } from '../../../src/core/transfer/job.ts';
-import type { AppendOnlyLog, ExportInput, ExportOutput } from '../../../src/core/transfer/ports.ts';
-import { FakeTransferEnsemble } from './fake-keeper.ts';
+import { concatBytes } from '../../../../src/core/base/bytes.ts';
+import { randomIntBelow, createSeededRandom, type Random } from '../../../../src/core/base/random.ts';
+import { OPEN_ACL, type Acl } from '../../../../src/core/model/acl.ts';
+import { CreateMode } from '../../../../src/core/model/create-mode.ts';
+import { joinPath, describeInvalidPath } from '../../../../src/core/model/znode-path.ts';
+import { nodeClock } from '../../../../src/platform/runtime/node-clock.ts';
+import { nodeTransferTools } from '../../../../src/platform/transfer/tools.ts';
+import type {
+  BeforeImage,
+  JobHandle,
+  JobDeps,
+  JobResult,
+  JobNodeResult,
+  JobOptions,
+  JobSpec,
+} from '../../../../src/core/transfer/api.ts';
+import type { JobSessionProvider } from '../../../../src/core/transfer/endpoint.ts';
+import { createJob } from '../../../../src/core/transfer/job.ts';
+import type { AppendOnlyLog, ExportInput, ExportOutput } from '../../../../src/core/transfer/ports.ts';
+import { FakeTransferEnsemble } from './fake-transfer-ensemble.ts';
 
 const ACLS: readonly (readonly Acl[])[] = [
   OPEN_ACL,
@@ -58,15 +66,20 @@ function randomData(random: Random): Uint8Array | null {
   const kind = randomIntBelow(random, 6);
   if (kind === 0) return null;
   if (kind === 1) return new Uint8Array(0);
-  return Uint8Array.from({ length: randomIntBelow(random, kind === 2 ? 3_000 : 40) }, () => randomIntBelow(random, 256));
+  return Uint8Array.from({ length: randomIntBelow(random, kind === 2 ? 3_000 : 40) }, () =>
+    randomIntBelow(random, 256),
+  );
 }
 
 /** Dumps a subtree without its ephemeral znodes, which is what a copy of it should contain. */
 export function dumpCopyableNodes(ensemble: FakeTransferEnsemble, root: string): Map<string, string> {
   const out = ensemble.dump(root);
-  const ephemeralPaths = [...out].filter(([, text]) => text.endsWith(` ${CreateMode.EPHEMERAL} `)).map(([path]) => path);
+  const ephemeralPaths = [...out]
+    .filter(([, text]) => text.endsWith(` ${CreateMode.EPHEMERAL} `))
+    .map(([path]) => path);
   for (const path of out.keys())
-    if (ephemeralPaths.some((ephemeralPath) => path === ephemeralPath || path.startsWith(`${ephemeralPath}/`))) out.delete(path);
+    if (ephemeralPaths.some((ephemeralPath) => path === ephemeralPath || path.startsWith(`${ephemeralPath}/`)))
+      out.delete(path);
   return out;
 }
 
@@ -205,7 +218,11 @@ export function startJob(work: JobSpec, options: Partial<JobOptions> = {}, deps:
   return { job, items, images };
 }
 
-export async function runJob(work: JobSpec, options: Partial<JobOptions> = {}, deps: Partial<JobDeps> = {}): Promise<FinishedJobRun> {
+export async function runJob(
+  work: JobSpec,
+  options: Partial<JobOptions> = {},
+  deps: Partial<JobDeps> = {},
+): Promise<FinishedJobRun> {
   const { job, items, images } = startJob(work, options, deps);
   const end = await job.run();
   return { job, end, items, images };

@@ -1,11 +1,11 @@
 /** Runs jobs on an in-memory ensemble, and checks their effects and their reports. */
 
 import { describe, expect, test } from 'vitest';
-import { decodeUtf8 } from '../../../src/core/base/text.ts';
-import type { Acl } from '../../../src/core/model/acl.ts';
-import { CreateMode } from '../../../src/core/model/create-mode.ts';
-import { validateExportFile } from '../../../src/core/transfer/format/open.ts';
-import { nodeTransferTools } from '../../../src/platform/transfer/tools.ts';
+import { decodeUtf8 } from '../../../../src/core/base/utf8.ts';
+import type { Acl } from '../../../../src/core/model/acl.ts';
+import { CreateMode } from '../../../../src/core/model/create-mode.ts';
+import { validateExportFile } from '../../../../src/core/transfer/format/open.ts';
+import { nodeTransferTools } from '../../../../src/platform/transfer/tools.ts';
 import {
   dumpCopyableNodes,
   createFileSide,
@@ -17,7 +17,7 @@ import {
   MemoryAppendLog,
   runJob,
   createSeededRandom,
-} from './engine-support.ts';
+} from './engine-helpers.ts';
 
 const ALICE = { scheme: 'digest', id: 'alice:hash' };
 const ALL_ALICE: readonly Acl[] = [{ perms: 31, id: ALICE }];
@@ -28,7 +28,11 @@ describe('export and import', () => {
   test.each([1, 2, 3])('an import restores exactly what was exported (seed %i)', async (seed) => {
     const ensemble = createRandomEnsemble(seed, 400);
     const file = new MemoryExportFile();
-    const { end } = await runJob({ kind: 'export', from: createLiveSide(ensemble.source({ ids: [ALICE] }), '/src'), to: file });
+    const { end } = await runJob({
+      kind: 'export',
+      from: createLiveSide(ensemble.source({ ids: [ALICE] }), '/src'),
+      to: file,
+    });
     const expected = dumpCopyableNodes(ensemble, '/src');
     expect(end).toMatchObject({ state: 'done', failure: null, changed: 0 });
     expect(end.progress.counts.create).toBe(expected.size);
@@ -119,9 +123,17 @@ describe('export and import', () => {
   test('an export fails if its root is missing or unreadable', async () => {
     const ensemble = createEmptyEnsemble();
     ensemble.put('/secret', null, ALL_ALICE);
-    const none = await runJob({ kind: 'export', from: createLiveSide(ensemble.source(), '/none'), to: new MemoryExportFile() });
+    const none = await runJob({
+      kind: 'export',
+      from: createLiveSide(ensemble.source(), '/none'),
+      to: new MemoryExportFile(),
+    });
     expect(none.end).toMatchObject({ state: 'stopped', failure: { code: 'NoNode' } });
-    const secret = await runJob({ kind: 'export', from: createLiveSide(ensemble.source(), '/secret'), to: new MemoryExportFile() });
+    const secret = await runJob({
+      kind: 'export',
+      from: createLiveSide(ensemble.source(), '/secret'),
+      to: new MemoryExportFile(),
+    });
     expect(secret.end).toMatchObject({ state: 'stopped', failure: { code: 'NoAuth' } });
   });
 
@@ -142,16 +154,26 @@ describe('export and import', () => {
   test('a dry run writes nothing and reports what would happen', async () => {
     const ensemble = createRandomEnsemble(7, 60);
     const file = new MemoryExportFile();
-    const { end } = await runJob({ kind: 'export', from: createLiveSide(ensemble.source(), '/src'), to: file }, { dryRun: true });
+    const { end } = await runJob(
+      { kind: 'export', from: createLiveSide(ensemble.source(), '/src'), to: file },
+      { dryRun: true },
+    );
     expect(file.bytes.length).toBe(0);
     expect(end.progress.counts.create).toBe(dumpCopyableNodes(ensemble, '/src').size);
     const before = ensemble.dump('/');
     const write = await runJob(
-      { kind: 'write', from: createLiveSide(ensemble.source(), '/src'), to: createLiveSide(ensemble.source(), '/dst'), ...writeOptions },
+      {
+        kind: 'write',
+        from: createLiveSide(ensemble.source(), '/src'),
+        to: createLiveSide(ensemble.source(), '/dst'),
+        ...writeOptions,
+      },
       { dryRun: true },
     );
     expect(write.end.progress.counts.create).toBe(dumpCopyableNodes(ensemble, '/src').size);
-    expect(write.items.filter(({ action }) => action === 'create')).toHaveLength(dumpCopyableNodes(ensemble, '/src').size);
+    expect(write.items.filter(({ action }) => action === 'create')).toHaveLength(
+      dumpCopyableNodes(ensemble, '/src').size,
+    );
     expect(ensemble.dump('/')).toEqual(before);
     const deletion = await runJob({ kind: 'delete', at: createLiveSide(ensemble.source(), '/src') }, { dryRun: true });
     expect(deletion.end.progress.counts.remove).toBeGreaterThan(0);
@@ -177,7 +199,11 @@ describe('conflict policies and selections', () => {
     ensemble.set('/b/other', new Uint8Array([9]));
     return ensemble;
   };
-  const copy = (ensemble: FakeTransferEnsemble, policy: 'skip' | 'unchanged' | 'overwrite' | 'stop', removeExtra = false) =>
+  const copy = (
+    ensemble: FakeTransferEnsemble,
+    policy: 'skip' | 'unchanged' | 'overwrite' | 'stop',
+    removeExtra = false,
+  ) =>
     runJob({
       kind: 'write',
       from: createLiveSide(ensemble.source(), '/a'),
@@ -277,7 +303,12 @@ describe('conflict policies and selections', () => {
       only: [{ path: 'x', below: true }],
     });
     expect(end).toMatchObject({ state: 'done', progress: { nodes: 3, nodesTotal: 3 } });
-    await runJob({ kind: 'write', from: createFileSide(file), to: createLiveSide(ensemble.source(), '/c'), ...writeOptions });
+    await runJob({
+      kind: 'write',
+      from: createFileSide(file),
+      to: createLiveSide(ensemble.source(), '/c'),
+      ...writeOptions,
+    });
     expect([...ensemble.dump('/c').keys()]).toEqual(['', 'x', 'x/1']);
   });
 
@@ -325,7 +356,7 @@ describe('ACLs', () => {
       ...writeOptions,
     } as const;
     const readable: string[] = [];
-    const { startJob } = await import('./engine-support.ts');
+    const { startJob } = await import('./engine-helpers.ts');
     const { job } = startJob(work);
     target.after = (operation, path) => {
       for (const [nodePath, node] of target.nodes) {
@@ -340,7 +371,7 @@ describe('ACLs', () => {
     expect(target.node('/a').acl).toEqual(ALL_ALICE);
   });
 
-  test('a masked ACL entry is replaced by the session\'s own identity', async () => {
+  test("a masked ACL entry is replaced by the session's own identity", async () => {
     const source = createEmptyEnsemble();
     const seenAs: readonly Acl[] = [{ perms: 1, id: { scheme: 'world', id: 'anyone' } }, ...ALL_ALICE];
     source.put('/a', 'x', seenAs);
@@ -361,7 +392,7 @@ describe('ACLs', () => {
   });
 
   test('a znode is not created if all its ACL entries are masked and the session has no identity', async () => {
-    const { chooseInitialAcl } = await import('../../../src/core/transfer/write/acl-rules.ts');
+    const { chooseInitialAcl } = await import('../../../../src/core/transfer/write/acl-rules.ts');
     const record = {
       path: '',
       kind: 'persistent',
@@ -420,7 +451,10 @@ describe('delete', () => {
     const ensemble = createRandomEnsemble(11, 300);
     for (const [path, node] of ensemble.nodes) if (node.owner !== 0n) ensemble.remove(path);
     const before = ensemble.dump('/src');
-    const { end, images } = await runJob({ kind: 'delete', at: createLiveSide(ensemble.source({ ids: [ALICE] }), '/src') });
+    const { end, images } = await runJob({
+      kind: 'delete',
+      at: createLiveSide(ensemble.source({ ids: [ALICE] }), '/src'),
+    });
     const { remove, leave, fail } = end.progress.counts;
     expect(remove + leave + fail).toBe(before.size);
     const readOnly = [...ensemble.dump('/src').keys()];
@@ -480,7 +514,7 @@ describe('delete', () => {
     },
   );
 
-  test('removes a znode that might be ephemeral only if it is the job\'s root or ephemerals are included', async () => {
+  test("removes a znode that might be ephemeral only if it is the job's root or ephemerals are included", async () => {
     const ensemble = createEmptyEnsemble();
     ensemble.existsNeedsRead = true;
     ensemble.put('/a', 'v');
@@ -559,7 +593,8 @@ describe('rejected jobs and writes', () => {
     ],
     [
       '/zookeeper is not deleted',
-      (ensemble: FakeTransferEnsemble) => ({ kind: 'delete', at: createLiveSide(ensemble.source(), '/zookeeper/quota') }) as const,
+      (ensemble: FakeTransferEnsemble) =>
+        ({ kind: 'delete', at: createLiveSide(ensemble.source(), '/zookeeper/quota') }) as const,
       'SystemPath',
     ],
     [
@@ -632,7 +667,7 @@ describe('rejected jobs and writes', () => {
     expect(ensemble.dump('/')).toEqual(before);
   });
 
-  test('a znode that exceeds the target\'s request limit is not sent, and its descendants are skipped', async () => {
+  test("a znode that exceeds the target's request limit is not sent, and its descendants are skipped", async () => {
     const ensemble = createEmptyEnsemble();
     ensemble.put('/a', 'x');
     ensemble.put('/a/big', new Uint8Array(2_000));
@@ -673,7 +708,7 @@ describe('rejected jobs and writes', () => {
     expect(target.dump('/dst')).toEqual(expected);
   });
 
-  test('a job fails if the target\'s parent is missing', async () => {
+  test("a job fails if the target's parent is missing", async () => {
     const ensemble = createRandomEnsemble(15, 20);
     const { end } = await runJob({
       kind: 'write',

@@ -5,9 +5,9 @@
  */
 
 import { createHash } from 'node:crypto';
-import { Emitter } from '../../../src/core/base/emitter.ts';
-import { randomIntBelow, type Random } from '../../../src/core/base/random.ts';
-import { encodeUtf8 } from '../../../src/core/base/text.ts';
+import { Emitter } from '../../../../src/core/base/emitter.ts';
+import { randomIntBelow, type Random } from '../../../../src/core/base/random.ts';
+import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
 import type {
   CallOptions,
   ClientState,
@@ -20,22 +20,22 @@ import type {
   StateChange,
   WatchedEvent,
   ZooKeeper,
-} from '../../../src/core/client/api.ts';
-import { OPEN_ACL, Perms, type Acl, type Id } from '../../../src/core/model/acl.ts';
-import { deriveCapabilities, type ServerProbeInfo } from '../../../src/core/model/capabilities.ts';
-import { CreateMode } from '../../../src/core/model/create-mode.ts';
-import { ErrorCode } from '../../../src/core/model/error-code.ts';
+} from '../../../../src/core/client/api.ts';
+import { OPEN_ACL, Perms, type Acl, type Id } from '../../../../src/core/model/acl.ts';
+import { deriveCapabilities, type ServerProbeInfo } from '../../../../src/core/model/capabilities.ts';
+import { CreateMode } from '../../../../src/core/model/create-mode.ts';
+import { ErrorCode } from '../../../../src/core/model/error-code.ts';
 import {
   ConnectionLostError,
   KeeperError,
   SessionExpiredError,
   UsageError,
   type ZooError,
-} from '../../../src/core/model/errors.ts';
-import { matchesIpPattern } from '../../../src/core/model/ip-address.ts';
-import type { Stat } from '../../../src/core/model/stat.ts';
-import { joinPath, nodeName, parentPath } from '../../../src/core/model/zpath.ts';
-import type { JobSessionProvider } from '../../../src/core/transfer/endpoint.ts';
+} from '../../../../src/core/model/errors.ts';
+import { matchesIpPattern } from '../../../../src/core/model/ip-address.ts';
+import type { Stat } from '../../../../src/core/model/stat.ts';
+import { joinPath, nodeName, parentPath } from '../../../../src/core/model/znode-path.ts';
+import type { JobSessionProvider } from '../../../../src/core/transfer/endpoint.ts';
 
 /** The address from which every session connects. */
 export const FAKE_CLIENT_ADDRESS = '127.0.0.1';
@@ -433,9 +433,9 @@ export class FakeSession implements ZooKeeper {
   }
 
   getAllChildrenNumber(path: string): Promise<number> {
-    return this.#enqueue('getAllChildrenNumber', path, () => ({ count: this.keeper.dump(this.#toServerPath(path)).size - 1 })).then(
-      ({ count }) => count,
-    );
+    return this.#enqueue('getAllChildrenNumber', path, () => ({
+      count: this.keeper.dump(this.#toServerPath(path)).size - 1,
+    })).then(({ count }) => count);
   }
 
   addWatch: ZooKeeper['addWatch'] = () => unsupported();

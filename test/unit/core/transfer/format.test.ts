@@ -1,16 +1,22 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
-import { createSeededRandom } from '../../../src/core/base/random.ts';
-import { encodeUtf8 } from '../../../src/core/base/text.ts';
-import { OPEN_ACL } from '../../../src/core/model/acl.ts';
-import { nodeTransferTools as tools } from '../../../src/platform/transfer/tools.ts';
-import { createBadExportError } from '../../../src/core/transfer/format/layout.ts';
-import { validateExportFile } from '../../../src/core/transfer/format/open.ts';
-import { validateExport, ExportReader, readExport } from '../../../src/core/transfer/format/read.ts';
-import { formatExportHeaderLine, formatExportNodeLine } from '../../../src/core/transfer/format/write.ts';
-import type { NodeRecord } from '../../../src/core/transfer/record.ts';
-import { buildExport, SAMPLE_EXPORT_HEADER, createMemoryInput, generateRandomRecords, createNodeRecord } from './memory-export.ts';
-import { pickForSuite } from '../../support/soak.ts';
+import { createSeededRandom } from '../../../../src/core/base/random.ts';
+import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
+import { OPEN_ACL } from '../../../../src/core/model/acl.ts';
+import { nodeTransferTools as tools } from '../../../../src/platform/transfer/tools.ts';
+import { createBadExportError } from '../../../../src/core/transfer/format/layout.ts';
+import { validateExportFile } from '../../../../src/core/transfer/format/open.ts';
+import { validateExport, ExportReader, readExport } from '../../../../src/core/transfer/format/read.ts';
+import { formatExportHeaderLine, formatExportNodeLine } from '../../../../src/core/transfer/format/write.ts';
+import type { NodeRecord } from '../../../../src/core/transfer/record.ts';
+import {
+  buildExport,
+  SAMPLE_EXPORT_HEADER,
+  createMemoryInput,
+  generateRandomRecords,
+  createNodeRecord,
+} from './memory-export.ts';
+import { pickForSuite } from '../../../support/soak.ts';
 
 async function readAll(bytes: Uint8Array, chunkBytes?: number): Promise<NodeRecord[]> {
   const nodes: NodeRecord[] = [];
@@ -51,7 +57,8 @@ describe('the export format', () => {
   });
 
   test('keeps text readable, and never inflates a value by much', () => {
-    const lineOf = (data: Uint8Array): string => formatExportNodeLine(createNodeRecord('a', { data, acl: OPEN_ACL }), tools.base64);
+    const lineOf = (data: Uint8Array): string =>
+      formatExportNodeLine(createNodeRecord('a', { data, acl: OPEN_ACL }), tools.base64);
     expect(lineOf(encodeUtf8('café "x"'))).toBe('{"path":"a","text":"café \\"x\\""}\n');
     expect(lineOf(Uint8Array.of(0, 1))).toBe('{"path":"a","base64":"AAE="}\n');
     const controls = Uint8Array.from({ length: 100_000 }, (_, i) => (i === 0 ? 0x20 : 1));
@@ -60,11 +67,18 @@ describe('the export format', () => {
 
   test('allows an unfinished export to resume after its last complete line', () => {
     const [first, second] = generateRandomRecords(createSeededRandom(5), 2) as [NodeRecord, NodeRecord];
-    const completeLines = encodeUtf8(formatExportHeaderLine(SAMPLE_EXPORT_HEADER) + formatExportNodeLine(first, tools.base64));
+    const completeLines = encodeUtf8(
+      formatExportHeaderLine(SAMPLE_EXPORT_HEADER) + formatExportNodeLine(first, tools.base64),
+    );
     const reader = new ExportReader(tools);
     reader.push(completeLines);
     reader.push(encodeUtf8(formatExportNodeLine(second, tools.base64).slice(0, -3)));
-    expect([reader.takenBytes, reader.last, reader.nodes, reader.isComplete]).toStrictEqual([completeLines.length, '', 1, false]);
+    expect([reader.takenBytes, reader.last, reader.nodes, reader.isComplete]).toStrictEqual([
+      completeLines.length,
+      '',
+      1,
+      false,
+    ]);
   });
 });
 
@@ -89,7 +103,10 @@ describe('an export that another program has saved again', () => {
   ])('is read unchanged: %s', async (_what, bytes) => {
     for (const chunkBytes of [bytes.length, 1, 7]) {
       expect(await readAll(bytes, chunkBytes)).toStrictEqual(records);
-      expect(await validateExport(createMemoryInput(bytes, chunkBytes), tools)).toStrictEqual({ header: SAMPLE_EXPORT_HEADER, trailer });
+      expect(await validateExport(createMemoryInput(bytes, chunkBytes), tools)).toStrictEqual({
+        header: SAMPLE_EXPORT_HEADER,
+        trailer,
+      });
     }
   });
 });
@@ -150,16 +167,15 @@ describe('a deliberately edited export', () => {
 
   test('is rejected with a specific message if jq pretty-printed it', async () => {
     const prettyPrinted = lines.map((line) => JSON.stringify(JSON.parse(line), null, 2)).join('\n');
-    await expect(validateExportFile(createMemoryInput(encodeUtf8(prettyPrinted)), tools, () => undefined)).rejects.toStrictEqual(
-      badExportAt(1, /an export that was laid out/),
-    );
+    await expect(
+      validateExportFile(createMemoryInput(encodeUtf8(prettyPrinted)), tools, () => undefined),
+    ).rejects.toStrictEqual(badExportAt(1, /an export that was laid out/));
   });
 
   describe('with renamed znodes', () => {
-    const hosts = buildExport(['', 'db1', 'db1/port', 'db2', 'db2/port'].map((path) => createNodeRecord(path))).text.replaceAll(
-      'db1',
-      'pg1',
-    );
+    const hosts = buildExport(
+      ['', 'db1', 'db1/port', 'db2', 'db2/port'].map((path) => createNodeRecord(path)),
+    ).text.replaceAll('db1', 'pg1');
     const open = (changed: string, edited = true) =>
       validateExportFile({ ...createMemoryInput(encodeUtf8(changed), 50), edited }, tools, () => undefined);
 
@@ -232,7 +248,10 @@ describe('a damaged export is rejected', () => {
   });
 
   test('when a value or the trailer is edited', async () => {
-    const { text: two } = buildExport([createNodeRecord('', { data: encodeUtf8('one') }), createNodeRecord('a', { data: encodeUtf8('two') })]);
+    const { text: two } = buildExport([
+      createNodeRecord('', { data: encodeUtf8('one') }),
+      createNodeRecord('a', { data: encodeUtf8('two') }),
+    ]);
     await expect(check(two.replace('"one"', '"eno"'))).rejects.toStrictEqual(
       badExportAt(4, /edited: the checksum does not match/),
     );
@@ -274,19 +293,28 @@ describe('a damaged export is rejected', () => {
     ],
     [
       'out of order',
-      [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), ...['', 'b', 'a'].map((path) => `{"path":"${path}","data":null}\n`)],
+      [
+        formatExportHeaderLine(SAMPLE_EXPORT_HEADER),
+        ...['', 'b', 'a'].map((path) => `{"path":"${path}","data":null}\n`),
+      ],
       4,
       /a: out of order/,
     ],
     [
       'the same node twice',
-      [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), ...['', 'b', 'b'].map((path) => `{"path":"${path}","data":null}\n`)],
+      [
+        formatExportHeaderLine(SAMPLE_EXPORT_HEADER),
+        ...['', 'b', 'b'].map((path) => `{"path":"${path}","data":null}\n`),
+      ],
       4,
       /b: out of order/,
     ],
     [
       'a missing parent',
-      [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), ...['', 'b', 'c/d'].map((path) => `{"path":"${path}","data":null}\n`)],
+      [
+        formatExportHeaderLine(SAMPLE_EXPORT_HEADER),
+        ...['', 'b', 'c/d'].map((path) => `{"path":"${path}","data":null}\n`),
+      ],
       4,
       /c\/d: its parent is missing/,
     ],
@@ -296,15 +324,30 @@ describe('a damaged export is rejected', () => {
       2,
       /path: a path must not hold an empty name/,
     ],
-    ['no data', [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":""}\n'], 2, /one of data, text and base64 must be there/],
+    [
+      'no data',
+      [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":""}\n'],
+      2,
+      /one of data, text and base64 must be there/,
+    ],
     [
       'two kinds of data',
       [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":"","text":"a","base64":""}\n'],
       2,
       /one of data, text and base64 must be there/,
     ],
-    ['broken base64', [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":"","base64":"AAE"}\n'], 2, /base64: not base64/],
-    ['loose base64', [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":"","base64":"AA\\nE="}\n'], 2, /base64: not base64/],
+    [
+      'broken base64',
+      [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":"","base64":"AAE"}\n'],
+      2,
+      /base64: not base64/,
+    ],
+    [
+      'loose base64',
+      [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":"","base64":"AA\\nE="}\n'],
+      2,
+      /base64: not base64/,
+    ],
     [
       'an unknown kind',
       [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":"","data":null,"kind":"sequential"}\n'],
@@ -323,7 +366,12 @@ describe('a damaged export is rejected', () => {
       2,
       /acl: world:anyone:x is no entry/,
     ],
-    ['a broken stat', [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":"","data":null,"stat":[1]}\n'], 2, /stat: not ten values/],
+    [
+      'a broken stat',
+      [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":"","data":null,"stat":[1]}\n'],
+      2,
+      /stat: not ten values/,
+    ],
     [
       'a mark that is none',
       [formatExportHeaderLine(SAMPLE_EXPORT_HEADER), '{"path":"","data":null,"changed":1}\n'],
@@ -341,7 +389,9 @@ describe('a damaged export is rejected', () => {
 
   test('by checkFile, which then returns no records', async () => {
     const edited = encodeUtf8(buildExport(records).text.replace('"vanished":2', '"vanished":3'));
-    await expect(validateExportFile(createMemoryInput(edited), tools, () => undefined)).rejects.toMatchObject({ code: 'BadExport' });
+    await expect(validateExportFile(createMemoryInput(edited), tools, () => undefined)).rejects.toMatchObject({
+      code: 'BadExport',
+    });
   });
 });
 
@@ -349,7 +399,11 @@ test('checkFile reports progress, and its result yields the same znodes on every
   const records = generateRandomRecords(createSeededRandom(3), 50);
   const { text, trailer } = buildExport(records);
   let reportedNodes = 0;
-  const file = await validateExportFile(createMemoryInput(encodeUtf8(text), 100), tools, (nodes) => (reportedNodes = nodes));
+  const file = await validateExportFile(
+    createMemoryInput(encodeUtf8(text), 100),
+    tools,
+    (nodes) => (reportedNodes = nodes),
+  );
   expect(reportedNodes).toBe(50);
   expect(file).toMatchObject({
     nodes: 50,

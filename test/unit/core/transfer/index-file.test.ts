@@ -5,21 +5,22 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, expect, test } from 'vitest';
-import { createSeededRandom } from '../../../src/core/base/random.ts';
-import { encodeUtf8 } from '../../../src/core/base/text.ts';
-import { createFileExportInput } from '../../../src/platform/transfer/export-input.ts';
-import { createFileExportOutput } from '../../../src/platform/transfer/export-output.ts';
-import { nodeTransferTools as tools } from '../../../src/platform/transfer/tools.ts';
-import { createCancelSource } from '../../../src/core/tasks/cancel.ts';
-import { indexExportFile, type IndexedExportFile } from '../../../src/core/transfer/format/index-file.ts';
-import type { ExportInput } from '../../../src/core/transfer/ports.ts';
-import type { NodeRecord } from '../../../src/core/transfer/record.ts';
+import { createSeededRandom } from '../../../../src/core/base/random.ts';
+import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
+import { createFileExportInput } from '../../../../src/platform/transfer/export-input.ts';
+import { createFileExportOutput } from '../../../../src/platform/transfer/export-output.ts';
+import { nodeTransferTools as tools } from '../../../../src/platform/transfer/tools.ts';
+import { createCancelSource } from '../../../../src/core/tasks/cancel.ts';
+import { indexExportFile, type IndexedExportFile } from '../../../../src/core/transfer/format/index-file.ts';
+import type { ExportInput } from '../../../../src/core/transfer/ports.ts';
+import type { NodeRecord } from '../../../../src/core/transfer/record.ts';
 import { buildExport, createMemoryInput, generateRandomRecords, createNodeRecord } from './memory-export.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'zooscope-index-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-const open = (input: ExportInput): Promise<IndexedExportFile> => indexExportFile(input, tools, undefined, () => undefined);
+const open = (input: ExportInput): Promise<IndexedExportFile> =>
+  indexExportFile(input, tools, undefined, () => undefined);
 
 function childrenOf(records: readonly NodeRecord[], parent: string): string[] {
   const start = parent === '' ? '' : `${parent}/`;
@@ -54,19 +55,22 @@ test.each([1, 2, 3])('every znode of a random tree is found, whatever the chunk 
   expect(file.find(`${records.at(-1)?.path ?? ''}/below`)).toBeNull();
 });
 
-test.each(['none', 'gzip'] as const)('znodes are read at their offset in a Zooscope export with compression %s', async (compression) => {
-  const records = generateRandomRecords(createSeededRandom(9), 60);
-  const name = join(folder, `own.${compression}`);
-  const output = createFileExportOutput({ file: name, compression, overwrite: false });
-  await output.begin(0);
-  for (const line of buildExport(records).text.split(/(?<=\n)/)) {
-    await output.write(encodeUtf8(line));
-    // The checkpoint makes each line a separate gzip member.
-    await output.checkpoint();
-  }
-  await output.finish();
-  await expectSameRecords(await open(createFileExportInput(name)), records);
-});
+test.each(['none', 'gzip'] as const)(
+  'znodes are read at their offset in a Zooscope export with compression %s',
+  async (compression) => {
+    const records = generateRandomRecords(createSeededRandom(9), 60);
+    const name = join(folder, `own.${compression}`);
+    const output = createFileExportOutput({ file: name, compression, overwrite: false });
+    await output.begin(0);
+    for (const line of buildExport(records).text.split(/(?<=\n)/)) {
+      await output.write(encodeUtf8(line));
+      // The checkpoint makes each line a separate gzip member.
+      await output.checkpoint();
+    }
+    await output.finish();
+    await expectSameRecords(await open(createFileExportInput(name)), records);
+  },
+);
 
 test('a file that another program compressed can be read', async () => {
   const records = generateRandomRecords(createSeededRandom(4), 40);
@@ -75,7 +79,7 @@ test('a file that another program compressed can be read', async () => {
   await expectSameRecords(await open(createFileExportInput(name)), records);
 });
 
-test('a file with an editor\'s byte order mark, CRLF or blank lines can be read', async () => {
+test("a file with an editor's byte order mark, CRLF or blank lines can be read", async () => {
   const records = generateRandomRecords(createSeededRandom(6), 30);
   const { text } = buildExport(records);
   const name = join(folder, 'saved.jsonl');
@@ -86,7 +90,9 @@ test('a file with an editor\'s byte order mark, CRLF or blank lines can be read'
 });
 
 test('a third-party export has no stats, and its parents are implied by their children', async () => {
-  const file = await open(createMemoryInput(encodeUtf8('#App Config\n/app/db=host=db1\n/app/db=port=5432\n/other=x=1\n')));
+  const file = await open(
+    createMemoryInput(encodeUtf8('#App Config\n/app/db=host=db1\n/app/db=port=5432\n/other=x=1\n')),
+  );
   expect(file.facts.format).toBe('zkui');
   const root = file.find('');
   expect(root !== null && file.childNames(root)).toEqual(['app', 'other']);
@@ -98,7 +104,11 @@ test('a third-party export has no stats, and its parents are implied by their ch
 });
 
 test('an edited export with renamed znodes is sorted', async () => {
-  const { text } = buildExport([createNodeRecord(''), createNodeRecord('a', { data: encodeUtf8('one') }), createNodeRecord('b')]);
+  const { text } = buildExport([
+    createNodeRecord(''),
+    createNodeRecord('a', { data: encodeUtf8('one') }),
+    createNodeRecord('b'),
+  ]);
   const file = await open({ ...createMemoryInput(encodeUtf8(text.replace('"path":"a"', '"path":"c"'))), edited: true });
   const root = file.find('');
   const renamed = file.find('c');

@@ -1,12 +1,12 @@
 /** Tests what a job writes to its log, and what is recovered from the log after a crash. */
 
 import { describe, expect, test } from 'vitest';
-import { OPEN_ACL } from '../../../src/core/model/acl.ts';
-import type { JobNodeResult } from '../../../src/core/transfer/api.ts';
-import { JobResumeLog, createWriteIntent, type JobCheckpoint } from '../../../src/core/transfer/job-log.ts';
-import type { NodeRecord } from '../../../src/core/transfer/record.ts';
-import { DeferredWriteStack } from '../../../src/core/transfer/write/post-stack.ts';
-import { MemoryAppendLog } from './engine-support.ts';
+import { OPEN_ACL } from '../../../../src/core/model/acl.ts';
+import type { JobNodeResult } from '../../../../src/core/transfer/api.ts';
+import { JobResumeLog, createWriteIntent, type JobCheckpoint } from '../../../../src/core/transfer/job-log.ts';
+import type { NodeRecord } from '../../../../src/core/transfer/record.ts';
+import { DeferredWriteStack } from '../../../../src/core/transfer/write/deferred-actions.ts';
+import { MemoryAppendLog } from './engine-helpers.ts';
 
 const createCheckpoint = (at: string | null, overrides: Partial<JobCheckpoint> = {}): JobCheckpoint => ({
   phase: 'running',
@@ -71,11 +71,15 @@ describe('JobLog', () => {
     expect(items.map(({ path }) => path)).toEqual(['a', 'b', 'c']);
   });
 
-  test('recognizes the job\'s own pending writes, unless another client has changed the znode', async () => {
+  test("recognizes the job's own pending writes, unless another client has changed the znode", async () => {
     const file = new MemoryAppendLog();
     const log = new JobResumeLog(file, 'work');
     await log.open();
-    await log.recordIntents([createWriteIntent('before', createRecord('before', 3, 0)), createWriteIntent('x', createRecord('x', 3, 1)), createWriteIntent('y', null)]);
+    await log.recordIntents([
+      createWriteIntent('before', createRecord('before', 3, 0)),
+      createWriteIntent('x', createRecord('x', 3, 1)),
+      createWriteIntent('y', null),
+    ]);
     log.checkpoint(createCheckpoint('c'), []);
     await log.flush();
     const reopened = new JobResumeLog(new MemoryAppendLog(file.lines), 'work');
@@ -90,7 +94,9 @@ describe('JobLog', () => {
         [4, 2],
         [5, 1],
         [3, 3],
-      ].map(([version, aversion]) => reopened.isOwnChange('x', createRecord('x', version as number, aversion as number), desired)),
+      ].map(([version, aversion]) =>
+        reopened.isOwnChange('x', createRecord('x', version as number, aversion as number), desired),
+      ),
     ).toEqual([true, true, true, true, false, false]);
     expect(reopened.isOwnChange('x', createRecord('x', 4, 1, 6n), desired)).toBe(false);
     expect(reopened.isOwnChange('y', createRecord('y', 0, 0), desired)).toBe(true);
@@ -126,7 +132,9 @@ describe('JobLog', () => {
     ['another version', ['{"job":9,"work":"work"}']],
     ['no log', ['hello']],
   ])('rejects a file with %s', async (_name, lines) => {
-    await expect(new JobResumeLog(new MemoryAppendLog(lines), 'work').open()).rejects.toMatchObject({ code: 'LogMismatch' });
+    await expect(new JobResumeLog(new MemoryAppendLog(lines), 'work').open()).rejects.toMatchObject({
+      code: 'LogMismatch',
+    });
   });
 });
 

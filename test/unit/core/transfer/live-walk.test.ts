@@ -1,19 +1,23 @@
 /** Tests the traversal of a live subtree: its order, resuming in the middle, and the limits on read-ahead. */
 
 import { expect, test } from 'vitest';
-import { nodeClock } from '../../../src/platform/runtime/node-clock.ts';
-import { TransferEndpoint } from '../../../src/core/transfer/endpoint.ts';
-import { compareInTraversalOrder } from '../../../src/core/transfer/order.ts';
-import { isSkippedEntry, type NodeStreamEntry } from '../../../src/core/transfer/source.ts';
-import { LiveSubtreeWalker, type LiveWalkOptions } from '../../../src/core/transfer/walk/live-walk.ts';
-import { createCancelSource } from '../../../src/core/tasks/cancel.ts';
-import { flushAsyncWork } from '../services/fake-clock.ts';
-import { FakeTransferEnsemble, createRandomEnsemble, createSeededRandom } from './engine-support.ts';
+import { nodeClock } from '../../../../src/platform/runtime/node-clock.ts';
+import { TransferEndpoint } from '../../../../src/core/transfer/endpoint.ts';
+import { compareInTraversalOrder } from '../../../../src/core/transfer/relative-path.ts';
+import { isSkippedEntry, type NodeStreamEntry } from '../../../../src/core/transfer/source.ts';
+import { LiveSubtreeWalker, type LiveWalkOptions } from '../../../../src/core/transfer/walk/live-walk.ts';
+import { createCancelSource } from '../../../../src/core/tasks/cancel.ts';
+import { flushAsyncWork } from '../../app/service/fake-clock.ts';
+import { FakeTransferEnsemble, createRandomEnsemble, createSeededRandom } from './engine-helpers.ts';
 
 const ALICE = { scheme: 'digest', id: 'alice:hash' };
 const OPTIONS: LiveWalkOptions = { ephemerals: true, acl: true, data: true, within: null, kinds: null, since: null };
 
-async function createWalk(ensemble: FakeTransferEnsemble, options: Partial<LiveWalkOptions> = {}, multiRead = true): Promise<LiveSubtreeWalker> {
+async function createWalk(
+  ensemble: FakeTransferEnsemble,
+  options: Partial<LiveWalkOptions> = {},
+  multiRead = true,
+): Promise<LiveSubtreeWalker> {
   const endpoint = new TransferEndpoint(
     ensemble.source({ ids: [ALICE], singleReads: !multiRead }),
     nodeClock,
@@ -183,10 +187,14 @@ test('fails once when the ensemble becomes unreachable, however many requests ar
       ? session
       : Object.assign(session, { state: 'connecting' as const, ready: () => new Promise<void>(() => undefined) });
   };
-  const endpoint = new TransferEndpoint({ ...source, open }, nodeClock, createCancelSource().signal, { patienceMs: 30 });
+  const endpoint = new TransferEndpoint({ ...source, open }, nodeClock, createCancelSource().signal, {
+    patienceMs: 30,
+  });
   await endpoint.prepare();
   ensemble.fault = (operation) => (operation === 'multiRead' ? 'expire' : null);
-  await expect(readEntries(new LiveSubtreeWalker(endpoint, '/src', OPTIONS))).rejects.toMatchObject({ code: 'Unreachable' });
+  await expect(readEntries(new LiveSubtreeWalker(endpoint, '/src', OPTIONS))).rejects.toMatchObject({
+    code: 'Unreachable',
+  });
 });
 
 test('falls back to single reads if batches make the server close the connection', async () => {

@@ -1,16 +1,21 @@
 /** After a lost reply, a job applies each write at most once, and its journal has the state from before the job. */
 
 import { expect, test } from 'vitest';
-import { encodeUtf8 } from '../../../src/core/base/text.ts';
-import { OPEN_ACL } from '../../../src/core/model/acl.ts';
-import type { JobSpec } from '../../../src/core/transfer/api.ts';
-import { SINGLE_CREATES_BEFORE_BATCHING } from '../../../src/core/transfer/write/create-groups.ts';
-import { parseAclEntries, ALICE_ID, createCopyWork, createEnsembleWithAcls, readTextAt } from './acl-support.ts';
-import { listOutcomesAt, createLiveSide, runJob } from './engine-support.ts';
-import type { FakeTransferEnsemble } from './fake-keeper.ts';
+import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
+import { OPEN_ACL } from '../../../../src/core/model/acl.ts';
+import type { JobSpec } from '../../../../src/core/transfer/api.ts';
+import { SINGLE_CREATES_BEFORE_BATCHING } from '../../../../src/core/transfer/write/create-batcher.ts';
+import { parseAclEntries, ALICE_ID, createCopyWork, createEnsembleWithAcls, readTextAt } from './acl-helpers.ts';
+import { listOutcomesAt, createLiveSide, runJob } from './engine-helpers.ts';
+import type { FakeTransferEnsemble } from './fake-transfer-ensemble.ts';
 
 /** Applies the next request of this kind, drops its reply, and then calls `interfere`. */
-function loseReply(ensemble: FakeTransferEnsemble, operation: string, interfere: () => void = () => undefined, skip = 0): void {
+function loseReply(
+  ensemble: FakeTransferEnsemble,
+  operation: string,
+  interfere: () => void = () => undefined,
+  skip = 0,
+): void {
   let seen = 0;
   ensemble.fault = (current, _path, session) => {
     if (current !== operation || seen++ !== skip) return null;
@@ -55,7 +60,9 @@ test.each([
 test('a lost create that locks the session out is counted and recorded', async () => {
   const target = createEnsembleWithAcls();
   loseReply(target, 'create');
-  const { items, images } = await runJob(createCopyWork(createEnsembleWithAcls({ '/a': 'v digest:bob:hash:cdrwa' }), target.source()));
+  const { items, images } = await runJob(
+    createCopyWork(createEnsembleWithAcls({ '/a': 'v digest:bob:hash:cdrwa' }), target.source()),
+  );
   expect(listOutcomesAt(items, '')).toEqual(['create']);
   expect(images.map(({ stat }) => stat.czxid)).toEqual([target.node('/a').czxid]);
 });

@@ -1,15 +1,19 @@
 /** Builds in-memory exports and random znode records. */
 
-import { randomIntBelow, type Random } from '../../../src/core/base/random.ts';
-import { encodeUtf8 } from '../../../src/core/base/text.ts';
-import type { Acl } from '../../../src/core/model/acl.ts';
-import { describeInvalidPath } from '../../../src/core/model/zpath.ts';
-import { nodeTransferTools as tools } from '../../../src/platform/transfer/tools.ts';
-import type { ExportHeader, ExportTrailer } from '../../../src/core/transfer/format/layout.ts';
-import { formatExportHeaderLine, formatExportNodeLine, formatExportTrailerLine } from '../../../src/core/transfer/format/write.ts';
-import { compareInTraversalOrder } from '../../../src/core/transfer/order.ts';
-import type { ExportInput } from '../../../src/core/transfer/ports.ts';
-import type { NodeKind, NodeRecord } from '../../../src/core/transfer/record.ts';
+import { randomIntBelow, type Random } from '../../../../src/core/base/random.ts';
+import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
+import type { Acl } from '../../../../src/core/model/acl.ts';
+import { describeInvalidPath } from '../../../../src/core/model/znode-path.ts';
+import { nodeTransferTools as tools } from '../../../../src/platform/transfer/tools.ts';
+import type { ExportHeader, ExportTrailer } from '../../../../src/core/transfer/format/layout.ts';
+import {
+  formatExportHeaderLine,
+  formatExportNodeLine,
+  formatExportTrailerLine,
+} from '../../../../src/core/transfer/format/write.ts';
+import { compareInTraversalOrder } from '../../../../src/core/transfer/relative-path.ts';
+import type { ExportInput } from '../../../../src/core/transfer/ports.ts';
+import type { NodeKind, NodeRecord } from '../../../../src/core/transfer/record.ts';
 
 export const SAMPLE_EXPORT_HEADER: ExportHeader = {
   version: 1,
@@ -37,7 +41,10 @@ export function buildExport(
   header = SAMPLE_EXPORT_HEADER,
 ): { readonly text: string; readonly trailer: ExportTrailer } {
   const hash = tools.sha256();
-  const lines = [formatExportHeaderLine(header), ...records.map((createNodeRecord) => formatExportNodeLine(createNodeRecord, tools.base64))];
+  const lines = [
+    formatExportHeaderLine(header),
+    ...records.map((createNodeRecord) => formatExportNodeLine(createNodeRecord, tools.base64)),
+  ];
   for (const line of lines) hash.update(encodeUtf8(line));
   const trailer: ExportTrailer = {
     nodes: records.length,
@@ -135,7 +142,8 @@ function randomRecord(random: Random, path: string): NodeRecord {
 }
 
 function randomData(random: Random): Uint8Array | null {
-  const bytes = (length: number, top: number): Uint8Array => Uint8Array.from({ length }, () => randomIntBelow(random, top));
+  const bytes = (length: number, top: number): Uint8Array =>
+    Uint8Array.from({ length }, () => randomIntBelow(random, top));
   const length = randomIntBelow(random, 3) === 0 ? randomIntBelow(random, 400) : randomIntBelow(random, 12);
   switch (randomIntBelow(random, 7)) {
     case 0:

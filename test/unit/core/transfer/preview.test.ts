@@ -3,11 +3,16 @@
  */
 
 import { describe, expect, test } from 'vitest';
-import { randomIntBelow, createSeededRandom, type Random } from '../../../src/core/base/random.ts';
-import type { Acl, Id } from '../../../src/core/model/acl.ts';
-import { CONFLICT_POLICIES, type JobNodeResult, type ConflictPolicy, type JobSpec } from '../../../src/core/transfer/api.ts';
-import { addRandomTree, createLiveSide, runJob } from './engine-support.ts';
-import { FakeTransferEnsemble } from './fake-keeper.ts';
+import { randomIntBelow, createSeededRandom, type Random } from '../../../../src/core/base/random.ts';
+import type { Acl, Id } from '../../../../src/core/model/acl.ts';
+import {
+  CONFLICT_POLICIES,
+  type JobNodeResult,
+  type ConflictPolicy,
+  type JobSpec,
+} from '../../../../src/core/transfer/api.ts';
+import { addRandomTree, createLiveSide, runJob } from './engine-helpers.ts';
+import { FakeTransferEnsemble } from './fake-transfer-ensemble.ts';
 
 const EMPTY = new Uint8Array(0);
 const READ_ONLY: readonly Acl[] = [{ perms: 1, id: { scheme: 'world', id: 'anyone' } }];
@@ -52,7 +57,12 @@ function copyOne(ensemble: FakeTransferEnsemble, random: Random, path: string): 
   const { data, acl, mode, owner } = ensemble.node(path);
   const to = `/b${path.slice(2)}`;
   if (owner !== 0n || randomIntBelow(random, 4) === 0 || !ensemble.nodes.has(to.slice(0, to.lastIndexOf('/')))) return;
-  ensemble.put(to, randomIntBelow(random, 25) === 0 ? 'theirs' : data, randomIntBelow(random, 25) === 0 ? READ_ONLY : acl, mode);
+  ensemble.put(
+    to,
+    randomIntBelow(random, 25) === 0 ? 'theirs' : data,
+    randomIntBelow(random, 25) === 0 ? READ_ONLY : acl,
+    mode,
+  );
 }
 
 describe.each(CONFLICT_POLICIES)('with the policy %s', (policy) => {
@@ -119,24 +129,30 @@ test.each<[string, (ensemble: FakeTransferEnsemble) => void, string]>([
     },
     '/b is there already, and its data and its ACL differ',
   ],
-])('with the policy "stop", the preview reports that a difference in %s of the root ends the job', async (_what, change, message) => {
-  const ensemble = new FakeTransferEnsemble(createSeededRandom(1));
-  for (const path of ['/a', '/a/x', '/b']) ensemble.put(path, 'v');
-  change(ensemble);
-  const { end, items } = await runJob(createCopy(ensemble, 'stop'), { dryRun: true });
-  expect(end).toMatchObject({
-    state: 'stopped',
-    resumable: false,
-    failure: { code: 'Exists', message },
-    progress: { counts: { create: 0, fail: 1 } },
-  });
-  expect(formatItems(items)).toHaveLength(1);
-});
+])(
+  'with the policy "stop", the preview reports that a difference in %s of the root ends the job',
+  async (_what, change, message) => {
+    const ensemble = new FakeTransferEnsemble(createSeededRandom(1));
+    for (const path of ['/a', '/a/x', '/b']) ensemble.put(path, 'v');
+    change(ensemble);
+    const { end, items } = await runJob(createCopy(ensemble, 'stop'), { dryRun: true });
+    expect(end).toMatchObject({
+      state: 'stopped',
+      resumable: false,
+      failure: { code: 'Exists', message },
+      progress: { counts: { create: 0, fail: 1 } },
+    });
+    expect(formatItems(items)).toHaveLength(1);
+  },
+);
 
 test('null data and empty data differ on a leaf', async () => {
   const ensemble = new FakeTransferEnsemble(createSeededRandom(1));
   for (const path of ['/a', '/b']) ensemble.put(path, 'v');
   ensemble.put('/a/leaf', EMPTY);
   ensemble.put('/b/leaf', null);
-  expect((await runJob(createCopy(ensemble, 'stop'))).end).toMatchObject({ state: 'stopped', failure: { code: 'Exists' } });
+  expect((await runJob(createCopy(ensemble, 'stop'))).end).toMatchObject({
+    state: 'stopped',
+    failure: { code: 'Exists' },
+  });
 });

@@ -1,14 +1,20 @@
 /** Tests how a job rechecks a znode after a lost reply, while other clients may also write. */
 
 import { describe, expect, test } from 'vitest';
-import { encodeUtf8 } from '../../../src/core/base/text.ts';
-import { OPEN_ACL, type Acl } from '../../../src/core/model/acl.ts';
-import type { NodeRecord } from '../../../src/core/transfer/record.ts';
-import { recheckWrite } from '../../../src/core/transfer/write/redo.ts';
-import type { NodeWriteOperation } from '../../../src/core/transfer/write/step.ts';
+import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
+import { OPEN_ACL, type Acl } from '../../../../src/core/model/acl.ts';
+import type { NodeRecord } from '../../../../src/core/transfer/record.ts';
+import { recheckWrite } from '../../../../src/core/transfer/write/recheck.ts';
+import type { NodeWriteOperation } from '../../../../src/core/transfer/write/perform-write.ts';
 
 const READ_ONLY: readonly Acl[] = [{ perms: 1, id: { scheme: 'world', id: 'anyone' } }];
-function createRecord(data: string, version: number, aversion: number, acl: readonly Acl[] = OPEN_ACL, czxid = 5n): NodeRecord {
+function createRecord(
+  data: string,
+  version: number,
+  aversion: number,
+  acl: readonly Acl[] = OPEN_ACL,
+  czxid = 5n,
+): NodeRecord {
   const stat = {
     czxid,
     mzxid: 9n,
@@ -76,6 +82,6 @@ describe('after a lost reply, the recheck decides correctly', () => {
   });
 });
 
-test('no difference counts as the job\'s own write if no reply was lost', () => {
+test("no difference counts as the job's own write if no reply was lost", () => {
   expect(isTreatedAsOwnWrite(setData, false, createRecord('old', 3, 1))).toBe(false);
 });

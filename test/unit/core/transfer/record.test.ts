@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Acl } from '../../../src/core/model/acl.ts';
-import { findNodeDifferences, type NodeRecord } from '../../../src/core/transfer/record.ts';
+import type { Acl } from '../../../../src/core/model/acl.ts';
+import { findNodeDifferences, type NodeRecord } from '../../../../src/core/transfer/record.ts';
 
 const digestAcl = (id: string, perms = 31): readonly Acl[] => [{ perms, id: { scheme: 'digest', id } }];
 const createRecord = (entries: readonly Acl[] | null, aclMasked: boolean): NodeRecord => ({
@@ -15,9 +15,19 @@ const createRecord = (entries: readonly Acl[] | null, aclMasked: boolean): NodeR
 });
 
 test.each<[string, NodeRecord, NodeRecord, string[]]>([
-  ['the same user, one side masked', createRecord(digestAcl('bob:x'), true), createRecord(digestAcl('bob:hash='), false), []],
+  [
+    'the same user, one side masked',
+    createRecord(digestAcl('bob:x'), true),
+    createRecord(digestAcl('bob:hash='), false),
+    [],
+  ],
   ['another user', createRecord(digestAcl('bob:x'), true), createRecord(digestAcl('eve:hash='), false), ['acl']],
-  ['the same user with other rights', createRecord(digestAcl('bob:x'), true), createRecord(digestAcl('bob:hash=', 1), false), ['acl']],
+  [
+    'the same user with other rights',
+    createRecord(digestAcl('bob:x'), true),
+    createRecord(digestAcl('bob:hash=', 1), false),
+    ['acl'],
+  ],
   ['both masked', createRecord(digestAcl('bob:x'), true), createRecord(digestAcl('bob:x'), true), []],
   ['neither masked', createRecord(digestAcl('bob:one='), false), createRecord(digestAcl('bob:two='), false), ['acl']],
   ['one not known', createRecord(null, false), createRecord(digestAcl('bob:two='), false), []],

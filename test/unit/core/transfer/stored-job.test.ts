@@ -2,9 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { parseStoredJob } from '../../../src/app/service/jobs/job-record.ts';
-import { JobResumeLog } from '../../../src/core/transfer/job-log.ts';
-import { MemoryAppendLog } from './engine-support.ts';
+import { parseStoredJob } from '../../../../src/app/service/jobs/job-record.ts';
+import { JobResumeLog } from '../../../../src/core/transfer/job-log.ts';
+import { MemoryAppendLog } from './engine-helpers.ts';
 
 const LOCKOUT = [{ kind: 'lockout', count: 1, paths: ['/a'] }];
 const readFixture = (name: string, commit = '2cee356'): string =>
@@ -15,7 +15,9 @@ test('a stored job keeps its warnings', () => {
 });
 
 test('a stored setAcl job keeps its excluded paths', () => {
-  expect(parseStoredJob(readFixture('job.json', '8fc1e71'))?.record.work).toMatchObject({ excludePaths: ['/a/secret'] });
+  expect(parseStoredJob(readFixture('job.json', '8fc1e71'))?.record.work).toMatchObject({
+    excludePaths: ['/a/secret'],
+  });
 });
 
 test('a stored checkpoint keeps its warnings and the final ACL that is still to be set', async () => {

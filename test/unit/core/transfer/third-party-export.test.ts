@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { encodeUtf8 } from '../../../src/core/base/text.ts';
-import { OPEN_ACL } from '../../../src/core/model/acl.ts';
-import { nodeTransferTools as tools } from '../../../src/platform/transfer/tools.ts';
-import { limitStreamSize } from '../../../src/core/transfer/foreign/bytes.ts';
-import { formatZkuiLine } from '../../../src/core/transfer/foreign/zkui-line.ts';
-import { validateExportFile } from '../../../src/core/transfer/format/open.ts';
-import type { NodeRecord } from '../../../src/core/transfer/record.ts';
-import type { ValidatedExportFile } from '../../../src/core/transfer/source.ts';
+import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
+import { OPEN_ACL } from '../../../../src/core/model/acl.ts';
+import { nodeTransferTools as tools } from '../../../../src/platform/transfer/tools.ts';
+import { limitStreamSize } from '../../../../src/core/transfer/third-party/bytes.ts';
+import { formatZkuiLine } from '../../../../src/core/transfer/third-party/zkui-line.ts';
+import { validateExportFile } from '../../../../src/core/transfer/format/open.ts';
+import type { NodeRecord } from '../../../../src/core/transfer/record.ts';
+import type { ValidatedExportFile } from '../../../../src/core/transfer/source.ts';
 import { createMemoryInput, createNodeRecord } from './memory-export.ts';
 
 const open = (text: string | Uint8Array): Promise<ValidatedExportFile> =>
@@ -64,7 +64,11 @@ describe('a zk_shell file', () => {
 });
 
 describe('a ZooNavigator file', () => {
-  const navigatorNode = (path: string, data: string, permissions = ['create', 'read', 'write', 'delete', 'admin']): object => ({
+  const navigatorNode = (
+    path: string,
+    data: string,
+    permissions = ['create', 'read', 'write', 'delete', 'admin'],
+  ): object => ({
     acl: [{ id: 'anyone', scheme: 'world', permissions }],
     path,
     data,
@@ -87,7 +91,10 @@ describe('a ZooNavigator file', () => {
       createNodeRecord('app', { acl: OPEN_ACL }),
       createNodeRecord('app/a', { acl: OPEN_ACL, data: encodeUtf8('ü') }),
       createNodeRecord('app/a/"]}', { acl: OPEN_ACL }),
-      createNodeRecord('app/b', { acl: [{ perms: 1, id: { scheme: 'world', id: 'anyone' } }], data: Uint8Array.of(0, 1) }),
+      createNodeRecord('app/b', {
+        acl: [{ perms: 1, id: { scheme: 'world', id: 'anyone' } }],
+        data: Uint8Array.of(0, 1),
+      }),
       createNodeRecord('zoo', { acl: OPEN_ACL }),
     ]);
   });

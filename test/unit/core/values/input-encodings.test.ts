@@ -1,12 +1,16 @@
 /** Files that are not UTF-8 are read correctly, reported or refused. They are never garbled silently. */
 
 import { expect, test } from 'vitest';
-import { decodeTextFile, encodeTextFile } from '../../../src/core/base/text-file.ts';
-import { decodeLabScriptFile } from '../../../src/features/lab/core/script/parse.ts';
-import { parseAlertRulesFile } from '../../../src/features/health/core/rules/rules-file.ts';
-import { planConnectionImport } from '../../../src/app/service/profiles/files/import-plan.ts';
-import { decodeUnicodeFile, haveLineEndingsChanged, openEditableText } from '../../../src/core/values/editable-text.ts';
-import { encodeValueLayers } from '../../../src/core/values/open-value.ts';
+import { decodeTextFile, encodeTextFile } from '../../../../src/core/base/text-file.ts';
+import { decodeLabScriptFile } from '../../../../src/features/lab/core/script/parse.ts';
+import { parseAlertRulesFile } from '../../../../src/features/health/core/rules/rules-file.ts';
+import { planConnectionImport } from '../../../../src/app/service/profiles/files/import-plan.ts';
+import {
+  decodeUnicodeFile,
+  haveLineEndingsChanged,
+  openEditableText,
+} from '../../../../src/core/values/editable-text.ts';
+import { encodeValueLayers } from '../../../../src/core/values/decode-value.ts';
 
 const gbk = (text: string): Uint8Array => encodeValueLayers(['gbk'], text);
 const latin1 = (text: string): Uint8Array => Buffer.from(text, 'latin1');

@@ -1,15 +1,26 @@
 import { deflateRawSync, deflateSync, gunzipSync, gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { concatBytes, equalBytes, fromHex, toHex } from '../../../src/core/base/bytes.ts';
-import { randomIntBelow, createSeededRandom } from '../../../src/core/base/random.ts';
-import { toUtf8Bytes } from '../../../src/core/values/charsets/unicode.ts';
-import { VALUE_LAYER_CODECS, VALUE_LAYER_NAMES, parseValueLayerNames, type ValueLayerName } from '../../../src/core/values/layers.ts';
-import { reencodeValueLayers, encodeValueLayers, findNonReproducibleLayers, decodeValueLayers } from '../../../src/core/values/open-value.ts';
-import { decodeValueAsText } from '../../../src/core/values/value-text.ts';
-import { createRepetitiveBytes, createClusterStateJson } from '../../support/sample-values.ts';
+import { concatBytes, equalBytes, fromHex, toHex } from '../../../../src/core/base/bytes.ts';
+import { randomIntBelow, createSeededRandom } from '../../../../src/core/base/random.ts';
+import { toUtf8Bytes } from '../../../../src/core/values/charsets/unicode.ts';
+import {
+  VALUE_LAYER_CODECS,
+  VALUE_LAYER_NAMES,
+  parseValueLayerNames,
+  type ValueLayerName,
+} from '../../../../src/core/values/layers.ts';
+import {
+  reencodeValueLayers,
+  encodeValueLayers,
+  findNonReproducibleLayers,
+  decodeValueLayers,
+} from '../../../../src/core/values/decode-value.ts';
+import { decodeValueAsText } from '../../../../src/core/values/value-text.ts';
+import { createRepetitiveBytes, createClusterStateJson } from '../../../support/sample-values.ts';
 
 const COMPRESSIONS = VALUE_LAYER_NAMES.filter((name) => VALUE_LAYER_CODECS[name].kind === 'packing');
-const detectLayerNames = (stored: Uint8Array): ValueLayerName[] => decodeValueLayers(stored).layers.map(({ name }) => name);
+const detectLayerNames = (stored: Uint8Array): ValueLayerName[] =>
+  decodeValueLayers(stored).layers.map(({ name }) => name);
 const JSON_TEXT = createClusterStateJson(8);
 
 test.each(COMPRESSIONS)('%s round-trips content of any size', (name) => {
@@ -59,9 +70,12 @@ test('truncated data, too many layers and a missing dictionary are reported', ()
   expect(decodeValueLayers(gzipSync(JSON_TEXT).subarray(0, -3)).stopped?.message).toBe(
     'The value is no gzip, or it is damaged or cut short.',
   );
-  expect(decodeValueLayers(encodeValueLayers(new Array<ValueLayerName>(7).fill('gzip'), 'x')).stopped?.fault).toBe('tooDeep');
+  expect(decodeValueLayers(encodeValueLayers(new Array<ValueLayerName>(7).fill('gzip'), 'x')).stopped?.fault).toBe(
+    'tooDeep',
+  );
   expect(
-    decodeValueLayers(deflateSync(JSON_TEXT, { dictionary: toUtf8Bytes('state') }), { layers: ['deflate'] }).stopped?.fault,
+    decodeValueLayers(deflateSync(JSON_TEXT, { dictionary: toUtf8Bytes('state') }), { layers: ['deflate'] }).stopped
+      ?.fault,
   ).toBe('dictionary');
 });
 
@@ -87,9 +101,9 @@ test('an edit keeps the base64 alphabet, padding, line breaks and final newline'
   ];
   const text = `${'what??? '.repeat(30)}1`;
   for (const write of encoders)
-    expect(Buffer.from(reencodeValueLayers(decodeValueLayers(toUtf8Bytes(write(Buffer.from(text)))), `${text}2`)).toString()).toBe(
-      write(Buffer.from(`${text}2`)),
-    );
+    expect(
+      Buffer.from(reencodeValueLayers(decodeValueLayers(toUtf8Bytes(write(Buffer.from(text)))), `${text}2`)).toString(),
+    ).toBe(write(Buffer.from(`${text}2`)));
 });
 
 test('words, ids, hashes and random bytes are not mistaken for encoded values', () => {
@@ -133,7 +147,9 @@ test('a character that an encoding lacks is named in the error, and a character 
   for (const name of ['gbk', 'big5', 'shift-jis', 'latin-1'] as const)
     expect(() => encodeValueLayers([name], 'a😀')).toThrow(`${VALUE_LAYER_CODECS[name].label} has no character "😀"`);
   for (const code of ['81e0', '8790'])
-    expect(toHex(reencodeValueLayers(decodeValueLayers(fromHex(code), { layers: ['shift-jis'] }), '≒1'))).toBe(`${code}31`);
+    expect(toHex(reencodeValueLayers(decodeValueLayers(fromHex(code), { layers: ['shift-jis'] }), '≒1'))).toBe(
+      `${code}31`,
+    );
   expect(findNonReproducibleLayers(decodeValueLayers(fromHex('81e08790'), { layers: ['shift-jis'] }))).toEqual([]);
 });
 

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { fromHex } from '../../../src/core/base/bytes.ts';
-import { minifyJson } from '../../../src/core/values/json-text.ts';
-import { decodeBinaryValueAsJson, type BinaryFormatName } from '../../../src/core/values/readers.ts';
+import { fromHex } from '../../../../src/core/base/bytes.ts';
+import { minifyJson } from '../../../../src/core/values/json-text.ts';
+import { decodeBinaryValueAsJson, type BinaryFormatName } from '../../../../src/core/values/readers.ts';
 
 const read = (hex: string, readerName?: BinaryFormatName): string | null =>
   minifyJson(decodeBinaryValueAsJson(fromHex(hex), readerName)?.text ?? '');
 
-test('protobuf is detected after HBase\'s header, and a fixed32 field is shown as both integer and float', () => {
+test("protobuf is detected after HBase's header, and a fixed32 field is shown as both integer and float", () => {
   expect(read('ff000000026d31504255460a060a026831100515cdcccc3d')).toBe(
     '{"1":{"1":"h1","2":5},"2":{"fixed32":1036831949,"float":0.1}}',
   );

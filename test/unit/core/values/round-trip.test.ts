@@ -3,12 +3,20 @@
  */
 
 import { expect, test } from 'vitest';
-import { decodeUnicodeFile, openEditableText, removeAddedLineEnding } from '../../../src/core/values/editable-text.ts';
-import { reencodeValueLayers, encodeValueLayers, decodeValueLayers } from '../../../src/core/values/open-value.ts';
-import { protectLeadingBom, restoreLineEndings } from '../../../src/app/view/editor/monaco-text.ts';
-import { encodeLayeredEdit } from '../../../src/app/view/editor/value/layered-value.ts';
-import { isEditableLineEnding, encodeUtf8Text, decodeUtf8Text } from '../../../src/app/view/editor/value/text-form.ts';
-import { createRandomTextValue } from '../../support/text-values.ts';
+import {
+  decodeUnicodeFile,
+  openEditableText,
+  removeAddedLineEnding,
+} from '../../../../src/core/values/editable-text.ts';
+import { reencodeValueLayers, encodeValueLayers, decodeValueLayers } from '../../../../src/core/values/decode-value.ts';
+import { protectLeadingBom, restoreLineEndings } from '../../../../src/app/view/editor/monaco-text.ts';
+import { encodeLayeredEdit } from '../../../../src/app/view/editor/value/layered-value.ts';
+import {
+  isEditableLineEnding,
+  encodeUtf8Text,
+  decodeUtf8Text,
+} from '../../../../src/app/view/editor/value/utf8-text.ts';
+import { createRandomTextValue } from '../../../support/text-values.ts';
 
 const VALUES = Array.from({ length: 400 }, (_, seed) => createRandomTextValue(seed));
 const toHex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');

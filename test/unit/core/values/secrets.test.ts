@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest';
-import { SECRET_MASK, isSecretName, maskSecretsInText } from '../../../src/core/values/secrets.ts';
+import { SECRET_MASK, isSecretName, maskSecretsInText } from '../../../../src/core/values/secrets.ts';
 
 test('compound names such as dbpassword count as secrets, but words such as bypass do not', () => {
   expect(
-    ['dbpassword', 'keystorepass', 'DB_PASS', 'accesskey', 'password2', '数据库密码'].filter((name) => !isSecretName(name)),
+    ['dbpassword', 'keystorepass', 'DB_PASS', 'accesskey', 'password2', '数据库密码'].filter(
+      (name) => !isSecretName(name),
+    ),
   ).toEqual([]);
   expect(['bypass', 'passive', 'compass', 'secretary'].filter(isSecretName)).toEqual([]);
 });

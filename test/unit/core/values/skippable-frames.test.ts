@@ -1,8 +1,8 @@
 /** Tests compressed values that consist of several frames or members. */
 
 import { describe, expect, test } from 'vitest';
-import { reencodeValueLayers, encodeValueLayers, decodeValueLayers } from '../../../src/core/values/open-value.ts';
-import { decodeValueAsText } from '../../../src/core/values/value-text.ts';
+import { reencodeValueLayers, encodeValueLayers, decodeValueLayers } from '../../../../src/core/values/decode-value.ts';
+import { decodeValueAsText } from '../../../../src/core/values/value-text.ts';
 
 function uint32(value: number): Buffer {
   const bytes = Buffer.alloc(4);
@@ -12,7 +12,8 @@ function uint32(value: number): Buffer {
 
 const skippable = (variant: number, payload: Buffer): Buffer =>
   Buffer.concat([uint32(0x184d2a50 + variant), uint32(payload.length), payload]);
-const editTo = (stored: Buffer, text: string): Buffer => Buffer.from(reencodeValueLayers(decodeValueLayers(stored), text));
+const editTo = (stored: Buffer, text: string): Buffer =>
+  Buffer.from(reencodeValueLayers(decodeValueLayers(stored), text));
 
 describe.each(['zstd', 'lz4'] as const)('%s', (name) => {
   const frame = (text: string): Uint8Array => encodeValueLayers([name], text);
@@ -48,7 +49,10 @@ test.each(['gzip', 'zstd', 'lz4', 'lz4-java', 'snappy-java', 'snappy-framed'] as
   (name) => {
     const stored = Buffer.concat([encodeValueLayers([name], 'host=a\n'), encodeValueLayers([name], 'port=2181')]);
     expect(decodeValueAsText(stored).text).toBe('host=a\nport=2181');
-    expect(decodeValueAsText(editTo(stored, 'host=a\nport=2182'))).toMatchObject({ text: 'host=a\nport=2182', labels: [name] });
+    expect(decodeValueAsText(editTo(stored, 'host=a\nport=2182'))).toMatchObject({
+      text: 'host=a\nport=2182',
+      labels: [name],
+    });
   },
 );
 

@@ -1,8 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { randomIntBelow, createSeededRandom } from '../../../src/core/base/random.ts';
-import { WireError } from '../../../src/core/model/errors.ts';
-import { encodeFrame, FrameDecoder, DEFAULT_JUTE_MAX_BUFFER, framePart, rawFramePart } from '../../../src/core/wire/framing.ts';
-import { intCodec } from '../../../src/core/wire/jute/codec.ts';
+import { randomIntBelow, createSeededRandom } from '../../../../src/core/base/random.ts';
+import { WireError } from '../../../../src/core/model/errors.ts';
+import {
+  encodeFrame,
+  FrameDecoder,
+  DEFAULT_JUTE_MAX_BUFFER,
+  framePart,
+  rawFramePart,
+} from '../../../../src/core/wire/framing.ts';
+import { intCodec } from '../../../../src/core/wire/jute/codec.ts';
 
 const frame = (payload: Uint8Array): Uint8Array => encodeFrame(rawFramePart(payload));
 const concat = (parts: readonly Uint8Array[]): Uint8Array => new Uint8Array(Buffer.concat(parts));
@@ -24,7 +30,9 @@ describe('framing', () => {
     const random = createSeededRandom(4);
     for (let round = 0; round < 300; round++) {
       const payloads = Array.from({ length: 1 + randomIntBelow(random, 6) }, () =>
-        Uint8Array.from({ length: randomIntBelow(random, 3) === 0 ? 0 : randomIntBelow(random, 300) }, () => randomIntBelow(random, 256)),
+        Uint8Array.from({ length: randomIntBelow(random, 3) === 0 ? 0 : randomIntBelow(random, 300) }, () =>
+          randomIntBelow(random, 256),
+        ),
       );
       const bytes = concat(payloads.map(frame));
       const chunks: Uint8Array[] = [];
@@ -64,7 +72,8 @@ describe('framing', () => {
     const decoder = new FrameDecoder();
     const seen: Uint8Array[] = [];
     const start = performance.now();
-    for (let at = 0; at < bytes.length; at += 97) decoder.push(bytes.subarray(at, at + 97), (decoded) => seen.push(decoded));
+    for (let at = 0; at < bytes.length; at += 97)
+      decoder.push(bytes.subarray(at, at + 97), (decoded) => seen.push(decoded));
     expect(performance.now() - start).toBeLessThan(2_000);
     expect(seen).toHaveLength(1);
     expect(Buffer.compare(seen[0]!, payload)).toBe(0);

@@ -3,10 +3,17 @@
  */
 
 import { describe, expect, test } from 'vitest';
-import { randomIntBelow, createSeededRandom } from '../../../src/core/base/random.ts';
-import { WireError } from '../../../src/core/model/errors.ts';
-import { encodeFrame, FrameDecoder, rawFramePart } from '../../../src/core/wire/framing.ts';
-import { getFrameBytes, getFrameCodecs, loadCapturedFrames, decodeRecords, encodeRecords, type CapturedFrame } from './vectors.ts';
+import { randomIntBelow, createSeededRandom } from '../../../../src/core/base/random.ts';
+import { WireError } from '../../../../src/core/model/errors.ts';
+import { encodeFrame, FrameDecoder, rawFramePart } from '../../../../src/core/wire/framing.ts';
+import {
+  getFrameBytes,
+  getFrameCodecs,
+  loadCapturedFrames,
+  decodeRecords,
+  encodeRecords,
+  type CapturedFrame,
+} from './vectors.ts';
 
 const vectors = loadCapturedFrames();
 const key = (vector: CapturedFrame): string => `${vector.file}: ${vector.name}`;

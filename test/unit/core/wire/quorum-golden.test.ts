@@ -4,16 +4,27 @@
  */
 
 import { describe, expect, test } from 'vitest';
-import { concatBytes, equalBytes } from '../../../src/core/base/bytes.ts';
-import { formatMembership, parseMembershipText } from '../../../src/server/replication/quorum/membership.ts';
-import { decodeTransaction, encodeTransaction } from '../../../src/server/txn/transaction-codec.ts';
-import { ElectionInitialMessageReader, encodeElectionInitialMessage } from '../../../src/core/wire/quorum/election-greeting.ts';
-import { ElectionFrameDecoder, encodeElectionFrame } from '../../../src/core/wire/quorum/election-frame.ts';
-import { buildLeaderQuorumPacket, readLeaderPacket } from '../../../src/core/wire/quorum/leader-packets.ts';
-import { buildLearnerQuorumPacket, readLearnerPacket } from '../../../src/core/wire/quorum/learner-packets.ts';
-import { decodeElectionNotification, encodeElectionNotification, type ElectionNotification } from '../../../src/core/wire/quorum/notification.ts';
-import { QUORUM_PACKET_TYPE, SNAPSHOT_SIGNATURE } from '../../../src/core/wire/quorum/packet-types.ts';
-import { QuorumPacketDecoder, encodeQuorumPacket, type QuorumPacket } from '../../../src/core/wire/quorum/quorum-packet.ts';
+import { concatBytes, equalBytes } from '../../../../src/core/base/bytes.ts';
+import { formatMembership, parseMembershipText } from '../../../../src/server/replication/quorum/membership.ts';
+import { decodeTransaction, encodeTransaction } from '../../../../src/server/txn/transaction-codec.ts';
+import {
+  ElectionInitialMessageReader,
+  encodeElectionInitialMessage,
+} from '../../../../src/core/wire/quorum/election-initial-message.ts';
+import { ElectionFrameDecoder, encodeElectionFrame } from '../../../../src/core/wire/quorum/election-frame.ts';
+import { buildLeaderQuorumPacket, readLeaderPacket } from '../../../../src/core/wire/quorum/leader-packets.ts';
+import { buildLearnerQuorumPacket, readLearnerPacket } from '../../../../src/core/wire/quorum/learner-packets.ts';
+import {
+  decodeElectionNotification,
+  encodeElectionNotification,
+  type ElectionNotification,
+} from '../../../../src/core/wire/quorum/notification.ts';
+import { QUORUM_PACKET_TYPE, SNAPSHOT_SIGNATURE } from '../../../../src/core/wire/quorum/packet-types.ts';
+import {
+  QuorumPacketDecoder,
+  encodeQuorumPacket,
+  type QuorumPacket,
+} from '../../../../src/core/wire/quorum/quorum-packet.ts';
 import { loadCapturedConnections, splitIntoChunks } from './quorum-vectors.ts';
 
 const all = loadCapturedConnections();
@@ -166,7 +177,8 @@ describe('captured traffic between the leader and learners', () => {
       }
     }
     const types = new Set(packets.map(({ type }) => type));
-    const { leaderInfo, diff, proposal, commit, newLeader, upToDate, ping, revalidate, sync, inform } = QUORUM_PACKET_TYPE;
+    const { leaderInfo, diff, proposal, commit, newLeader, upToDate, ping, revalidate, sync, inform } =
+      QUORUM_PACKET_TYPE;
     for (const type of [leaderInfo, diff, proposal, commit, newLeader, upToDate, ping, revalidate, sync, inform]) {
       expect(types).toContain(type);
     }

@@ -1,21 +1,28 @@
 /** Tests that truncated or malformed messages between servers are rejected with a specific error. */
 
 import { describe, expect, test } from 'vitest';
-import { concatBytes } from '../../../src/core/base/bytes.ts';
-import { JuteWriter } from '../../../src/core/wire/jute/jute-writer.ts';
-import { ElectionInitialMessageReader, encodeElectionInitialMessage } from '../../../src/core/wire/quorum/election-greeting.ts';
-import { ElectionFrameDecoder, encodeElectionFrame } from '../../../src/core/wire/quorum/election-frame.ts';
-import { buildLeaderQuorumPacket, readLeaderPacket } from '../../../src/core/wire/quorum/leader-packets.ts';
-import { buildLearnerQuorumPacket, readLearnerPacket } from '../../../src/core/wire/quorum/learner-packets.ts';
+import { concatBytes } from '../../../../src/core/base/bytes.ts';
+import { JuteWriter } from '../../../../src/core/wire/jute/jute-writer.ts';
+import {
+  ElectionInitialMessageReader,
+  encodeElectionInitialMessage,
+} from '../../../../src/core/wire/quorum/election-initial-message.ts';
+import { ElectionFrameDecoder, encodeElectionFrame } from '../../../../src/core/wire/quorum/election-frame.ts';
+import { buildLeaderQuorumPacket, readLeaderPacket } from '../../../../src/core/wire/quorum/leader-packets.ts';
+import { buildLearnerQuorumPacket, readLearnerPacket } from '../../../../src/core/wire/quorum/learner-packets.ts';
 import {
   decodeElectionNotification,
   encodeElectionNotification,
   encode28ByteNotification,
   encode40ByteNotification,
-} from '../../../src/core/wire/quorum/notification.ts';
-import { QUORUM_PACKET_TYPE } from '../../../src/core/wire/quorum/packet-types.ts';
-import { MAX_QUORUM_BUFFER_BYTES, QuorumPacketDecoder, encodeQuorumPacket } from '../../../src/core/wire/quorum/quorum-packet.ts';
-import { QuorumWireError } from '../../../src/core/wire/quorum/quorum-wire-error.ts';
+} from '../../../../src/core/wire/quorum/notification.ts';
+import { QUORUM_PACKET_TYPE } from '../../../../src/core/wire/quorum/packet-types.ts';
+import {
+  MAX_QUORUM_BUFFER_BYTES,
+  QuorumPacketDecoder,
+  encodeQuorumPacket,
+} from '../../../../src/core/wire/quorum/quorum-packet.ts';
+import { QuorumWireError } from '../../../../src/core/wire/quorum/quorum-wire-error.ts';
 
 const catchProblem = (body: () => unknown): string => {
   try {
@@ -66,7 +73,9 @@ describe('election notifications', () => {
   });
 
   test('keep an unknown state, because non-voters still get a reply', () => {
-    expect(decodeElectionNotification(encodeElectionNotification({ ...vote, state: 9, config: 'version=0' })).state).toBe(9);
+    expect(
+      decodeElectionNotification(encodeElectionNotification({ ...vote, state: 9, config: 'version=0' })).state,
+    ).toBe(9);
   });
 });
 
@@ -86,13 +95,16 @@ describe('initial election messages', () => {
 
   test('omit wildcard addresses', () => {
     for (const host of ['0.0.0.0', '::', '0:0:0:0:0:0:0:0']) {
-      const done = new ElectionInitialMessageReader().push(encodeElectionInitialMessage({ version: 1, sid: 5n, addresses: [{ host, port: 1 }] }));
+      const done = new ElectionInitialMessageReader().push(
+        encodeElectionInitialMessage({ version: 1, sid: 5n, addresses: [{ host, port: 1 }] }),
+      );
       expect(done?.greeting.addresses).toEqual([]);
     }
   });
 
   test('are rejected with an invalid version, length or address', () => {
-    const push = (write: (writer: JuteWriter) => void) => (): unknown => new ElectionInitialMessageReader().push(encodeWith(write));
+    const push = (write: (writer: JuteWriter) => void) => (): unknown =>
+      new ElectionInitialMessageReader().push(encodeWith(write));
     const writeHeader = (writer: JuteWriter): void => {
       writer.long(-65_536n);
       writer.long(5n);
@@ -113,9 +125,10 @@ describe('initial election messages', () => {
     expect(() => new ElectionInitialMessageReader().push(hello)).toThrow(/TLS handshake/);
     expect(() => new QuorumPacketDecoder().push(hello, () => undefined)).toThrow(/TLS handshake/);
     // A bare server id, as sent before 3.5, can also start with 0x16.
-    expect(new ElectionInitialMessageReader().push(encodeWith((writer) => writer.long(0x1602_0000_0000_0000n)))?.greeting.sid).toBe(
-      0x1602_0000_0000_0000n,
-    );
+    expect(
+      new ElectionInitialMessageReader().push(encodeWith((writer) => writer.long(0x1602_0000_0000_0000n)))?.greeting
+        .sid,
+    ).toBe(0x1602_0000_0000_0000n);
   });
 
   test('are not returned until they are complete', () => {
@@ -198,7 +211,9 @@ describe('quorum packets', () => {
       expect(catchProblem(() => readLeaderPacket(createPacket(type, bytes - 1)))).toBe('PayloadTruncated');
       expect(catchProblem(() => readLeaderPacket(createPacket(type, bytes)))).toBe('none');
     }
-    expect(catchProblem(() => readLeaderPacket(createPacket(QUORUM_PACKET_TYPE.proposal, null)))).toBe('PayloadMissing');
+    expect(catchProblem(() => readLeaderPacket(createPacket(QUORUM_PACKET_TYPE.proposal, null)))).toBe(
+      'PayloadMissing',
+    );
     const learner: readonly (readonly [number, number])[] = [
       [QUORUM_PACKET_TYPE.ackEpoch, 4],
       [QUORUM_PACKET_TYPE.revalidate, 12],
@@ -209,7 +224,9 @@ describe('quorum packets', () => {
       expect(catchProblem(() => readLearnerPacket(createPacket(type, bytes - 1)))).toBe('PayloadTruncated');
       expect(catchProblem(() => readLearnerPacket(createPacket(type, bytes)))).toBe('none');
     }
-    expect(catchProblem(() => readLearnerPacket(createPacket(QUORUM_PACKET_TYPE.followerInfo, 7)))).toBe('PayloadTruncated');
+    expect(catchProblem(() => readLearnerPacket(createPacket(QUORUM_PACKET_TYPE.followerInfo, 7)))).toBe(
+      'PayloadTruncated',
+    );
     expect(catchProblem(() => readLearnerPacket(createPacket(QUORUM_PACKET_TYPE.ping, 13)))).toBe('PayloadTruncated');
     expect(catchProblem(() => readLearnerPacket(createPacket(QUORUM_PACKET_TYPE.ping, null)))).toBe('PayloadMissing');
   });
@@ -244,6 +261,11 @@ describe('quorum packets', () => {
     ] as const) {
       expect(readLeaderPacket(buildLeaderQuorumPacket(message))).toEqual(message);
     }
-    expect(buildLearnerQuorumPacket({ kind: 'ack', zxid: 5n })).toEqual({ type: 3, zxid: 5n, data: null, authinfo: null });
+    expect(buildLearnerQuorumPacket({ kind: 'ack', zxid: 5n })).toEqual({
+      type: 3,
+      zxid: 5n,
+      data: null,
+      authinfo: null,
+    });
   });
 });

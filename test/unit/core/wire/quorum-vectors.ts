@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { fromHex } from '../../../src/core/base/bytes.ts';
+import { fromHex } from '../../../../src/core/base/bytes.ts';
 
 export interface CapturedConnection {
   readonly port: 'election' | 'quorum';
@@ -12,7 +12,7 @@ export interface CapturedConnection {
   readonly toCaller: Uint8Array;
 }
 
-const file = fileURLToPath(new URL('../../vectors/quorum/ensemble.json', import.meta.url));
+const file = fileURLToPath(new URL('../../../vectors/quorum/ensemble.json', import.meta.url));
 
 export function loadCapturedConnections(): CapturedConnection[] {
   interface Entry {
@@ -23,7 +23,11 @@ export function loadCapturedConnections(): CapturedConnection[] {
     readonly toCaller: string;
   }
   const { connections } = JSON.parse(readFileSync(file, 'utf8')) as { connections: Entry[] };
-  return connections.map((connection) => ({ ...connection, toListener: fromHex(connection.toListener), toCaller: fromHex(connection.toCaller) }));
+  return connections.map((connection) => ({
+    ...connection,
+    toListener: fromHex(connection.toListener),
+    toCaller: fromHex(connection.toCaller),
+  }));
 }
 
 /** Yields the bytes in chunks of `size` bytes. */

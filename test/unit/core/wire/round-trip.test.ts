@@ -1,10 +1,10 @@
 /** Tests that records with random values decode to what was encoded. */
 
 import { describe, expect, test } from 'vitest';
-import { randomIntBelow, createSeededRandom, type Random } from '../../../src/core/base/random.ts';
-import { WireError } from '../../../src/core/model/errors.ts';
-import type { MultiOp, MultiReadOp, MultiResult } from '../../../src/core/wire/operations/multi.ts';
-import { MultiReadRequest, MultiRequest, MultiResponse } from '../../../src/core/wire/operations/multi.ts';
+import { randomIntBelow, createSeededRandom, type Random } from '../../../../src/core/base/random.ts';
+import { WireError } from '../../../../src/core/model/errors.ts';
+import type { MultiOp, MultiReadOp, MultiResult } from '../../../../src/core/wire/operations/multi.ts';
+import { MultiReadRequest, MultiRequest, MultiResponse } from '../../../../src/core/wire/operations/multi.ts';
 import {
   boolCodec,
   bufferCodec,
@@ -16,20 +16,20 @@ import {
   ustringVectorCodec,
   defineVectorCodec,
   type JuteCodec,
-} from '../../../src/core/wire/jute/codec.ts';
-import { decodeJute, encodeJute } from '../../../src/core/wire/jute/encode.ts';
-import { JuteWriter } from '../../../src/core/wire/jute/jute-writer.ts';
-import { CreateRequest } from '../../../src/core/wire/operations/create.ts';
-import { CreateTtlRequest } from '../../../src/core/wire/operations/create-ttl.ts';
-import { GetAclResponse } from '../../../src/core/wire/operations/get-acl.ts';
-import { GetChildren2Response } from '../../../src/core/wire/operations/get-children.ts';
-import { GetDataResponse } from '../../../src/core/wire/operations/get-data.ts';
-import { WhoAmIResponse } from '../../../src/core/wire/operations/queries.ts';
-import { ReconfigRequest } from '../../../src/core/wire/operations/reconfig.ts';
-import { SetWatches2Request } from '../../../src/core/wire/operations/watches.ts';
-import { ConnectRequest, ConnectResponse } from '../../../src/core/wire/records/connect.ts';
-import { AuthPacket, ReplyHeader, WatcherEvent } from '../../../src/core/wire/records/headers.ts';
-import { AclRecord, STAT_BYTES, StatRecord } from '../../../src/core/wire/records/shared.ts';
+} from '../../../../src/core/wire/jute/codec.ts';
+import { decodeJute, encodeJute } from '../../../../src/core/wire/jute/encode.ts';
+import { JuteWriter } from '../../../../src/core/wire/jute/jute-writer.ts';
+import { CreateRequest } from '../../../../src/core/wire/operations/create.ts';
+import { CreateTtlRequest } from '../../../../src/core/wire/operations/create-ttl.ts';
+import { GetAclResponse } from '../../../../src/core/wire/operations/get-acl.ts';
+import { GetChildren2Response } from '../../../../src/core/wire/operations/get-children.ts';
+import { GetDataResponse } from '../../../../src/core/wire/operations/get-data.ts';
+import { WhoAmIResponse } from '../../../../src/core/wire/operations/queries.ts';
+import { ReconfigRequest } from '../../../../src/core/wire/operations/reconfig.ts';
+import { SetWatches2Request } from '../../../../src/core/wire/operations/watches.ts';
+import { ConnectRequest, ConnectResponse } from '../../../../src/core/wire/records/connect.ts';
+import { AuthPacket, ReplyHeader, WatcherEvent } from '../../../../src/core/wire/records/headers.ts';
+import { AclRecord, STAT_BYTES, StatRecord } from '../../../../src/core/wire/records/shared.ts';
 
 class ValueGenerator {
   readonly #random: Random;
@@ -167,7 +167,9 @@ describe.each(cases)('the %s codec', (name, codec, make) => {
   test('either decodes random bytes or throws WireError', () => {
     const generator = new ValueGenerator(name.length + 1_000);
     for (let i = 0; i < 2_000; i++) {
-      const bytes = Uint8Array.from({ length: generator.below(60) }, () => (generator.below(3) === 0 ? generator.below(256) : 0));
+      const bytes = Uint8Array.from({ length: generator.below(60) }, () =>
+        generator.below(3) === 0 ? generator.below(256) : 0,
+      );
       try {
         decodeJute(codec, bytes);
       } catch (error) {
@@ -179,13 +181,18 @@ describe.each(cases)('the %s codec', (name, codec, make) => {
 
 describe('Jute', () => {
   test('decodes any non-zero byte as true', () => {
-    expect([0, 1, 2, 255].map((byte) => decodeJute(boolCodec, new Uint8Array([byte])))).toEqual([false, true, true, true]);
+    expect([0, 1, 2, 255].map((byte) => decodeJute(boolCodec, new Uint8Array([byte])))).toEqual([
+      false,
+      true,
+      true,
+      true,
+    ]);
   });
 
   test('rejects a count that exceeds the remaining bytes before it allocates memory', () => {
-    expect(() => decodeJute(defineNullableVectorCodec(ustringCodec), new Uint8Array([0x7f, 0xff, 0xff, 0xff, 0, 0, 0, 0]))).toThrow(
-      WireError,
-    );
+    expect(() =>
+      decodeJute(defineNullableVectorCodec(ustringCodec), new Uint8Array([0x7f, 0xff, 0xff, 0xff, 0, 0, 0, 0])),
+    ).toThrow(WireError);
     expect(() =>
       decodeJute(defineNullableVectorCodec(StatRecord), new Uint8Array([0, 0, 0, 2, ...new Uint8Array(STAT_BYTES)])),
     ).toThrow(WireError);
@@ -238,10 +245,17 @@ test('batch decoding of names matches decoding one by one, also for long, invali
   for (let n = 0; n < 300; n++) {
     const nonAsciiBytes = [0xc3, 0xa4, 0xe4, 0xf0, 0x9f, 0xff];
     const letter = (): number =>
-      randomIntBelow(random, 1 + n * 5) === 0 ? nonAsciiBytes[randomIntBelow(random, nonAsciiBytes.length)]! : randomIntBelow(random, 0x80);
+      randomIntBelow(random, 1 + n * 5) === 0
+        ? nonAsciiBytes[randomIntBelow(random, nonAsciiBytes.length)]!
+        : randomIntBelow(random, 0x80);
     const name = (): Uint8Array | null =>
-      randomIntBelow(random, 1_000) === 0 ? null : Uint8Array.from({ length: randomIntBelow(random, n % 3 === 0 ? 150 : 20) }, letter);
-    const encoded = encodeJute(defineVectorCodec(bufferCodec), Array.from({ length: randomIntBelow(random, 200) }, name));
+      randomIntBelow(random, 1_000) === 0
+        ? null
+        : Uint8Array.from({ length: randomIntBelow(random, n % 3 === 0 ? 150 : 20) }, letter);
+    const encoded = encodeJute(
+      defineVectorCodec(bufferCodec),
+      Array.from({ length: randomIntBelow(random, 200) }, name),
+    );
     for (const bytes of [encoded, encoded.subarray(0, randomIntBelow(random, encoded.length))])
       expect(outcome(ustringVectorCodec, bytes)).toEqual(outcome(defineVectorCodec(ustringCodec), bytes));
   }

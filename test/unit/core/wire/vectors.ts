@@ -2,13 +2,13 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import type { JuteCodec } from '../../../src/core/wire/jute/codec.ts';
-import { emptyRecordCodec } from '../../../src/core/wire/jute/codec.ts';
-import { JuteReader } from '../../../src/core/wire/jute/jute-reader.ts';
-import { JuteWriter } from '../../../src/core/wire/jute/jute-writer.ts';
-import { OPERATIONS_BY_CODE } from '../../../src/core/wire/operations.ts';
-import { ConnectRequest, ConnectResponse } from '../../../src/core/wire/records/connect.ts';
-import { ReplyHeader, RequestHeader, WatcherEvent } from '../../../src/core/wire/records/headers.ts';
+import type { JuteCodec } from '../../../../src/core/wire/jute/codec.ts';
+import { emptyRecordCodec } from '../../../../src/core/wire/jute/codec.ts';
+import { JuteReader } from '../../../../src/core/wire/jute/jute-reader.ts';
+import { JuteWriter } from '../../../../src/core/wire/jute/jute-writer.ts';
+import { OPERATIONS_BY_CODE } from '../../../../src/core/wire/operations.ts';
+import { ConnectRequest, ConnectResponse } from '../../../../src/core/wire/records/connect.ts';
+import { ReplyHeader, RequestHeader, WatcherEvent } from '../../../../src/core/wire/records/headers.ts';
 
 export interface CapturedFrame {
   readonly file: string;
@@ -21,13 +21,15 @@ export interface CapturedFrame {
   readonly hex: string;
 }
 
-const folder = fileURLToPath(new URL('../../vectors/', import.meta.url));
+const folder = fileURLToPath(new URL('../../../vectors/', import.meta.url));
 
 export function loadCapturedFrames(): CapturedFrame[] {
   return readdirSync(folder)
     .filter((file) => file.endsWith('.json'))
     .flatMap((file) => {
-      const { entries } = JSON.parse(readFileSync(`${folder}${file}`, 'utf8')) as { entries: Omit<CapturedFrame, 'file'>[] };
+      const { entries } = JSON.parse(readFileSync(`${folder}${file}`, 'utf8')) as {
+        entries: Omit<CapturedFrame, 'file'>[];
+      };
       return entries.map((entry) => ({ ...entry, file }));
     });
 }

@@ -7,7 +7,12 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { AppFilePaths } from '../../../../src/app/node/app-files.ts';
 import { openBrowser } from '../../../../src/hosts/cli/browser.ts';
 import { runDesktopApp, type DesktopLaunchResult } from '../../../../src/hosts/cli/desktop.ts';
-import { hasDisplay, createHostSystem, type HostSystem, type ProgramExit } from '../../../../src/app/cli/machine.ts';
+import {
+  hasDisplay,
+  createHostSystem,
+  type HostSystem,
+  type ProgramExit,
+} from '../../../../src/app/cli/host-system.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../support/process-guard.ts';
 
 interface FakeMachine extends HostSystem {

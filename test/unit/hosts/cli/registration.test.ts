@@ -1,6 +1,6 @@
 import { Command } from 'commander';
 import { expect, test } from 'vitest';
-import { formatUnknownCommandError } from '../../../../src/app/cli/guidance.ts';
+import { formatUnknownCommandError } from '../../../../src/app/cli/usage-help.ts';
 import type { CommandSyntax } from '../../../../src/app/cli/registration.ts';
 import { REGISTRATIONS } from '../../../../src/hosts/cli/command-line.ts';
 import { parseArguments } from '../../../../src/hosts/cli/program.ts';

@@ -10,16 +10,20 @@ import type { App, MenuItemConstructorOptions, SafeStorage, Shell } from 'electr
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
 import { createAppSchemeHandler, isAppPageUrl, START_URL } from '../../../../src/hosts/electron/app-scheme.ts';
-import { buildRelaunchArguments, parseOpenRequests, collectOpenRequests } from '../../../../src/hosts/electron/arrivals.ts';
+import {
+  buildRelaunchArguments,
+  parseOpenRequests,
+  collectOpenRequests,
+} from '../../../../src/hosts/electron/open-requests.ts';
 import { lockDownPages, isAllowedExternalUrl } from '../../../../src/hosts/electron/lock-down.ts';
 import type { NativeMenuDefinition } from '../../../../src/app/contract/window.ts';
 import { createAppMenuTemplate } from '../../../../src/hosts/electron/menu.ts';
-import { openLegacyDesktopSecrets, createSafeStorageKeychain } from '../../../../src/hosts/electron/secrets.ts';
+import { openLegacyDesktopSecrets, createSafeStorageKeychain } from '../../../../src/hosts/electron/safe-storage.ts';
 import { getMainProcessTexts } from '../../../../src/hosts/electron/texts.ts';
 import { loadWindowPlacement, saveWindowPlacement } from '../../../../src/hosts/electron/window-state.ts';
 import { CONTENT_SECURITY_POLICY } from '../../../../src/app/node/security-headers.ts';
 import { listStaticFiles } from '../../../../src/app/node/static-files.ts';
-import { createJsonFileStore } from '../../../../src/platform/files/node-store.ts';
+import { createJsonFileStore } from '../../../../src/platform/files/json-file-store.ts';
 import { openSecretVault } from '../../../../src/platform/secrets/vault.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../support/process-guard.ts';
 import { FakeSafeStorage } from './fake-safe-storage.ts';
@@ -206,7 +210,10 @@ describe('stored passwords', () => {
     await openStore().save({ ...value, secrets: { ...value.secrets, a: undecryptable } });
     const secrets = vault(new FakeSafeStorage(), 'win32');
     expect([await secrets.get('a'), await secrets.get('b')]).toStrictEqual([null, 'y']);
-    expect(await openStore().load()).toStrictEqual({ kind: 'document', value: { schema: 1, secrets: { a: undecryptable } } });
+    expect(await openStore().load()).toStrictEqual({
+      kind: 'document',
+      value: { schema: 1, secrets: { a: undecryptable } },
+    });
   });
 
   test('in an unreadable file are moved to a backup', async () => {
@@ -247,7 +254,7 @@ describe('the menus', () => {
     items.flatMap((item) => [item, ...(Array.isArray(item.submenu) ? flattenItems(item.submenu) : [])]);
 
   test.each(['darwin', 'linux', 'win32'])(
-    'on %s have no close or reload item, and use the app\'s language',
+    "on %s have no close or reload item, and use the app's language",
     (platform) => {
       const items = flattenItems(
         createAppMenuTemplate({
@@ -259,14 +266,23 @@ describe('the menus', () => {
         }),
       );
       // Electron's built-in menu roles contain further items with English labels and their own shortcuts.
-      const forbiddenRoles = ['close', 'reload', 'forceReload', 'appMenu', 'fileMenu', 'editMenu', 'viewMenu', 'windowMenu'];
+      const forbiddenRoles = [
+        'close',
+        'reload',
+        'forceReload',
+        'appMenu',
+        'fileMenu',
+        'editMenu',
+        'viewMenu',
+        'windowMenu',
+      ];
       expect(items.filter(({ role }) => forbiddenRoles.includes(role ?? ''))).toStrictEqual([]);
       const english = items.filter(({ type, label }) => type !== 'separator' && !/\p{Script=Han}/u.test(label ?? ''));
       expect(english.map(({ label }) => label)).toStrictEqual(platform === 'darwin' ? ['Zooscope'] : []);
     },
   );
 
-  test('show the renderer\'s commands and shortcuts without registering the shortcuts', () => {
+  test("show the renderer's commands and shortcuts without registering the shortcuts", () => {
     const chosenCommands: string[] = [];
     const save = { command: 'save', label: 'Save & close', keys: 'Mod+Alt+ArrowLeft', enabled: false, chosen: null };
     const dark = { command: 'themeDark', label: 'Dark', keys: null, enabled: true, chosen: true };

@@ -6,8 +6,8 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
 import { isAppPageUrl, START_URL } from '../../../../src/hosts/electron/app-scheme.ts';
 import { IPC_FRAME_CHANNEL, IPC_OPEN_CHANNEL } from '../../../../src/hosts/electron/channels.ts';
-import { startIpcServer } from '../../../../src/hosts/electron/ipc-door.ts';
-import { createFakeDispatchers, type FakeDispatchers } from '../../../contract/fake-door.ts';
+import { startIpcServer } from '../../../../src/hosts/electron/ipc-server.ts';
+import { createFakeDispatchers, type FakeDispatchers } from '../../../contract/fake-dispatcher.ts';
 
 const OTHER_URL = 'app://other/index.html';
 
@@ -21,14 +21,23 @@ beforeEach(() => {
   const members = { id: 1, mainFrame: { url: START_URL }, isDestroyed: () => false, send: () => undefined };
   sender = Object.assign(new EventEmitter(), members);
   backend = createFakeDispatchers({});
-  stop = startIpcServer({ ipcMain: ipcMain as IpcMain, openDoor: backend.open, logger: silentLogger, isOurPage: isAppPageUrl });
+  stop = startIpcServer({
+    ipcMain: ipcMain as IpcMain,
+    openDoor: backend.open,
+    logger: silentLogger,
+    isOurPage: isAppPageUrl,
+  });
   ipcMain.emit(IPC_OPEN_CHANNEL, { sender, senderFrame: sender.mainFrame });
 });
 afterEach(() => stop());
 
 async function reachesBackend(senderFrame: unknown = sender.mainFrame): Promise<boolean> {
   const before = backend.commands.length;
-  ipcMain.emit(IPC_FRAME_CHANNEL, { sender, senderFrame }, { t: 'q', m: 'call', a: [`c${before}`, 'echo', 1], i: `r${before}` });
+  ipcMain.emit(
+    IPC_FRAME_CHANNEL,
+    { sender, senderFrame },
+    { t: 'q', m: 'call', a: [`c${before}`, 'echo', 1], i: `r${before}` },
+  );
   await new Promise(setImmediate);
   return backend.commands.length > before;
 }

@@ -7,8 +7,8 @@ import type { BrowserWindow } from 'electron';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { TransferJob } from '../../../../src/app/contract/jobs.ts';
 import { createHostWindow } from '../../../../src/hosts/electron/host-window.ts';
-import { createJobIndicators } from '../../../../src/hosts/electron/job-signs.ts';
-import type { JobsById } from '../../../../src/hosts/electron/jobs.ts';
+import { createJobIndicators } from '../../../../src/hosts/electron/job-indicators.ts';
+import type { JobsById } from '../../../../src/hosts/electron/job-status.ts';
 import { createLogFileWriter } from '../../../../src/hosts/electron/log-file.ts';
 import { getMainProcessTexts } from '../../../../src/hosts/electron/texts.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../support/process-guard.ts';
@@ -108,9 +108,9 @@ describe('the job indicators', () => {
   });
 
   test('show nothing for a dry run', () => {
-    expect(createIndicators(false)(job({ dryRun: true }), job({ dryRun: true, state: 'done', elapsedMs: 60_000 }))).toStrictEqual(
-      [],
-    );
+    expect(
+      createIndicators(false)(job({ dryRun: true }), job({ dryRun: true, state: 'done', elapsedMs: 60_000 })),
+    ).toStrictEqual([]);
   });
 });
 

@@ -14,15 +14,18 @@ test.each([
   { platform: 'linux', portal: 2, required: '', gtk4: false, asks: false },
   { platform: 'linux', portal: 3, required: '', gtk4: false, asks: true },
   { platform: 'linux', portal: 3, required: '4', gtk4: false, asks: false },
-])('detects whether the system save dialog confirms an overwrite: %o', async ({ platform, portal, required, gtk4, asks }) => {
-  const result = await systemConfirmsReplace({
-    platform,
-    requiredPortalVersion: required,
-    readPortalVersion: () => Promise.resolve(portal),
-    usesGtk4: () => Promise.resolve(gtk4),
-  });
-  expect(result).toBe(asks);
-});
+])(
+  'detects whether the system save dialog confirms an overwrite: %o',
+  async ({ platform, portal, required, gtk4, asks }) => {
+    const result = await systemConfirmsReplace({
+      platform,
+      requiredPortalVersion: required,
+      readPortalVersion: () => Promise.resolve(portal),
+      usesGtk4: () => Promise.resolve(gtk4),
+    });
+    expect(result).toBe(asks);
+  },
+);
 
 describe('the menu bar', () => {
   const build = (platform: string, language: 'en' | 'zh-CN', calls: string[] = []): MenuItemConstructorOptions[] =>

@@ -96,6 +96,9 @@ test('no prompt is shown when there is no update', async () => {
 
 test('a failed update check is logged', async () => {
   writeUpdateConfig();
-  await offer(() => ({ ...createFakeUpdater(null), checkForUpdates: () => Promise.reject(new TypeError('no network')) }));
+  await offer(() => ({
+    ...createFakeUpdater(null),
+    checkForUpdates: () => Promise.reject(new TypeError('no network')),
+  }));
   expect(logged).toEqual(['warn: no update: no network']);
 });

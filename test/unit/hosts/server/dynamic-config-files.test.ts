@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
-import { parseJavaProperties } from '../../../../src/server/config/properties.ts';
+import { parseJavaProperties } from '../../../../src/server/config/java-properties.ts';
 import { parseMembershipText } from '../../../../src/server/replication/quorum/membership.ts';
-import { createDynamicConfigFiles } from '../../../../src/hosts/server/config-files.ts';
+import { createDynamicConfigFiles } from '../../../../src/hosts/server/dynamic-config-files.ts';
 
 let directory = '';
 beforeEach(() => {
@@ -52,14 +52,18 @@ describe('zoo.cfg after a reconfiguration', () => {
     expect([...keys.keys()].sort()).toEqual(['clientPort', 'dataDir', 'dynamicConfigFile']);
   });
 
-  test('keeps clientPort if the server\'s own line has no client port', () => {
-    expect(readKeysAfterReconfig('dataDir=/d\nclientPort=5\nclientPortAddress=::1\n', members, 2n).get('clientPort')).toBe('5');
+  test("keeps clientPort if the server's own line has no client port", () => {
+    expect(
+      readKeysAfterReconfig('dataDir=/d\nclientPort=5\nclientPortAddress=::1\n', members, 2n).get('clientPort'),
+    ).toBe('5');
   });
 
-  test('drops each port that the server\'s own line defines', () => {
+  test("drops each port that the server's own line defines", () => {
     const both = 'dataDir=/d\nclientPort=5\nsecureClientPort=6\nsecureClientPortAddress=::1\n';
     const listPortKeys = (clients: string): string =>
-      [...readKeysAfterReconfig(both, `server.1=a:1:2:participant${clients}`, 1n).keys()].filter((key) => /port/i.test(key)).join();
+      [...readKeysAfterReconfig(both, `server.1=a:1:2:participant${clients}`, 1n).keys()]
+        .filter((key) => /port/i.test(key))
+        .join();
     expect([listPortKeys(''), listPortKeys(';5'), listPortKeys(';;6'), listPortKeys(';5;6')]).toEqual([
       'clientPort,secureClientPort,secureClientPortAddress',
       'secureClientPort,secureClientPortAddress',
@@ -68,10 +72,9 @@ describe('zoo.cfg after a reconfiguration', () => {
     ]);
   });
 
-  test('drops clientPort and clientPortAddress if the server\'s own line has a client port', () => {
-    expect([...readKeysAfterReconfig('dataDir=/d\nclientPort 7\nclientPortAddress=::1\n', members, 12n).keys()].sort()).toEqual([
-      'dataDir',
-      'dynamicConfigFile',
-    ]);
+  test("drops clientPort and clientPortAddress if the server's own line has a client port", () => {
+    expect(
+      [...readKeysAfterReconfig('dataDir=/d\nclientPort 7\nclientPortAddress=::1\n', members, 12n).keys()].sort(),
+    ).toEqual(['dataDir', 'dynamicConfigFile']);
   });
 });

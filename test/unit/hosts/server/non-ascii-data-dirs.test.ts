@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { parseZooCfg } from '../../../../src/server/config/zoo-cfg.ts';
-import { resolveNonAsciiDataDirs } from '../../../../src/hosts/server/data-places.ts';
+import { resolveNonAsciiDataDirs } from '../../../../src/hosts/server/non-ascii-data-dirs.ts';
 
 let folder = '';
 beforeEach(() => {
@@ -30,7 +30,7 @@ async function resolveDirs(lines: string): Promise<{ dataDir: string; dataLogDir
 }
 
 describe('a dataDir with non-ASCII characters', () => {
-  test('resolves to the Latin-1 spelling if Apache\'s server has stored its data there', async () => {
+  test("resolves to the Latin-1 spelling if Apache's server has stored its data there", async () => {
     const apacheDir = createDataDir('zoÃ«');
     const { dataDir, dataLogDir, said } = await resolveDirs(`dataDir=${join(folder, 'zoë')}`);
     expect([dataDir, dataLogDir]).toEqual([apacheDir, apacheDir]);

@@ -7,7 +7,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
 import { formatBearerHeader } from '../../../../src/app/contract/wire-api.ts';
 import { startWebHost, type WebHost } from '../../../../src/hosts/web/web-host.ts';
-import { createFakeDispatchers } from '../../../contract/fake-door.ts';
+import { createFakeDispatchers } from '../../../contract/fake-dispatcher.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../support/process-guard.ts';
 import { logInToWebHost } from '../../../support/web-page.ts';
 
@@ -83,7 +83,7 @@ describe('an uploaded file', () => {
     }
   });
 
-  test('is rejected without the page\'s key, or if the folder cannot be created', async () => {
+  test("is rejected without the page's key, or if the folder cannot be created", async () => {
     expect((await post({ name: 'a' }, 'x', '')).status).toBe(401);
     writeFileSync(exports, 'a file in its place');
     expect(await post({ name: 'a.jsonl' }, 'x')).toMatchObject({
@@ -117,7 +117,7 @@ describe('a download', () => {
     symlinkSync(join(folder, 'secret'), join(exports, 'link.jsonl'));
   });
 
-  test('works once per code, as an attachment with the file\'s name', async () => {
+  test("works once per code, as an attachment with the file's name", async () => {
     const { text: code } = await post({ take: join(exports, "it's 节点.jsonl") });
     expect((await download(code, {})).status).toBe(401);
     const response = await download(code);

@@ -20,9 +20,20 @@ export interface TestHttpRequest {
  * Sends one request to 127.0.0.1, with a correct Host header unless one is given. It also returns the response to an
  * upgrade request.
  */
-export function sendHttpRequest({ port, path = '/', method = 'GET', headers = {} }: TestHttpRequest): Promise<TestHttpResponse> {
+export function sendHttpRequest({
+  port,
+  path = '/',
+  method = 'GET',
+  headers = {},
+}: TestHttpRequest): Promise<TestHttpResponse> {
   return new Promise((resolve, reject) => {
-    const httpRequest = request({ host: '127.0.0.1', port, path, method, headers: { host: `127.0.0.1:${port}`, ...headers } });
+    const httpRequest = request({
+      host: '127.0.0.1',
+      port,
+      path,
+      method,
+      headers: { host: `127.0.0.1:${port}`, ...headers },
+    });
     httpRequest.on('response', (response) => {
       const parts: Buffer[] = [];
       response.on('data', (part: Buffer) => parts.push(part));

@@ -5,11 +5,15 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
-import { MAX_RENDERER_FRAME_BYTES, formatBearerHeader, buildWebSocketProtocols } from '../../../../src/app/contract/wire-api.ts';
+import {
+  MAX_RENDERER_FRAME_BYTES,
+  formatBearerHeader,
+  buildWebSocketProtocols,
+} from '../../../../src/app/contract/wire-api.ts';
 import { encodeMessagePackFrame } from '../../../../src/app/node/message-pack.ts';
 import { CONTENT_SECURITY_POLICY } from '../../../../src/app/node/security-headers.ts';
 import { startWebHost, type WebHost } from '../../../../src/hosts/web/web-host.ts';
-import { createFakeDispatchers, type FakeDispatchers } from '../../../contract/fake-door.ts';
+import { createFakeDispatchers, type FakeDispatchers } from '../../../contract/fake-dispatcher.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../support/process-guard.ts';
 import { logInToWebHost } from '../../../support/web-page.ts';
 import { sendHttpRequest, sendRawText, sendUpgradeRequest, type TestHttpResponse } from './http.ts';
@@ -42,7 +46,9 @@ const get = (path: string, headers: Record<string, string> = {}): Promise<TestHt
   sendHttpRequest({ port: host.port, path, headers: { cookie, ...headers } });
 
 /** Returns the header in which a page's WebSocket presents its key. */
-const protocolHeader = (pageKey: string): Record<string, string> => ({ 'sec-websocket-protocol': buildWebSocketProtocols(pageKey).join(', ') });
+const protocolHeader = (pageKey: string): Record<string, string> => ({
+  'sec-websocket-protocol': buildWebSocketProtocols(pageKey).join(', '),
+});
 
 describe('logging in to the web host', () => {
   test('exchanges the token for a cookie and a one-time code for the key', async () => {
@@ -50,7 +56,9 @@ describe('logging in to the web host', () => {
     expect(status).toBe(303);
     expect(headers.location).toMatch(/^\/#entry=[\w-]{43}$/);
     const authorization = formatBearerHeader(headers.location?.split('=')[1] ?? '');
-    expect(await sendHttpRequest({ port: host.port, path: '/key', headers: { authorization } })).toMatchObject({ status: 401 });
+    expect(await sendHttpRequest({ port: host.port, path: '/key', headers: { authorization } })).toMatchObject({
+      status: 401,
+    });
     expect(await get('/key', { authorization })).toMatchObject({ status: 200, body: key });
     expect(await get('/key', { authorization })).toMatchObject({ status: 401 });
     expect(await get('/key', { authorization: formatBearerHeader(key) })).toMatchObject({ status: 401 });
@@ -124,7 +132,9 @@ describe('logging in to the web host', () => {
   test('lets a page check whether its session is still valid', async () => {
     expect(await get('/session', { authorization: formatBearerHeader(key) })).toMatchObject({ status: 204 });
     expect(await get('/session', { authorization: formatBearerHeader('x') })).toMatchObject({ status: 401 });
-    expect(await sendHttpRequest({ port: host.port, path: '/session', headers: { authorization: formatBearerHeader(key) } })).toMatchObject({
+    expect(
+      await sendHttpRequest({ port: host.port, path: '/session', headers: { authorization: formatBearerHeader(key) } }),
+    ).toMatchObject({
       status: 401,
     });
   });
@@ -143,7 +153,11 @@ describe('cross-site protection', () => {
   ])('rejects the Host %j, even with the cookie or the token', async (name) => {
     const header = name.replace('PORT', String(host.port));
     expect(await get('/', { host: header })).toMatchObject({ status: 403 });
-    const token = await sendHttpRequest({ port: host.port, path: `/?${host.url.split('?')[1]}`, headers: { host: header } });
+    const token = await sendHttpRequest({
+      port: host.port,
+      path: `/?${host.url.split('?')[1]}`,
+      headers: { host: header },
+    });
     expect(token).toMatchObject({ status: 403 });
     expect(token.headers['set-cookie']).toBeUndefined();
   });
@@ -163,7 +177,11 @@ describe('cross-site protection', () => {
     async (origin) => {
       const header = origin.replace('PORT', String(host.port));
       expect(await get('/', { origin: header })).toMatchObject({ status: 403 });
-      const upgrade = await sendUpgradeRequest({ port: host.port, path: '/socket', headers: { cookie, origin: header } });
+      const upgrade = await sendUpgradeRequest({
+        port: host.port,
+        path: '/socket',
+        headers: { cookie, origin: header },
+      });
       expect(upgrade.status).toBe(403);
     },
   );
@@ -183,12 +201,18 @@ describe('cross-site protection', () => {
       protocolHeader(key.slice(1)),
     ];
     for (const headers of guesses) {
-      expect(await sendUpgradeRequest({ port, path: '/socket', headers: { cookie, origin, ...headers } })).toMatchObject({
+      expect(
+        await sendUpgradeRequest({ port, path: '/socket', headers: { cookie, origin, ...headers } }),
+      ).toMatchObject({
         status: 401,
       });
     }
     for (const path of ['/session', '/key']) {
-      for (const headers of [{}, { authorization: formatBearerHeader('') }, { authorization: formatBearerHeader(stolen) }]) {
+      for (const headers of [
+        {},
+        { authorization: formatBearerHeader('') },
+        { authorization: formatBearerHeader(stolen) },
+      ]) {
         const response = await get(path, headers);
         expect(response).toMatchObject({
           status: 401,
@@ -200,7 +224,7 @@ describe('cross-site protection', () => {
     expect(backend.commands).toStrictEqual([]);
   });
 
-  test('opens a socket only for the app\'s origin with the cookie and the key', async () => {
+  test("opens a socket only for the app's origin with the cookie and the key", async () => {
     const { origin, port } = host;
     const status = async (path: string, headers: Record<string, string>): Promise<number> =>
       (await sendUpgradeRequest({ port, path, headers })).status;
@@ -255,7 +279,7 @@ describe('web host responses', () => {
     }
   });
 
-  test('have a content security policy that allows only the app\'s scripts', () => {
+  test("have a content security policy that allows only the app's scripts", () => {
     expect(CONTENT_SECURITY_POLICY).toContain("script-src 'self';");
     expect(CONTENT_SECURITY_POLICY).toContain("frame-ancestors 'none'");
     expect(CONTENT_SECURITY_POLICY).not.toContain('unsafe-eval');
@@ -307,7 +331,8 @@ describe('the WebSocket endpoint', () => {
     await new Promise((resolve, reject) => client.once('open', resolve).once('error', reject));
     return client;
   };
-  const waitForCloseCode = (client: WebSocket): Promise<number> => new Promise((resolve) => client.once('close', resolve));
+  const waitForCloseCode = (client: WebSocket): Promise<number> =>
+    new Promise((resolve) => client.once('close', resolve));
 
   test.each([
     ['text', 'hello', 1008],

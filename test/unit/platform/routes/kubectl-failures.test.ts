@@ -4,7 +4,8 @@ import { parseKubectlError } from '../../../../src/platform/routes/kubernetes/ku
 const HEAD = 'E1110 10:28:03.026492   97111 portforward.go:549]';
 const CAUSE = 'error forwarding port 2181 to pod 226b, uid : dial tcp4 127.0.0.1:2181: connect:';
 const PORTS = 'localPort=40001 remotePort=2181';
-const toFailureMessage = (log: string): string => parseKubectlError(`${HEAD} ${log}\nerror: lost connection to pod\n`).message;
+const toFailureMessage = (log: string): string =>
+  parseKubectlError(`${HEAD} ${log}\nerror: lost connection to pod\n`).message;
 
 test.each([
   `an error occurred forwarding 40001 -> 2181: ${CAUSE} connection refused`,

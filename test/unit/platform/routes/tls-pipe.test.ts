@@ -6,9 +6,12 @@ import { expect, test } from 'vitest';
 import { TlsCredentialsLoader } from '../../../../src/platform/routes/tls/tls-files.ts';
 import { createTemporaryDirectory } from '../../../support/process-guard.ts';
 
-test.skipIf(process.platform === 'win32')('a pipe as the trust file is rejected without waiting for a writer', async () => {
-  const trustFile = join(createTemporaryDirectory(), 'pipe');
-  execFileSync('mkfifo', [trustFile]);
-  const files = new TlsCredentialsLoader({ trustFile, certificateFile: null, keyFile: null, accepted: [] }, {});
-  await expect(files.load()).rejects.toThrow(`${trustFile}: it is a folder, a pipe or a device, not a file`);
-});
+test.skipIf(process.platform === 'win32')(
+  'a pipe as the trust file is rejected without waiting for a writer',
+  async () => {
+    const trustFile = join(createTemporaryDirectory(), 'pipe');
+    execFileSync('mkfifo', [trustFile]);
+    const files = new TlsCredentialsLoader({ trustFile, certificateFile: null, keyFile: null, accepted: [] }, {});
+    await expect(files.load()).rejects.toThrow(`${trustFile}: it is a folder, a pipe or a device, not a file`);
+  },
+);

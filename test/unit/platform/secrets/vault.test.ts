@@ -104,7 +104,9 @@ describe('the vault with a keychain', () => {
     const keychain = new FakeKeychain();
     const vaults = Array.from({ length: 4 }, () => open({ keychains: [keychain] }));
     await Promise.all(
-      vaults.flatMap((vault, index) => Array.from({ length: 5 }, (_, n) => vault.set(`${index}/${n}`, `secret ${index} ${n}`))),
+      vaults.flatMap((vault, index) =>
+        Array.from({ length: 5 }, (_, n) => vault.set(`${index}/${n}`, `secret ${index} ${n}`)),
+      ),
     );
     const reader = open({ keychains: [keychain] });
     for (let index = 0; index < 4; index++)

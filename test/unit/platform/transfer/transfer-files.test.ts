@@ -51,7 +51,13 @@ describe.each(compressions)('an export file with compression %s', (compression) 
     compression === 'gzip' ? gunzipSync(readFileSync(path)) : await readAll(createFileExportInput(path).chunks());
 
   test('gets its final name only when it is complete', async () => {
-    const chunks = [createRandomBytes(10), createRandomBytes(3_000_000), createRandomBytes(0), createRandomBytes(700_000), createRandomBytes(700_000)];
+    const chunks = [
+      createRandomBytes(10),
+      createRandomBytes(3_000_000),
+      createRandomBytes(0),
+      createRandomBytes(700_000),
+      createRandomBytes(700_000),
+    ];
     const out = output();
     expect(await readAll(out.readPartial())).toHaveLength(0);
     await out.begin(0);
@@ -88,7 +94,9 @@ describe.each(compressions)('an export file with compression %s', (compression) 
       await resumed.begin(bytes);
       await resumed.write(Uint8Array.of(1, 2, 3));
       await resumed.finish();
-      expect(areBytesEqual(await readDecompressed(file), concatBytes([first.subarray(0, bytes), Uint8Array.of(1, 2, 3)]))).toBe(true);
+      expect(
+        areBytesEqual(await readDecompressed(file), concatBytes([first.subarray(0, bytes), Uint8Array.of(1, 2, 3)])),
+      ).toBe(true);
     }
   });
 
@@ -235,7 +243,8 @@ describe('an export input', () => {
   test('leaves no file open when the reader stops early', async () => {
     const path = join(folder, 'x');
     writeFileSync(path, gzipSync(createRandomBytes(2_000_000)));
-    for (let i = 0; i < 5; i++) for await (const chunk of createFileExportInput(path).chunks()) if (chunk.length > 0) break;
+    for (let i = 0; i < 5; i++)
+      for await (const chunk of createFileExportInput(path).chunks()) if (chunk.length > 0) break;
     expect(process.getActiveResourcesInfo().filter((name) => name.startsWith('FS'))).toHaveLength(0);
   });
 
@@ -243,7 +252,7 @@ describe('an export input', () => {
     const hasZstd = compressions.includes('zstd');
     const needsNewerNode = expect.stringContaining('zstd needs Node 22.15') as string;
 
-    test('is read from another tool\'s file if Node supports it, and otherwise fails with the required Node version', async () => {
+    test("is read from another tool's file if Node supports it, and otherwise fails with the required Node version", async () => {
       const path = join(folder, 'x');
       writeFileSync(path, Buffer.from([0x28, 0xb5, 0x2f, 0xfd, 0x20, 0x05, 0x29, 0x00, 0x00, ...Buffer.from('hello')]));
       const read = readAll(createFileExportInput(path).chunks());

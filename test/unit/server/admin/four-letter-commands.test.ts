@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { executeFourLetterCommand } from '../../../../src/server/admin/four-letter-words.ts';
-import { formatJavaDouble } from '../../../../src/server/admin/java-text.ts';
+import { executeFourLetterCommand } from '../../../../src/server/admin/four-letter-commands.ts';
+import { formatJavaDouble } from '../../../../src/server/admin/java-format.ts';
 import { SERVER_VERSION } from '../../../../src/server/admin/version.ts';
-import { requestBody } from '../../../interop/server-conversation.ts';
+import { requestBody } from '../../../interop/server-scenario.ts';
 import { ServerHarness } from '../server/harness.ts';
 
 const VERSION = `Zookeeper version: ${SERVER_VERSION}\n`;
@@ -19,7 +19,7 @@ test('formatJavaDouble formats numbers like Java', () => {
 });
 
 describe('four-letter commands', () => {
-  test('reply in Apache\'s format on a server with one session', async () => {
+  test("reply in Apache's format on a server with one session", async () => {
     const harness = await ServerHarness.start();
     const client = await harness.join({ timeoutMs: 5000 });
     const id = `0x${client.sessionId.toString(16)}`;
@@ -47,7 +47,9 @@ describe('four-letter commands', () => {
         `Sessions with Ephemerals (1):\n${id}:\n\t/e\nConnections dump:\nConnections Sets (2)/(2):\n` +
         `1 expire at T+10000:\n\tip: /127.0.0.1:5555 sessionId: ${id}\n1 expire at T+20000:\n\tip: /127.0.0.1:5555 sessionId: 0x0\n`,
     );
-    expect(await harness.sendCommand('envi')).toBe(`Environment:\nzookeeper.version=${SERVER_VERSION}\nhost.name=test\n`);
+    expect(await harness.sendCommand('envi')).toBe(
+      `Environment:\nzookeeper.version=${SERVER_VERSION}\nhost.name=test\n`,
+    );
     expect(await harness.sendCommand('conf')).toMatch(
       /^clientPort=2181\nsecureClientPort=-1\ndataDir=\/data\/version-2\ndataDirSize=\d+\ndataLogDir=\/data\/version-2\ndataLogSize=\d+\ntickTime=1000\nmaxClientCnxns=60\nminSessionTimeout=2000\nmaxSessionTimeout=20000\nclientPortListenBacklog=-1\nserverId=0\n$/,
     );
@@ -61,7 +63,7 @@ describe('four-letter commands', () => {
     expect(await harness.sendCommand('gtmk')).toBe('258');
   });
 
-  test('include the server\'s metrics in mntr', async () => {
+  test("include the server's metrics in mntr", async () => {
     const harness = await ServerHarness.start();
     const client = await harness.join();
     await client.request(3, requestBody.read('/', true));

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { ClientConnection, type ClientConnectionOwner } from '../../../../src/server/clients/client-connection.ts';
-import { ClientConnectionRegistry } from '../../../../src/server/clients/client-connections.ts';
+import { ClientConnectionRegistry } from '../../../../src/server/clients/connection-registry.ts';
 import { waitUntilIdle, TestClient } from '../server/harness.ts';
 
 function addConnection(

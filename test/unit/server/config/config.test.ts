@@ -1,7 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { parseJavaProperties } from '../../../../src/server/config/properties.ts';
-import { findKeysWithTrailingComments, appendTrailingCommentHint } from '../../../../src/server/config/trailing-comments.ts';
-import { readServerSettings } from '../../../../src/server/config/settings.ts';
+import { parseJavaProperties } from '../../../../src/server/config/java-properties.ts';
+import {
+  findKeysWithTrailingComments,
+  appendTrailingCommentHint,
+} from '../../../../src/server/config/trailing-comments.ts';
+import { readServerSettings } from '../../../../src/server/config/server-settings.ts';
 import { parseZooCfg } from '../../../../src/server/config/zoo-cfg.ts';
 
 const base = 'dataDir=/data\nclientPort=2181\n';
@@ -97,7 +100,7 @@ snapCount=7
     });
   });
 
-  test('treats negative numbers as unlimited or disabled where Apache\'s server does', () => {
+  test("treats negative numbers as unlimited or disabled where Apache's server does", () => {
     expect(
       parseZooCfg(`${base}maxClientCnxns=-1\nautopurge.purgeInterval=-1\nautopurge.snapRetainCount=-1`),
     ).toMatchObject({ maxClientCnxns: 0, purgeIntervalMs: 0, snapRetainCount: 3 });
@@ -175,7 +178,7 @@ describe('readServerSettings', () => {
     expect(() => settings({ 'jute.maxbuffer': '-0x200000' })).toThrow('must be between 1 ');
   });
 
-  test('uses the defaults of Apache\'s server', () => {
+  test("uses the defaults of Apache's server", () => {
     expect(settings({})).toMatchObject({
       requestBytesMax: 0xfffff,
       globalOutstandingLimit: 1000,

@@ -8,16 +8,16 @@ import { describe, expect, test } from 'vitest';
 import { readAdminSettings } from '../../../../src/server/config/admin-settings.ts';
 import { ConfigError } from '../../../../src/server/config/config-error.ts';
 import { readMemberSettings } from '../../../../src/server/config/member-settings.ts';
-import type { ConfigKeyDefinition } from '../../../../src/server/config/keys/key-row.ts';
-import { CONFIG_KEY_GROUPS } from '../../../../src/server/config/keys/keys.ts';
+import type { ConfigKeyDefinition } from '../../../../src/server/config/keys/key-definition.ts';
+import { CONFIG_KEY_GROUPS } from '../../../../src/server/config/keys/key-registry.ts';
 import {
   findIgnoredSettings,
   rejectUnsupportedProperties,
   findUnknownProperties,
-} from '../../../../src/server/config/known-keys.ts';
+} from '../../../../src/server/config/unsupported-keys.ts';
 import { readQuorumSaslSettings } from '../../../../src/server/config/quorum-sasl-settings.ts';
 import { readQuorumTlsSettings } from '../../../../src/server/config/quorum-tls-settings.ts';
-import { readServerSettings } from '../../../../src/server/config/settings.ts';
+import { readServerSettings } from '../../../../src/server/config/server-settings.ts';
 import { readTlsSettings } from '../../../../src/server/config/tls-settings.ts';
 import { parseZooCfg, listNativeZooCfgKeys } from '../../../../src/server/config/zoo-cfg.ts';
 
@@ -38,7 +38,8 @@ const rows: readonly DocRow[] = page.split('\n').flatMap((line) => {
   return [{ key, standard, standing: cells[hasDefaultColumn ? 3 : 2] ?? '' }];
 });
 
-const keysWithStatus = (standing: string): string[] => rows.filter((row) => row.standing === standing).map(({ key }) => key);
+const keysWithStatus = (standing: string): string[] =>
+  rows.filter((row) => row.standing === standing).map(({ key }) => key);
 const STORES = ['ssl.', 'ssl.quorum.']
   .map((prefix) => `${prefix}keyStore.location=key.pem\n${prefix}trustStore.location=trust.pem\n`)
   .join('');
@@ -151,7 +152,9 @@ describe('docs/server-configuration.md', () => {
   test('lists every key that the code reads, and marks no other key as honoured', () => {
     const requested = [...collectReadProperties()].map((name) => name.replace(/^zookeeper\./, ''));
     const known = new Set(rows.map(({ key }) => key));
-    expect([...requested, ...listNativeZooCfgKeys()].filter((key) => !known.has(key) && key !== 'authProvider.x509')).toEqual([]);
+    expect(
+      [...requested, ...listNativeZooCfgKeys()].filter((key) => !known.has(key) && key !== 'authProvider.x509'),
+    ).toEqual([]);
     const read = new Set([...requested, ...listNativeZooCfgKeys(), 'authProvider.N', 'superUser']);
     expect(keysWithStatus('honoured').filter((key) => !read.has(key))).toEqual([]);
   });
@@ -211,7 +214,9 @@ describe('docs/server-configuration.md', () => {
   test.each(ENSEMBLE_ONLY.filter((key) => key !== 'leaderServes'))(
     'an invalid value of %s is rejected with an error that names the key',
     (key) => {
-      expect(() => readMemberSettings(new Map([[UNPREFIXED_KEYS.has(key) ? key : `zookeeper.${key}`, 'x']]))).toThrow(`${key}=x`);
+      expect(() => readMemberSettings(new Map([[UNPREFIXED_KEYS.has(key) ? key : `zookeeper.${key}`, 'x']]))).toThrow(
+        `${key}=x`,
+      );
     },
   );
 
@@ -223,7 +228,9 @@ describe('docs/server-configuration.md', () => {
       'authProvider.1=my.Provider',
     ]);
     expect(
-      listWarnings('emulate353TTLNodes=false\nauthProvider.sasl=org.apache.zookeeper.server.auth.SASLAuthenticationProvider'),
+      listWarnings(
+        'emulate353TTLNodes=false\nauthProvider.sasl=org.apache.zookeeper.server.auth.SASLAuthenticationProvider',
+      ),
     ).toEqual([]);
   });
 

@@ -35,7 +35,7 @@ describe('SASL users in a JAAS file', () => {
     expect(() => readJaasUsers(text, 'Server', null)).toThrow(message);
   });
 
-  test('can be defined in the options of Kafka\'s PlainLoginModule', () => {
+  test("can be defined in the options of Kafka's PlainLoginModule", () => {
     const text =
       'Server { org.apache.kafka.common.security.plain.PlainLoginModule required username="a" password="b" user_a="b"; };';
     expect([...(readJaasUsers(text, 'Server', null) ?? [])]).toEqual([['a', 'b']]);
@@ -57,9 +57,11 @@ describe('SASL users in a JAAS file', () => {
   });
 });
 
-describe('a server\'s login in a JAAS file', () => {
+describe("a server's login in a JAAS file", () => {
   test('is read from the username and password of the section', () => {
-    expect(readJaasLogin(`QuorumLearner { ${MODULE} required username="a" password="b c"; };`, 'QuorumLearner')).toEqual({
+    expect(
+      readJaasLogin(`QuorumLearner { ${MODULE} required username="a" password="b c"; };`, 'QuorumLearner'),
+    ).toEqual({
       user: 'a',
       password: 'b c',
     });

@@ -37,11 +37,15 @@ describe('quorum TLS', () => {
   });
 
   test('applies hostnameVerification=false to incoming connections too', () => {
-    expect(read(readQuorumTlsSettings, `${STORES}sslQuorum=true\nssl.quorum.hostnameVerification=false`)).toMatchObject({
-      checksCalled: false,
-      checksCallers: false,
-    });
-    expect(read(readQuorumTlsSettings, `${STORES}sslQuorum=true\nssl.quorum.clientHostnameVerification=false`)).toMatchObject({
+    expect(read(readQuorumTlsSettings, `${STORES}sslQuorum=true\nssl.quorum.hostnameVerification=false`)).toMatchObject(
+      {
+        checksCalled: false,
+        checksCallers: false,
+      },
+    );
+    expect(
+      read(readQuorumTlsSettings, `${STORES}sslQuorum=true\nssl.quorum.clientHostnameVerification=false`),
+    ).toMatchObject({
       checksCalled: true,
       checksCallers: false,
     });

@@ -3,14 +3,20 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parseZooCfg, type ZooCfg } from '../../../../src/server/config/zoo-cfg.ts';
-import { readServerSettings, type ServerSettings } from '../../../../src/server/config/settings.ts';
+import { readServerSettings, type ServerSettings } from '../../../../src/server/config/server-settings.ts';
 import { encodeLogEntry, encodeLogHeader, parseLogBytes } from '../../../../src/server/log/log-format.ts';
 import { recoverFromDataDir } from '../../../../src/server/log/recovery.ts';
 import { serializeSnapshotFile } from '../../../../src/server/log/snapshot-writer.ts';
 import { StorageError } from '../../../../src/server/log/storage-error.ts';
 import { encodeTransaction } from '../../../../src/server/txn/transaction-codec.ts';
 import { createMemoryDisk, type MemoryDisk } from './memory-disk.ts';
-import { snapshotCodecs, getFileBytes, createTestDatabase, createTestDataDir, type TestDataDir } from './writing.ts';
+import {
+  snapshotCodecs,
+  getFileBytes,
+  createTestDatabase,
+  createTestDataDir,
+  type TestDataDir,
+} from './test-data-dir.ts';
 
 const text = readFileSync(new URL('../../../../docs/data-directory.md', import.meta.url), 'utf8');
 
@@ -148,7 +154,11 @@ function toPattern(quoted: string): RegExp {
 }
 
 async function getRecoveryError(snapshots: MemoryDisk, logs: MemoryDisk): Promise<string> {
-  const error: unknown = await recoverFromDataDir(snapshots, { newTarget: createTestDatabase, codecs: snapshotCodecs, logs }).then(
+  const error: unknown = await recoverFromDataDir(snapshots, {
+    newTarget: createTestDatabase,
+    codecs: snapshotCodecs,
+    logs,
+  }).then(
     () => null,
     (reason: unknown) => reason,
   );
@@ -157,7 +167,9 @@ async function getRecoveryError(snapshots: MemoryDisk, logs: MemoryDisk): Promis
 }
 
 describe('the documented recovery errors', () => {
-  const documented = rowsBelow('What is refused, and what to do').map(([quoted]) => extractCodeSpans(quoted)[0] as string);
+  const documented = rowsBelow('What is refused, and what to do').map(
+    ([quoted]) => extractCodeSpans(quoted)[0] as string,
+  );
   /** The server host reports the dataDir and myid errors before recovery starts, so they are excluded. */
   const recoveryErrors = documented.filter((quoted) => !/^dataDir=|myid/.test(quoted));
 

@@ -13,7 +13,7 @@ import { purgeOldDataFiles } from '../../../../src/server/log/purge.ts';
 import { recoverFromDataDir } from '../../../../src/server/log/recovery.ts';
 import { serializeSnapshotFile } from '../../../../src/server/log/snapshot-writer.ts';
 import { createMemoryDisk } from './memory-disk.ts';
-import { snapshotCodecs, getFileBytes, createTestDatabase, createTestDataDir } from './writing.ts';
+import { snapshotCodecs, getFileBytes, createTestDatabase, createTestDataDir } from './test-data-dir.ts';
 
 describe('log and snapshot file names', () => {
   test('are parsed as hex zxids and sorted oldest first, ignoring other files', () => {
@@ -36,7 +36,11 @@ describe('log and snapshot file names', () => {
     expect(filterSnapshotFiles(names).map(({ name }) => name)).toEqual(['snapshot.9', 'snapshot.10.gz']);
     expect(formatLogFileName(0x1_0000_00abn)).toBe('log.1000000ab');
     expect(formatSnapshotFileName(0n)).toBe('snapshot.0');
-    expect(['snapshot.1', 'snapshot.1.gz', 'snapshot.1.snappy'].map(getCompressionExtension)).toEqual([null, 'gz', 'snappy']);
+    expect(['snapshot.1', 'snapshot.1.gz', 'snapshot.1.snappy'].map(getCompressionExtension)).toEqual([
+      null,
+      'gz',
+      'snappy',
+    ]);
   });
 
   test('select the covering logs, from the last one that starts at or before the zxid', () => {
@@ -96,7 +100,10 @@ describe('purge', () => {
           .filter(([name]) => name === retained || name.startsWith('log.'))
           .map(([name, { bytes }]) => [name, bytes]),
       );
-      const { zxid, target } = await recoverFromDataDir(createMemoryDisk(files), { newTarget: createTestDatabase, codecs: snapshotCodecs });
+      const { zxid, target } = await recoverFromDataDir(createMemoryDisk(files), {
+        newTarget: createTestDatabase,
+        codecs: snapshotCodecs,
+      });
       expect(zxid).toBe(60n);
       expect(target.tree.digest).toBe(written.database.tree.digest);
     }
@@ -104,7 +111,10 @@ describe('purge', () => {
   });
 
   test('rejects a retain count below three', async () => {
-    await expect(purgeOldDataFiles(createMemoryDisk(), 2)).rejects.toMatchObject({ name: 'UsageError', code: 'BadRetainCount' });
+    await expect(purgeOldDataFiles(createMemoryDisk(), 2)).rejects.toMatchObject({
+      name: 'UsageError',
+      code: 'BadRetainCount',
+    });
     expect(await purgeOldDataFiles(createMemoryDisk(), 3)).toEqual([]);
   });
 });

@@ -10,7 +10,7 @@ import { encodeTransaction } from '../../../../src/server/txn/transaction-codec.
 import { formatHexId } from '../../../../src/core/model/zxid.ts';
 import { walkTree } from '../tree/walk.ts';
 import { createMemoryDisk } from './memory-disk.ts';
-import { snapshotCodecs } from './writing.ts';
+import { snapshotCodecs } from './test-data-dir.ts';
 
 const readGoldenFile = (name: string): Uint8Array =>
   new Uint8Array(readFileSync(new URL(`../../../vectors/disk/${name}`, import.meta.url)));
@@ -63,7 +63,10 @@ function expectGoldenTree(database: ZkDatabase): void {
 
 describe('a data directory written by Apache', () => {
   test('yields the tree and every intermediate digest when the log is replayed on the empty snapshot', async () => {
-    const disk = createMemoryDisk({ 'snapshot.0': readGoldenFile('empty-snapshot.0'), 'log.1': readGoldenFile('log.1') });
+    const disk = createMemoryDisk({
+      'snapshot.0': readGoldenFile('empty-snapshot.0'),
+      'log.1': readGoldenFile('log.1'),
+    });
     const recovered = await recoverFromDataDir(disk, { newTarget, codecs: snapshotCodecs });
     expect(recovered.txnsReplayed).toBe(tree.files.find(({ file }) => file === 'log.1')?.entries);
     const history = recovered.target.digestHistory.map(({ zxid, digest }) => `${zxid.toString(16)}: ${digest}`);
@@ -72,7 +75,10 @@ describe('a data directory written by Apache', () => {
   });
 
   test('yields the tree from the snapshot alone', async () => {
-    const recovered = await recoverFromDataDir(createMemoryDisk({ 'snapshot.91': readGoldenFile('snapshot.91') }), { newTarget, codecs: snapshotCodecs });
+    const recovered = await recoverFromDataDir(createMemoryDisk({ 'snapshot.91': readGoldenFile('snapshot.91') }), {
+      newTarget,
+      codecs: snapshotCodecs,
+    });
     expect(recovered.txnsReplayed).toBe(0);
     expectGoldenTree(recovered.target);
   });
@@ -98,31 +104,51 @@ describe('a data directory written by Apache', () => {
   });
 
   test('has its snapshot re-encoded byte for byte', async () => {
-    const { target } = await recoverFromDataDir(createMemoryDisk({ 'snapshot.91': readGoldenFile('snapshot.91') }), { newTarget, codecs: snapshotCodecs });
+    const { target } = await recoverFromDataDir(createMemoryDisk({ 'snapshot.91': readGoldenFile('snapshot.91') }), {
+      newTarget,
+      codecs: snapshotCodecs,
+    });
     const actual = Buffer.concat([...serializeSnapshotFile(target.snapshot())]);
     expect(actual.toString('hex')).toBe(Buffer.from(readGoldenFile('snapshot.91')).toString('hex'));
   });
 
   test.each(['gz', 'snappy'])('yields the tree from the %s snapshot', async (kind) => {
     const name = `snapshot.91.${kind}`;
-    const recovered = await recoverFromDataDir(createMemoryDisk({ [name]: readGoldenFile(name) }), { newTarget, codecs: snapshotCodecs });
+    const recovered = await recoverFromDataDir(createMemoryDisk({ [name]: readGoldenFile(name) }), {
+      newTarget,
+      codecs: snapshotCodecs,
+    });
     expect(recovered.snapshot).toBe(name);
     expectGoldenTree(recovered.target);
   });
 
-  test.each(['gz', 'snappy'])('fails with SnapshotCorrupt and the file name if the %s snapshot is corrupt', async (kind) => {
-    const name = `snapshot.91.${kind}`;
-    const intact = readGoldenFile(name);
-    const flipped = intact.slice();
-    flipped[intact.length >> 1] = (intact[intact.length >> 1] as number) ^ 0x40;
-    for (const bytes of [intact.subarray(0, intact.length - 9), intact.subarray(0, 100), intact.subarray(0, 3), flipped]) {
-      const attempt = recoverFromDataDir(createMemoryDisk({ [name]: bytes, 'log.92': readGoldenFile('log.1') }), { newTarget, codecs: snapshotCodecs });
-      await expect(attempt).rejects.toMatchObject({ code: 'SnapshotCorrupt', file: name });
-    }
-  });
+  test.each(['gz', 'snappy'])(
+    'fails with SnapshotCorrupt and the file name if the %s snapshot is corrupt',
+    async (kind) => {
+      const name = `snapshot.91.${kind}`;
+      const intact = readGoldenFile(name);
+      const flipped = intact.slice();
+      flipped[intact.length >> 1] = (intact[intact.length >> 1] as number) ^ 0x40;
+      for (const bytes of [
+        intact.subarray(0, intact.length - 9),
+        intact.subarray(0, 100),
+        intact.subarray(0, 3),
+        flipped,
+      ]) {
+        const attempt = recoverFromDataDir(createMemoryDisk({ [name]: bytes, 'log.92': readGoldenFile('log.1') }), {
+          newTarget,
+          codecs: snapshotCodecs,
+        });
+        await expect(attempt).rejects.toMatchObject({ code: 'SnapshotCorrupt', file: name });
+      }
+    },
+  );
 
   test('fails with SnapshotUnsupported and the file name for an unknown compression', async () => {
-    const attempt = recoverFromDataDir(createMemoryDisk({ 'snapshot.91.zst': readGoldenFile('snapshot.91') }), { newTarget, codecs: snapshotCodecs });
+    const attempt = recoverFromDataDir(createMemoryDisk({ 'snapshot.91.zst': readGoldenFile('snapshot.91') }), {
+      newTarget,
+      codecs: snapshotCodecs,
+    });
     await expect(attempt).rejects.toMatchObject({ code: 'SnapshotUnsupported', file: 'snapshot.91.zst' });
   });
 });

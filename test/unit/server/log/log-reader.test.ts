@@ -4,7 +4,12 @@
 
 import { expect, test } from 'vitest';
 import { randomIntBelow, createSeededRandom } from '../../../../src/core/base/random.ts';
-import { encodeLogEntry, encodeLogHeader, parseLogBytes, type LogCorruption } from '../../../../src/server/log/log-format.ts';
+import {
+  encodeLogEntry,
+  encodeLogHeader,
+  parseLogBytes,
+  type LogCorruption,
+} from '../../../../src/server/log/log-format.ts';
 import { readLogFile } from '../../../../src/server/log/log-reader.ts';
 import { isAllZero } from '../../../../src/server/log/log-tail.ts';
 import { StorageError } from '../../../../src/server/log/storage-error.ts';

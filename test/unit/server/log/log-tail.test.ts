@@ -2,7 +2,12 @@
 
 import { describe, expect, test } from 'vitest';
 import { diagnoseLogTail } from '../../../../src/server/log/log-tail.ts';
-import { encodeLogEntry, encodeLogHeader, parseLogBytes, type LogCorruption } from '../../../../src/server/log/log-format.ts';
+import {
+  encodeLogEntry,
+  encodeLogHeader,
+  parseLogBytes,
+  type LogCorruption,
+} from '../../../../src/server/log/log-format.ts';
 import { encodeTransaction } from '../../../../src/server/txn/transaction-codec.ts';
 
 const OFFSETS: number[] = [];
@@ -46,7 +51,10 @@ describe('a torn write', () => {
   test('is detected when the last entry is truncated at any byte', () => {
     const bytes = buildLog();
     for (let length = at(19) + 5; length < at(20); length++) {
-      expect(findDamage(bytes.slice(0, length)), `cut to ${length}`).toMatchObject({ whole: 19, damage: { torn: true } });
+      expect(findDamage(bytes.slice(0, length)), `cut to ${length}`).toMatchObject({
+        whole: 19,
+        damage: { torn: true },
+      });
       const zeroed = bytes.slice();
       zeroed.fill(0, length);
       expect(findDamage(zeroed), `zeros from ${length}`).toMatchObject({ whole: 19, damage: { torn: true } });

@@ -13,7 +13,14 @@ import type { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
 import { encodeTransaction } from '../../../../src/server/txn/transaction-codec.ts';
 import { walkTree } from '../tree/walk.ts';
 import { createMemoryDisk, type MemoryDisk } from './memory-disk.ts';
-import { snapshotCodecs, getFileBytes, createTestDatabase, UNCOMPRESSED_SNAPSHOT_OPTIONS, createTestDataDir, type TestDataDir } from './writing.ts';
+import {
+  snapshotCodecs,
+  getFileBytes,
+  createTestDatabase,
+  UNCOMPRESSED_SNAPSHOT_OPTIONS,
+  createTestDataDir,
+  type TestDataDir,
+} from './test-data-dir.ts';
 
 const runRecovery = (disk: MemoryDisk, trustEmpty = false): Promise<RecoveryResult<ZkDatabase>> =>
   recoverFromDataDir(disk, { newTarget: createTestDatabase, codecs: snapshotCodecs, trustEmpty });
@@ -79,24 +86,21 @@ describe('recovery from a torn log tail', () => {
     expect(walkTree(again.target.tree)).toEqual(walkTree(written.database.tree));
   });
 
-  test.each([0, 5, 16, 30])(
-    'removes a last log of %i bytes that has no complete transaction',
-    async (length) => {
-      const written = await createTestDataDir(10);
-      const entry = Buffer.concat([
-        getFileBytes(written.disk, 'log.1').slice(0, 16),
-        encodeLogEntry(new Uint8Array(40).fill(1)),
-      ]);
-      written.disk.put('log.b', entry.subarray(0, length));
-      const { zxid } = await runRecovery(written.disk);
-      expect(zxid).toBe(10n);
-      expect([...written.disk.files.keys()]).toEqual(['snapshot.0', 'log.1']);
-      written.log.roll();
-      written.step();
-      await written.log.sync();
-      expect(await runRecovery(written.disk)).toMatchObject({ zxid: 11n });
-    },
-  );
+  test.each([0, 5, 16, 30])('removes a last log of %i bytes that has no complete transaction', async (length) => {
+    const written = await createTestDataDir(10);
+    const entry = Buffer.concat([
+      getFileBytes(written.disk, 'log.1').slice(0, 16),
+      encodeLogEntry(new Uint8Array(40).fill(1)),
+    ]);
+    written.disk.put('log.b', entry.subarray(0, length));
+    const { zxid } = await runRecovery(written.disk);
+    expect(zxid).toBe(10n);
+    expect([...written.disk.files.keys()]).toEqual(['snapshot.0', 'log.1']);
+    written.log.roll();
+    written.step();
+    await written.log.sync();
+    expect(await runRecovery(written.disk)).toMatchObject({ zxid: 11n });
+  });
 });
 
 function withZeros(bytes: Uint8Array, from: number): Uint8Array {
@@ -140,7 +144,9 @@ describe('recovery from snapshots and logs', () => {
     const written = await createTestDataDir(10);
     const logs = createMemoryDisk({ 'log.1': getFileBytes(written.disk, 'log.1') });
     await written.disk.remove('log.1');
-    expect(await recoverFromDataDir(written.disk, { newTarget: createTestDatabase, codecs: snapshotCodecs, logs })).toMatchObject({ zxid: 10n });
+    expect(
+      await recoverFromDataDir(written.disk, { newTarget: createTestDatabase, codecs: snapshotCodecs, logs }),
+    ).toMatchObject({ zxid: 10n });
   });
 
   test('accepts a jump to counter 1 of a new epoch', async () => {
@@ -233,7 +239,9 @@ describe('recovery fails with a specific error', () => {
 
   test('for an entry with an unknown transaction type', async () => {
     const written = await createTestDataDir(3);
-    const unknownTxn = Buffer.from(encodeTransaction({ ...(written.txns[2] as (typeof written.txns)[0]), digest: null }));
+    const unknownTxn = Buffer.from(
+      encodeTransaction({ ...(written.txns[2] as (typeof written.txns)[0]), digest: null }),
+    );
     unknownTxn.writeInt32BE(99, 28);
     const header = getFileBytes(written.disk, 'log.1').slice(0, 16);
     written.disk.put('log.4', Buffer.concat([header, encodeLogEntry(unknownTxn)]));
@@ -267,7 +275,9 @@ describe('recovery fails with a specific error', () => {
     const { disk } = await createTestDataDir(3);
     const other = createMemoryDisk();
     const recoverFrom = (snapshots: MemoryDisk, logs: MemoryDisk): Promise<unknown> =>
-      recoverFromDataDir(snapshots, { newTarget: createTestDatabase, codecs: snapshotCodecs, logs }).catch((error: unknown) => error);
+      recoverFromDataDir(snapshots, { newTarget: createTestDatabase, codecs: snapshotCodecs, logs }).catch(
+        (error: unknown) => error,
+      );
     expect(await recoverFrom(disk, other)).toMatchObject({ code: 'Misplaced', file: 'log.1' });
     await disk.remove('log.1');
     expect(await recoverFrom(other, disk)).toMatchObject({ code: 'Misplaced', file: 'snapshot.0' });
@@ -287,12 +297,16 @@ describe('recovery fails with a specific error', () => {
   test('when the disk cannot be read', async () => {
     const written = await createTestDataDir(3);
     const broken = { ...written.disk, list: () => Promise.reject(new Error('EIO')) };
-    await expect(recoverFromDataDir(broken, { newTarget: createTestDatabase, codecs: snapshotCodecs })).rejects.toMatchObject({
+    await expect(
+      recoverFromDataDir(broken, { newTarget: createTestDatabase, codecs: snapshotCodecs }),
+    ).rejects.toMatchObject({
       code: 'ReadFailed',
       file: null,
     });
     const unreadable = { ...written.disk, readTail: (name: string) => Promise.reject(new Error(`EACCES ${name}`)) };
-    await expect(recoverFromDataDir(unreadable, { newTarget: createTestDatabase, codecs: snapshotCodecs })).rejects.toMatchObject({
+    await expect(
+      recoverFromDataDir(unreadable, { newTarget: createTestDatabase, codecs: snapshotCodecs }),
+    ).rejects.toMatchObject({
       code: 'ReadFailed',
       file: 'snapshot.0',
     });
@@ -312,7 +326,9 @@ describe('writeSnapshot on a failing disk', () => {
     let released = 0;
     const counted = { ...source, release: () => (released++, source.release()) };
     disk.failWith(new Error('ENOSPC'));
-    await expect(writeSnapshot(disk, counted, () => Promise.resolve(), UNCOMPRESSED_SNAPSHOT_OPTIONS)).rejects.toMatchObject({
+    await expect(
+      writeSnapshot(disk, counted, () => Promise.resolve(), UNCOMPRESSED_SNAPSHOT_OPTIONS),
+    ).rejects.toMatchObject({
       code: 'WriteFailed',
       file: 'snapshot.14',
     });
@@ -328,9 +344,14 @@ describe('recovery after random corruption', () => {
     const names = [...written.disk.files.keys()];
     const digests = new Set(Array.from({ length: 61 }, (_, count) => stateAfter(written, count).tree.digest));
     for (let i = 0; i < 250; i++) {
-      const disk = createMemoryDisk(Object.fromEntries([...written.disk.files].map(([name, { bytes }]) => [name, bytes])));
+      const disk = createMemoryDisk(
+        Object.fromEntries([...written.disk.files].map(([name, { bytes }]) => [name, bytes])),
+      );
       const name = names[randomIntBelow(random, names.length)] as string;
-      const bytes = getFileBytes(disk, name).slice(0, randomIntBelow(random, 10) === 0 ? randomIntBelow(random, 4000) : undefined);
+      const bytes = getFileBytes(disk, name).slice(
+        0,
+        randomIntBelow(random, 10) === 0 ? randomIntBelow(random, 4000) : undefined,
+      );
       for (let n = randomIntBelow(random, 4); n >= 0 && bytes.length > 0; n--)
         bytes[randomIntBelow(random, Math.min(bytes.length, 9000))] = random.uint32();
       disk.put(name, bytes);

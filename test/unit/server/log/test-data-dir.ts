@@ -9,7 +9,7 @@ import { encodeTransaction } from '../../../../src/server/txn/transaction-codec.
 import type { Transaction } from '../../../../src/server/txn/transaction.ts';
 import { SnapshotCodecs } from '../../../../src/server/log/compression.ts';
 import { nodeGzip } from '../../../../src/platform/runtime/node-gzip.ts';
-import { RandomTxnGenerator } from '../tree/txn-maker.ts';
+import { RandomTxnGenerator } from '../tree/txn-generator.ts';
 import { createMemoryDisk, type MemoryDisk } from './memory-disk.ts';
 
 export const createTestDatabase = (): ZkDatabase => new ZkDatabase({ extendedTypes: true, digestEnabled: true });

@@ -6,7 +6,7 @@ import { recoverFromDataDir } from '../../../../src/server/log/recovery.ts';
 import { TxnLog } from '../../../../src/server/log/txn-log.ts';
 import { encodeTransaction } from '../../../../src/server/txn/transaction-codec.ts';
 import { createMemoryDisk } from './memory-disk.ts';
-import { snapshotCodecs, getFileBytes, createTestDatabase, createTestDataDir } from './writing.ts';
+import { snapshotCodecs, getFileBytes, createTestDatabase, createTestDataDir } from './test-data-dir.ts';
 
 const encodeErrorTxn = (zxid: bigint): Uint8Array =>
   encodeTransaction({
@@ -101,7 +101,10 @@ describe('group commit', () => {
       disk.failWith(new Error('no power'));
       const acknowledged = durable;
       disk.powerCut();
-      const { zxid } = await recoverFromDataDir(copyToWorkingDisk(disk), { newTarget: createTestDatabase, codecs: snapshotCodecs });
+      const { zxid } = await recoverFromDataDir(copyToWorkingDisk(disk), {
+        newTarget: createTestDatabase,
+        codecs: snapshotCodecs,
+      });
       expect(Number(zxid), `after ${cutAfter} turns`).toBeGreaterThanOrEqual(acknowledged);
       await log.sync().catch(() => undefined);
     }

@@ -16,7 +16,9 @@ const createExchange = (): PeerAuthExchange => ({
   push: (chunk) => ({
     send: [Uint8Array.of(9)],
     end:
-      chunk[0] === VALID_CREDENTIAL ? { passed: true, rest: chunk.subarray(1) } : { passed: false, reason: 'it is not believed' },
+      chunk[0] === VALID_CREDENTIAL
+        ? { passed: true, rest: chunk.subarray(1) }
+        : { passed: false, reason: 'it is not believed' },
   }),
   abort: (reason) => ({ passed: false, reason }),
 });
@@ -43,7 +45,9 @@ class RecordingSocket implements ClientSocket {
   }
 }
 
-function setUp(auth: PeerAuthenticator = { createOutgoingExchange: createExchange, createIncomingExchange: createExchange }) {
+function setUp(
+  auth: PeerAuthenticator = { createOutgoingExchange: createExchange, createIncomingExchange: createExchange },
+) {
   const state: {
     accept: ((socket: ClientSocket) => SocketHandler | null) | null;
     open: ((socket: ClientSocket) => SocketHandler) | null;

@@ -2,10 +2,11 @@
 
 import { expect, test } from 'vitest';
 import type { ClientPorts } from '../../../../src/server/clients/client-ports.ts';
-import { ClientPortUpdater } from '../../../../src/server/peer/reconfigured-ports.ts';
+import { ClientPortUpdater } from '../../../../src/server/peer/client-port-updater.ts';
 import { parseServerSpec, type QuorumServerSpec } from '../../../../src/server/replication/quorum/server-spec.ts';
 
-const createServerSpec = (clients: string): QuorumServerSpec => parseServerSpec(1n, `a:1:2${clients}`, { agreed: true });
+const createServerSpec = (clients: string): QuorumServerSpec =>
+  parseServerSpec(1n, `a:1:2${clients}`, { agreed: true });
 
 /** Starts with plaintext port 3 and TLS port 4, and returns both ports and any errors after each new server line. */
 async function applyServerLines(first: string, ...next: string[]): Promise<string[]> {

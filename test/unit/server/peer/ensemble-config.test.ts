@@ -45,7 +45,9 @@ describe('the ensemble configuration in zoo.cfg', () => {
       'tickTime: stands in the dynamic file',
     );
     expect(readEnsembleConfig('', { text: 'server.1=a:1:2\n', version: 0n })).toBeNull();
-    expect([...(readMembershipFromConfig('', { text: 'server.1=a:1:2;3\n', version: 0n })?.members.keys() ?? [])]).toEqual([1n]);
+    expect([
+      ...(readMembershipFromConfig('', { text: 'server.1=a:1:2;3\n', version: 0n })?.members.keys() ?? []),
+    ]).toEqual([1n]);
     expect(readMembershipFromConfig('dataDir=/d\n', null)).toBeNull();
   });
 
@@ -77,7 +79,9 @@ describe('a member', () => {
 
   test('listens on the address of its server line when zoo.cfg has the same port and a compatible address', async () => {
     expect(await applyOwnLine('clientPort=4\n', 2n)).toMatchObject({ clientPort: 4, clientPortAddress: '::1' });
-    expect(await applyOwnLine('clientPort=4\nclientPortAddress=0.0.0.0\n', 2n)).toMatchObject({ clientPortAddress: '::1' });
+    expect(await applyOwnLine('clientPort=4\nclientPortAddress=0.0.0.0\n', 2n)).toMatchObject({
+      clientPortAddress: '::1',
+    });
     expect(await applyOwnLine('clientPort=4\nclientPortAddress=me\n', 2n)).toMatchObject({ clientPortAddress: '::1' });
   });
 
@@ -93,9 +97,9 @@ describe('a member', () => {
       secureClientPort: 5,
       secureClientPortAddress: '0.0.0.0',
     });
-    await expect(applyServerLineClientPorts({ ...config, secureClientPort: 6 }, own, 1n, resolveUnchanged)).rejects.toThrow(
-      'secureClientPort=6: server.1 says that clients come to 0.0.0.0, port 5',
-    );
+    await expect(
+      applyServerLineClientPorts({ ...config, secureClientPort: 6 }, own, 1n, resolveUnchanged),
+    ).rejects.toThrow('secureClientPort=6: server.1 says that clients come to 0.0.0.0, port 5');
   });
 
   test('rejects a client port or address in zoo.cfg that conflicts with its server line', async () => {

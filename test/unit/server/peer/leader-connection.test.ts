@@ -9,7 +9,7 @@ import { serializeSnapshotContent } from '../../../../src/server/log/snapshot-wr
 import { LeaderConnection } from '../../../../src/server/peer/leader-connection.ts';
 import { encodeLeaderMessage, encodeSnapshotSignature } from '../../../../src/server/peer/quorum-packet-codec.ts';
 import { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
-import { RandomTxnGenerator } from '../tree/txn-maker.ts';
+import { RandomTxnGenerator } from '../tree/txn-generator.ts';
 import { waitUntilIdle, TestClient } from '../server/harness.ts';
 
 const createDatabase = (): ZkDatabase => new ZkDatabase({ extendedTypes: true, digestEnabled: true, hashSeed: 1 });
@@ -75,7 +75,10 @@ function* splitIntoChunks(bytes: Uint8Array, size: number): Iterable<Uint8Array>
 test('a snapshot completes with its last byte for any value size and chunk size', async () => {
   for (const dataBytesMax of [10, 1_000, 100_000, 1_000_000]) {
     const database = createDatabase();
-    const maker = new RandomTxnGenerator(createSeededRandom(dataBytesMax), database.tree, { nodesMax: 12, dataBytesMax });
+    const maker = new RandomTxnGenerator(createSeededRandom(dataBytesMax), database.tree, {
+      nodesMax: 12,
+      dataBytesMax,
+    });
     for (let i = 0; i < 30; i++) database.apply(maker.next());
     const source = database.snapshot();
     const bytes = concatBytes([

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
 import { readMemberSettings } from '../../../../src/server/config/member-settings.ts';
 import type { ClientSocket } from '../../../../src/server/clients/listener.ts';
-import { QuorumConfigTracker } from '../../../../src/server/peer/configurations.ts';
+import { QuorumConfigTracker } from '../../../../src/server/peer/quorum-config-tracker.ts';
 import { LeaderConnector } from '../../../../src/server/peer/leader-connector.ts';
 import type { QuorumNetwork } from '../../../../src/server/peer/quorum-network.ts';
 import { parseMembershipText } from '../../../../src/server/replication/quorum/membership.ts';

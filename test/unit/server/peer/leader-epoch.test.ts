@@ -3,10 +3,10 @@
 import { expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
 import { readMemberSettings } from '../../../../src/server/config/member-settings.ts';
-import { QuorumConfigTracker } from '../../../../src/server/peer/configurations.ts';
+import { QuorumConfigTracker } from '../../../../src/server/peer/quorum-config-tracker.ts';
 import { LeaderEpoch } from '../../../../src/server/peer/leader-epoch.ts';
 import type { PeerEpochDeps } from '../../../../src/server/peer/peer-epoch.ts';
-import { ServerStats } from '../../../../src/server/processors/stats.ts';
+import { ServerStats } from '../../../../src/server/processors/server-stats.ts';
 import { CommittedLog } from '../../../../src/server/replication/leader/committed-log.ts';
 import { parseMembershipText } from '../../../../src/server/replication/quorum/membership.ts';
 import { waitUntilIdle, TestClock } from '../server/harness.ts';

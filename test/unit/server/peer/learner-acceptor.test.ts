@@ -3,10 +3,10 @@
 import { describe, expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
 import type { SocketHandler } from '../../../../src/server/clients/listener.ts';
-import { LearnerAcceptor, MAX_SILENT_LEARNER_CONNECTIONS } from '../../../../src/server/peer/learner-handlers.ts';
+import { LearnerAcceptor, MAX_SILENT_LEARNER_CONNECTIONS } from '../../../../src/server/peer/learner-acceptor.ts';
 import { LearnerSyncStats } from '../../../../src/server/peer/learner-sync-stats.ts';
 import { encodeLearnerMessage } from '../../../../src/server/peer/quorum-packet-codec.ts';
-import { ServerStats } from '../../../../src/server/processors/stats.ts';
+import { ServerStats } from '../../../../src/server/processors/server-stats.ts';
 import type { LearnerLinkId } from '../../../../src/server/replication/messages.ts';
 import { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
 import { waitUntilIdle, TestClient, TestClock } from '../server/harness.ts';

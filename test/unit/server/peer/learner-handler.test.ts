@@ -6,7 +6,7 @@ import { serializeSnapshotContent } from '../../../../src/server/log/snapshot-wr
 import { LearnerHandler } from '../../../../src/server/peer/learner-handler.ts';
 import { LearnerSyncStats } from '../../../../src/server/peer/learner-sync-stats.ts';
 import { encodeLeaderMessage, encodeSnapshotSignature } from '../../../../src/server/peer/quorum-packet-codec.ts';
-import { ServerStats } from '../../../../src/server/processors/stats.ts';
+import { ServerStats } from '../../../../src/server/processors/server-stats.ts';
 import { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
 import type { TxnBody } from '../../../../src/server/txn/transaction.ts';
 import { OPEN_ACL } from '../../../../src/core/model/acl.ts';

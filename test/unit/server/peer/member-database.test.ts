@@ -4,19 +4,22 @@ import { describe, expect, test } from 'vitest';
 import { createSeededRandom } from '../../../../src/core/base/random.ts';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
 import { makeZxid } from '../../../../src/core/model/zxid.ts';
-import { DEFAULT_LEARNER_SYNC_SETTINGS, type LearnerSyncSettings } from '../../../../src/server/config/member-settings.ts';
-import { readServerSettings } from '../../../../src/server/config/settings.ts';
+import {
+  DEFAULT_LEARNER_SYNC_SETTINGS,
+  type LearnerSyncSettings,
+} from '../../../../src/server/config/member-settings.ts';
+import { readServerSettings } from '../../../../src/server/config/server-settings.ts';
 import { LOG_HEADER_BYTES, encodeLogEntry } from '../../../../src/server/log/log-format.ts';
 import { formatSnapshotFileName } from '../../../../src/server/log/file-names.ts';
 import { serializeSnapshotFile } from '../../../../src/server/log/snapshot-writer.ts';
-import { MemberDatabase } from '../../../../src/server/peer/stored-database.ts';
-import { ServerStats } from '../../../../src/server/processors/stats.ts';
+import { MemberDatabase } from '../../../../src/server/peer/member-database.ts';
+import { ServerStats } from '../../../../src/server/processors/server-stats.ts';
 import { encodeTransaction } from '../../../../src/server/txn/transaction-codec.ts';
 import type { Transaction } from '../../../../src/server/txn/transaction.ts';
 import { nodeMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../../../src/platform/runtime/node-gzip.ts';
 import { createMemoryDisk, type MemoryDisk } from '../log/memory-disk.ts';
-import { getFileBytes, createTestDatabase, createTestDataDir } from '../log/writing.ts';
+import { getFileBytes, createTestDatabase, createTestDataDir } from '../log/test-data-dir.ts';
 import { TestClock } from '../server/harness.ts';
 
 async function openDatabase(
@@ -164,7 +167,7 @@ describe('truncation', () => {
 });
 
 describe('the log used to sync a learner', () => {
-  test('starts at the learner\'s last zxid', async () => {
+  test("starts at the learner's last zxid", async () => {
     const { disk } = await createTestDataDir(10);
     const { stored } = await openDatabase(disk);
     expect((await stored.readLog(4n)).map(({ header }) => header.zxid)).toEqual([4n, 5n, 6n, 7n, 8n, 9n, 10n]);

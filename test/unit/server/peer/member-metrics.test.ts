@@ -2,10 +2,14 @@
 
 import { describe, expect, test } from 'vitest';
 import { LearnerHandler } from '../../../../src/server/peer/learner-handler.ts';
-import { AvailabilityMetrics } from '../../../../src/server/peer/availability.ts';
+import { AvailabilityMetrics } from '../../../../src/server/peer/availability-metrics.ts';
 import { LearnerSyncStats } from '../../../../src/server/peer/learner-sync-stats.ts';
 import { encodeLearnerMessage } from '../../../../src/server/peer/quorum-packet-codec.ts';
-import { ServerStats, type ServerCounterName, type ServerSummaryName } from '../../../../src/server/processors/stats.ts';
+import {
+  ServerStats,
+  type ServerCounterName,
+  type ServerSummaryName,
+} from '../../../../src/server/processors/server-stats.ts';
 import type { LearnerMessage } from '../../../../src/server/replication/messages.ts';
 import { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
 import { TestClient, TestClock } from '../server/harness.ts';

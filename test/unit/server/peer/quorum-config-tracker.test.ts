@@ -1,8 +1,8 @@
 /** Tests how one server reacts when a new quorum configuration becomes active. */
 
 import { describe, expect, test } from 'vitest';
-import { encodeUtf8 } from '../../../../src/core/base/text.ts';
-import { QuorumConfigTracker, findLastSeenConfig } from '../../../../src/server/peer/configurations.ts';
+import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
+import { QuorumConfigTracker, findLastSeenConfig } from '../../../../src/server/peer/quorum-config-tracker.ts';
 import type { ActiveAndPendingConfigs } from '../../../../src/server/replication/election/memberships.ts';
 import {
   formatMembership,

@@ -3,12 +3,20 @@
 import { describe, expect, test } from 'vitest';
 import { concatBytes } from '../../../../src/core/base/bytes.ts';
 import { createSeededRandom } from '../../../../src/core/base/random.ts';
-import { encodeUtf8 } from '../../../../src/core/base/text.ts';
+import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
 import type { QuorumSaslSettings } from '../../../../src/server/config/quorum-sasl-settings.ts';
-import { createQuorumSaslAuth } from '../../../../src/server/peer/sasl-peers.ts';
-import type { PeerAuthResult, PeerAuthExchange, PeerAuthenticator } from '../../../../src/server/replication/quorum/peer-auth.ts';
+import { createQuorumSaslAuth } from '../../../../src/server/peer/quorum-sasl-auth.ts';
+import type {
+  PeerAuthResult,
+  PeerAuthExchange,
+  PeerAuthenticator,
+} from '../../../../src/server/replication/quorum/peer-auth.ts';
 import { nodeMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
-import { QUORUM_AUTH_STATUS, QuorumAuthPacketReader, encodeQuorumAuthPacket } from '../../../../src/core/wire/quorum/auth-packet.ts';
+import {
+  QUORUM_AUTH_STATUS,
+  QuorumAuthPacketReader,
+  encodeQuorumAuthPacket,
+} from '../../../../src/core/wire/quorum/auth-packet.ts';
 
 const MODULE = 'org.apache.zookeeper.server.auth.DigestLoginModule required';
 const SETTINGS: QuorumSaslSettings = {
@@ -28,7 +36,11 @@ function createAuth(user: string, password: string, overrides: Partial<QuorumSas
   const jaas = `QuorumServer { ${MODULE} user_ann="secret" user_bob="b\\"\\\\ö"; }; QuorumLearner { ${MODULE} username="${user}" password="${password}"; };`;
   const logger = { log: (level: string, message: string) => void logged.push(`${level} ${message}`) };
   return {
-    auth: createQuorumSaslAuth({ ...SETTINGS, ...overrides }, jaas, { random: createSeededRandom(7), digests: nodeMessageDigests, logger }),
+    auth: createQuorumSaslAuth({ ...SETTINGS, ...overrides }, jaas, {
+      random: createSeededRandom(7),
+      digests: nodeMessageDigests,
+      logger,
+    }),
     logged,
   };
 }
@@ -105,9 +117,10 @@ describe('the quorum SASL exchange', () => {
     ]) {
       const caller = createCallerExchange(createAuth('ann', 'secret'));
       caller.begin();
-      expect(caller.push(encodeQuorumAuthPacket({ status: QUORUM_AUTH_STATUS.success, token: encodeUtf8(token) })).end?.passed).toBe(
-        false,
-      );
+      expect(
+        caller.push(encodeQuorumAuthPacket({ status: QUORUM_AUTH_STATUS.success, token: encodeUtf8(token) })).end
+          ?.passed,
+      ).toBe(false);
     }
     const caller = createCallerExchange(createAuth('ann', 'secret'));
     caller.begin();
@@ -117,12 +130,12 @@ describe('the quorum SASL exchange', () => {
         token: encodeUtf8('realm="zk-quorum-sasl-md5",nonce="x",charset=utf-8,algorithm=md5-sess'),
       }),
     );
-    expect(caller.push(encodeQuorumAuthPacket({ status: QUORUM_AUTH_STATUS.success, token: encodeUtf8('rspauth=00') })).end).toEqual(
-      {
-        passed: false,
-        reason: 'the server does not know the password',
-      },
-    );
+    expect(
+      caller.push(encodeQuorumAuthPacket({ status: QUORUM_AUTH_STATUS.success, token: encodeUtf8('rspauth=00') })).end,
+    ).toEqual({
+      passed: false,
+      reason: 'the server does not know the password',
+    });
   });
 
   test('accepts a peer that starts with non-SASL data only if authentication is optional', () => {
@@ -135,7 +148,9 @@ describe('the quorum SASL exchange', () => {
 
   test('accepts a silent peer only if authentication is optional', () => {
     expect(createAuth('ann', 'secret').auth.createIncomingExchange().abort('it took too long').passed).toBe(false);
-    expect(createAuth('ann', 'secret', { demanded: false }).auth.createIncomingExchange().abort('it took too long').passed).toBe(true);
+    expect(
+      createAuth('ann', 'secret', { demanded: false }).auth.createIncomingExchange().abort('it took too long').passed,
+    ).toBe(true);
     expect(createCallerExchange(createAuth('ann', 'secret')).abort('it took too long').passed).toBe(false);
   });
 

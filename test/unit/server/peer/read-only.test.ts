@@ -12,10 +12,10 @@ import { parseMembershipText } from '../../../../src/server/replication/quorum/m
 import { OPERATIONS_BY_CODE } from '../../../../src/core/wire/operations.ts';
 import { nodeMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../../../src/platform/runtime/node-gzip.ts';
-import { requestBody } from '../../../interop/server-conversation.ts';
+import { requestBody } from '../../../interop/server-scenario.ts';
 import { encodeConnectPayload, type RawConnectOptions } from '../../../support/raw-client.ts';
 import type { MemoryDisk } from '../log/memory-disk.ts';
-import { createTestDataDir } from '../log/writing.ts';
+import { createTestDataDir } from '../log/test-data-dir.ts';
 import { waitUntilIdle, TestClient, TestClock } from '../server/harness.ts';
 
 const MEMBERSHIP_TEXT = [1, 2, 3].map((sid) => `server.${sid}=h${sid}:1:2:participant;0.0.0.0:2181`).join('\n');
@@ -144,7 +144,10 @@ describe('read-only mode', () => {
     const { client, answer } = await isolated.join();
     expect(answer?.[36]).toBe(1);
     expect(await client.request(8, requestBody.read('/'))).toMatchObject({ err: 0, zxid: isolated.lastZxid });
-    expect(await client.request(1, requestBody.create('/new', 'x'))).toMatchObject({ err: -119, zxid: isolated.lastZxid });
+    expect(await client.request(1, requestBody.create('/new', 'x'))).toMatchObject({
+      err: -119,
+      zxid: isolated.lastZxid,
+    });
     for (let i = 0; i < 8; i++) {
       await isolated.clock.advance(30_000);
       expect([...isolated.disk.files].map(([name, { bytes }]) => [name, bytes.length])).toEqual(before);

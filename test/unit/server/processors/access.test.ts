@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { Perms, type Acl, type Id } from '../../../../src/core/model/acl.ts';
-import { encodeUtf8 } from '../../../../src/core/base/text.ts';
+import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
 import { AccessControl } from '../../../../src/server/processors/auth/access-control.ts';
 import { computeDigestAclId } from '../../../../src/server/processors/auth/digest-provider.ts';
 import { ipAuthProvider } from '../../../../src/server/processors/auth/ip-provider.ts';
@@ -95,9 +95,9 @@ describe('checkACL', () => {
   });
 
   test('allows everything with skipACL', () => {
-    expect(new AccessControl({ ...options, skipAcl: true }, nodeMessageDigests).allows([entry(0, bob)], Perms.READ, [])).toBe(
-      true,
-    );
+    expect(
+      new AccessControl({ ...options, skipAcl: true }, nodeMessageDigests).allows([entry(0, bob)], Perms.READ, []),
+    ).toBe(true);
   });
 });
 
@@ -150,6 +150,10 @@ describe('auth packets', () => {
   });
 
   test('yield identities whose user names whoAmI can report', () => {
-    expect([bob, localhostId, { scheme: 'super', id: '' }].map((id) => access.userName(id))).toEqual(['bob', '127.0.0.1', '']);
+    expect([bob, localhostId, { scheme: 'super', id: '' }].map((id) => access.userName(id))).toEqual([
+      'bob',
+      '127.0.0.1',
+      '',
+    ]);
   });
 });

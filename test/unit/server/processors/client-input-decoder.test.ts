@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { ClientInputDecoder, type ClientInput } from '../../../../src/server/processors/admission.ts';
+import { ClientInputDecoder, type ClientInput } from '../../../../src/server/processors/client-input-decoder.ts';
 import { encodeConnectPayload, jute } from '../../../support/raw-client.ts';
 
 const frame = (payload: Uint8Array): Buffer => Buffer.concat([jute.int(payload.length), payload]);

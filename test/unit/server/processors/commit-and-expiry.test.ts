@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { CommitProcessor } from '../../../../src/server/processors/commit-processor.ts';
 import { findExpiredContainersAndTtlNodes } from '../../../../src/server/processors/containers.ts';
-import type { ServerRequest } from '../../../../src/server/processors/request.ts';
-import { requestBody } from '../../../interop/server-conversation.ts';
-import { PrepProcessorFixture } from './prepare-kit.ts';
+import type { ServerRequest } from '../../../../src/server/processors/server-request.ts';
+import { requestBody } from '../../../interop/server-scenario.ts';
+import { PrepProcessorFixture } from './prepare-fixture.ts';
 
 const createReadRequest = (sessionId: bigint, cxid: number): ServerRequest => ({
   connection: 1,
@@ -56,15 +56,21 @@ describe('znode expiry', () => {
     expect(findExpiredContainersAndTtlNodes(fixture.database.tree, fixture.wallMs, rules)).toEqual([]);
     fixture.run(2, requestBody.delete('/used/c'));
     expect(findExpiredContainersAndTtlNodes(fixture.database.tree, fixture.wallMs, rules)).toEqual(['/used']);
-    expect(findExpiredContainersAndTtlNodes(fixture.database.tree, fixture.wallMs + 5100, rules)).toEqual(['/used', '/fresh']);
-    expect(findExpiredContainersAndTtlNodes(fixture.database.tree, fixture.wallMs + 5100, { ...rules, neverUsedMs: 0 })).toEqual(['/used']);
+    expect(findExpiredContainersAndTtlNodes(fixture.database.tree, fixture.wallMs + 5100, rules)).toEqual([
+      '/used',
+      '/fresh',
+    ]);
+    expect(
+      findExpiredContainersAndTtlNodes(fixture.database.tree, fixture.wallMs + 5100, { ...rules, neverUsedMs: 0 }),
+    ).toEqual(['/used']);
   });
 
   test('selects a TTL znode that has no children and was not modified within its TTL', () => {
     const fixture = new PrepProcessorFixture();
     fixture.run(21, requestBody.createTtl('/t', 1000n));
     const { wallMs } = fixture;
-    const findExpiredAfter = (ms: number): string[] => findExpiredContainersAndTtlNodes(fixture.database.tree, wallMs + ms, rules);
+    const findExpiredAfter = (ms: number): string[] =>
+      findExpiredContainersAndTtlNodes(fixture.database.tree, wallMs + ms, rules);
     expect(findExpiredAfter(1000)).toEqual([]);
     expect(findExpiredAfter(1001)).toEqual(['/t']);
     fixture.run(5, requestBody.setData('/t', 'again'));

@@ -2,14 +2,14 @@
 
 import { describe, expect, test } from 'vitest';
 import { LearnerRole } from '../../../../src/server/roles/learner-role.ts';
-import { LeaderSessionTracker } from '../../../../src/server/processors/leader-sessions.ts';
-import { LearnerSessionTracker } from '../../../../src/server/processors/learner-sessions.ts';
-import { LocalSessionTracker } from '../../../../src/server/processors/local-sessions.ts';
-import type { ServerRequest } from '../../../../src/server/processors/request.ts';
-import { LocalSessionUpgrader } from '../../../../src/server/processors/session-upgrade.ts';
+import { LeaderSessionTracker } from '../../../../src/server/processors/leader-session-tracker.ts';
+import { LearnerSessionTracker } from '../../../../src/server/processors/learner-session-tracker.ts';
+import { LocalSessionTracker } from '../../../../src/server/processors/local-session-tracker.ts';
+import type { ServerRequest } from '../../../../src/server/processors/server-request.ts';
+import { LocalSessionUpgrader } from '../../../../src/server/processors/session-upgrader.ts';
 import { computeFirstSessionId, SessionTracker } from '../../../../src/server/processors/session-tracker.ts';
 import { jute } from '../../../support/raw-client.ts';
-import { requestBody } from '../../../interop/server-conversation.ts';
+import { requestBody } from '../../../interop/server-scenario.ts';
 
 const TICK_MS = 1000;
 const EXPIRED = -112;
@@ -19,7 +19,11 @@ const OWN_SESSION = computeFirstSessionId(Number(SID), 1);
 const REMOTE_SESSION = computeFirstSessionId(8, 1);
 
 const createLeaderTracker = (): LeaderSessionTracker =>
-  new LeaderSessionTracker(new SessionTracker(TICK_MS, OWN_SESSION, 0, EXPIRED), new LocalSessionTracker(TICK_MS, 0), SID);
+  new LeaderSessionTracker(
+    new SessionTracker(TICK_MS, OWN_SESSION, 0, EXPIRED),
+    new LocalSessionTracker(TICK_MS, 0),
+    SID,
+  );
 const createLearnerTracker = (known: readonly (readonly [bigint, number])[] = []): LearnerSessionTracker =>
   new LearnerSessionTracker(OWN_SESSION, known, new LocalSessionTracker(TICK_MS, 0));
 
@@ -79,7 +83,11 @@ describe('LearnerSessionTracker', () => {
   test('accepts touches for local, upgrading and global sessions', () => {
     const sessions = createLearnerTracker([[REMOTE_SESSION, 5000]]);
     sessions.local?.open(OWN_SESSION, 4000, 0);
-    expect([OWN_SESSION, REMOTE_SESSION, OWN_SESSION + 1n].map((id) => sessions.touch(id, 4000, 0))).toEqual([true, true, false]);
+    expect([OWN_SESSION, REMOTE_SESSION, OWN_SESSION + 1n].map((id) => sessions.touch(id, 4000, 0))).toEqual([
+      true,
+      true,
+      false,
+    ]);
     expect(sessions.takeTouched().map(({ id }) => id)).toEqual([REMOTE_SESSION]);
     expect(sessions.local?.upgrade(OWN_SESSION)).toBe(4000);
     expect(sessions.touch(OWN_SESSION, 4000, 0)).toBe(false);

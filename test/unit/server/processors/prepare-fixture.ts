@@ -3,10 +3,13 @@
 import { createSeededRandom } from '../../../../src/core/base/random.ts';
 import type { Id } from '../../../../src/core/model/acl.ts';
 import { AccessControl } from '../../../../src/server/processors/auth/access-control.ts';
-import type { PrepareOptions, QuotaExceededListener } from '../../../../src/server/processors/prepare/prepare-context.ts';
+import type {
+  PrepareOptions,
+  QuotaExceededListener,
+} from '../../../../src/server/processors/prepare/prepare-context.ts';
 import { OutstandingChanges } from '../../../../src/server/processors/prepare/outstanding-changes.ts';
 import { PrepRequestProcessor } from '../../../../src/server/processors/prepare/prep-request-processor.ts';
-import type { ServerRequest } from '../../../../src/server/processors/request.ts';
+import type { ServerRequest } from '../../../../src/server/processors/server-request.ts';
 import { SessionTracker } from '../../../../src/server/processors/session-tracker.ts';
 import type { AppliedTxn } from '../../../../src/server/tree/tree-reader.ts';
 import { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';

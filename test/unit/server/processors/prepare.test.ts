@@ -4,9 +4,9 @@ import { decodeTransaction, encodeTransaction } from '../../../../src/server/txn
 import type { TxnBody } from '../../../../src/server/txn/transaction.ts';
 import { encodeJute } from '../../../../src/core/wire/jute/encode.ts';
 import { ReconfigRequest } from '../../../../src/core/wire/operations/reconfig.ts';
-import { requestBody, ENCODED_OPEN_ACL } from '../../../interop/server-conversation.ts';
+import { requestBody, ENCODED_OPEN_ACL } from '../../../interop/server-scenario.ts';
 import { jute } from '../../../support/raw-client.ts';
-import { PrepProcessorFixture, OTHER_SESSION_ID, SESSION_ID, seeded } from './prepare-kit.ts';
+import { PrepProcessorFixture, OTHER_SESSION_ID, SESSION_ID, seeded } from './prepare-fixture.ts';
 
 const restrictedAcl = jute.vector([jute.acl(31, 'digest', 'bob:x')]);
 const acl = (perms: number): Uint8Array => jute.vector([jute.acl(perms, 'world', 'anyone')]);
@@ -117,7 +117,7 @@ describe('outstanding writes', () => {
     expect(fixture.database.digestMismatches).toBe(0);
   });
 
-  test('count when closeSession collects the session\'s ephemerals', () => {
+  test("count when closeSession collects the session's ephemerals", () => {
     const fixture = new PrepProcessorFixture();
     fixture.run(1, requestBody.create('/old', '', 1));
     fixture.run(1, requestBody.create('/gone', '', 1));
@@ -211,7 +211,10 @@ describe('multi', () => {
     );
     expect(summarizeOps(kinds.txn.body)).toEqual(['19 /a', '19 /b', '19 /c', '21 /d']);
     for (const flags of [5, 9]) {
-      const bad = fixture.prepare(14, requestBody.multi([2, requestBody.delete('/nope')], [1, requestBody.create('/f', '', flags)]));
+      const bad = fixture.prepare(
+        14,
+        requestBody.multi([2, requestBody.delete('/nope')], [1, requestBody.create('/f', '', flags)]),
+      );
       expect(bad.body).toEqual({ type: -1, err: -5 });
     }
     expect(fixture.runForErrorCode(1, requestBody.create('/e', ''))).toBe(0);
@@ -219,7 +222,10 @@ describe('multi', () => {
   });
 
   test('creates a transaction even when it is empty', () => {
-    expect(new PrepProcessorFixture().run(14, requestBody.multi()).txn).toMatchObject({ header: { zxid: 3n, type: 14 }, body: { parts: [] } });
+    expect(new PrepProcessorFixture().run(14, requestBody.multi()).txn).toMatchObject({
+      header: { zxid: 3n, type: 14 },
+      body: { parts: [] },
+    });
   });
 });
 
@@ -309,7 +315,11 @@ describe.each([1, 2, 3, 4])('random writes, seed %i', (seed) => {
           : kind === 1
             ? fixture.prepare(-10, jute.int(10_000), { sessionId })
             : kind < 8
-              ? fixture.prepare(14, requestBody.multi(...Array.from({ length: randomIntBelow(random, 4) }, randomWrite)), { sessionId })
+              ? fixture.prepare(
+                  14,
+                  requestBody.multi(...Array.from({ length: randomIntBelow(random, 4) }, randomWrite)),
+                  { sessionId },
+                )
               : kind < 10
                 ? fixture.prepare(7, requestBody.setAcl(pick(paths), ENCODED_OPEN_ACL), { sessionId })
                 : fixture.prepare(...randomWrite(), { sessionId });

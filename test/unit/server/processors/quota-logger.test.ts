@@ -1,12 +1,15 @@
 import { expect, test } from 'vitest';
 import type { Clock } from '../../../../src/core/base/clock.ts';
-import { createQuotaLogger } from '../../../../src/server/processors/prepare/quota-notes.ts';
+import { createQuotaLogger } from '../../../../src/server/processors/prepare/quota-logger.ts';
 
 test('an exceeded quota is logged once a minute', () => {
   const logged: unknown[] = [];
   let nowMs = 5;
   const clock: Clock = { wallMs: () => 0, monotonicMs: () => nowMs, after: () => () => undefined };
-  const logQuota = createQuotaLogger({ log: (level, message, fields) => void logged.push([level, message, fields]) }, clock);
+  const logQuota = createQuotaLogger(
+    { log: (level, message, fields) => void logged.push([level, message, fields]) },
+    clock,
+  );
   for (let i = 0; i < 3; i++) logQuota('/q', 'count', 4 + i, 3, false);
   logQuota('/q', 'bytes', 9, 8, true);
   nowMs += 60_000;

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { createSeededRandom } from '../../../../src/core/base/random.ts';
-import { encodeUtf8 } from '../../../../src/core/base/text.ts';
+import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
 import { DigestMd5ServerExchange } from '../../../../src/core/wire/sasl/digest-md5-server.ts';
 import { parseDigestDirectives } from '../../../../src/core/wire/sasl/directives.ts';
 import { nodeMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';

@@ -3,12 +3,15 @@
 import { describe, expect, test } from 'vitest';
 import { createSeededRandom } from '../../../../src/core/base/random.ts';
 import { readThrottleSettings } from '../../../../src/server/config/throttle-settings.ts';
-import { OpCode, type ServerRequest } from '../../../../src/server/processors/request.ts';
-import { ServerStats } from '../../../../src/server/processors/stats.ts';
+import { OpCode, type ServerRequest } from '../../../../src/server/processors/server-request.ts';
+import { ServerStats } from '../../../../src/server/processors/server-stats.ts';
 import { ConnectionThrottle } from '../../../../src/server/processors/throttle/connection-throttle.ts';
-import { LargeRequestLimiter } from '../../../../src/server/processors/throttle/large-requests.ts';
+import { LargeRequestLimiter } from '../../../../src/server/processors/throttle/large-request-limiter.ts';
 import { getPerServerOutstandingLimit } from '../../../../src/server/processors/throttle/outstanding-limit.ts';
-import { RequestThrottler, type ThrottledConnection } from '../../../../src/server/processors/throttle/request-throttler.ts';
+import {
+  RequestThrottler,
+  type ThrottledConnection,
+} from '../../../../src/server/processors/throttle/request-throttler.ts';
 import { TestClock } from '../server/harness.ts';
 
 const settings = (keys: Record<string, string>) =>
@@ -157,7 +160,13 @@ describe('RequestThrottler', () => {
   });
 
   test('admits requests in order, up to the limit', () => {
-    const { ask: submitRequest, done, finish, throttle, count } = createThrottler({ request_throttle_max_requests: '2' });
+    const {
+      ask: submitRequest,
+      done,
+      finish,
+      throttle,
+      count,
+    } = createThrottler({ request_throttle_max_requests: '2' });
     for (let i = 0; i < 5; i++) submitRequest(i, i);
     expect(done()).toEqual([0, 1]);
     expect(throttle.size).toBe(3);
@@ -168,7 +177,14 @@ describe('RequestThrottler', () => {
   });
 
   test('drops all requests of a closed connection, but not a closeSession from the server', async () => {
-    const { ask: submitRequest, done, world: state, clock, waiterOf: getConnection, count } = createThrottler({ request_throttle_max_requests: '1' });
+    const {
+      ask: submitRequest,
+      done,
+      world: state,
+      clock,
+      waiterOf: getConnection,
+      count,
+    } = createThrottler({ request_throttle_max_requests: '1' });
     submitRequest(9, 0);
     submitRequest(1, 1);
     submitRequest(2, 2);
@@ -187,7 +203,12 @@ describe('RequestThrottler', () => {
   });
 
   test('drops a request that waited longer than the session timeout, and closes its connection', async () => {
-    const { ask: submitRequest, world: state, clock, waiterOf: getConnection } = createThrottler({
+    const {
+      ask: submitRequest,
+      world: state,
+      clock,
+      waiterOf: getConnection,
+    } = createThrottler({
       request_throttle_max_requests: '1',
       request_stale_latency_check: 'true',
     });
@@ -201,7 +222,13 @@ describe('RequestThrottler', () => {
   });
 
   test('rejects requests in order after throttled_op_wait_time, except pings and session operations', async () => {
-    const { ask: submitRequest, world: state, clock, finish, count } = createThrottler({
+    const {
+      ask: submitRequest,
+      world: state,
+      clock,
+      finish,
+      count,
+    } = createThrottler({
       request_throttle_max_requests: '1',
       throttled_op_wait_time: '50',
     });

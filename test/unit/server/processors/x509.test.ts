@@ -3,7 +3,10 @@
 import { describe, expect, test } from 'vitest';
 import { isDistinguishedName } from '../../../../src/server/processors/auth/x509/distinguished-name.ts';
 import { readCertificateSubject, formatX500Name } from '../../../../src/server/processors/auth/x509/principal-name.ts';
-import { createX509AuthProvider, getCertificateIdentities } from '../../../../src/server/processors/auth/x509/x509-provider.ts';
+import {
+  createX509AuthProvider,
+  getCertificateIdentities,
+} from '../../../../src/server/processors/auth/x509/x509-provider.ts';
 
 const bytes = (hex: string): Uint8Array => Uint8Array.from(hex.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
 
@@ -50,13 +53,16 @@ describe('subject name formatting', () => {
   });
 
   test('writes DER in hex for an attribute that has no keyword or is not a string', () => {
-    expect(formatName(encodeSet(encodeAttribute('06092a864886f70d010901', 0x16, 'a@b')))).toBe('1.2.840.113549.1.9.1=#1603614062');
+    expect(formatName(encodeSet(encodeAttribute('06092a864886f70d010901', 0x16, 'a@b')))).toBe(
+      '1.2.840.113549.1.9.1=#1603614062',
+    );
     expect(formatName(encodeSet(encodeAttribute(CN, 0x12, '42')))).toBe('CN=#12023432');
     expect(formatName(encodeSet(encodeAttribute('0603883703', 0x13, 'x')))).toBe('2.999.3=#130178');
   });
 
   test('decodes every string type as UTF-8, as Java does', () => {
-    for (const tag of [0x13, 0x14, 0x16, 0x1b, 0x0c]) expect(formatName(encodeSet(encodeAttribute(CN, tag, 'é')))).toBe('CN=é');
+    for (const tag of [0x13, 0x14, 0x16, 0x1b, 0x0c])
+      expect(formatName(encodeSet(encodeAttribute(CN, tag, 'é')))).toBe('CN=é');
     expect(formatName(encodeSet(encodeAttribute(CN, 0x1e, bytes('00610062'))))).toBe('CN=\\00a\\00b');
     expect(formatName(encodeSet(encodeAttribute(CN, 0x0c, bytes('ffc32861'))))).toBe('CN=\ufffd\ufffd(a');
   });
@@ -142,7 +148,7 @@ describe('isDistinguishedName', () => {
 describe('the x509 auth provider', () => {
   const provider = createX509AuthProvider('CN=boss');
 
-  test('authenticates the certificate\'s subject, and fails without a certificate', () => {
+  test("authenticates the certificate's subject, and fails without a certificate", () => {
     expect(provider.authenticate(new Uint8Array(0), '127.0.0.1', null)).toBeNull();
     expect(provider.authenticate(null, '127.0.0.1', 'CN=a')).toEqual([{ scheme: 'x509', id: 'CN=a' }]);
     expect(getCertificateIdentities('CN=boss', 'CN=boss')).toEqual([

@@ -7,7 +7,7 @@ import {
 } from '../../../../src/server/replication/election/quorum-cnx-manager.ts';
 import type { PeerAuthExchange, PeerAuthenticator } from '../../../../src/server/replication/quorum/peer-auth.ts';
 import { encodeElectionFrame } from '../../../../src/core/wire/quorum/election-frame.ts';
-import { encodeElectionInitialMessage } from '../../../../src/core/wire/quorum/election-greeting.ts';
+import { encodeElectionInitialMessage } from '../../../../src/core/wire/quorum/election-initial-message.ts';
 
 const bytes = (text: string): Uint8Array => Uint8Array.from(text, (char) => char.charCodeAt(0));
 const address = (sid: bigint): { host: string; port: number } => ({ host: `server-${sid}`, port: 9 });
@@ -24,7 +24,10 @@ const createExchange = (opening: string, reply: string): PeerAuthExchange => ({
   },
   abort: (reason) => ({ passed: false, reason }),
 });
-const AUTH: PeerAuthenticator = { createOutgoingExchange: () => createExchange('?', ''), createIncomingExchange: () => createExchange('', '!') };
+const AUTH: PeerAuthenticator = {
+  createOutgoingExchange: () => createExchange('?', ''),
+  createIncomingExchange: () => createExchange('', '!'),
+};
 
 class ElectionHost {
   readonly logged: string[] = [];
@@ -60,14 +63,18 @@ class ElectionHost {
   }
 }
 
-const createInitialMessage = (sid: bigint): Uint8Array => encodeElectionInitialMessage({ version: 1, sid, addresses: [address(sid)] });
+const createInitialMessage = (sid: bigint): Uint8Array =>
+  encodeElectionInitialMessage({ version: 1, sid, addresses: [address(sid)] });
 const concat = (...parts: readonly Uint8Array[]): Uint8Array => Uint8Array.from(parts.flatMap((part) => [...part]));
 
 describe('a connecting server', () => {
   const connectTo = (to: bigint): ElectionHost => {
     const host = new ElectionHost(2n);
     expect(ElectionHost.describeEffects(host.connections.send(to, bytes('vote')))).toEqual([`call ${to}`]);
-    expect(ElectionHost.describeEffects(host.connections.step({ kind: 'connected', sid: to, link: 1 }, 0))).toEqual(['greet', '?']);
+    expect(ElectionHost.describeEffects(host.connections.step({ kind: 'connected', sid: to, link: 1 }, 0))).toEqual([
+      'greet',
+      '?',
+    ]);
     return host;
   };
 
@@ -101,7 +108,10 @@ describe('a connecting server', () => {
 });
 
 describe('an accepting server', () => {
-  const acceptFrom = (sid: bigint, auth?: PeerAuthenticator): { readonly host: ElectionHost; readonly said: string[] } => {
+  const acceptFrom = (
+    sid: bigint,
+    auth?: PeerAuthenticator,
+  ): { readonly host: ElectionHost; readonly said: string[] } => {
     const host = new ElectionHost(2n, auth);
     host.connections.step({ kind: 'accepted', link: 1 }, 0);
     return { host, said: host.data(createInitialMessage(sid)) };
@@ -130,9 +140,15 @@ describe('an accepting server', () => {
   test('connects back to a peer that disconnects after its initial message if authentication is optional', () => {
     const lenient: PeerAuthenticator = {
       ...AUTH,
-      createIncomingExchange: () => ({ ...createExchange('', '!'), abort: () => ({ passed: true, rest: new Uint8Array(0) }) }),
+      createIncomingExchange: () => ({
+        ...createExchange('', '!'),
+        abort: () => ({ passed: true, rest: new Uint8Array(0) }),
+      }),
     };
     const { host } = acceptFrom(1n, lenient);
-    expect(ElectionHost.describeEffects(host.connections.step({ kind: 'closed', link: 1 }, 0))).toEqual(['close', 'call 1']);
+    expect(ElectionHost.describeEffects(host.connections.step({ kind: 'closed', link: 1 }, 0))).toEqual([
+      'close',
+      'call 1',
+    ]);
   });
 });

@@ -7,7 +7,7 @@ import {
   MAX_UNKNOWN_ELECTION_PEERS,
   type QuorumCnxEffects,
 } from '../../../../src/server/replication/election/quorum-cnx-manager.ts';
-import { encodeElectionInitialMessage } from '../../../../src/core/wire/quorum/election-greeting.ts';
+import { encodeElectionInitialMessage } from '../../../../src/core/wire/quorum/election-initial-message.ts';
 
 const GREETING_MS = 1_000;
 const ADDRESSES = [{ host: 'h', port: 1 }];
@@ -35,7 +35,10 @@ test('unidentified connections are evicted or time out, and never lock out a mem
   expect(evicted).toEqual(Array.from({ length: MAX_UNKNOWN_ELECTION_PEERS }, (_, i) => i + 1));
   const member = 1_000;
   manager.step({ kind: 'accepted', link: member }, 1);
-  manager.step({ kind: 'data', link: member, bytes: encodeElectionInitialMessage({ version: 1, sid: 3n, addresses: ADDRESSES }) }, 2);
+  manager.step(
+    { kind: 'data', link: member, bytes: encodeElectionInitialMessage({ version: 1, sid: 3n, addresses: ADDRESSES }) },
+    2,
+  );
   expect(manager.isConnectedTo(3n)).toBe(true);
   expect(getClosedLinks(manager.tick(GREETING_MS)).length).toBe(MAX_UNKNOWN_ELECTION_PEERS - 1);
   expect(manager.deadlineMs).toBe(null);

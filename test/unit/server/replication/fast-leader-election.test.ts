@@ -10,7 +10,11 @@ import {
   FastLeaderElection,
 } from '../../../../src/server/replication/election/fast-leader-election.ts';
 import { formatMembership, parseMembershipText } from '../../../../src/server/replication/quorum/membership.ts';
-import { PEER_STATE, decodeElectionNotification, encodeElectionNotification } from '../../../../src/core/wire/quorum/notification.ts';
+import {
+  PEER_STATE,
+  decodeElectionNotification,
+  encodeElectionNotification,
+} from '../../../../src/core/wire/quorum/notification.ts';
 
 const membership = parseMembershipText(['1', '2', '3'].map((id) => `server.${id}=n${id}:1:2:participant;3\n`).join(''));
 const EMPTY = { lastZxid: 0n, currentEpoch: 0n };
@@ -34,7 +38,8 @@ class Ensemble {
   /** Delivers the queued messages, and drops those for servers that are not in `up`. */
   deliver(...up: bigint[]): this {
     for (let queue = this.#queue.shift(); queue !== undefined; queue = this.#queue.shift()) {
-      if (up.includes(queue.to)) this.#applyEffects(queue.to, this.#server(queue.to).receive(queue.from, queue.payload, this.nowMs));
+      if (up.includes(queue.to))
+        this.#applyEffects(queue.to, this.#server(queue.to).receive(queue.from, queue.payload, this.nowMs));
     }
     return this;
   }
@@ -124,7 +129,14 @@ describe('an election', () => {
     const late = createElection(1n);
     late.lookForLeader(EMPTY, 0);
     const sent = (state: number, peerEpoch: bigint): Uint8Array =>
-      encodeElectionNotification({ state, leader: 3n, zxid: 0n, round: 1n, peerEpoch, config: formatMembership(membership) });
+      encodeElectionNotification({
+        state,
+        leader: 3n,
+        zxid: 0n,
+        round: 1n,
+        peerEpoch,
+        config: formatMembership(membership),
+      });
     expect(late.receive(2n, sent(PEER_STATE.looking, 0n), 1).outcome).toBeNull();
     expect(late.receive(3n, sent(PEER_STATE.looking, 0n), 1).outcome).toBeNull();
     expect(late.receive(2n, sent(PEER_STATE.following, 1n), 5).outcome).toBeNull();
@@ -146,7 +158,7 @@ describe('an election', () => {
 describe('a non-voting server', () => {
   const text = 'server.1=n1:1:2;3\nserver.2=n2:1:2;3\nserver.3=n3:1:2:observer;3';
 
-  test('and a voter without a leader stop exchanging messages, even if the observer\'s round is later', () => {
+  test("and a voter without a leader stop exchanging messages, even if the observer's round is later", () => {
     const observed = parseMembershipText(text);
     const voter = createElection(1n, observed);
     const observer = createElection(3n, observed);
@@ -158,16 +170,29 @@ describe('a non-voting server', () => {
     expect([observer.round, observer.proposal.leader]).toEqual([1n, 1n]);
   });
 
-  test('does not get the same reply endlessly, because Apache\'s servers answer each reply with a new query', () => {
+  test("does not get the same reply endlessly, because Apache's servers answer each reply with a new query", () => {
     const voter = createElection(1n, parseMembershipText(text));
     voter.lookForLeader(EMPTY, 0);
     const countReplies = (round: bigint, nowMs: number): number =>
       voter.receive(
         3n,
-        encodeElectionNotification({ state: PEER_STATE.looking, leader: -1n, zxid: 0n, round, peerEpoch: 0n, config: text }),
+        encodeElectionNotification({
+          state: PEER_STATE.looking,
+          leader: -1n,
+          zxid: 0n,
+          round,
+          peerEpoch: 0n,
+          config: text,
+        }),
         nowMs,
       ).send.length;
-    expect([countReplies(2n, 0), countReplies(2n, 1), countReplies(3n, 2), countReplies(3n, 201), countReplies(3n, 202)]).toEqual([1, 0, 1, 0, 1]);
+    expect([
+      countReplies(2n, 0),
+      countReplies(2n, 1),
+      countReplies(3n, 2),
+      countReplies(3n, 201),
+      countReplies(3n, 202),
+    ]).toEqual([1, 0, 1, 0, 1]);
   });
 
   test('votes under a pending configuration that it has not seen, even if its round is later', () => {
@@ -190,8 +215,10 @@ describe('a non-voting server', () => {
       election.lookForLeader(EMPTY, 0);
       const encodeVote = (state: number): Uint8Array =>
         encodeElectionNotification({ state, leader: 1n, zxid: 0n, round: 9n, peerEpoch: 1n, config: text });
-      return [election.receive(2n, encodeVote(PEER_STATE.following), 1), election.receive(1n, encodeVote(PEER_STATE.leading), 1)].at(-1)
-        ?.outcome?.state;
+      return [
+        election.receive(2n, encodeVote(PEER_STATE.following), 1),
+        election.receive(1n, encodeVote(PEER_STATE.leading), 1),
+      ].at(-1)?.outcome?.state;
     });
     expect(states).toEqual([PEER_STATE.observing, PEER_STATE.following]);
   });

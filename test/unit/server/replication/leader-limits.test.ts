@@ -4,14 +4,22 @@
  */
 
 import { describe, expect, test } from 'vitest';
-import { LeaderDriver } from './talk.ts';
+import { LeaderDriver } from './replication-drivers.ts';
 
 const SYNC_LIMIT_HALF_TICKS = 10;
 
 /** Creates a leader that serves epoch 1 with servers 2 and 3. */
 function createServingLeader(): LeaderDriver {
   const leader = new LeaderDriver();
-  leader.info(2).info(3).completeDiskTask().ackEpoch(2, 0, '0:0').ackEpoch(3, 0, '0:0').ack(2, '1:0').ack(3, '1:0').completeDiskTask();
+  leader
+    .info(2)
+    .info(3)
+    .completeDiskTask()
+    .ackEpoch(2, 0, '0:0')
+    .ackEpoch(3, 0, '0:0')
+    .ack(2, '1:0')
+    .ack(3, '1:0')
+    .completeDiskTask();
   leader.takeLines();
   return leader;
 }
@@ -88,12 +96,14 @@ describe('a leader with a stalled disk', () => {
 });
 
 describe('a premature acknowledgement', () => {
-  test('closes only the learner\'s connection if no epoch is agreed yet', () => {
-    expect(takeDisconnects(new LeaderDriver().info(2).disconnect(2).info(4, 0, true).ack(4, '1:0'))).toEqual(['> 4 is let go']);
+  test("closes only the learner's connection if no epoch is agreed yet", () => {
+    expect(takeDisconnects(new LeaderDriver().info(2).disconnect(2).info(4, 0, true).ack(4, '1:0'))).toEqual([
+      '> 4 is let go',
+    ]);
     expect(takeDisconnects(new LeaderDriver().info(2).ack(2, '1:0'))).toEqual(['> 2 is let go']);
   });
 
-  test('does not count for a transaction before the learner\'s sync has started', () => {
+  test("does not count for a transaction before the learner's sync has started", () => {
     const leader = createServingLeader().disconnect(3).disconnect(2).propose('1:1').durable('1:1');
     leader.info(3, 1).ack(3, '1:1');
     const lines = leader.takeLines();

@@ -1,8 +1,8 @@
 /** Tests the leader state machine through message transcripts. Server 1 leads, 2 and 3 follow, and 4 observes. */
 
 import { describe, expect, test } from 'vitest';
-import { parseEpochCounter } from './talk-words.ts';
-import { LeaderDriver, createNoopTxns } from './talk.ts';
+import { parseEpochCounter } from './transcript-format.ts';
+import { LeaderDriver, createNoopTxns } from './replication-drivers.ts';
 
 /** Creates a leader that serves epoch 1 with server 2 and has no transactions yet. */
 function createServingLeader(): LeaderDriver {
@@ -27,7 +27,9 @@ function createLeaderWithHistory(...zxids: string[]): LeaderDriver {
 
 describe('a leader that starts an epoch', () => {
   test('persists acceptedEpoch before LEADERINFO, and serves only when a quorum has the history', () => {
-    expect(new LeaderDriver().info(2).completeDiskTask().ackEpoch(2, 0, '0:0').ack(2, '1:0').completeDiskTask().takeLines()).toEqual([
+    expect(
+      new LeaderDriver().info(2).completeDiskTask().ackEpoch(2, 0, '0:0').ack(2, '1:0').completeDiskTask().takeLines(),
+    ).toEqual([
       '< 2 FOLLOWERINFO accepted 0',
       'disk: write acceptedEpoch 1',
       'disk: done',
@@ -43,8 +45,10 @@ describe('a leader that starts an epoch', () => {
     ]);
   });
 
-  test('also serves when the learner\'s ACK arrives after its own disk write', () => {
-    expect(new LeaderDriver().info(2).completeDiskTask().ackEpoch(2, 0, '0:0').completeDiskTask().ack(2, '1:0').takeLines()).toEqual([
+  test("also serves when the learner's ACK arrives after its own disk write", () => {
+    expect(
+      new LeaderDriver().info(2).completeDiskTask().ackEpoch(2, 0, '0:0').completeDiskTask().ack(2, '1:0').takeLines(),
+    ).toEqual([
       '< 2 FOLLOWERINFO accepted 0',
       'disk: write acceptedEpoch 1',
       'disk: done',
@@ -61,15 +65,15 @@ describe('a leader that starts an epoch', () => {
   });
 
   test('picks an epoch above every acceptedEpoch in the quorum', () => {
-    expect(new LeaderDriver({ acceptedEpoch: 3, currentEpoch: 2, lastZxid: '2:9' }).info(2, 7).completeDiskTask().takeLines()).toEqual([
-      '< 2 FOLLOWERINFO accepted 7',
-      'disk: write acceptedEpoch 8',
-      'disk: done',
-      '> 2 LEADERINFO epoch 8',
-    ]);
+    expect(
+      new LeaderDriver({ acceptedEpoch: 3, currentEpoch: 2, lastZxid: '2:9' })
+        .info(2, 7)
+        .completeDiskTask()
+        .takeLines(),
+    ).toEqual(['< 2 FOLLOWERINFO accepted 7', 'disk: write acceptedEpoch 8', 'disk: done', '> 2 LEADERINFO epoch 8']);
   });
 
-  test('adopts a voter\'s higher acceptedEpoch and steps down, so that the voter can join the next epoch', () => {
+  test("adopts a voter's higher acceptedEpoch and steps down, so that the voter can join the next epoch", () => {
     const leader = createServingLeader();
     expect(leader.info(3, 4).completeDiskTask().takeLines()).toEqual([
       '< 3 FOLLOWERINFO accepted 4',
@@ -80,12 +84,21 @@ describe('a leader that starts an epoch', () => {
   });
 
   test('keeps leading when an observer has a higher acceptedEpoch', () => {
-    expect(createServingLeader().info(4, 4, true).takeLines()).toEqual(['< 4 OBSERVERINFO accepted 4', '> 4 LEADERINFO epoch 1']);
+    expect(createServingLeader().info(4, 4, true).takeLines()).toEqual([
+      '< 4 OBSERVERINFO accepted 4',
+      '> 4 LEADERINFO epoch 1',
+    ]);
   });
 
   test('does not count an observer or a repeated ACKEPOCH towards the quorum', () => {
     expect(
-      new LeaderDriver().info(4, 0, true).info(2).completeDiskTask().ackEpoch(4, 0, '0:0').ackEpoch(2, -1, '0:0').takeLines(),
+      new LeaderDriver()
+        .info(4, 0, true)
+        .info(2)
+        .completeDiskTask()
+        .ackEpoch(4, 0, '0:0')
+        .ackEpoch(2, -1, '0:0')
+        .takeLines(),
     ).toEqual([
       '< 4 OBSERVERINFO accepted 0',
       '< 2 FOLLOWERINFO accepted 0',
@@ -138,13 +151,16 @@ describe('a leader that starts an epoch', () => {
 
   test('disconnects a learner with a later configuration', () => {
     expect(
-      new LeaderDriver().receive(2, { kind: 'info', sid: 2n, observer: false, acceptedEpoch: 0, configVersion: 1n }).takeLines(),
+      new LeaderDriver()
+        .receive(2, { kind: 'info', sid: 2n, observer: false, acceptedEpoch: 0, configVersion: 1n })
+        .takeLines(),
     ).toEqual(['< 2 FOLLOWERINFO accepted 0', '> 2 is let go']);
   });
 });
 
 describe('learner synchronization', () => {
-  const join = (leader: LeaderDriver, lastZxid: string): string[] => leader.info(3, 2).ackEpoch(3, 2, lastZxid).takeLines().slice(2);
+  const join = (leader: LeaderDriver, lastZxid: string): string[] =>
+    leader.info(3, 2).ackEpoch(3, 2, lastZxid).takeLines().slice(2);
 
   test('sends an empty DIFF to a learner that is up to date', () => {
     expect(join(createLeaderWithHistory('2:1', '2:2'), '2:2')).toEqual([
@@ -167,7 +183,11 @@ describe('learner synchronization', () => {
   });
 
   test('sends SNAP for the reserved zxid, whether or not the leader’s log reaches back that far', () => {
-    const handshake = ['< 3 FOLLOWERINFO accepted 3', '> 3 LEADERINFO epoch 3', '< 3 ACKEPOCH epoch -1 at 0:4294967295'];
+    const handshake = [
+      '< 3 FOLLOWERINFO accepted 3',
+      '> 3 LEADERINFO epoch 3',
+      '< 3 ACKEPOCH epoch -1 at 0:4294967295',
+    ];
     const leader = createLeaderWithHistory('2:1', '2:2').info(3, 3).ackEpoch(3, -1, '0:4294967295');
     expect(leader.completeDiskTask(createNoopTxns('0:7', '1:1', '2:1')).takeLines()).toEqual([
       ...handshake,
@@ -238,7 +258,9 @@ describe('learner synchronization', () => {
   });
 
   test('sends SNAP when the log on disk does not reach back far enough', () => {
-    expect(createLeaderWithHistory('2:8', '2:9').info(3, 2).ackEpoch(3, 2, '2:1').completeDiskTask().takeLines().slice(2)).toEqual([
+    expect(
+      createLeaderWithHistory('2:8', '2:9').info(3, 2).ackEpoch(3, 2, '2:1').completeDiskTask().takeLines().slice(2),
+    ).toEqual([
       '< 3 ACKEPOCH epoch 2 at 2:1',
       'disk: read the log from 2:1 for 3',
       'disk: done',
@@ -273,7 +295,9 @@ describe('learner synchronization', () => {
   test('sends an observer only committed transactions', () => {
     const leader = createLeaderWithHistory('2:1').propose('3:1').durable('3:1').ack(2, '3:1').propose('3:2');
     leader.takeLines();
-    expect(leader.info(4, 0, true).ackEpoch(4, 0, '2:1').ack(4, '3:0').durable('3:2').ack(2, '3:2').takeLines()).toEqual([
+    expect(
+      leader.info(4, 0, true).ackEpoch(4, 0, '2:1').ack(4, '3:0').durable('3:2').ack(2, '3:2').takeLines(),
+    ).toEqual([
       '< 4 OBSERVERINFO accepted 0',
       '> 4 LEADERINFO epoch 3',
       '< 4 ACKEPOCH epoch 0 at 2:1',
@@ -316,7 +340,9 @@ describe('learner synchronization', () => {
 
   test('treats a reconnecting learner as new and closes its old connection', () => {
     expect(
-      createServingLeader().receive(22, { kind: 'info', sid: 2n, observer: false, acceptedEpoch: 1, configVersion: 0n }).takeLines(),
+      createServingLeader()
+        .receive(22, { kind: 'info', sid: 2n, observer: false, acceptedEpoch: 1, configVersion: 0n })
+        .takeLines(),
     ).toEqual(['< 22 FOLLOWERINFO accepted 1', '> 22 LEADERINFO epoch 1', '> 2 is let go']);
   });
 });
@@ -375,7 +401,9 @@ describe('transactions', () => {
   });
 
   test('delay a sync only if they were proposed before it', () => {
-    expect(createServingLeader().sync().propose('1:1').sync().propose('1:2').durable('1:2').ack(2, '1:2').takeLines()).toEqual([
+    expect(
+      createServingLeader().sync().propose('1:1').sync().propose('1:2').durable('1:2').ack(2, '1:2').takeLines(),
+    ).toEqual([
       'ask: sync',
       'answer sync',
       'ask: 1:1',
@@ -398,7 +426,13 @@ describe('transactions', () => {
   test('are committed on both sides of a learner’s SYNC in request order', () => {
     const request = { sessionId: 7n, cxid: 5, type: 9, body: new Uint8Array(0), identities: [] };
     expect(
-      createServingLeader().propose('1:1').receive(2, { kind: 'request', request }).propose('1:2').durable('1:2').ack(2, '1:2').takeLines(),
+      createServingLeader()
+        .propose('1:1')
+        .receive(2, { kind: 'request', request })
+        .propose('1:2')
+        .durable('1:2')
+        .ack(2, '1:2')
+        .takeLines(),
     ).toEqual([
       'ask: 1:1',
       'disk: log 1:1',
@@ -439,7 +473,9 @@ describe('a leader that was paused for syncLimit and may have been replaced', ()
     const request = { sessionId: 7n, cxid: 5, type: 9, body: new Uint8Array(0), identities: [] };
     const leader = createServingLeader().ticks(1);
     leader.takeLines();
-    expect(leader.pause(6).sync().pong(2).receive(2, { kind: 'request', request }).sync().ticks(1).pong(2).takeLines()).toEqual([
+    expect(
+      leader.pause(6).sync().pong(2).receive(2, { kind: 'request', request }).sync().ticks(1).pong(2).takeLines(),
+    ).toEqual([
       '6 ticks pass unnoticed',
       'ask: sync',
       '< 2 PING 0:0 sessions ',
@@ -490,7 +526,8 @@ describe('an epoch', () => {
     const leader = createServingLeader().info(4, 0, true).ackEpoch(4, 0, '0:0').completeDiskTask().ack(4, '1:0');
     expect([...leader.machine.synced]).toEqual([1n, 2n]);
     leader.takeLines();
-    for (let i = 0; i < 6 && leader.machine.serving; i++) leader.receive(4, { kind: 'ping', zxid: 0n, sessions: [] }).ticks(2);
+    for (let i = 0; i < 6 && leader.machine.serving; i++)
+      leader.receive(4, { kind: 'ping', zxid: 0n, sessions: [] }).ticks(2);
     expect(leader.takeLines().at(-1)).toBe('END fewer learners than a quorum are in step');
   });
 

@@ -1,12 +1,17 @@
 /** Tests the learner state machine, as server 2, through message transcripts. */
 
 import { describe, expect, test } from 'vitest';
-import { LearnerDriver, leaderMessages } from './talk.ts';
+import { LearnerDriver, leaderMessages } from './replication-drivers.ts';
 
 /** Creates a learner that serves epoch 1 under a new leader. */
 function createServingLearner(observer = false): LearnerDriver {
   const learner = new LearnerDriver({ observer });
-  learner.receive(leaderMessages.leaderInfo(1)).completeDiskTask().receive(leaderMessages.diff('0:0'), leaderMessages.newLeader(1)).completeDiskTask().receive(leaderMessages.upToDate());
+  learner
+    .receive(leaderMessages.leaderInfo(1))
+    .completeDiskTask()
+    .receive(leaderMessages.diff('0:0'), leaderMessages.newLeader(1))
+    .completeDiskTask()
+    .receive(leaderMessages.upToDate());
   learner.takeLines();
   return learner;
 }
@@ -40,7 +45,9 @@ describe('a learner that joins an epoch', () => {
 
   test('rejects an epoch below its acceptedEpoch', () => {
     expect(
-      new LearnerDriver({ acceptedEpoch: 4, currentEpoch: 3, lastZxid: '3:1' }).receive(leaderMessages.leaderInfo(3)).takeLines(),
+      new LearnerDriver({ acceptedEpoch: 4, currentEpoch: 3, lastZxid: '3:1' })
+        .receive(leaderMessages.leaderInfo(3))
+        .takeLines(),
     ).toEqual([
       '> FOLLOWERINFO accepted 4',
       '< LEADERINFO epoch 3',
@@ -50,7 +57,9 @@ describe('a learner that joins an epoch', () => {
 
   test('replies with epoch -1 to an epoch that it has already accepted', () => {
     expect(
-      new LearnerDriver({ acceptedEpoch: 4, currentEpoch: 3, lastZxid: '3:1' }).receive(leaderMessages.leaderInfo(4)).takeLines(),
+      new LearnerDriver({ acceptedEpoch: 4, currentEpoch: 3, lastZxid: '3:1' })
+        .receive(leaderMessages.leaderInfo(4))
+        .takeLines(),
     ).toEqual(['> FOLLOWERINFO accepted 4', '< LEADERINFO epoch 4', '> ACKEPOCH epoch -1 at 3:1']);
   });
 
@@ -72,7 +81,15 @@ describe('a learner that joins an epoch', () => {
   test('logs and applies a DIFF, and acknowledges it as a whole', () => {
     const learner = new LearnerDriver({ acceptedEpoch: 2, currentEpoch: 2, lastZxid: '2:1' });
     learner.receive(leaderMessages.leaderInfo(3)).completeDiskTask().takeLines();
-    expect(learner.receive(leaderMessages.diff('2:2')).receiveCommitted('2:2').receive(leaderMessages.newLeader(3)).durable('2:2').completeDiskTask().takeLines()).toEqual([
+    expect(
+      learner
+        .receive(leaderMessages.diff('2:2'))
+        .receiveCommitted('2:2')
+        .receive(leaderMessages.newLeader(3))
+        .durable('2:2')
+        .completeDiskTask()
+        .takeLines(),
+    ).toEqual([
       '< DIFF 2:2',
       '< PROPOSAL 2:2',
       'disk: log 2:2',
@@ -90,7 +107,14 @@ describe('a learner that joins an epoch', () => {
     const learner = new LearnerDriver({ acceptedEpoch: 2, currentEpoch: 2, lastZxid: '2:4' });
     learner.receive(leaderMessages.leaderInfo(3)).completeDiskTask().takeLines();
     expect(
-      learner.receive(leaderMessages.trunc('2:2')).receiveCommitted('3:1').receive(leaderMessages.newLeader(3)).completeDiskTask().durable('3:1').completeDiskTask().takeLines(),
+      learner
+        .receive(leaderMessages.trunc('2:2'))
+        .receiveCommitted('3:1')
+        .receive(leaderMessages.newLeader(3))
+        .completeDiskTask()
+        .durable('3:1')
+        .completeDiskTask()
+        .takeLines(),
     ).toEqual([
       '< TRUNC 2:2',
       'disk: cut after 2:2',
@@ -113,7 +137,12 @@ describe('a learner that joins an epoch', () => {
     learner.receive(leaderMessages.leaderInfo(9)).completeDiskTask().takeLines();
     expect(
       learner
-        .receive(leaderMessages.snap('8:5'), leaderMessages.proposal('8:6'), leaderMessages.commit('8:6'), leaderMessages.newLeader(9))
+        .receive(
+          leaderMessages.snap('8:5'),
+          leaderMessages.proposal('8:6'),
+          leaderMessages.commit('8:6'),
+          leaderMessages.newLeader(9),
+        )
         .completeDiskTask()
         .durable('8:6')
         .completeDiskTask()
@@ -164,22 +193,31 @@ describe('a learner that joins an epoch', () => {
 
   test('logs and acknowledges proposals between NEWLEADER and UPTODATE', () => {
     const learner = new LearnerDriver();
-    learner.receive(leaderMessages.leaderInfo(1)).completeDiskTask().receive(leaderMessages.diff('0:0'), leaderMessages.newLeader(1)).takeLines();
-    expect(learner.receive(leaderMessages.proposal('1:1')).completeDiskTask().durable('1:1').receive(leaderMessages.commit('1:1'), leaderMessages.upToDate()).takeLines()).toEqual(
-      [
-        '< PROPOSAL 1:1',
-        'disk: log 1:1',
-        'disk: done',
-        '> ACK 1:0',
-        'disk: has 1:1',
-        '> ACK 1:1',
-        '< COMMIT 1:1',
-        'apply 1:1',
-        '< UPTODATE',
-        '> ACK 1:0',
-        'SERVE epoch 1',
-      ],
-    );
+    learner
+      .receive(leaderMessages.leaderInfo(1))
+      .completeDiskTask()
+      .receive(leaderMessages.diff('0:0'), leaderMessages.newLeader(1))
+      .takeLines();
+    expect(
+      learner
+        .receive(leaderMessages.proposal('1:1'))
+        .completeDiskTask()
+        .durable('1:1')
+        .receive(leaderMessages.commit('1:1'), leaderMessages.upToDate())
+        .takeLines(),
+    ).toEqual([
+      '< PROPOSAL 1:1',
+      'disk: log 1:1',
+      'disk: done',
+      '> ACK 1:0',
+      'disk: has 1:1',
+      '> ACK 1:1',
+      '< COMMIT 1:1',
+      'apply 1:1',
+      '< UPTODATE',
+      '> ACK 1:0',
+      'SERVE epoch 1',
+    ]);
   });
 
   test('leaves a silent leader after initLimit', () => {
@@ -196,10 +234,20 @@ describe('a learner that joins an epoch', () => {
       'END proposal before the leader said where to begin',
     ]);
     expect(
-      new LearnerDriver().receive(leaderMessages.leaderInfo(1)).completeDiskTask().receive(leaderMessages.diff('0:0'), leaderMessages.newLeader(2)).takeLines().slice(-1),
+      new LearnerDriver()
+        .receive(leaderMessages.leaderInfo(1))
+        .completeDiskTask()
+        .receive(leaderMessages.diff('0:0'), leaderMessages.newLeader(2))
+        .takeLines()
+        .slice(-1),
     ).toEqual(['END NEWLEADER of epoch 2 is not awaited']);
     expect(
-      new LearnerDriver().receive(leaderMessages.leaderInfo(1)).completeDiskTask().receive(leaderMessages.diff('0:0'), leaderMessages.upToDate()).takeLines().slice(-1),
+      new LearnerDriver()
+        .receive(leaderMessages.leaderInfo(1))
+        .completeDiskTask()
+        .receive(leaderMessages.diff('0:0'), leaderMessages.upToDate())
+        .takeLines()
+        .slice(-1),
     ).toEqual(['END UPTODATE is not awaited']);
   });
 });
@@ -228,7 +276,12 @@ describe('a learner that receives transactions', () => {
   });
 
   test('delays applying a commit until its own disk has logged the transaction', () => {
-    expect(createServingLearner().receive(leaderMessages.proposal('1:1'), leaderMessages.commit('1:1'), leaderMessages.sync()).durable('1:1').takeLines()).toEqual([
+    expect(
+      createServingLearner()
+        .receive(leaderMessages.proposal('1:1'), leaderMessages.commit('1:1'), leaderMessages.sync())
+        .durable('1:1')
+        .takeLines(),
+    ).toEqual([
       '< PROPOSAL 1:1',
       'disk: log 1:1',
       '< COMMIT 1:1',
@@ -254,19 +307,35 @@ describe('a learner that receives transactions', () => {
       '< PROPOSAL 1:2',
       'END the leader proposes 1:2 after 0:0: something is missing between them',
     ]);
-    expect(createServingLearner().receive(leaderMessages.proposal('1:1'), leaderMessages.proposal('1:2'), leaderMessages.commit('1:2')).takeLines().slice(-1)).toEqual([
-      'END the leader commits 1:2, which is not the next one',
-    ]);
+    expect(
+      createServingLearner()
+        .receive(leaderMessages.proposal('1:1'), leaderMessages.proposal('1:2'), leaderMessages.commit('1:2'))
+        .takeLines()
+        .slice(-1),
+    ).toEqual(['END the leader commits 1:2, which is not the next one']);
   });
 
   test('answers a ping with the sessions that were touched', () => {
-    expect(createServingLearner().receive(leaderMessages.ping('1:0')).takeLines()).toEqual(['< PING 1:0', '> PING 1:0 sessions 7']);
+    expect(createServingLearner().receive(leaderMessages.ping('1:0')).takeLines()).toEqual([
+      '< PING 1:0',
+      '> PING 1:0 sessions 7',
+    ]);
   });
 
   test('does not answer a ping before it acknowledges NEWLEADER, because the leader expects that ACK next', () => {
     const learner = new LearnerDriver();
     learner.receive(leaderMessages.leaderInfo(1)).completeDiskTask().takeLines();
-    expect(learner.receive(leaderMessages.diff('0:0'), leaderMessages.ping('1:0'), leaderMessages.newLeader(1), leaderMessages.ping('1:0')).completeDiskTask().takeLines()).toEqual([
+    expect(
+      learner
+        .receive(
+          leaderMessages.diff('0:0'),
+          leaderMessages.ping('1:0'),
+          leaderMessages.newLeader(1),
+          leaderMessages.ping('1:0'),
+        )
+        .completeDiskTask()
+        .takeLines(),
+    ).toEqual([
       '< DIFF 0:0',
       '< PING 1:0',
       '< NEWLEADER epoch 1',
@@ -279,10 +348,21 @@ describe('a learner that receives transactions', () => {
 
   test('ignores proposals and commits that the leader’s snapshot already contains', () => {
     const learner = new LearnerDriver();
-    learner.receive(leaderMessages.leaderInfo(1)).completeDiskTask().receive(leaderMessages.snap('1:5')).completeDiskTask().takeLines();
+    learner
+      .receive(leaderMessages.leaderInfo(1))
+      .completeDiskTask()
+      .receive(leaderMessages.snap('1:5'))
+      .completeDiskTask()
+      .takeLines();
     expect(
       learner
-        .receive(leaderMessages.proposal('1:4'), leaderMessages.proposal('1:5'), leaderMessages.commit('1:4'), leaderMessages.commit('1:5'), leaderMessages.proposal('1:6'))
+        .receive(
+          leaderMessages.proposal('1:4'),
+          leaderMessages.proposal('1:5'),
+          leaderMessages.commit('1:4'),
+          leaderMessages.commit('1:5'),
+          leaderMessages.proposal('1:6'),
+        )
         .takeLines(),
     ).toEqual(['< PROPOSAL 1:4', '< PROPOSAL 1:5', '< COMMIT 1:4', '< COMMIT 1:5', '< PROPOSAL 1:6', 'disk: log 1:6']);
   });
@@ -292,7 +372,11 @@ describe('a learner that receives transactions', () => {
   });
 
   test('leaves when its own disk stalls, but not when the disk is only slow', () => {
-    const learner = createServingLearner().receive(leaderMessages.proposal('1:1'), leaderMessages.commit('1:1'), leaderMessages.proposal('1:2'));
+    const learner = createServingLearner().receive(
+      leaderMessages.proposal('1:1'),
+      leaderMessages.commit('1:1'),
+      leaderMessages.proposal('1:2'),
+    );
     for (let i = 0; i < 11; i++) learner.receive(leaderMessages.ping('1:2')).ticks(1);
     expect(learner.machine.serving).toBe(true);
     learner.receive(leaderMessages.ping('1:2')).ticks(1);

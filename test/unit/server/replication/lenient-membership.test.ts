@@ -2,18 +2,26 @@
 
 import { describe, expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
-import { QuorumConfigTracker } from '../../../../src/server/peer/configurations.ts';
+import { QuorumConfigTracker } from '../../../../src/server/peer/quorum-config-tracker.ts';
 import {
   ELECTION_DEFAULTS,
   FastLeaderElection,
 } from '../../../../src/server/replication/election/fast-leader-election.ts';
-import { formatDynamicConfigFile, parseMembershipLeniently, parsePartialDynamicConfigFile } from '../../../../src/server/replication/quorum/agreed.ts';
+import {
+  formatDynamicConfigFile,
+  parseMembershipLeniently,
+  parsePartialDynamicConfigFile,
+} from '../../../../src/server/replication/quorum/lenient-membership.ts';
 import {
   formatMembership,
   parseMembershipText,
   type EnsembleMembership,
 } from '../../../../src/server/replication/quorum/membership.ts';
-import { PEER_STATE, decodeElectionNotification, encodeElectionNotification } from '../../../../src/core/wire/quorum/notification.ts';
+import {
+  PEER_STATE,
+  decodeElectionNotification,
+  encodeElectionNotification,
+} from '../../../../src/core/wire/quorum/notification.ts';
 
 const lines = ['server.1=a:1:2:participant;h:3;h:4', 'server.2=b:1:2:observer;;h:4', 'server.3=c:1:2:participant;h:3'];
 const VERSION = 'version=100000007';
@@ -62,10 +70,12 @@ describe('a configuration that the members have agreed on', () => {
       [...lines.slice(0, 2), 'server.3=c:1:2:participant;h:3;h:4;5'],
     ]) {
       const read = parseOrThrow(...text);
-      expect({ ...parsePartialDynamicConfigFile(formatDynamicConfigFile(read), read.version), verifier: null }).toEqual({
-        ...read,
-        verifier: null,
-      });
+      expect({ ...parsePartialDynamicConfigFile(formatDynamicConfigFile(read), read.version), verifier: null }).toEqual(
+        {
+          ...read,
+          verifier: null,
+        },
+      );
     }
     expect(formatDynamicConfigFile(parseOrThrow(...lines))).toBe(lines.join('\n'));
     expect(parsePartialDynamicConfigFile('server.1=a:1:2:chief\n', 7n)).toBeNull();

@@ -126,9 +126,9 @@ describe('a membership', () => {
   test('equals another with the same version or the same members', () => {
     const membership = parseMembershipText(THREE_SERVERS);
     expect(isSameMembership(membership, withMembershipVersion(membership, 5n))).toBe(true);
-    expect(isSameMembership(membership, parseMembershipText(THREE_SERVERS.replace('1f', '20').replace('b:1:2', 'd:1:2')))).toBe(
-      false,
-    );
+    expect(
+      isSameMembership(membership, parseMembershipText(THREE_SERVERS.replace('1f', '20').replace('b:1:2', 'd:1:2'))),
+    ).toBe(false);
     expect(isSameMembership(membership, parseMembershipText(THREE_SERVERS.replace('b:1:2', 'd:1:2')))).toBe(true);
   });
 });

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { createSeededRandom } from '../../../../src/core/base/random.ts';
-import { ObserverMasterSelector } from '../../../../src/server/peer/observer-masters.ts';
+import { ObserverMasterSelector } from '../../../../src/server/peer/observer-master-selector.ts';
 import { CommittedLog } from '../../../../src/server/replication/leader/committed-log.ts';
 import type { LearnerMessage } from '../../../../src/server/replication/messages.ts';
 import {
@@ -11,8 +11,8 @@ import {
 } from '../../../../src/server/replication/observer-master/observer-master.ts';
 import { parseMembership } from '../../../../src/server/replication/quorum/membership.ts';
 import type { Transaction } from '../../../../src/server/txn/transaction.ts';
-import { createNoopTxn, createNoopTxns } from './talk.ts';
-import { formatReplicationEvent, formatLeaderMessage, formatDiskTask, parseEpochCounter } from './talk-words.ts';
+import { createNoopTxn, createNoopTxns } from './replication-drivers.ts';
+import { formatReplicationEvent, formatLeaderMessage, formatDiskTask, parseEpochCounter } from './transcript-format.ts';
 
 const LIMITS = { tickMs: 100, initLimit: 10, syncLimit: 5 };
 
@@ -117,31 +117,44 @@ describe('an observer master that accepts an observer', () => {
   });
 
   test('truncates it if it is ahead, and sends the transaction again later', () => {
-    expect(new ObserverMasterDriver(createNoopTxns('2:1', '2:2')).info(7).ackEpoch(7, '2:3').ack(7, '2:0').apply('2:3').takeLines().slice(1)).toEqual([
-      '> 7 TRUNC 2:2',
-      '> 7 NEWLEADER epoch 2',
-      '> 7 UPTODATE',
-      '> 7 INFORM 2:3',
-    ]);
+    expect(
+      new ObserverMasterDriver(createNoopTxns('2:1', '2:2'))
+        .info(7)
+        .ackEpoch(7, '2:3')
+        .ack(7, '2:0')
+        .apply('2:3')
+        .takeLines()
+        .slice(1),
+    ).toEqual(['> 7 TRUNC 2:2', '> 7 NEWLEADER epoch 2', '> 7 UPTODATE', '> 7 INFORM 2:3']);
   });
 
   test('reads the log on disk, and sends a snapshot if the log does not reach back far enough', () => {
     const master = new ObserverMasterDriver(createNoopTxns('2:5', '2:6')).info(7).ackEpoch(7, '2:1');
     expect(master.takeLines()).toEqual(['> 7 LEADERINFO epoch 2', 'disk: read the log from 2:1 for 7']);
     // A transaction that commits during the read is included in the snapshot.
-    master.apply('2:7').step({ kind: 'done', task: { kind: 'readLog', link: 7, from: parseEpochCounter('2:1') }, txns: [] });
+    master
+      .apply('2:7')
+      .step({ kind: 'done', task: { kind: 'readLog', link: 7, from: parseEpochCounter('2:1') }, txns: [] });
     expect(master.takeLines()).toEqual(['> 7 SNAP 2:7', '> 7 NEWLEADER epoch 2']);
   });
 
   test('disconnects voters, observers with a later configuration, and senders of out-of-order messages', () => {
-    expect(new ObserverMasterDriver([]).info(2, { observer: false }).info(7, { configVersion: 6n }).ack(8, '2:0').takeLines()).toEqual([
-      'close 2',
-      'close 7',
-      'close 8',
-    ]);
-    expect(new ObserverMasterDriver(createNoopTxns('1:1')).info(7).ackEpoch(7, '1:1').ack(7, '1:0').takeLines().at(-1)).toBe('close 7');
     expect(
-      new ObserverMasterDriver(createNoopTxns('1:1')).info(7).receive(7, { kind: 'revalidate', sessionId: 1n, timeoutMs: 1 }).takeLines().at(-1),
+      new ObserverMasterDriver([])
+        .info(2, { observer: false })
+        .info(7, { configVersion: 6n })
+        .ack(8, '2:0')
+        .takeLines(),
+    ).toEqual(['close 2', 'close 7', 'close 8']);
+    expect(
+      new ObserverMasterDriver(createNoopTxns('1:1')).info(7).ackEpoch(7, '1:1').ack(7, '1:0').takeLines().at(-1),
+    ).toBe('close 7');
+    expect(
+      new ObserverMasterDriver(createNoopTxns('1:1'))
+        .info(7)
+        .receive(7, { kind: 'revalidate', sessionId: 1n, timeoutMs: 1 })
+        .takeLines()
+        .at(-1),
     ).toBe('close 7');
   });
 });
@@ -172,7 +185,11 @@ describe('an observer master with a synced observer', () => {
     expect(createServingMaster().apply('2:1').ticks(1).takeLines()).toEqual(['> 7 INFORM 2:1', '> 7 PING 2:1']);
     expect(createServingMaster().ticks(11).takeLines().at(-1)).toBe('close 7');
     expect(
-      createServingMaster().step({ kind: 'linkClosed', link: 7 }).apply('2:1').step({ kind: 'synced', link: 7 }).takeLines(),
+      createServingMaster()
+        .step({ kind: 'linkClosed', link: 7 })
+        .apply('2:1')
+        .step({ kind: 'synced', link: 7 })
+        .takeLines(),
     ).toEqual([]);
     expect(createServingMaster().machine.synced).toBe(1);
   });

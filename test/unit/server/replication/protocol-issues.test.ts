@@ -4,7 +4,7 @@
  */
 
 import { describe, expect, test } from 'vitest';
-import { LeaderDriver, LearnerDriver, leaderMessages } from './talk.ts';
+import { LeaderDriver, LearnerDriver, leaderMessages } from './replication-drivers.ts';
 
 /**
  * Creates a leader that serves epoch 1 with server 2 and has committed 1:1. Server 3 has not yet acknowledged
@@ -37,24 +37,35 @@ describe('issue 1: a new proposal', () => {
 
   test('is logged by the learner before it serves, and applied on commit', () => {
     const driver = new LearnerDriver();
-    driver.receive(leaderMessages.leaderInfo(1)).completeDiskTask().receive(leaderMessages.diff('1:1')).receiveCommitted('1:1').receive(leaderMessages.newLeader(1)).takeLines();
-    expect(driver.receive(leaderMessages.proposal('1:2')).durable('1:2').completeDiskTask().receive(leaderMessages.upToDate(), leaderMessages.commit('1:2')).takeLines()).toEqual(
-      [
-        '< PROPOSAL 1:2',
-        'disk: log 1:2',
-        'disk: has 1:2',
-        'apply 1:1',
-        'disk: done',
-        '> ACK 1:0',
-        '> ACK 1:1',
-        '> ACK 1:2',
-        '< UPTODATE',
-        '> ACK 1:0',
-        'SERVE epoch 1',
-        '< COMMIT 1:2',
-        'apply 1:2',
-      ],
-    );
+    driver
+      .receive(leaderMessages.leaderInfo(1))
+      .completeDiskTask()
+      .receive(leaderMessages.diff('1:1'))
+      .receiveCommitted('1:1')
+      .receive(leaderMessages.newLeader(1))
+      .takeLines();
+    expect(
+      driver
+        .receive(leaderMessages.proposal('1:2'))
+        .durable('1:2')
+        .completeDiskTask()
+        .receive(leaderMessages.upToDate(), leaderMessages.commit('1:2'))
+        .takeLines(),
+    ).toEqual([
+      '< PROPOSAL 1:2',
+      'disk: log 1:2',
+      'disk: has 1:2',
+      'apply 1:1',
+      'disk: done',
+      '> ACK 1:0',
+      '> ACK 1:1',
+      '> ACK 1:2',
+      '< UPTODATE',
+      '> ACK 1:0',
+      'SERVE epoch 1',
+      '< COMMIT 1:2',
+      'apply 1:2',
+    ]);
   });
 });
 

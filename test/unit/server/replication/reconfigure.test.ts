@@ -18,9 +18,9 @@ function applyJoin(before: readonly string[], joiningServers: string): string[] 
 
 describe('a joining server', () => {
   test('may use the same client port as the others on the wildcard address', () => {
-    expect(applyJoin(['server.1=a:2888:3888;2181', 'server.2=b:2888:3888;2181'], 'server.3=c:2888:3888;2181')).toContain(
-      'server.3=c:2888:3888:participant;0.0.0.0:2181',
-    );
+    expect(
+      applyJoin(['server.1=a:2888:3888;2181', 'server.2=b:2888:3888;2181'], 'server.3=c:2888:3888;2181'),
+    ).toContain('server.3=c:2888:3888:participant;0.0.0.0:2181');
   });
 
   test.each([
@@ -37,7 +37,7 @@ describe('a joining server', () => {
   });
 
   test.each(['a:1:3;12', 'c:4:2;b:5', 'c:4:5;a:2', 'a:2:3;12', 'c:4:6;;b:5', 'c:4:6;7;b:6'])(
-    'is rejected if it uses another server\'s address: %s',
+    "is rejected if it uses another server's address: %s",
     (spec) => {
       expect(() => applyJoin(['server.1=a:1:2;10', 'server.2=b:4:5;b:5;b:6'], `server.3=${spec}`)).toThrow(ConfigError);
     },

@@ -24,7 +24,7 @@ import {
   formatDiskTask,
   formatEpochCounter,
   parseEpochCounter,
-} from './talk-words.ts';
+} from './transcript-format.ts';
 
 const TICK_MS = 100;
 const LIMITS = { tickMs: TICK_MS, initLimit: 10, syncLimit: 5 };
@@ -221,7 +221,11 @@ export class LeaderDriver extends Transcript {
     }
     for (const { link, message } of send) this.note(`> ${link} ${formatLeaderMessage(message)}`);
     for (const step of steps)
-      this.note(step.kind === 'apply' ? `apply ${formatEpochCounter(step.txn.header.zxid)}` : formatReplicationEvent(step.event));
+      this.note(
+        step.kind === 'apply'
+          ? `apply ${formatEpochCounter(step.txn.header.zxid)}`
+          : formatReplicationEvent(step.event),
+      );
     for (const link of close) this.note(`> ${link} is let go`);
     if (ended !== null) this.note(formatEndReason(ended));
   }
@@ -268,7 +272,10 @@ export class LearnerDriver extends Transcript {
   /** Receives a PROPOSAL and a COMMIT for each zxid. */
   receiveCommitted(...zxidTexts: readonly string[]): this {
     for (const zxidText of zxidTexts)
-      this.receive({ kind: 'proposal', txn: createNoopTxn(zxidText) }, { kind: 'commit', zxid: parseEpochCounter(zxidText) });
+      this.receive(
+        { kind: 'proposal', txn: createNoopTxn(zxidText) },
+        { kind: 'commit', zxid: parseEpochCounter(zxidText) },
+      );
     return this;
   }
 
@@ -306,7 +313,11 @@ export class LearnerDriver extends Transcript {
     }
     for (const message of send) this.note(`> ${formatLearnerMessage(message)}`);
     for (const step of steps)
-      this.note(step.kind === 'apply' ? `apply ${formatEpochCounter(step.txn.header.zxid)}` : formatReplicationEvent(step.event));
+      this.note(
+        step.kind === 'apply'
+          ? `apply ${formatEpochCounter(step.txn.header.zxid)}`
+          : formatReplicationEvent(step.event),
+      );
     if (ended !== null) this.note(formatEndReason(ended));
   }
 }

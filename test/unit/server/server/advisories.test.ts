@@ -5,7 +5,7 @@
 
 import { describe, expect, test, vi } from 'vitest';
 import { createSeededRandom } from '../../../../src/core/base/random.ts';
-import { encodeUtf8 } from '../../../../src/core/base/text.ts';
+import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
 import { SaslServer, type SaslConnection } from '../../../../src/server/processors/auth/sasl/sasl-server.ts';
 import { DataTree } from '../../../../src/server/tree/data-tree.ts';
 import { FuzzyTreeScan } from '../../../../src/server/tree/tree-scan.ts';
@@ -15,10 +15,15 @@ import { ErrorCode } from '../../../../src/core/model/error-code.ts';
 import { EventType } from '../../../../src/core/model/watch.ts';
 import { nodeMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
 import { OpCode } from '../../../../src/core/wire/operations.ts';
-import { CLIENT_SASL_SERVICE, computeDigestMd5Proof, computeDigestMd5Secret, bytesToLatin1 } from '../../../../src/core/wire/sasl/digest-proof.ts';
+import {
+  CLIENT_SASL_SERVICE,
+  computeDigestMd5Proof,
+  computeDigestMd5Secret,
+  bytesToLatin1,
+} from '../../../../src/core/wire/sasl/digest-proof.ts';
 import { parseDigestDirectives } from '../../../../src/core/wire/sasl/directives.ts';
-import { MALFORMED_QUOTA_VALUES, VALID_QUOTA_VALUES } from '../../../interop/server-advisory-conversations.ts';
-import { requestBody } from '../../../interop/server-conversation.ts';
+import { MALFORMED_QUOTA_VALUES, VALID_QUOTA_VALUES } from '../../../interop/server-advisory-scenarios.ts';
+import { requestBody } from '../../../interop/server-scenario.ts';
 import { jute } from '../../../support/raw-client.ts';
 import { ServerHarness, waitUntilIdle, type ServerHarnessOptions, type TestClient } from './harness.ts';
 
@@ -71,7 +76,9 @@ describe.each(['zookeeper_limits', 'zookeeper_stats'])('CVE-2026-100300: %s', (n
   test('cannot be created with malformed data, or directly under /zookeeper/quota', async () => {
     const client = await connect();
     await client.request(OpCode.create, requestBody.create('/zookeeper/quota/q', ''));
-    expect((await client.request(OpCode.create, requestBody.create(`/zookeeper/quota/${name}`, 'count=1'))).err).toBe(BadArguments);
+    expect((await client.request(OpCode.create, requestBody.create(`/zookeeper/quota/${name}`, 'count=1'))).err).toBe(
+      BadArguments,
+    );
     expect((await client.request(OpCode.create, requestBody.create(path, 'x'))).err).toBe(BadArguments);
     await client.request(OpCode.multi, requestBody.multi([OpCode.create, requestBody.create(path, 'x')]));
     expect((await client.request(OpCode.exists, requestBody.read(path))).err).toBe(NoNode);
@@ -104,13 +111,16 @@ describe('CVE-2026-100302: multiRead', () => {
     expect(await sendMultiRead(client, OpCode.getData, 2)).toBe(0);
   });
 
-  test.each([OpCode.getData, OpCode.getChildren])('counts the results of operation %i towards the size limit', async (op) => {
-    const client = await connect({ config: { 'multiRead.maxResponseBytes': '30' } });
-    await client.request(OpCode.create, requestBody.create('/a', '0123456789'));
-    await client.request(OpCode.create, requestBody.create('/a/child1', ''));
-    expect(await sendMultiRead(client, op, 3)).toBe(0);
-    expect(await sendMultiRead(client, op, 4)).toBe(BadArguments);
-  });
+  test.each([OpCode.getData, OpCode.getChildren])(
+    'counts the results of operation %i towards the size limit',
+    async (op) => {
+      const client = await connect({ config: { 'multiRead.maxResponseBytes': '30' } });
+      await client.request(OpCode.create, requestBody.create('/a', '0123456789'));
+      await client.request(OpCode.create, requestBody.create('/a/child1', ''));
+      expect(await sendMultiRead(client, op, 3)).toBe(0);
+      expect(await sendMultiRead(client, op, 4)).toBe(BadArguments);
+    },
+  );
 
   test('has no limits if they are set to 0', async () => {
     const client = await connect({ config: { 'multiRead.maxOps': '0', 'multiRead.maxResponseBytes': '0' } });
@@ -183,7 +193,14 @@ test('CVE-2026-100252: a SASL authorization ID does not change the identity of t
   const nonce = 'token' in challenge ? (parseDigestDirectives(bytesToLatin1(challenge.token))?.get('nonce') ?? '') : '';
   const { realm, uri } = CLIENT_SASL_SERVICE;
   const cnonce = 'cnonce';
-  const secret = computeDigestMd5Secret(nodeMessageDigests, { user: 'bob', realm, password: 'secret', nonce, cnonce, authzid: 'admin' });
+  const secret = computeDigestMd5Secret(nodeMessageDigests, {
+    user: 'bob',
+    realm,
+    password: 'secret',
+    nonce,
+    cnonce,
+    authzid: 'admin',
+  });
   const response = computeDigestMd5Proof(nodeMessageDigests, { secret, nonce, cnonce, uri }, 'AUTHENTICATE');
   const fields = { username: 'bob', authzid: 'admin', realm, nonce, cnonce, 'digest-uri': uri, response };
   const token = Object.entries(fields).map(([name, value]) => `${name}="${value}"`);

@@ -4,9 +4,9 @@ import type { Clock } from '../../../../src/core/base/clock.ts';
 import { createSeededRandom } from '../../../../src/core/base/random.ts';
 import { silentLogger, type Logger } from '../../../../src/core/base/logger.ts';
 import { parseZooCfg } from '../../../../src/server/config/zoo-cfg.ts';
-import type { HttpHandler } from '../../../../src/server/admin/http/http-exchange.ts';
+import type { HttpHandler } from '../../../../src/server/admin/http/http-types.ts';
 import type { ClientSocket, SocketHandler } from '../../../../src/server/clients/listener.ts';
-import { StandaloneServer } from '../../../../src/server/server.ts';
+import { StandaloneServer } from '../../../../src/server/standalone-server.ts';
 import { nodeMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../../../src/platform/runtime/node-gzip.ts';
 import {

@@ -5,10 +5,10 @@
 
 import { expect, test } from 'vitest';
 import { randomIntBelow, createSeededRandom } from '../../../../src/core/base/random.ts';
-import { requestBody } from '../../../interop/server-conversation.ts';
+import { requestBody } from '../../../interop/server-scenario.ts';
 import { addFuzzedLengthPrefix, mutateFrame } from '../../../support/mutate.ts';
 import { encodeConnectPayload } from '../../../support/raw-client.ts';
-import { getFrameBytes, loadCapturedFrames } from '../../wire/vectors.ts';
+import { getFrameBytes, loadCapturedFrames } from '../../core/wire/vectors.ts';
 import { ServerHarness, waitUntilIdle } from './harness.ts';
 import { pickForSuite } from '../../../support/soak.ts';
 
@@ -32,11 +32,19 @@ test.each([1, 2])(
         if (client === undefined) throw new Error('no connection');
         sent++;
         const connectPayload = encodeConnectPayload({ timeoutMs: 4000 });
-        client.send(addFuzzedLengthPrefix(random, randomIntBelow(random, 10) === 0 ? mutateFrame(random, connectPayload, requests) : connectPayload));
+        client.send(
+          addFuzzedLengthPrefix(
+            random,
+            randomIntBelow(random, 10) === 0 ? mutateFrame(random, connectPayload, requests) : connectPayload,
+          ),
+        );
         await waitUntilIdle();
         for (let i = 0; i < FRAMES_PER_CONNECTION && !client.closed; i++, sent++) {
           const request = requests[randomIntBelow(random, requests.length)] as Uint8Array;
-          const bytes = addFuzzedLengthPrefix(random, randomIntBelow(random, 4) === 0 ? request : mutateFrame(random, request, requests));
+          const bytes = addFuzzedLengthPrefix(
+            random,
+            randomIntBelow(random, 4) === 0 ? request : mutateFrame(random, request, requests),
+          );
           // The frame is split into two chunks at a random position.
           const cut = randomIntBelow(random, bytes.length);
           client.send(bytes.subarray(0, cut));

@@ -2,13 +2,15 @@
 
 import { describe, expect, test } from 'vitest';
 import { randomIntBelow, createSeededRandom } from '../../../../src/core/base/random.ts';
-import { requestBody, ENCODED_OPEN_ACL } from '../../../interop/server-conversation.ts';
+import { requestBody, ENCODED_OPEN_ACL } from '../../../interop/server-scenario.ts';
 import { jute } from '../../../support/raw-client.ts';
 import { createMemoryDisk } from '../log/memory-disk.ts';
 import { ServerHarness, waitUntilIdle } from './harness.ts';
 
 /** The operation codes that do not close the connection. */
-const NON_FATAL_OPS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 11, 12, 14, 15, 16, 17, 18, 19, 21, 22, 101, 102, 103, 104, 105, 106, 107];
+const NON_FATAL_OPS = [
+  1, 2, 3, 4, 5, 6, 7, 8, 9, 11, 12, 14, 15, 16, 17, 18, 19, 21, 22, 101, 102, 103, 104, 105, 106, 107,
+];
 const OPS = [
   -11, -10, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 100, 101, 102, 103, 104, 105,
   106, 107,
@@ -35,14 +37,24 @@ describe.each([1, 2, 3])('the server with random input (seed %i)', (seed) => {
     ];
     const bodies: readonly (() => Buffer)[] = [
       () =>
-        requestBody.create(pick(paths), pick(['x', null]), randomIntBelow(random, 9) - 1, pick([ENCODED_OPEN_ACL, jute.vector(null), bytes(30)])),
+        requestBody.create(
+          pick(paths),
+          pick(['x', null]),
+          randomIntBelow(random, 9) - 1,
+          pick([ENCODED_OPEN_ACL, jute.vector(null), bytes(30)]),
+        ),
       () => requestBody.createTtl(pick(paths), BigInt(randomIntBelow(random, 100)) - 50n, randomIntBelow(random, 8)),
       () => requestBody.setData(pick(paths), 'count=1,bytes=2', randomIntBelow(random, 4) - 1),
       () => requestBody.delete(pick(paths), randomIntBelow(random, 4) - 1),
       () => requestBody.read(pick(paths), randomIntBelow(random, 2) === 1),
-      () => requestBody.multi([pick([1, 2, 5, 13, 15, 19, 21, 4]), bytes(40)], [1, requestBody.create(pick(paths), 'x')]),
       () =>
-        requestBody.multi([1, requestBody.create(pick(paths), 'x')], [2, requestBody.delete(pick(paths))], [5, requestBody.setData(pick(paths), 'y')]),
+        requestBody.multi([pick([1, 2, 5, 13, 15, 19, 21, 4]), bytes(40)], [1, requestBody.create(pick(paths), 'x')]),
+      () =>
+        requestBody.multi(
+          [1, requestBody.create(pick(paths), 'x')],
+          [2, requestBody.delete(pick(paths))],
+          [5, requestBody.setData(pick(paths), 'y')],
+        ),
       () => requestBody.setWatches(BigInt(randomIntBelow(random, 50)), paths, paths, paths, paths, paths),
       () => requestBody.pathInt(pick(paths), randomIntBelow(random, 8) - 1),
       () => requestBody.auth(pick(['digest', 'ip', 'world', 'x']), pick(['a:b', '', null])),

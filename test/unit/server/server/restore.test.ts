@@ -1,9 +1,9 @@
 /** Tests the AdminServer's `restore` command, including disk and power failures while it runs. */
 
 import { describe, expect, test } from 'vitest';
-import { decodeUtf8 } from '../../../../src/core/base/text.ts';
-import type { HttpResponse } from '../../../../src/server/admin/http/http-exchange.ts';
-import { requestBody } from '../../../interop/server-conversation.ts';
+import { decodeUtf8 } from '../../../../src/core/base/utf8.ts';
+import type { HttpResponse } from '../../../../src/server/admin/http/http-types.ts';
+import { requestBody } from '../../../interop/server-scenario.ts';
 import { createMemoryDisk, type MemoryDisk } from '../log/memory-disk.ts';
 import { ServerHarness, waitUntilIdle } from './harness.ts';
 
@@ -21,7 +21,11 @@ async function readBody({ body }: HttpResponse): Promise<Uint8Array> {
   return new Uint8Array(Buffer.concat(parts));
 }
 
-function sendAdminCommand(harness: ServerHarness, name: string, body: Uint8Array = new Uint8Array()): Promise<HttpResponse> {
+function sendAdminCommand(
+  harness: ServerHarness,
+  name: string,
+  body: Uint8Array = new Uint8Array(),
+): Promise<HttpResponse> {
   const [handler] = harness.http;
   if (handler === undefined) throw new Error('no AdminServer');
   return handler({
@@ -90,7 +94,9 @@ describe('restore', () => {
     expect(harness.failures).toEqual([]);
     await harness.server.stop();
     const next = await ServerHarness.start({ config, disk });
-    expect([await nodeExists(next, '/old0'), await nodeExists(next, '/after'), await nodeExists(next, '/new')]).toEqual([true, true, false]);
+    expect([await nodeExists(next, '/old0'), await nodeExists(next, '/after'), await nodeExists(next, '/new')]).toEqual(
+      [true, true, false],
+    );
     await next.server.stop();
   });
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { JuteReader } from '../../../../src/core/wire/jute/jute-reader.ts';
 import { MultiResponse } from '../../../../src/core/wire/operations/multi.ts';
-import { requestBody } from '../../../interop/server-conversation.ts';
+import { requestBody } from '../../../interop/server-scenario.ts';
 import { jute } from '../../../support/raw-client.ts';
 import { createMemoryDisk } from '../log/memory-disk.ts';
 import { ServerHarness, waitUntilIdle } from './harness.ts';
@@ -83,7 +83,8 @@ describe('expiry', () => {
       await client.request(1, requestBody.create(`/${name}/x`, ''));
       await client.request(2, requestBody.delete(`/${name}/x`));
     }
-    const countContainers = async (): Promise<number> => (await client.request(8, requestBody.read('/'))).body.readInt32BE(0) - 1;
+    const countContainers = async (): Promise<number> =>
+      (await client.request(8, requestBody.read('/'))).body.readInt32BE(0) - 1;
     await harness.clock.advance(1000);
     expect(await countContainers()).toBe(2);
     await harness.clock.advance(2000);
@@ -189,7 +190,9 @@ describe('request processing', () => {
     const harness = await ServerHarness.start();
     const client = await join(harness);
     const { syncs } = harness.disk;
-    client.send(Buffer.concat(Array.from({ length: 200 }, (_, at) => request(at + 1, 1, requestBody.create(`/n${at}`, '')))));
+    client.send(
+      Buffer.concat(Array.from({ length: 200 }, (_, at) => request(at + 1, 1, requestBody.create(`/n${at}`, '')))),
+    );
     await waitUntilIdle();
     expect(client.takeReplies()).toHaveLength(200);
     expect(harness.disk.syncs - syncs).toBeLessThanOrEqual(3);
@@ -307,7 +310,11 @@ describe('behaviour since 3.9', () => {
     const client = await join(harness);
     const { body } = await client.request(
       14,
-      requestBody.multi([1, requestBody.create('/a', '')], [15, requestBody.create('/b', '')], [2, requestBody.delete('/a')]),
+      requestBody.multi(
+        [1, requestBody.create('/a', '')],
+        [15, requestBody.create('/b', '')],
+        [2, requestBody.delete('/a')],
+      ),
     );
     const results = MultiResponse.read(new JuteReader(new Uint8Array(body)));
     expect(results).toEqual([
@@ -327,7 +334,9 @@ describe('behaviour since 3.9', () => {
       ['digest', null],
       ['world', null],
     ] as const) {
-      codes.push((await client.request(1, requestBody.create('/x', '', 0, jute.vector([jute.acl(31, scheme, id)])))).err);
+      codes.push(
+        (await client.request(1, requestBody.create('/x', '', 0, jute.vector([jute.acl(31, scheme, id)])))).err,
+      );
     }
     expect(codes).toEqual([-114, -114, -5, -5]);
   });

@@ -1,7 +1,7 @@
 /** Tests when and in which format snapshots are taken, and how a slow or full disk affects the server. */
 
 import { describe, expect, test } from 'vitest';
-import { requestBody } from '../../../interop/server-conversation.ts';
+import { requestBody } from '../../../interop/server-scenario.ts';
 import { createMemoryDisk } from '../log/memory-disk.ts';
 import { ServerHarness, waitUntilIdle } from './harness.ts';
 
@@ -49,7 +49,7 @@ describe('snapshots', () => {
   });
 });
 
-describe('the server\'s disk handling', () => {
+describe("the server's disk handling", () => {
   test('fails the start if the first snapshot cannot be written', async () => {
     const disk = createMemoryDisk();
     disk.failWith(new Error('ENOSPC'));

@@ -4,7 +4,7 @@
  */
 
 import { expect, test } from 'vitest';
-import { requestBody } from '../../../interop/server-conversation.ts';
+import { requestBody } from '../../../interop/server-scenario.ts';
 import { createMemoryDisk, type MemoryDisk } from '../log/memory-disk.ts';
 import { ServerHarness, waitUntilIdle } from './harness.ts';
 
@@ -99,7 +99,10 @@ test('the queued requests of a disconnected client are dropped, but its session 
 
 test('a large request is rejected while other large requests use up the byte limit', async () => {
   const { disk, hold, release } = createBlockableDisk();
-  const harness = await ServerHarness.start({ disk, config: { largeRequestThreshold: '100', largeRequestMaxBytes: '1000' } });
+  const harness = await ServerHarness.start({
+    disk,
+    config: { largeRequestThreshold: '100', largeRequestMaxBytes: '1000' },
+  });
   const first = await harness.join();
   const second = await harness.join();
   const small = await harness.join();

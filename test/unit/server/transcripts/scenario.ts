@@ -19,9 +19,22 @@ import type { LeaderMessage, LearnerMessage, TouchedSession } from '../../../../
 import { createMajorityVerifier } from '../../../../src/core/model/quorum.ts';
 import type { Transaction } from '../../../../src/server/txn/transaction.ts';
 import { getZxidEpoch, makeZxid } from '../../../../src/core/model/zxid.ts';
-import { getLastLoggedZxid, readLogFrom, createForwardedRequest, createScenarioTxn, type PersistedServerState, type InitialServerState } from './disk.ts';
-import { ScenarioEventTaps } from './taps.ts';
-import { describeReplicationEvent, formatHexZxid, describeLeaderMessage, describeLearnerMessage, describeDiskTask } from './words.ts';
+import {
+  getLastLoggedZxid,
+  readLogFrom,
+  createForwardedRequest,
+  createScenarioTxn,
+  type PersistedServerState,
+  type InitialServerState,
+} from './server-state.ts';
+import { ScenarioEventTaps } from './event-taps.ts';
+import {
+  describeReplicationEvent,
+  formatHexZxid,
+  describeLeaderMessage,
+  describeLearnerMessage,
+  describeDiskTask,
+} from './transcript-text.ts';
 
 export const TICK_MS = 2000;
 const LIMITS = { tickMs: TICK_MS, initLimit: 10, syncLimit: 5 };
@@ -354,7 +367,12 @@ export class ReplicationScenario {
     if (description !== null) this.#lines.push(`  ${this.#name(sid)} ${description}`);
     if (event.kind === 'forwarded') this.#propose(event.link, null);
     else if (event.kind === 'revalidate')
-      this.#stepLeader({ kind: 'revalidated', link: event.link, sessionId: event.sessionId, valid: event.sessionId === 7n });
+      this.#stepLeader({
+        kind: 'revalidated',
+        link: event.link,
+        sessionId: event.sessionId,
+        valid: event.sessionId === 7n,
+      });
     else if (event.kind === 'activate' && this.#nextVoters !== null) {
       this.#voters = [...this.#nextVoters];
       this.#nextVoters = null;

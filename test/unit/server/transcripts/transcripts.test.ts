@@ -6,7 +6,7 @@
 import { expect, test } from 'vitest';
 import { buildTimelineMarks } from '../../../../src/features/lab/core/timeline/marks.ts';
 import { makeZxid } from '../../../../src/core/model/zxid.ts';
-import { ReplicationScenario } from './stage.ts';
+import { ReplicationScenario } from './scenario.ts';
 
 /** Returns the zxids of one epoch for an inclusive range of counters. */
 const zxids = (epoch: number, from: number, to: number): bigint[] =>
@@ -20,7 +20,12 @@ function createSyncedServers(): ReplicationScenario {
 
 /** Creates the same servers, with server 3 leading epoch 2 and all learners synced. */
 function servingServers(observer = false): ReplicationScenario {
-  const scenario = createSyncedServers().comment('Server 3 is elected; servers 1 and 2 follow it.').startLeader(3).startLearner(1).startLearner(2).settle();
+  const scenario = createSyncedServers()
+    .comment('Server 3 is elected; servers 1 and 2 follow it.')
+    .startLeader(3)
+    .startLearner(1)
+    .startLearner(2)
+    .settle();
   return observer
     ? scenario
         .given(4, { log: zxids(1, 1, 2) })
@@ -151,7 +156,9 @@ const SCENARIOS: Readonly<Record<string, () => ReplicationScenario>> = {
       .settle()
       .resumeDisk(3)
       .settle()
-      .comment('A follower’s disk is slow: the others are a quorum. Its acknowledgement comes late and changes nothing.')
+      .comment(
+        'A follower’s disk is slow: the others are a quorum. Its acknowledgement comes late and changes nothing.',
+      )
       .stallDisk(1)
       .write(3)
       .write(3)
@@ -290,7 +297,8 @@ test.each(Object.keys(SCENARIOS))('the Lab timeline of %s shows exactly the even
     text,
     taps: { events },
   } = (SCENARIOS[name] as () => ReplicationScenario)();
-  const findInTranscript = (pattern: RegExp): string[] => [...text.matchAll(pattern)].map((match) => match.slice(1).join());
+  const findInTranscript = (pattern: RegExp): string[] =>
+    [...text.matchAll(pattern)].map((match) => match.slice(1).join());
   const arrived = buildTimelineMarks(events, {})
     .filter(({ arrival }) => arrival !== undefined)
     .sort((a, b) => (a.arrival?.at ?? 0) - (b.arrival?.at ?? 0));
@@ -299,7 +307,9 @@ test.each(Object.keys(SCENARIOS))('the Lab timeline of %s shows exactly the even
   );
   expect(arrows).toEqual(findInTranscript(/^\w+ (\d) -> \w+ (\d): (?!PING)([A-Z]+)(?: zxid (\w+))?/gm));
   const quorums = events.filter((event) => event.kind === 'quorum');
-  expect(quorums.map(({ server, zxid }) => [server, zxid].join())).toEqual(findInTranscript(/^ {2}leader (\d) applies (\w+)/gm));
+  expect(quorums.map(({ server, zxid }) => [server, zxid].join())).toEqual(
+    findInTranscript(/^ {2}leader (\d) applies (\w+)/gm),
+  );
   for (const { acks, voters } of quorums) expect(acks.length * 2).toBeGreaterThan(voters);
   const servingServers = events
     .filter((event) => event.kind === 'serving')

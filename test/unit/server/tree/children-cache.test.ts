@@ -10,7 +10,9 @@ function findCachedAfterInserting(sizes: readonly number[]): number[] {
 }
 
 test('the cache evicts the oldest lists above 400 entries or 8 MiB', () => {
-  expect(findCachedAfterInserting(Array.from({ length: 4000 }, () => 10))).toEqual(Array.from({ length: 400 }, (_, n) => 3600 + n));
+  expect(findCachedAfterInserting(Array.from({ length: 4000 }, () => 10))).toEqual(
+    Array.from({ length: 400 }, (_, n) => 3600 + n),
+  );
   expect(findCachedAfterInserting([3 * MIB, 3 * MIB, 3 * MIB, MIB])).toEqual([1, 2, 3]);
 });
 

@@ -7,8 +7,8 @@ import type { Transaction, TxnBody } from '../../../../src/server/txn/transactio
 import { OPEN_ACL, READ_ACL } from '../../../../src/core/model/acl.ts';
 import { ustringCodec, defineVectorCodec } from '../../../../src/core/wire/jute/codec.ts';
 import { JuteReader } from '../../../../src/core/wire/jute/jute-reader.ts';
-import { ReferenceDataTree } from './simple-tree.ts';
-import { RandomTxnGenerator } from './txn-maker.ts';
+import { ReferenceDataTree } from './reference-tree.ts';
+import { RandomTxnGenerator } from './txn-generator.ts';
 import { walkTree } from './walk.ts';
 import { pickForSuite } from '../../../support/soak.ts';
 
@@ -38,43 +38,51 @@ const create = (path: string, overrides: CreateOverrides = {}): TxnBody => ({
 });
 
 describe('DataTree with random transactions', () => {
-  test.each(pickForSuite({ regular: [2], soak: [1, 2, 3, 4, 5, 6] }))('matches the reference tree (seed %i)', (seed) => {
-    const tree = createTree();
-    const reference = new ReferenceDataTree();
-    const generator = new RandomTxnGenerator(createSeededRandom(seed), tree, { nodesMax: seed * 60, oldForms: true });
-    const kinds = new Set<number>();
-    for (let i = 0; i < 1500; i++) {
-      const next = generator.next();
-      kinds.add(next.body.type);
-      const expected = reference.apply(next);
-      const { result, changes } = tree.apply(next);
-      expect(result, `transaction ${i}`).toEqual(expected.result);
-      expect(
-        changes.map((change) => ({ ...change, parentAcl: change.kind === 'data' ? null : change.parentAcl })),
-      ).toEqual(
-        expected.changes.map((change) => ({ ...change, parentAcl: change.kind === 'data' ? null : change.parentAcl })),
-      );
-      if (i % 100 !== 99) continue;
-      expect(walkTree(tree)).toEqual(reference.walk());
-      // The encoded child lists are read again every hundred changes, which exposes a stale cache entry.
-      for (const { path } of reference.walk())
-        expect(defineVectorCodec(ustringCodec).read(new JuteReader(tree.encodedChildren(path))), path).toEqual(tree.children(path));
-      expect(tree.digest).toBe(reference.digest());
-      expect(tree.nodeCount).toBe(reference.nodes.size + 1);
-      expect(tree.dataBytes).toBe(reference.dataBytes());
-      expect(tree.allChildrenNumber('/')).toBe(reference.nodes.size - 1);
-      for (const session of generator.sessions)
-        expect(tree.ephemeralsOf(session)).toEqual(reference.ephemerals.get(session) ?? []);
-      expect(tree.ephemeralCount).toBe([...reference.ephemerals.values()].flat().length);
-      expect(new Set(tree.sessionsWithEphemerals())).toEqual(new Set(reference.ephemerals.keys()));
-    }
-    expect([...kinds].sort((a, b) => a - b)).toEqual([-11, -10, -1, 1, 2, 5, 7, 14, 15, 19, 20, 21]);
-    expect(tree.lastZxid).toBe(1500n);
-  });
+  test.each(pickForSuite({ regular: [2], soak: [1, 2, 3, 4, 5, 6] }))(
+    'matches the reference tree (seed %i)',
+    (seed) => {
+      const tree = createTree();
+      const reference = new ReferenceDataTree();
+      const generator = new RandomTxnGenerator(createSeededRandom(seed), tree, { nodesMax: seed * 60, oldForms: true });
+      const kinds = new Set<number>();
+      for (let i = 0; i < 1500; i++) {
+        const next = generator.next();
+        kinds.add(next.body.type);
+        const expected = reference.apply(next);
+        const { result, changes } = tree.apply(next);
+        expect(result, `transaction ${i}`).toEqual(expected.result);
+        expect(
+          changes.map((change) => ({ ...change, parentAcl: change.kind === 'data' ? null : change.parentAcl })),
+        ).toEqual(
+          expected.changes.map((change) => ({
+            ...change,
+            parentAcl: change.kind === 'data' ? null : change.parentAcl,
+          })),
+        );
+        if (i % 100 !== 99) continue;
+        expect(walkTree(tree)).toEqual(reference.walk());
+        // The encoded child lists are read again every hundred changes, which exposes a stale cache entry.
+        for (const { path } of reference.walk())
+          expect(defineVectorCodec(ustringCodec).read(new JuteReader(tree.encodedChildren(path))), path).toEqual(
+            tree.children(path),
+          );
+        expect(tree.digest).toBe(reference.digest());
+        expect(tree.nodeCount).toBe(reference.nodes.size + 1);
+        expect(tree.dataBytes).toBe(reference.dataBytes());
+        expect(tree.allChildrenNumber('/')).toBe(reference.nodes.size - 1);
+        for (const session of generator.sessions)
+          expect(tree.ephemeralsOf(session)).toEqual(reference.ephemerals.get(session) ?? []);
+        expect(tree.ephemeralCount).toBe([...reference.ephemerals.values()].flat().length);
+        expect(new Set(tree.sessionsWithEphemerals())).toEqual(new Set(reference.ephemerals.keys()));
+      }
+      expect([...kinds].sort((a, b) => a - b)).toEqual([-11, -10, -1, 1, 2, 5, 7, 14, 15, 19, 20, 21]);
+      expect(tree.lastZxid).toBe(1500n);
+    },
+  );
 });
 
 describe('a new tree', () => {
-  test('has the same initial state as Apache\'s', () => {
+  test("has the same initial state as Apache's", () => {
     const tree = createTree();
     expect(tree.digest).toBe(0x51c6_d660n);
     expect(tree.nodeCount).toBe(5);
@@ -146,14 +154,14 @@ describe('replay over a fuzzy snapshot', () => {
     expect(tree.node('/')).toMatchObject({ cversion: 3, pzxid: 11n });
   });
 
-  test('does not lower the parent\'s cversion or pzxid for an older create', () => {
+  test("does not lower the parent's cversion or pzxid for an older create", () => {
     const tree = createTree();
     tree.apply(txn(create('/a', { parentCVersion: 5 }), { zxid: 50n }));
     tree.apply(txn(create('/b', { parentCVersion: 4 }), { zxid: 40n }));
     expect(tree.node('/')).toMatchObject({ cversion: 5, pzxid: 50n });
   });
 
-  test('changes only the parent\'s pzxid for a delete, setData or setACL of a missing znode', () => {
+  test("changes only the parent's pzxid for a delete, setData or setACL of a missing znode", () => {
     const tree = createTree();
     tree.apply(txn(create('/a'), { zxid: 5n }));
     expect(tree.apply(txn({ type: 2, path: '/a/gone' }, { zxid: 6n })).result).toEqual({ type: -1, err: -101 });

@@ -5,7 +5,7 @@
 
 import { crc32 } from 'node:zlib';
 import type { TxnApplyResult } from '../../../../src/server/tree/tree-reader.ts';
-import type { TreeChange } from '../../../../src/server/tree/changes.ts';
+import type { TreeChange } from '../../../../src/server/tree/tree-change.ts';
 import type { Transaction, TxnBody, TxnHeader } from '../../../../src/server/txn/transaction.ts';
 import { formatAcl, OPEN_ACL, READ_ACL, type Acl } from '../../../../src/core/model/acl.ts';
 import type { Stat } from '../../../../src/core/model/stat.ts';
@@ -93,7 +93,11 @@ export class ReferenceDataTree {
     }
   }
 
-  #create(header: TxnHeader, body: Extract<TxnBody, { type: 1 | 15 | 19 | 21 }>, changes: TreeChange[]): TxnApplyResult {
+  #create(
+    header: TxnHeader,
+    body: Extract<TxnBody, { type: 1 | 15 | 19 | 21 }>,
+    changes: TreeChange[],
+  ): TxnApplyResult {
     const parent = this.nodes.get(parentOf(body.path)) as ReferenceNode;
     parent.cversion = body.parentCVersion === -1 ? parent.cversion + 1 : body.parentCVersion;
     parent.pzxid = header.zxid;

@@ -7,7 +7,7 @@ import { randomIntBelow, type Random } from '../../../../src/core/base/random.ts
 import type { TreeReader } from '../../../../src/server/tree/tree-reader.ts';
 import type { Transaction, TxnBody } from '../../../../src/server/txn/transaction.ts';
 import { OPEN_ACL, Perms, type Acl } from '../../../../src/core/model/acl.ts';
-import { joinPath, parentPath } from '../../../../src/core/model/zpath.ts';
+import { joinPath, parentPath } from '../../../../src/core/model/znode-path.ts';
 
 const ACLS: readonly (readonly Acl[])[] = [
   OPEN_ACL,

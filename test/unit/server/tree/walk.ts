@@ -2,7 +2,7 @@
 
 import type { TreeReader } from '../../../../src/server/tree/tree-reader.ts';
 import { formatAcl } from '../../../../src/core/model/acl.ts';
-import { joinPath } from '../../../../src/core/model/zpath.ts';
+import { joinPath } from '../../../../src/core/model/znode-path.ts';
 
 export interface WalkedNode {
   readonly path: string;

@@ -8,7 +8,7 @@ import { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
 import type { SnapshotNode } from '../../../../src/server/txn/snapshot-content.ts';
 import type { Transaction, TxnBody } from '../../../../src/server/txn/transaction.ts';
 import { OPEN_ACL } from '../../../../src/core/model/acl.ts';
-import { RandomTxnGenerator } from './txn-maker.ts';
+import { RandomTxnGenerator } from './txn-generator.ts';
 import { walkTree } from './walk.ts';
 
 const createDatabase = (): ZkDatabase => new ZkDatabase({ extendedTypes: true, digestEnabled: true });
@@ -42,32 +42,35 @@ function expectSameState(actual: ZkDatabase, expected: ZkDatabase): void {
 }
 
 describe('a snapshot', () => {
-  test.each([1, 2, 3, 4, 5, 6, 7, 8])('taken during concurrent writes yields the same state after replay (seed %i)', async (seed) => {
-    const random = createSeededRandom(seed);
-    const database = createDatabase();
-    const generator = new RandomTxnGenerator(random, database.tree, { nodesMax: 250 });
-    for (let i = 0; i < 600; i++) applyNext(database, generator);
-    const source = database.snapshot();
-    const later: Transaction[] = [];
-    const changingSource = {
-      ...source,
-      *nodes(): IterableIterator<SnapshotNode> {
-        for (const node of source.nodes()) {
-          yield node;
-          for (let n = random.uint32() % 4; n > 0; n--) later.push(applyNext(database, generator));
-        }
-      },
-    };
-    const bytes = Buffer.concat([...serializeSnapshotFile(changingSource)].map((chunk) => chunk.slice()));
-    for (let i = 0; i < 50; i++) later.push(applyNext(database, generator));
+  test.each([1, 2, 3, 4, 5, 6, 7, 8])(
+    'taken during concurrent writes yields the same state after replay (seed %i)',
+    async (seed) => {
+      const random = createSeededRandom(seed);
+      const database = createDatabase();
+      const generator = new RandomTxnGenerator(random, database.tree, { nodesMax: 250 });
+      for (let i = 0; i < 600; i++) applyNext(database, generator);
+      const source = database.snapshot();
+      const later: Transaction[] = [];
+      const changingSource = {
+        ...source,
+        *nodes(): IterableIterator<SnapshotNode> {
+          for (const node of source.nodes()) {
+            yield node;
+            for (let n = random.uint32() % 4; n > 0; n--) later.push(applyNext(database, generator));
+          }
+        },
+      };
+      const bytes = Buffer.concat([...serializeSnapshotFile(changingSource)].map((chunk) => chunk.slice()));
+      for (let i = 0; i < 50; i++) later.push(applyNext(database, generator));
 
-    const restored = await load(bytes, source.zxid);
-    expect(later.length).toBeGreaterThan(200);
-    expect(restored.awaitedDigest).not.toBeNull();
-    for (const txn of later) restored.replay(txn);
-    expect(restored.awaitedDigest).toBeNull();
-    expectSameState(restored, database);
-  });
+      const restored = await load(bytes, source.zxid);
+      expect(later.length).toBeGreaterThan(200);
+      expect(restored.awaitedDigest).not.toBeNull();
+      for (const txn of later) restored.replay(txn);
+      expect(restored.awaitedDigest).toBeNull();
+      expectSameState(restored, database);
+    },
+  );
 
   test('of an idle database restores the same state', async () => {
     const database = createDatabase();
@@ -84,7 +87,14 @@ describe('a snapshot', () => {
     const restrictedAcl = [{ perms: 1, id: { scheme: 'digest', id: 'a:b' } }];
     const narrower = [{ perms: 2, id: { scheme: 'digest', id: 'a:b' } }];
     const header = { sessionId: 1n, cxid: 1, timeMs: 1n };
-    const create = { type: 1, path: '/secret', data: null, acl: restrictedAcl, ephemeral: false, parentCVersion: 1 } as const;
+    const create = {
+      type: 1,
+      path: '/secret',
+      data: null,
+      acl: restrictedAcl,
+      ephemeral: false,
+      parentCVersion: 1,
+    } as const;
     database.apply({ header: { ...header, zxid: 1n, type: 1 }, body: create, digest: null });
     const chunks = serializeSnapshotFile({ ...database.snapshot(), sessions: manySessions(10_000) });
     const first = chunks.next();

@@ -3,9 +3,14 @@
 import { expect, test } from 'vitest';
 import { createSeededRandom } from '../../../../src/core/base/random.ts';
 import { DataTree } from '../../../../src/server/tree/data-tree.ts';
-import { EMPTY_TREE_DIGEST, isIncludedInDigest, updateTreeDigest, computeNodeDigest } from '../../../../src/server/txn/tree-digest.ts';
-import { joinPath } from '../../../../src/core/model/zpath.ts';
-import { RandomTxnGenerator } from '../tree/txn-maker.ts';
+import {
+  EMPTY_TREE_DIGEST,
+  isIncludedInDigest,
+  updateTreeDigest,
+  computeNodeDigest,
+} from '../../../../src/server/txn/tree-digest.ts';
+import { joinPath } from '../../../../src/core/model/znode-path.ts';
+import { RandomTxnGenerator } from '../tree/txn-generator.ts';
 
 test('the tree digest is the sum of all znode digests', () => {
   const tree = new DataTree({ extendedTypes: true, digestEnabled: true });
@@ -23,7 +28,12 @@ test('the tree digest is the sum of all znode digests', () => {
 });
 
 test('znodes under /zookeeper/ are excluded from the digest', () => {
-  expect(['/', '/zookeeper', '/zookeeper2', '/zookeeper/config'].map(isIncludedInDigest)).toEqual([true, true, true, false]);
+  expect(['/', '/zookeeper', '/zookeeper2', '/zookeeper/config'].map(isIncludedInDigest)).toEqual([
+    true,
+    true,
+    true,
+    false,
+  ]);
   const fields = {
     czxid: 0n,
     mzxid: 0n,

@@ -3,11 +3,15 @@
 import { describe, expect, test } from 'vitest';
 import { createSeededRandom } from '../../../../src/core/base/random.ts';
 import { DataTree } from '../../../../src/server/tree/data-tree.ts';
-import { decodeTransaction, encodeTransaction, readTransactionZxid } from '../../../../src/server/txn/transaction-codec.ts';
+import {
+  decodeTransaction,
+  encodeTransaction,
+  readTransactionZxid,
+} from '../../../../src/server/txn/transaction-codec.ts';
 import type { Transaction, TxnBody } from '../../../../src/server/txn/transaction.ts';
 import { OPEN_ACL, READ_ACL } from '../../../../src/core/model/acl.ts';
 import { WireError } from '../../../../src/core/model/errors.ts';
-import { RandomTxnGenerator } from '../tree/txn-maker.ts';
+import { RandomTxnGenerator } from '../tree/txn-generator.ts';
 
 const acl = [...OPEN_ACL, ...READ_ACL];
 const data = new Uint8Array([0, 1, 255]);
@@ -91,7 +95,7 @@ describe('the transaction codec', () => {
 });
 
 describe('older transaction formats', () => {
-  test('a create without the parent\'s cversion decodes it as -1', () => {
+  test("a create without the parent's cversion decodes it as -1", () => {
     const bytes = encodeTransaction(
       withBody({ type: 1, path: '/a', data, acl, ephemeral: false, parentCVersion: 6 }, null),
     );

@@ -3,9 +3,9 @@
  * tables. It returns groups of events where the order between connections is unspecified.
  */
 
-import type { TreeChange } from '../../../../src/server/tree/changes.ts';
-import type { ServerWatchKind } from '../../../../src/server/watches/watch-managers.ts';
-import { isInSubtree, parentPath } from '../../../../src/core/model/zpath.ts';
+import type { TreeChange } from '../../../../src/server/tree/tree-change.ts';
+import type { ServerWatchKind } from '../../../../src/server/watches/server-watches.ts';
+import { isInSubtree, parentPath } from '../../../../src/core/model/znode-path.ts';
 
 export interface ReferenceWatch {
   readonly connection: number;

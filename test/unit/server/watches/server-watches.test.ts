@@ -5,11 +5,15 @@
 
 import { describe, expect, test } from 'vitest';
 import { randomIntBelow, createSeededRandom } from '../../../../src/core/base/random.ts';
-import type { TreeChange } from '../../../../src/server/tree/changes.ts';
-import { ServerWatchRegistry, type WatchNotification, type ServerWatchKind } from '../../../../src/server/watches/watch-managers.ts';
+import type { TreeChange } from '../../../../src/server/tree/tree-change.ts';
+import {
+  ServerWatchRegistry,
+  type WatchNotification,
+  type ServerWatchKind,
+} from '../../../../src/server/watches/server-watches.ts';
 import { OPEN_ACL, READ_ACL } from '../../../../src/core/model/acl.ts';
 import { getWatchEventName, type WatcherType } from '../../../../src/core/model/watch.ts';
-import { ReferenceWatchList, type ReferenceWatchEvent } from './simple-watches.ts';
+import { ReferenceWatchList, type ReferenceWatchEvent } from './reference-watches.ts';
 
 const change = (kind: TreeChange['kind'], path: string): TreeChange => ({
   kind,
@@ -52,7 +56,11 @@ describe('watch types', () => {
   });
 
   test('a child watch fires on child changes and on delete', () => {
-    expect(collectLifecycleEvents('child')).toEqual(['1 NodeChildrenChanged /a/b', '1 NodeChildrenChanged /a/b', '1 NodeDeleted /a/b']);
+    expect(collectLifecycleEvents('child')).toEqual([
+      '1 NodeChildrenChanged /a/b',
+      '1 NodeChildrenChanged /a/b',
+      '1 NodeDeleted /a/b',
+    ]);
   });
 
   test('a persistent watch fires on changes to the znode and to its child list', () => {
@@ -83,7 +91,12 @@ describe('watch types', () => {
     for (const kind of ['data', 'child', 'persistent', 'recursive'] as const) registry.add(1, '/a', kind);
     registry.trigger(change('data', '/a'));
     registry.trigger(change('created', '/a/x'));
-    expect([2, 1, 4, 5].map((type) => registry.check(1, '/a', type as WatcherType))).toEqual([false, false, true, true]);
+    expect([2, 1, 4, 5].map((type) => registry.check(1, '/a', type as WatcherType))).toEqual([
+      false,
+      false,
+      true,
+      true,
+    ]);
     expect(registry.watchCount).toBe(2);
   });
 });
@@ -99,7 +112,7 @@ describe('a change', () => {
     expect(formatEvents(registry.trigger(change('deleted', '/a/b')))).toEqual(['1 NodeDeleted /a/b']);
   });
 
-  test('notifies data watchers, then child watchers, then the parent\'s watchers', () => {
+  test("notifies data watchers, then child watchers, then the parent's watchers", () => {
     const registry = new ServerWatchRegistry();
     registry.add(3, '/', 'child');
     registry.add(2, '/a', 'child');
@@ -173,7 +186,9 @@ describe('setWatches after a reconnect', () => {
     expect(events.map(({ acl }) => acl)).toEqual([READ_ACL, null, OPEN_ACL, READ_ACL, READ_ACL, null]);
     expect(all.map((path) => registry.check(1, path, 2))).toEqual([true, false, true]);
     expect(all.map((path) => registry.check(1, path, 1))).toEqual([true, false, false]);
-    expect(all.map((path) => [registry.check(1, path, 4), registry.check(1, path, 5)]).flat()).toEqual(Array(6).fill(true));
+    expect(all.map((path) => [registry.check(1, path, 4), registry.check(1, path, 5)]).flat()).toEqual(
+      Array(6).fill(true),
+    );
   });
 });
 
@@ -221,13 +236,19 @@ describe('the watch registry with random operations', () => {
         reference.add(connection, path, kind);
       } else if (roll < 75) {
         const type = (1 + randomIntBelow(random, 5)) as WatcherType;
-        expect(registry.check(connection, path, type)).toBe(new ReferenceWatchListCopy(reference).has(connection, path, type));
+        expect(registry.check(connection, path, type)).toBe(
+          new ReferenceWatchListCopy(reference).has(connection, path, type),
+        );
         expect(registry.remove(connection, path, type)).toBe(reference.remove(connection, path, type));
       } else if (roll < 77) {
         registry.removeConnection(connection);
         reference.watches = reference.watches.filter((watch) => watch.connection !== connection);
       } else {
-        compare(registry, reference, change(path === '/' ? 'data' : pick(['created', 'deleted', 'data'] as const), path));
+        compare(
+          registry,
+          reference,
+          change(path === '/' ? 'data' : pick(['created', 'deleted', 'data'] as const), path),
+        );
       }
     }
   });

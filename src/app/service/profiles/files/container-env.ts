@@ -4,7 +4,7 @@
  * expanded.
  */
 
-import { getProperty, getStringProperty } from './found.ts';
+import { getProperty, getStringProperty } from './import-helpers.ts';
 
 /** Environment variables by name. A value is null if it is defined elsewhere (`${OTHER}`, `valueFrom`). */
 export type ContainerEnvVariables = Map<string, string | null>;
@@ -14,10 +14,17 @@ const ENV_OPTION_PATTERN = /(?:^|\s)(?:-e|--env)[ \t=]+((?:"[^"]*"|'[^']*'|[^\s"
 const ASSIGNMENT_PATTERN = /^["']?([\w-]+)["']?[ \t]*[=:](.*)$/;
 
 /** Collects the environment variables at any depth of a JSON document. */
-export function extractEnvFromJson(json: unknown, found: ContainerEnvVariables = new Map(), depth = 0): ContainerEnvVariables {
+export function extractEnvFromJson(
+  json: unknown,
+  found: ContainerEnvVariables = new Map(),
+  depth = 0,
+): ContainerEnvVariables {
   if (typeof json !== 'object' || json === null || depth > MAX_DEPTH) return found;
   if (getStringProperty(json, 'name') !== '')
-    found.set(getStringProperty(json, 'name'), getProperty(json, 'value') === undefined ? null : getStringProperty(json, 'value'));
+    found.set(
+      getStringProperty(json, 'name'),
+      getProperty(json, 'value') === undefined ? null : getStringProperty(json, 'value'),
+    );
   for (const [key, value] of Object.entries(json)) {
     if (typeof value !== 'string') extractEnvFromJson(value, found, depth + 1);
     else if (!Array.isArray(json)) found.set(key, value);

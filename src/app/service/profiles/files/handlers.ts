@@ -3,11 +3,15 @@
  * the UI.
  */
 
-import type { connectionFileCommands, ConnectionImportPreview, ConnectionImportSource } from '../../../contract/connection-files.ts';
+import type {
+  connectionFileCommands,
+  ConnectionImportPreview,
+  ConnectionImportSource,
+} from '../../../contract/connection-files.ts';
 import type { HomeFolderPort } from '../../access-ports.ts';
 import type { HandlersOf } from '../../context.ts';
 import type { ProfilesService } from '../profiles-service.ts';
-import { badConnectionFileError } from './found.ts';
+import { badConnectionFileError } from './import-helpers.ts';
 import { selectDraftsToSave, planConnectionImport, stripDraftSecrets } from './import-plan.ts';
 import { findInstalledConnectionFiles } from './installed.ts';
 import { formatTeamConnectionFile } from './team-file.ts';
@@ -26,7 +30,8 @@ export function createConnectionFileHandlers(
     return planConnectionImport(bytes, await profiles.list(), home);
   }
   return {
-    'connectionFiles.installed': async () => (await findInstalledConnectionFiles(home)).map(({ tool, file }) => ({ tool, file })),
+    'connectionFiles.installed': async () =>
+      (await findInstalledConnectionFiles(home)).map(({ tool, file }) => ({ tool, file })),
     'connectionFiles.preview': async ({ source }) => {
       const { tool, entries } = await plan(source);
       return {

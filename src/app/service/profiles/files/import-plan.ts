@@ -15,14 +15,18 @@ import {
   type ConnectionFileTool,
 } from '../../../contract/connection-files.ts';
 import { PROFILE_DEFAULTS, ProfileDraft, type ConnectionProfile } from '../../../contract/connections.ts';
-import { formatConnectStringProblem, maskEmbeddedPasswords, tryParseConnectString } from '../../../../core/model/connect-string.ts';
-import { isLoopback } from '../../../../core/model/server-names.ts';
+import {
+  formatConnectStringProblem,
+  maskEmbeddedPasswords,
+  tryParseConnectString,
+} from '../../../../core/model/connect-string.ts';
+import { isLoopback } from '../../../../core/model/server-address.ts';
 import { openEditableText } from '../../../../core/values/editable-text.ts';
 import type { HomeFolderPort } from '../../access-ports.ts';
-import { badConnectionFileError, describeSettingIssue, type ImportedConnection } from './found.ts';
+import { badConnectionFileError, describeSettingIssue, type ImportedConnection } from './import-helpers.ts';
 import { readPrettyZooConnections } from './prettyzoo.ts';
 import { toPortableAccess, readTeamConnectionFile } from './team-file.ts';
-import { extractEnvFromJson, extractEnvFromText } from './variables.ts';
+import { extractEnvFromJson, extractEnvFromText } from './container-env.ts';
 import { readZooInspectorConnections } from './zooinspector.ts';
 import { readZooNavigatorConnections, convertSnapOptionsToEnv } from './zoonavigator.ts';
 
@@ -39,7 +43,11 @@ const REMOTE_DEFAULTS = { environment: 'production', colour: 'red', readOnly: tr
  *
  * @throws UsageError BadConnectionFile if the file as a whole cannot be used.
  */
-export function planConnectionImport(bytes: Uint8Array, saved: readonly ConnectionProfile[], home: HomeFolderPort | undefined): ConnectionImportPreview {
+export function planConnectionImport(
+  bytes: Uint8Array,
+  saved: readonly ConnectionProfile[],
+  home: HomeFolderPort | undefined,
+): ConnectionImportPreview {
   if (bytes.length > MAX_CONNECTION_FILE_BYTES)
     throw badConnectionFileError(`a file of connections has at most ${MAX_CONNECTION_FILE_BYTES} bytes`);
   const { text, encodingNotes } = decodeConnectionFile(bytes);
@@ -92,14 +100,20 @@ export function stripDraftSecrets({ accessSecrets: _secrets, auth, ...rest }: Pr
   return { ...rest, auth: auth.map(({ id, scheme, user }) => ({ id, scheme, user })) };
 }
 
-function readAnyFormat(text: string, home: HomeFolderPort | undefined): { readonly tool: ConnectionFileTool; readonly found: ImportedConnection[] } {
+function readAnyFormat(
+  text: string,
+  home: HomeFolderPort | undefined,
+): { readonly tool: ConnectionFileTool; readonly found: ImportedConnection[] } {
   const json = /^[{[]/.test(text.trimStart()) ? parseJson(text) : undefined;
   const readers: readonly (readonly [ConnectionFileTool, () => ImportedConnection[] | null])[] = [
     ['Zooscope', () => readTeamConnectionFile(json, home)],
     ['PrettyZoo', () => readPrettyZooConnections(json)],
     [
       'ZooNavigator',
-      () => readZooNavigatorConnections(json === undefined ? extractEnvFromText(text) : extractEnvFromJson(json, convertSnapOptionsToEnv(json))),
+      () =>
+        readZooNavigatorConnections(
+          json === undefined ? extractEnvFromText(text) : extractEnvFromJson(json, convertSnapOptionsToEnv(json)),
+        ),
     ],
     ['ZooInspector', () => readZooInspectorConnections(text)],
   ];
@@ -163,7 +177,10 @@ function toImportEntry({ name, settings, notes }: ImportedConnection, index: num
 
 /** Returns a key that is equal for connections with the same servers, route and users. */
 function toIdentityKey(draft: ProfileDraft, home: HomeFolderPort | undefined): string {
-  const accessParts = summarizeConnectionAccess({ auth: draft.auth, access: toPortableAccess(draft.access, (path) => home?.expand(path) ?? path) });
+  const accessParts = summarizeConnectionAccess({
+    auth: draft.auth,
+    access: toPortableAccess(draft.access, (path) => home?.expand(path) ?? path),
+  });
   return JSON.stringify([draft.connectString, accessParts]);
 }
 
@@ -172,7 +189,8 @@ const nameKey = (group: string | null, name: string): string => JSON.stringify([
 /** Returns the draft's name, with a number appended if that name is already in use, and marks the result as used. */
 function reserveUniqueName({ group, name }: ProfileDraft, taken: Set<string>): string {
   let free = name;
-  for (let n = 2; taken.has(nameKey(group, free)); n++) free = `${name.slice(0, MAX_NAME_LENGTH - ` (${n})`.length)} (${n})`;
+  for (let n = 2; taken.has(nameKey(group, free)); n++)
+    free = `${name.slice(0, MAX_NAME_LENGTH - ` (${n})`.length)} (${n})`;
   taken.add(nameKey(group, free));
   return free;
 }

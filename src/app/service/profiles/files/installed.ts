@@ -18,7 +18,9 @@ const KNOWN_LOCATIONS: readonly (readonly [ConnectionFileTool, string])[] = [
 ];
 
 /** Returns the first readable connection file of each tool. */
-export async function findInstalledConnectionFiles(home: HomeFolderPort | undefined): Promise<InstalledConnectionFile[]> {
+export async function findInstalledConnectionFiles(
+  home: HomeFolderPort | undefined,
+): Promise<InstalledConnectionFile[]> {
   const found = new Map<ConnectionFileTool, InstalledConnectionFile>();
   for (const [tool, file] of KNOWN_LOCATIONS) {
     const bytes = found.has(tool)

@@ -5,7 +5,14 @@
 
 import * as v from 'valibot';
 import { createDirectAccess } from '../../../contract/access.ts';
-import { parseImportedAuth, describeSettingIssue, getProperty, getStringProperty, clampImportedTimeouts, type ImportedConnection } from './found.ts';
+import {
+  parseImportedAuth,
+  describeSettingIssue,
+  getProperty,
+  getStringProperty,
+  clampImportedTimeouts,
+  type ImportedConnection,
+} from './import-helpers.ts';
 
 const TextSchema = v.nullish(v.pipe(v.string(), v.trim()), '');
 const PortSchema = v.nullish(v.pipe(v.union([v.number(), v.string()]), v.transform(Number)), null);

@@ -7,7 +7,13 @@ import * as v from 'valibot';
 import { createDirectAccess, type AccessSettings } from '../../../contract/access.ts';
 import { ConnectionProfile, PROFILE_DEFAULTS } from '../../../contract/connections.ts';
 import type { HomeFolderPort } from '../../access-ports.ts';
-import { badConnectionFileError, describeSettingIssue, getProperty, getStringProperty, type ImportedConnection } from './found.ts';
+import {
+  badConnectionFileError,
+  describeSettingIssue,
+  getProperty,
+  getStringProperty,
+  type ImportedConnection,
+} from './import-helpers.ts';
 
 const FORMAT = 'zooscope-connections';
 const VERSION = 1;
@@ -34,9 +40,15 @@ const SharedProfileSchema = v.object({
  * Serializes profiles for sharing. Paths in the home directory are written with `~/`, so that they also work for a
  * colleague.
  */
-export function formatTeamConnectionFile(profiles: readonly ConnectionProfile[], home: HomeFolderPort | undefined): string {
+export function formatTeamConnectionFile(
+  profiles: readonly ConnectionProfile[],
+  home: HomeFolderPort | undefined,
+): string {
   const connections = profiles.map((profile) =>
-    v.parse(SharedProfileSchema, { ...profile, access: toPortableAccess(profile.access, (path) => home?.abbreviate(path) ?? path) }),
+    v.parse(SharedProfileSchema, {
+      ...profile,
+      access: toPortableAccess(profile.access, (path) => home?.abbreviate(path) ?? path),
+    }),
   );
   return `${JSON.stringify({ format: FORMAT, version: VERSION, connections }, null, 2)}\n`;
 }

@@ -3,8 +3,13 @@
  * version and in zzhang5's fork).
  */
 
-import { parseJavaProperties } from '../../../../server/config/properties.ts';
-import { parseImportedAuth, badConnectionFileError, clampImportedTimeouts, type ImportedConnection } from './found.ts';
+import { parseJavaProperties } from '../../../../server/config/java-properties.ts';
+import {
+  parseImportedAuth,
+  badConnectionFileError,
+  clampImportedTimeouts,
+  type ImportedConnection,
+} from './import-helpers.ts';
 
 /**
  * @returns null if the file is not in ZooInspector's format.
@@ -15,7 +20,8 @@ export function readZooInspectorConnections(text: string): ImportedConnection[] 
   const properties = parsePropertiesSafely(text);
   const value = (name: string): string => properties.get(name)?.trim() ?? '';
   const notes: string[] = [];
-  const auth = value('authData') === '' ? [] : parseImportedAuth(value('authScheme'), properties.get('authData') ?? '', notes);
+  const auth =
+    value('authData') === '' ? [] : parseImportedAuth(value('authScheme'), properties.get('authData') ?? '', notes);
   if (!/^$|\.BasicDataEncryptionManager$/.test(value('encryptionManager')))
     notes.push('its encryption manager is Java code: values are shown as they are stored');
   // The fork stores its last ten connect strings, separated by spaces.

@@ -5,8 +5,14 @@
 
 import { createDirectAccess } from '../../../contract/access.ts';
 import type { ProfileDraft } from '../../../contract/connections.ts';
-import { parseImportedAuth, getProperty, getStringProperty, clampImportedTimeouts, type ImportedConnection } from './found.ts';
-import type { ContainerEnvVariables } from './variables.ts';
+import {
+  parseImportedAuth,
+  getProperty,
+  getStringProperty,
+  clampImportedTimeouts,
+  type ImportedConnection,
+} from './import-helpers.ts';
+import type { ContainerEnvVariables } from './container-env.ts';
 
 /** @returns null if none of the variables defines a connection. */
 export function readZooNavigatorConnections(variables: ContainerEnvVariables): ImportedConnection[] | null {
@@ -30,7 +36,9 @@ export function readZooNavigatorConnections(variables: ContainerEnvVariables): I
         notes: ['its servers are not written out: import what env prints in the container'],
       };
     const notes = [...common.notes];
-    const auth = loginPrefixes.flatMap((login) => parseImportedAuth(value(`${login}_SCHEME`), value(`${login}_ID`), notes));
+    const auth = loginPrefixes.flatMap((login) =>
+      parseImportedAuth(value(`${login}_SCHEME`), value(`${login}_ID`), notes),
+    );
     return { name, settings: { ...common.settings, connectString, auth }, notes };
   });
 }

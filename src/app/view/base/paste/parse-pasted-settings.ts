@@ -9,7 +9,7 @@ import { extractJaasSections } from './jaas-sections.ts';
 import { readJaasLogin, type PastedKerberosSettings } from './jaas.ts';
 import { readZooCfgClientAddresses } from './zoo-cfg.ts';
 import { parseSettingsText, type PastedSetting } from './settings-text.ts';
-import { normalizeSettingName, dropNonZooKeeperTlsSettings } from './whose-tls.ts';
+import { normalizeSettingName, dropNonZooKeeperTlsSettings } from './tls-settings-filter.ts';
 
 export interface PastedConnectionSettings {
   readonly connectString: string | null;
@@ -121,7 +121,9 @@ function applySetting(draft: Draft, { name, value }: PastedSetting): boolean {
 }
 
 /** Reads HBase's quorum settings: a list of hosts, and one client port for all of them. */
-function readHBaseQuorum(settings: readonly PastedSetting[]): { connectString: string; secure: boolean; lines: number } | null {
+function readHBaseQuorum(
+  settings: readonly PastedSetting[],
+): { connectString: string; secure: boolean; lines: number } | null {
   const find = (name: string): string | undefined => settings.find((setting) => setting.name === name)?.value;
   const quorum = find('hbase.zookeeper.quorum');
   if (quorum === undefined) return null;

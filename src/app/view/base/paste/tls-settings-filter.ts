@@ -28,9 +28,15 @@ const KAFKA_ONLY_NAMES =
 export function dropNonZooKeeperTlsSettings(settings: readonly PastedSetting[]): readonly PastedSetting[] {
   const entries = settings.map((setting) => {
     const normalized = normalizeSettingName(setting.name);
-    return { setting, plain: normalized, about: TLS.exec(normalized)?.[1]?.replace('ssl.client.enable', 'client.secure') };
+    return {
+      setting,
+      plain: normalized,
+      about: TLS.exec(normalized)?.[1]?.replace('ssl.client.enable', 'client.secure'),
+    };
   });
-  const prefixedKinds = new Set(entries.filter(({ plain: normalized }) => ZOOKEEPER_PREFIX.test(normalized)).map(({ about: tlsKind }) => tlsKind));
+  const prefixedKinds = new Set(
+    entries.filter(({ plain: normalized }) => ZOOKEEPER_PREFIX.test(normalized)).map(({ about: tlsKind }) => tlsKind),
+  );
   const isForeignConfig = entries.some(
     ({ setting, plain: normalized, about: tlsKind }) =>
       (normalized.includes('.') && !ZOOKEEPER_OR_JAVA_NAMES.test(normalized)) ||
@@ -42,7 +48,9 @@ export function dropNonZooKeeperTlsSettings(settings: readonly PastedSetting[]):
   return entries
     .filter(
       ({ plain: normalized, about: tlsKind }) =>
-        tlsKind === undefined || ZOOKEEPER_PREFIX.test(normalized) || (UNPREFIXED_TLS.test(normalized) && !isForeignConfig && !prefixedKinds.has(tlsKind)),
+        tlsKind === undefined ||
+        ZOOKEEPER_PREFIX.test(normalized) ||
+        (UNPREFIXED_TLS.test(normalized) && !isForeignConfig && !prefixedKinds.has(tlsKind)),
     )
     .map(({ setting }) => setting);
 }

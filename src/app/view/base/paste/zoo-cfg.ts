@@ -32,7 +32,11 @@ export function readZooCfgClientAddresses(settings: readonly PastedSetting[]): Z
     const port = plainPort ?? securePort;
     return port === undefined
       ? null
-      : validateAddresses({ connectString: `127.0.0.1:${port}`, secure: plainPort === undefined, lines: portSettingCount });
+      : validateAddresses({
+          connectString: `127.0.0.1:${port}`,
+          secure: plainPort === undefined,
+          lines: portSettingCount,
+        });
   }
   const members = lines.map(({ value }) => parseClientAddresses(value));
   const secure = plainPort === undefined && members.every(({ plain }) => plain === null);
@@ -43,7 +47,11 @@ export function readZooCfgClientAddresses(settings: readonly PastedSetting[]): Z
     const clientHost = part.slice(0, Math.max(at, 0));
     return [`${clientHost === '' || WILDCARD_ADDRESS.test(clientHost) ? host : clientHost}:${part.slice(at + 1)}`];
   });
-  return validateAddresses({ connectString: [...new Set(servers)].join(','), secure, lines: lines.length + portSettingCount });
+  return validateAddresses({
+    connectString: [...new Set(servers)].join(','),
+    secure,
+    lines: lines.length + portSettingCount,
+  });
 }
 
 /** Returns null for an invalid connect string, because pasted settings can have arbitrary values. */

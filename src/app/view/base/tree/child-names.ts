@@ -3,7 +3,7 @@
  * UTF-8 bytes of each name. A name is identified by its byte offset, and is decoded to a string only on demand.
  */
 
-import { processInChunks, ITEMS_PER_SLICE, type SlicedTask } from '../steps.ts';
+import { processInChunks, ITEMS_PER_SLICE, type SlicedTask } from '../time-slicing.ts';
 
 /** Thrown when the bytes are not a valid jute vector of names. */
 export class NamesError extends Error {
@@ -44,7 +44,8 @@ const intAt = (raw: Uint8Array, at: number): number =>
   (raw[at + 3] as number);
 
 /** Returns the end offset of the name that starts at `start`. */
-export const getPackedNameEnd = (raw: Uint8Array, start: number): number => start + Math.max(0, intAt(raw, start - INT_BYTES));
+export const getPackedNameEnd = (raw: Uint8Array, start: number): number =>
+  start + Math.max(0, intAt(raw, start - INT_BYTES));
 
 /**
  * Returns the start offset of each name, in the server's order.
@@ -90,7 +91,8 @@ export function isAscii(raw: Uint8Array, start: number, end: number): boolean {
 }
 
 /** Decodes the name that starts at `start`. */
-export const decodePackedName = (raw: Uint8Array, start: number): string => utf8.decode(raw.subarray(start, getPackedNameEnd(raw, start)));
+export const decodePackedName = (raw: Uint8Array, start: number): string =>
+  utf8.decode(raw.subarray(start, getPackedNameEnd(raw, start)));
 
 export class PackedNames implements ChildNames {
   readonly raw: Uint8Array;
@@ -114,7 +116,8 @@ export class PackedNames implements ChildNames {
   at(index: number): string | undefined {
     const start = this.#starts[index];
     if (start === undefined) return undefined;
-    if (this.#latin1Text === null && ++this.#readCount > 4 * ITEMS_PER_SLICE) this.#latin1Text = latin1.decode(this.raw);
+    if (this.#latin1Text === null && ++this.#readCount > 4 * ITEMS_PER_SLICE)
+      this.#latin1Text = latin1.decode(this.raw);
     const end = getPackedNameEnd(this.raw, start);
     return this.#latin1Text !== null && isAscii(this.raw, start, end)
       ? this.#latin1Text.slice(start, end)

@@ -4,12 +4,20 @@
  * that it adds or removes plus one memory move.
  */
 
-import { isInSubtree, joinPath } from '../../../../core/model/zpath.ts';
-import { runSlicedTaskSync, type SlicedTask } from '../steps.ts';
-import { remapListingNames, TreeNodeFlag, createChildListing, replaceListingNames, UNKNOWN_CHILD_COUNT, type ChildListing, type ListingNote } from './listing.ts';
+import { isInSubtree, joinPath } from '../../../../core/model/znode-path.ts';
+import { runSlicedTaskSync, type SlicedTask } from '../time-slicing.ts';
+import {
+  remapListingNames,
+  TreeNodeFlag,
+  createChildListing,
+  replaceListingNames,
+  UNKNOWN_CHILD_COUNT,
+  type ChildListing,
+  type ListingNote,
+} from './listing.ts';
 import { NameMatchCache } from './name-filter.ts';
 import { findNameIndex, NATURAL_NAME_ORDER, isSameNameOrder, type NameOrder } from './name-order.ts';
-import type { ChildNames } from './names.ts';
+import type { ChildNames } from './child-names.ts';
 import { TreeRowList } from './row-list.ts';
 import { sortNames } from './sort-names.ts';
 
@@ -222,7 +230,11 @@ export class FlatTree {
     if (isSameNameOrder(order, this.#order)) return;
     this.#order = order;
     for (const listing of this.listings())
-      remapListingNames(listing, prepared.get(listing.names) ?? runSlicedTaskSync(sortNames(listing.names, order)), order);
+      remapListingNames(
+        listing,
+        prepared.get(listing.names) ?? runSlicedTaskSync(sortNames(listing.names, order)),
+        order,
+      );
     this.rebuild();
   }
 

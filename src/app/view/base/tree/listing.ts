@@ -1,7 +1,7 @@
 /** The child listing of one znode: the names of its children, and the cached information about each child. */
 
 import { findNameIndex, type NameOrder } from './name-order.ts';
-import type { ChildNames } from './names.ts';
+import type { ChildNames } from './child-names.ts';
 
 /** A status row that appears under a node in place of its children. The `stale` note appears above the children. */
 export type ListingNote =

@@ -3,9 +3,9 @@
  * its decoded text.
  */
 
-import { decodeUrlEncodedName } from '../../../../core/model/zpath.ts';
-import { processInChunks, type SlicedTask } from '../steps.ts';
-import type { ChildNames } from './names.ts';
+import { decodeUrlEncodedName } from '../../../../core/model/znode-path.ts';
+import { processInChunks, type SlicedTask } from '../time-slicing.ts';
+import type { ChildNames } from './child-names.ts';
 
 /** Matches text that URL encoding leaves unchanged. */
 const SAME_WHEN_ENCODED = /^[\w.~-]*$/;
@@ -39,7 +39,8 @@ export class NameMatchCache {
     const indices = new Int32Array(names.length);
     let count = 0;
     yield* processInChunks(0, names.length, (from, to) => {
-      for (let index = from; index < to; index++) if (this.#isMatch(names.at(index) as string)) indices[count++] = index;
+      for (let index = from; index < to; index++)
+        if (this.#isMatch(names.at(index) as string)) indices[count++] = index;
     });
     const found = indices.slice(0, count);
     this.#cache.set(names, found);

@@ -5,7 +5,7 @@
  */
 
 import { MAX_SUFFIX_DIGITS, SEQUENCE_DIGITS, type NameOrder } from './name-order.ts';
-import { isAscii, decodePackedName, getPackedNameEnd } from './names.ts';
+import { isAscii, decodePackedName, getPackedNameEnd } from './child-names.ts';
 
 /**
  * Selects one of a name's sort keys. A stage of 0 or more is a byte offset into the text, and the other stages are

@@ -7,7 +7,7 @@
  * where this code takes milliseconds.
  */
 
-import type { ChildNames } from './names.ts';
+import type { ChildNames } from './child-names.ts';
 
 export interface NameOrder {
   readonly by: 'natural' | 'codeUnit';

@@ -3,10 +3,10 @@
  * and repeats on each bucket until the buckets are small. Every step stays short, however many names there are.
  */
 
-import { processInChunks, ITEMS_PER_SLICE, type SlicedTask } from '../steps.ts';
+import { processInChunks, ITEMS_PER_SLICE, type SlicedTask } from '../time-slicing.ts';
 import { NameSortKeys, SortKeyStage } from './name-keys.ts';
 import { compareNames, isSameNameOrder, type NameOrder } from './name-order.ts';
-import { decodePackedName, readNameOffsets, PackedNames, encodeNameVector, type ChildNames } from './names.ts';
+import { decodePackedName, readNameOffsets, PackedNames, encodeNameVector, type ChildNames } from './child-names.ts';
 
 /** The limit keeps the write positions of all buckets within the CPU cache. */
 const MAX_BUCKETS = 1_024;
@@ -190,7 +190,12 @@ class NameSorter {
   }
 }
 
-function extendKeyRange(range: { lowest: number; highest: number }, keys: Float64Array, from: number, to: number): void {
+function extendKeyRange(
+  range: { lowest: number; highest: number },
+  keys: Float64Array,
+  from: number,
+  to: number,
+): void {
   for (let i = from; i < to; i++) {
     const key = keys[i] as number;
     if (key < range.lowest) range.lowest = key;

@@ -3,7 +3,7 @@
 import { SquareTerminal } from '@lucide/vue';
 import { useText } from '../../i18n/use-text.ts';
 import Button from './Button.vue';
-import { useCopyToClipboard } from './use-copy.ts';
+import { useCopyToClipboard } from './use-copy-to-clipboard.ts';
 
 const { command } = defineProps<{ command: string }>();
 const { t } = useText();

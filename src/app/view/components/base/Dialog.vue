@@ -42,7 +42,8 @@ const CONTROL_SELECTOR = ['input', 'textarea', 'select', '[role=combobox]', '[ro
 function setInitialFocus(event: Event): void {
   event.preventDefault();
   const dialog = event.target as HTMLElement;
-  const first = dialog.querySelector<HTMLElement>('[data-first]') ?? body.value?.querySelector<HTMLElement>(CONTROL_SELECTOR);
+  const first =
+    dialog.querySelector<HTMLElement>('[data-first]') ?? body.value?.querySelector<HTMLElement>(CONTROL_SELECTOR);
   (
     first?.querySelector<HTMLElement>(CONTROL_SELECTOR) ??
     first ??

@@ -11,7 +11,7 @@ import {
 } from 'reka-ui';
 import MenuRow from './MenuRow.vue';
 import { getMenuCheckboxAttributes, type MenuItem } from './menu-item.ts';
-import { useDeferredMenuAction } from './use-menu-choice.ts';
+import { useDeferredMenuAction } from './use-deferred-menu-action.ts';
 
 const { items, align = 'start' } = defineProps<{
   items: readonly MenuItem[];

@@ -4,7 +4,7 @@
  * action buttons.
  */
 import type { Component } from 'vue';
-import StateIllustration, { type IllustrationState } from './StateDrawing.vue';
+import StateIllustration, { type IllustrationState } from './StateIllustration.vue';
 
 const { compact = false } = defineProps<{
   icon?: Component | undefined;

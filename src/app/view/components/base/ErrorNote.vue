@@ -4,12 +4,12 @@
  */
 import { Check, CircleX, Copy } from '@lucide/vue';
 import { computed, ref } from 'vue';
-import { escapeControlCharacters, escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeControlCharacters, escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { formatFailureForClipboard } from './failure-text.ts';
 import { useText } from '../../i18n/use-text.ts';
 import IconButton from './IconButton.vue';
-import { useCopyToClipboard } from './use-copy.ts';
+import { useCopyToClipboard } from './use-copy-to-clipboard.ts';
 
 const {
   failure,

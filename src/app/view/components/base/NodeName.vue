@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** Shows the name or path of a znode. When the text is truncated, the sequence number at its end stays visible. */
 import { computed } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
-import { nodeName, splitSequenceSuffix } from '../../../../core/model/zpath.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { nodeName, splitSequenceSuffix } from '../../../../core/model/znode-path.ts';
 
 const SEQUENCE_DIGITS = 10;
 

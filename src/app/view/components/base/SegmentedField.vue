@@ -4,7 +4,7 @@
  * `--chosen-text` set the background and text colour of the selected option.
  */
 import { RadioGroupItem, RadioGroupRoot } from 'reka-ui';
-import FormField from './Field.vue';
+import FormField from './FormField.vue';
 
 export interface SegmentOption<V extends string | number> {
   readonly value: V;

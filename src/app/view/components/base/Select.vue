@@ -13,7 +13,7 @@ import {
   SelectViewport,
 } from 'reka-ui';
 import { computed } from 'vue';
-import FormField from './Field.vue';
+import FormField from './FormField.vue';
 
 export interface SelectOption<V extends string> {
   readonly value: V;

@@ -46,7 +46,8 @@ function getPaneProps(pane: 'first' | 'second'): Record<string, unknown> {
 
 function onLayout(sizes: number[]): void {
   const newSize = sizes[of === 'first' ? 0 : 1];
-  if (sizes.length === 2 && newSize !== undefined && Math.abs(newSize - size.value) > ROUNDING_TOLERANCE[unit]) size.value = newSize;
+  if (sizes.length === 2 && newSize !== undefined && Math.abs(newSize - size.value) > ROUNDING_TOLERANCE[unit])
+    size.value = newSize;
 }
 
 const observer = new ResizeObserver(([entry]) => {

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A labelled text input with an optional hint or validation error. With `rows`, it is a multi-line text area. */
 import { computed, ref } from 'vue';
-import FormField from './Field.vue';
+import FormField from './FormField.vue';
 
 const {
   type = 'text',

@@ -5,7 +5,7 @@
  * row.
  */
 import { computed, nextTick, useId, useTemplateRef, watch } from 'vue';
-import { useVirtualRows } from '../../base/row-window.ts';
+import { useVirtualRows } from '../../base/virtual-rows.ts';
 
 const {
   count,
@@ -58,7 +58,9 @@ const rows = computed(() => {
   return indexes.map((at) => ({ at, item: itemOf(at) }));
 });
 /** The number of reusable row elements. It is large enough that no two rendered rows share an element. */
-const elementPoolSize = computed(() => Math.max(64, 2 ** Math.ceil(Math.log2(rowWindow.range.value.end - rowWindow.range.value.first))));
+const elementPoolSize = computed(() =>
+  Math.max(64, 2 ** Math.ceil(Math.log2(rowWindow.range.value.end - rowWindow.range.value.first))),
+);
 const keyFor = (item: Item, at: number): string | number => keyOf?.(item) ?? at % elementPoolSize.value;
 const heightOf = (at: number): number => (typeof rowPx === 'number' ? rowPx : rowPx(at));
 const idOf = (at: number): string => `${listId}-${at}`;

@@ -1,7 +1,7 @@
 /** Converts a job to the equivalent console command. */
 
 import type { AnyTransferJobSpec, TransferConflictPolicy, TransferSide } from '../../../contract/jobs.ts';
-import { consoleCommandFormatters } from '../../../../core/model/as-command.ts';
+import { consoleCommandFormatters } from '../../../../core/model/console-equivalent.ts';
 
 /**
  * @returns The command, or null if no command does exactly the same. That is the case for a job with selected znodes,

@@ -3,7 +3,12 @@
 import { onActivated, onBeforeUnmount, onDeactivated, onMounted } from 'vue';
 import { useCommandsStore, type UiCommandHandler, type CommandId } from '../../stores/commands.ts';
 
-export function useCommandHandler(id: CommandId, run: () => void, enabled?: () => boolean, keys?: readonly string[]): void {
+export function useCommandHandler(
+  id: CommandId,
+  run: () => void,
+  enabled?: () => boolean,
+  keys?: readonly string[],
+): void {
   const commands = useCommandsStore();
   const handler: UiCommandHandler = { run, enabled, keys };
   let dispose: (() => void) | null = null;

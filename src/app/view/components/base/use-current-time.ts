@@ -1,7 +1,7 @@
 /** Provides the current time for countdowns. It updates every second while the window is visible. */
 
 import { onScopeDispose, readonly, ref, type Ref } from 'vue';
-import { isWindowVisible } from '../../base/window-shown.ts';
+import { isWindowVisible } from '../../base/window-visibility.ts';
 
 export function useCurrentTimeMs(): Readonly<Ref<number>> {
   const nowMs = ref<number>(Date.now());

@@ -5,7 +5,7 @@
 
 import { computed, type ComputedRef } from 'vue';
 import { useConnectionsStore } from '../../stores/connections.ts';
-import { useCurrentTimeMs } from './use-seconds.ts';
+import { useCurrentTimeMs } from './use-current-time.ts';
 
 export function useSourceTimeMs(connectionId: string): ComputedRef<number> {
   const connections = useConnectionsStore();

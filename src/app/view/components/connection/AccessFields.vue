@@ -9,7 +9,7 @@ import TextField from '../base/TextField.vue';
 import type { AccessForm, TlsFileField } from './access-form.ts';
 import KerberosFields from './KerberosFields.vue';
 import KubernetesFields from './KubernetesFields.vue';
-import ConnectionSettingRow from './SettingRow.vue';
+import ConnectionSettingRow from './ConnectionSettingRow.vue';
 
 const { problem, kept } = defineProps<{
   problem: (field: string) => string | undefined;

@@ -10,8 +10,8 @@ import Button from '../base/Button.vue';
 import IconButton from '../base/IconButton.vue';
 import Select from '../base/Select.vue';
 import TextField from '../base/TextField.vue';
-import PasswordStorageNote from '../passwords/SecretPlace.vue';
-import { createCredentialsForm, type CredentialsForm } from './draft-form.ts';
+import PasswordStorageNote from '../passwords/PasswordStorageNote.vue';
+import { createCredentialsForm, type CredentialsForm } from './profile-form.ts';
 
 const { problem, needs = [] } = defineProps<{
   problem: (field: string) => string | undefined;
@@ -34,7 +34,8 @@ function remove(key: number): void {
 function getSecretPlaceholder(entry: CredentialsForm): string | undefined {
   if (entry.forget) return t('connection.secretForgotten');
   const requiredSecret = needs.find(({ id }) => id === entry.id);
-  if (requiredSecret !== undefined) return t(requiredSecret.answered ? 'connection.secretGiven' : 'connection.secretUnknown');
+  if (requiredSecret !== undefined)
+    return t(requiredSecret.answered ? 'connection.secretGiven' : 'connection.secretUnknown');
   return entry.saved ? t('connection.secretKept') : undefined;
 }
 </script>
@@ -84,7 +85,9 @@ function getSecretPlaceholder(entry: CredentialsForm): string | undefined {
       </label>
     </div>
     <PasswordStorageNote v-if="entries.length > 0" />
-    <Button size="small" :icon="Plus" @click="entries = [...entries, createCredentialsForm()]">{{ t('connection.authAdd') }}</Button>
+    <Button size="small" :icon="Plus" @click="entries = [...entries, createCredentialsForm()]">{{
+      t('connection.authAdd')
+    }}</Button>
   </section>
 </template>
 

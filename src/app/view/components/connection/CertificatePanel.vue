@@ -8,7 +8,7 @@ import type { ConnectionTestStep } from '../../../contract/connections.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Button from '../base/Button.vue';
-import { useCopyToClipboard } from '../base/use-copy.ts';
+import { useCopyToClipboard } from '../base/use-copy-to-clipboard.ts';
 
 const { report, server } = defineProps<{ report: NonNullable<ConnectionTestStep['certificate']>; server: string }>();
 const emit = defineEmits<{ accept: [fingerprint: string] }>();
@@ -55,7 +55,9 @@ async function copy(): Promise<void> {
         <span class="until numeric">{{ t('access.certificate.until', { date: date(entry.untilMs) }) }}</span>
       </li>
     </ol>
-    <p v-if="serverCertificate" class="fingerprint mono">{{ t('access.certificate.fingerprint') }} {{ serverCertificate.fingerprint }}</p>
+    <p v-if="serverCertificate" class="fingerprint mono">
+      {{ t('access.certificate.fingerprint') }} {{ serverCertificate.fingerprint }}
+    </p>
     <div class="actions">
       <Button
         v-if="report.problem !== null && !report.accepted && serverCertificate"

@@ -3,7 +3,7 @@
 import { RadioGroupItem, RadioGroupRoot } from 'reka-ui';
 import type { ConnectionProfile } from '../../../contract/connections.ts';
 import { useText } from '../../i18n/use-text.ts';
-import FormField from '../base/Field.vue';
+import FormField from '../base/FormField.vue';
 
 const COLOURS = ['grey', 'red', 'orange', 'yellow', 'green', 'teal', 'blue', 'purple', 'pink'] as const;
 

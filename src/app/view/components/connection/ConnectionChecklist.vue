@@ -5,7 +5,7 @@
  */
 import { computed } from 'vue';
 import type { ConnectionImportEntry } from '../../../contract/connection-files.ts';
-import { toSingleLine } from '../../../../core/model/visible-text.ts';
+import { toSingleLine } from '../../../../core/model/display-escape.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { summarizeProfileDraft } from '../../stores/connection-files.ts';
 import Badge from '../base/Badge.vue';
@@ -24,7 +24,9 @@ const allChecked = computed({
 });
 
 function setChecked(index: number, checked: boolean): void {
-  checkedIndexes.value = selectableIndexes.value.filter((each) => (each === index ? checked : checkedSet.value.has(each)));
+  checkedIndexes.value = selectableIndexes.value.filter((each) =>
+    each === index ? checked : checkedSet.value.has(each),
+  );
 }
 </script>
 

@@ -6,7 +6,7 @@ import { computed, nextTick, onMounted, reactive, ref, shallowRef, useTemplateRe
 import type { RequiredSecret, ProfileDraft } from '../../../contract/connections.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { validateConnectString } from '../../base/connect-string.ts';
-import { suggestConnectionName } from '../../base/server-name.ts';
+import { suggestConnectionName } from '../../base/default-connection-name.ts';
 import { usePathValidator } from '../../i18n/use-path-problem.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { toUiFailure } from '../../stores/backend.ts';
@@ -18,19 +18,19 @@ import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
 import Dialog from '../base/Dialog.vue';
-import DiscardChangesDialog from '../base/DiscardQuestion.vue';
+import DiscardChangesDialog from '../base/DiscardChangesDialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import TextField from '../base/TextField.vue';
 import { useEndSession } from '../workbench/use-end-session.ts';
 import AccessFields from './AccessFields.vue';
 import AuthFields from './AuthFields.vue';
 import ColourPicker from './ColourPicker.vue';
-import { formToProfileDraft, ENVIRONMENT_COLOURS, toProfileForm, validateProfileForm } from './draft-form.ts';
+import { formToProfileDraft, ENVIRONMENT_COLOURS, toProfileForm, validateProfileForm } from './profile-form.ts';
 import EnvironmentPicker from './EnvironmentPicker.vue';
-import ConnectionTestSteps from './TestSteps.vue';
+import ConnectionTestSteps from './ConnectionTestSteps.vue';
 import { useConnectionTest } from './use-connection-test.ts';
-import { usePastedConnectionSettings } from './use-pasted.ts';
-import { useAutoConnectionTest } from './use-test-by-itself.ts';
+import { usePastedConnectionSettings } from './use-pasted-settings.ts';
+import { useAutoConnectionTest } from './use-auto-test.ts';
 
 const {
   draft,
@@ -75,12 +75,15 @@ function problem(field: string): string | undefined {
   const found = problems.value.get(field);
   if (found === undefined || (!attempted.value && !touched.has(field))) return undefined;
   const { key, params } = found;
-  return key === 'connection.problem.chroot' ? t(key, { why: pathProblem(String(params?.['why'])) ?? '' }) : t(key, params);
+  return key === 'connection.problem.chroot'
+    ? t(key, { why: pathProblem(String(params?.['why'])) ?? '' })
+    : t(key, params);
 }
 
 const connectHint = computed(() => {
   // The default address of a new connection hides the placeholder, so show a hint instead.
-  if (draft.id === null && form.connectString === createEmptyProfileDraft().connectString) return t('connection.connectStringHintNew');
+  if (draft.id === null && form.connectString === createEmptyProfileDraft().connectString)
+    return t('connection.connectStringHintNew');
   const parsed = validateConnectString(form.connectString);
   if (!parsed.ok) return t('hint.checkConnectString');
   const servers = count('connection.servers', parsed.servers.length);

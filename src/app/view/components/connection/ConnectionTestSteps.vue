@@ -13,7 +13,7 @@ import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import Spinner from '../base/Spinner.vue';
 import CertificatePanel from './CertificatePanel.vue';
-import { listFailedServers, groupTestStepsByServer, getConnectionTestVerdict } from './test-lines.ts';
+import { listFailedServers, groupTestStepsByServer, getConnectionTestVerdict } from './connection-test-summary.ts';
 
 const {
   steps,
@@ -89,7 +89,9 @@ function formatStepDetail({ said, detail }: ConnectionTestStep): string {
           <Spinner v-if="entry.outcome === 'running'" class="icon" :size="13" />
           <component :is="icons[entry.outcome]" v-else class="icon" :size="14" aria-hidden="true" />
           <span class="step">{{ t(`connection.steps.${entry.step}`) }}</span>
-          <span class="detail truncate" :title="formatStepDetail(entry)">{{ entry.failure ? '' : formatStepDetail(entry) }}</span>
+          <span class="detail truncate" :title="formatStepDetail(entry)">{{
+            entry.failure ? '' : formatStepDetail(entry)
+          }}</span>
           <span class="sr-only">{{ t(`connection.outcomes.${entry.outcome}`) }}</span>
           <span class="took numeric">{{ entry.tookMs === null ? '' : duration(entry.tookMs) }}</span>
           <ErrorNote

@@ -15,10 +15,10 @@ import { useEnsembleStatusStore } from '../../stores/status-store.ts';
 import { toProfileDraft, useProfilesStore } from '../../stores/profiles.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import Button from '../base/Button.vue';
-import StateIllustration from '../base/StateDrawing.vue';
+import StateIllustration from '../base/StateIllustration.vue';
 import { useHealthText } from '../status/use-health-text.ts';
-import { isSafeToAutoTest } from './harmless-test.ts';
-import ConnectionTestSteps from './TestSteps.vue';
+import { isSafeToAutoTest } from './auto-test-rules.ts';
+import ConnectionTestSteps from './ConnectionTestSteps.vue';
 import { useConnectionTest } from './use-connection-test.ts';
 
 const { connection } = defineProps<{ connection: ConnectionState }>();

@@ -2,7 +2,7 @@
 /** Lets the user select the environment of a connection. For production, a hint explains the consequences. */
 import type { ConnectionProfile } from '../../../contract/connections.ts';
 import { useText } from '../../i18n/use-text.ts';
-import SegmentedField from '../base/Choices.vue';
+import SegmentedField from '../base/SegmentedField.vue';
 
 const ENVIRONMENTS = ['production', 'staging', 'development', 'local'] as const;
 

@@ -11,9 +11,9 @@ import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
 import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
-import { saveBytesToLocalFile } from '../node/files.ts';
-import ConnectionChecklist from './ConnectionChoices.vue';
-import { useLatestRequest } from './use-lookup.ts';
+import { saveBytesToLocalFile } from '../node/local-files.ts';
+import ConnectionChecklist from './ConnectionChecklist.vue';
+import { useLatestRequest } from './use-latest-request.ts';
 
 const FILE_NAME = 'zooscope-connections.json';
 

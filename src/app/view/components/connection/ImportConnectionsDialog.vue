@@ -13,10 +13,10 @@ import Checkbox from '../base/Checkbox.vue';
 import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import TextField from '../base/TextField.vue';
-import PasswordStorageNote from '../passwords/SecretPlace.vue';
-import { pickLocalFile } from '../node/files.ts';
-import ConnectionChecklist from './ConnectionChoices.vue';
-import { useLatestRequest } from './use-lookup.ts';
+import PasswordStorageNote from '../passwords/PasswordStorageNote.vue';
+import { pickLocalFile } from '../node/local-files.ts';
+import ConnectionChecklist from './ConnectionChecklist.vue';
+import { useLatestRequest } from './use-latest-request.ts';
 
 const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
@@ -29,9 +29,15 @@ const checkedIndexes = ref<number[]>([]);
 const withPasswords = ref<boolean>(true);
 
 const installed = useLatestRequest(connectionFilesApi.installed);
-const previewRequest = useLatestRequest(async (signal) => connectionFilesApi.preview(await toConnectionImportSource(input.value), signal));
+const previewRequest = useLatestRequest(async (signal) =>
+  connectionFilesApi.preview(await toConnectionImportSource(input.value), signal),
+);
 const importRequest = useLatestRequest(async () => {
-  const added = await connectionFilesApi.import(await toConnectionImportSource(input.value), [...checkedIndexes.value], withPasswords.value);
+  const added = await connectionFilesApi.import(
+    await toConnectionImportSource(input.value),
+    [...checkedIndexes.value],
+    withPasswords.value,
+  );
   toasts.show(count('sharing.imported', added.length));
   emit('close');
 });
@@ -42,7 +48,8 @@ const passwordCount = computed(() =>
 );
 const isReadOnlyGuessed = computed(
   () =>
-    preview.value?.tool !== 'Zooscope' && checkedIndexes.value.some((index) => preview.value?.entries[index]?.draft?.readOnly),
+    preview.value?.tool !== 'Zooscope' &&
+    checkedIndexes.value.some((index) => preview.value?.entries[index]?.draft?.readOnly),
 );
 
 installed.run();
@@ -81,9 +88,13 @@ const chooseFile = async (): Promise<void> => loadPreview(await pickLocalFile())
     <div class="import" @dragover.prevent @drop.prevent="loadPreview($event.dataTransfer?.files[0])">
       <div class="sources">
         <Button :icon="FolderOpen" @click="chooseFile">{{ t('sharing.choose') }}</Button>
-        <Button v-for="{ tool, file } in installed.result.value ?? []" :key="file" :title="file" @click="loadPreview(file)">{{
-          t('sharing.installed', { tool })
-        }}</Button>
+        <Button
+          v-for="{ tool, file } in installed.result.value ?? []"
+          :key="file"
+          :title="file"
+          @click="loadPreview(file)"
+          >{{ t('sharing.installed', { tool }) }}</Button
+        >
       </div>
       <TextField
         :model-value="pasted"

@@ -10,7 +10,7 @@ import { connectionAccessApi } from '../../stores/access-lookups.ts';
 import LocalPathField from '../base/LocalPathField.vue';
 import TextField from '../base/TextField.vue';
 import { formToKerberosAccess, type KerberosForm } from './access-form.ts';
-import { useLatestRequest } from './use-lookup.ts';
+import { useLatestRequest } from './use-latest-request.ts';
 
 const DEFAULT_SERVER_PRINCIPAL = 'zookeeper/_HOST';
 
@@ -64,7 +64,9 @@ const status = computed(() => {
 <template>
   <div class="line">
     <p role="status" class="selectable" :class="{ problem: identity?.problem }">{{ status }}</p>
-    <button v-if="!expanded.keytab" type="button" @click="expand('keytab')">{{ t('access.kerberos.useKeytab') }}</button>
+    <button v-if="!expanded.keytab" type="button" @click="expand('keytab')">
+      {{ t('access.kerberos.useKeytab') }}
+    </button>
   </div>
   <div v-if="expanded.keytab" class="pair">
     <LocalPathField

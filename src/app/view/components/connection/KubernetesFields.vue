@@ -14,7 +14,7 @@ import LocalPathField from '../base/LocalPathField.vue';
 import Select from '../base/Select.vue';
 import TextField from '../base/TextField.vue';
 import { formToKubernetesAccess, type KubernetesForm } from './access-form.ts';
-import { useLatestRequest } from './use-lookup.ts';
+import { useLatestRequest } from './use-latest-request.ts';
 
 const DEFAULT_KUBECONFIG = '~/.kube/config';
 
@@ -27,7 +27,9 @@ const { t, count } = useText();
 const contexts = useLatestRequest((signal) =>
   connectionAccessApi.kubeContexts({ ...formToKubernetesAccess(form.value), namespace: null }, signal),
 );
-const servers = useLatestRequest((signal) => connectionAccessApi.kubeServers(formToKubernetesAccess(form.value), signal));
+const servers = useLatestRequest((signal) =>
+  connectionAccessApi.kubeServers(formToKubernetesAccess(form.value), signal),
+);
 const selectedServers = shallowRef<KubeServerGroup | null>(null);
 const knownContexts = computed(() => contexts.result.value ?? []);
 const options = computed(() =>

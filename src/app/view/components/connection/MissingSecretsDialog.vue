@@ -3,7 +3,7 @@
 import { computed, reactive, ref, watch } from 'vue';
 import type { RequiredSecret } from '../../../contract/connections.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { usePasswordStorageStore } from '../../stores/keeping.ts';
+import { usePasswordStorageStore } from '../../stores/password-storage.ts';
 import { useProfilesStore } from '../../stores/profiles.ts';
 import { useSecretsStore, type SecretsPrompt } from '../../stores/secrets.ts';
 import Button from '../base/Button.vue';
@@ -78,7 +78,9 @@ function submit(): void {
       <button type="submit" hidden />
     </form>
     <template #footer>
-      <Button v-if="locked" @click="passwordStorage.isUnlockRequested = true">{{ t('connection.secrets.unlock') }}</Button>
+      <Button v-if="locked" @click="passwordStorage.isUnlockRequested = true">{{
+        t('connection.secrets.unlock')
+      }}</Button>
       <Button class="without" :disabled="busy" @click="submitSecrets([])">{{ t('connection.secrets.without') }}</Button>
       <Button @click="secrets.cancel">{{ t('common.cancel') }}</Button>
       <Button variant="primary" :busy="busy" :disabled="filled.length === 0" @click="submit">{{

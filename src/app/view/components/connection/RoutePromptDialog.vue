@@ -4,10 +4,10 @@
  * prompt is answered elsewhere or cancelled.
  */
 import { computed, ref } from 'vue';
-import { escapeControlCharacters } from '../../../../core/model/visible-text.ts';
+import { escapeControlCharacters } from '../../../../core/model/display-escape.ts';
 import type { RoutePrompt } from '../../../contract/questions.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { useRoutePromptsStore } from '../../stores/questions.ts';
+import { useRoutePromptsStore } from '../../stores/route-prompts.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
@@ -23,7 +23,9 @@ const remember = ref<boolean>(false);
 const isRevealed = ref<boolean>(false);
 const busy = ref<boolean>(false);
 
-const needsTextInput = computed(() => question.kind !== 'hostKey' && question.kind !== 'confirm' && question.kind !== 'notice');
+const needsTextInput = computed(
+  () => question.kind !== 'hostKey' && question.kind !== 'confirm' && question.kind !== 'notice',
+);
 const label = computed(() => {
   const { kind, about } = question;
   return about !== null && (kind === 'password' || kind === 'passphrase' || kind === 'pin')
@@ -70,12 +72,19 @@ async function respond(response: string | null): Promise<void> {
           :problem="question.refused ? t('question.refused') : undefined"
         />
         <Checkbox v-if="question.kind === 'code'" v-model="isRevealed" :label="t('question.show')" />
-        <Checkbox v-if="question.canKeep" v-model="remember" :label="t('question.keep')" :hint="t('question.keepHint')" />
+        <Checkbox
+          v-if="question.canKeep"
+          v-model="remember"
+          :label="t('question.keep')"
+          :hint="t('question.keepHint')"
+        />
       </template>
 
       <template v-else>
         <p v-if="question.kind === 'notice' && question.text.includes('user presence')">{{ t('question.touch') }}</p>
-        <p class="words selectable" :class="{ muted: question.kind === 'notice' }">{{ escapeControlCharacters(question.text) }}</p>
+        <p class="words selectable" :class="{ muted: question.kind === 'notice' }">
+          {{ escapeControlCharacters(question.text) }}
+        </p>
       </template>
     </form>
     <template #footer>

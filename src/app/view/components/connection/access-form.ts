@@ -6,8 +6,8 @@
 
 import type { AccessSettings, AccessSecretName, KerberosAccess, KubernetesAccess } from '../../../contract/access.ts';
 import type { ProfileDraft } from '../../../contract/connections.ts';
-import { DNS_LABEL_PATTERN } from '../../../../core/model/cluster-names.ts';
-import { SERVER_PRINCIPAL_PATTERN } from '../../../../core/model/principal.ts';
+import { DNS_LABEL_PATTERN } from '../../../../core/model/kubernetes-names.ts';
+import { SERVER_PRINCIPAL_PATTERN } from '../../../../core/model/kerberos-principal.ts';
 import type { MessageKey } from '../../i18n/i18n.ts';
 import type { MessageParams } from '../../i18n/use-text.ts';
 
@@ -71,7 +71,12 @@ export function toAccessForm({ tls, sasl, ssh, addresses, kerberos, kubernetes }
 const trimOrNull = (text: string): string | null => (text.trim() === '' ? null : text.trim());
 
 /** Converts empty fields to null, which selects the system's default. */
-export const formToKerberosAccess = ({ principal, keytab, serverPrincipal, configFile }: KerberosForm): KerberosAccess => ({
+export const formToKerberosAccess = ({
+  principal,
+  keytab,
+  serverPrincipal,
+  configFile,
+}: KerberosForm): KerberosAccess => ({
   principal: trimOrNull(principal),
   keytab: trimOrNull(keytab),
   serverPrincipal: trimOrNull(serverPrincipal),
@@ -174,6 +179,7 @@ export function validateAccessForm(form: AccessForm): Map<string, FieldProblem> 
     }
   }
   const invalidLine = parseAddressLines(form.addresses).find(({ address }) => address === null);
-  if (invalidLine !== undefined) problems.set('addresses', { key: 'access.problem.address', params: { entry: invalidLine.line } });
+  if (invalidLine !== undefined)
+    problems.set('addresses', { key: 'access.problem.address', params: { entry: invalidLine.line } });
   return problems;
 }

@@ -26,5 +26,10 @@ export function isConnectStringComplete(connectString: string): boolean {
 }
 
 /** Serializes the fields of a draft that affect the test. Drafts with the same key need no new test. */
-export const getConnectionTestKey = ({ connectString, connectTimeoutMs, access, accessSecrets, auth }: ProfileDraft): string =>
-  JSON.stringify([connectString, connectTimeoutMs, access, accessSecrets, auth]);
+export const getConnectionTestKey = ({
+  connectString,
+  connectTimeoutMs,
+  access,
+  accessSecrets,
+  auth,
+}: ProfileDraft): string => JSON.stringify([connectString, connectTimeoutMs, access, accessSecrets, auth]);

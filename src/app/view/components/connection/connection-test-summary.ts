@@ -67,7 +67,8 @@ export interface ConnectionTestVerdict {
  */
 const STEPS_BY_PRIORITY: readonly ConnectionTestStep['step'][] = ['session', 'tls', 'auth', 'root'];
 /** Blames the TLS step for TLS errors. A port that requires TLS reveals this only in the session step. */
-const getStepToBlame = ({ step, failure }: ConnectionTestStep): ConnectionTestStep['step'] => (failure?.layer === 'tls' ? 'tls' : step);
+const getStepToBlame = ({ step, failure }: ConnectionTestStep): ConnectionTestStep['step'] =>
+  failure?.layer === 'tls' ? 'tls' : step;
 
 /**
  * Returns the result of a finished test. If one of several servers is unreachable, that is only a warning, because the

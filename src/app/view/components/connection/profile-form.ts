@@ -5,13 +5,19 @@
 
 import type { AccessSettings, AccessSecretName } from '../../../contract/access.ts';
 import type { ProfileDraft } from '../../../contract/connections.ts';
-import { toAccessForm, formToAccessSettings, validateAccessForm, getAccessPasswordUpdates, type AccessForm } from './access-form.ts';
+import {
+  toAccessForm,
+  formToAccessSettings,
+  validateAccessForm,
+  getAccessPasswordUpdates,
+  type AccessForm,
+} from './access-form.ts';
 import { MAX_CONNECT_STRING_LENGTH } from '../../../../core/model/connect-string.ts';
 import { validateConnectString } from '../../base/connect-string.ts';
-import { suggestConnectionName } from '../../base/server-name.ts';
+import { suggestConnectionName } from '../../base/default-connection-name.ts';
 import type { MessageKey } from '../../i18n/i18n.ts';
 import type { MessageParams } from '../../i18n/use-text.ts';
-import { validateAuthScheme } from './scheme-problem.ts';
+import { validateAuthScheme } from './validate-auth-scheme.ts';
 
 export interface CredentialsForm {
   /** The key of this entry in the rendered list. */

@@ -6,8 +6,8 @@
 import { computed, onBeforeUnmount, watch, type ComputedRef } from 'vue';
 import type { ConnectionTestStep } from '../../../contract/connections.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { formToProfileDraft, validateProfileForm, type ProfileForm } from './draft-form.ts';
-import { isSafeToAutoTest, isConnectStringComplete, getConnectionTestKey } from './harmless-test.ts';
+import { formToProfileDraft, validateProfileForm, type ProfileForm } from './profile-form.ts';
+import { isSafeToAutoTest, isConnectStringComplete, getConnectionTestKey } from './auto-test-rules.ts';
 import type { useConnectionTest } from './use-connection-test.ts';
 
 const DEBOUNCE_MS = 1_000;
@@ -20,7 +20,10 @@ export interface AutoConnectionTest {
   readonly planned: ComputedRef<readonly ConnectionTestStep['step'][]>;
 }
 
-export function useAutoConnectionTest(form: ProfileForm, test: ReturnType<typeof useConnectionTest>): AutoConnectionTest {
+export function useAutoConnectionTest(
+  form: ProfileForm,
+  test: ReturnType<typeof useConnectionTest>,
+): AutoConnectionTest {
   const { t } = useText();
   const initialConnectString = form.connectString;
   const validDraft = computed(() => (validateProfileForm(form).size === 0 ? formToProfileDraft(form) : null));
@@ -32,7 +35,12 @@ export function useAutoConnectionTest(form: ProfileForm, test: ReturnType<typeof
       clearTimeout(timer);
       const draft = validDraft.value;
       test.clearIfOutdated(draft);
-      if (draft === null || form.connectString === initialConnectString || !isSafeToAutoTest(draft) || !isConnectStringComplete(draft.connectString))
+      if (
+        draft === null ||
+        form.connectString === initialConnectString ||
+        !isSafeToAutoTest(draft) ||
+        !isConnectStringComplete(draft.connectString)
+      )
         return;
       timer = setTimeout(() => {
         if (!test.ran.value) void test.run(draft);
@@ -42,10 +50,19 @@ export function useAutoConnectionTest(form: ProfileForm, test: ReturnType<typeof
   onBeforeUnmount(() => clearTimeout(timer));
 
   return {
-    idle: computed(() => t(isSafeToAutoTest(formToProfileDraft(form)) ? 'connection.testIdle' : 'connection.testAsked')),
+    idle: computed(() =>
+      t(isSafeToAutoTest(formToProfileDraft(form)) ? 'connection.testIdle' : 'connection.testAsked'),
+    ),
     planned: computed(() => {
       const { way: route, encryption } = form.access;
-      return [FIRST_STEP_BY_ROUTE[route], 'socket', ...(encryption === 'tls' ? ['tls' as const] : []), 'session', 'auth', 'root'];
+      return [
+        FIRST_STEP_BY_ROUTE[route],
+        'socket',
+        ...(encryption === 'tls' ? ['tls' as const] : []),
+        'session',
+        'auth',
+        'root',
+      ];
     }),
   };
 }

@@ -5,7 +5,7 @@ import type { ProfileDraft, ConnectionTestStep } from '../../../contract/connect
 import type { Failure } from '../../../contract/shapes.ts';
 import { toUiFailure, isCancelledCall } from '../../stores/backend.ts';
 import { useProfilesStore } from '../../stores/profiles.ts';
-import { getConnectionTestKey } from './harmless-test.ts';
+import { getConnectionTestKey } from './auto-test-rules.ts';
 
 export function useConnectionTest() {
   const profiles = useProfilesStore();

@@ -5,9 +5,13 @@
 
 import { computed, shallowRef, watch } from 'vue';
 import { validateConnectString } from '../../base/connect-string.ts';
-import { extractConnectString, parsePastedConnectionSettings, type PastedConnectionSettings } from '../../base/paste/read-pasted.ts';
+import {
+  extractConnectString,
+  parsePastedConnectionSettings,
+  type PastedConnectionSettings,
+} from '../../base/paste/parse-pasted-settings.ts';
 import { useText } from '../../i18n/use-text.ts';
-import type { ProfileForm } from './draft-form.ts';
+import type { ProfileForm } from './profile-form.ts';
 
 type PasteAffectedFields = Pick<ProfileForm, 'connectString' | 'access' | 'sessionTimeoutMs' | 'juteMaxBuffer'>;
 
@@ -31,7 +35,12 @@ export function usePastedConnectionSettings(form: ProfileForm) {
     if (pasted === null) return false;
     const { connectString, access, sessionTimeoutMs, juteMaxBuffer } = form;
     const wasSuggested = hasDefaultServers;
-    const before: PasteAffectedFields = { connectString, access: structuredClone(plain(access)), sessionTimeoutMs, juteMaxBuffer };
+    const before: PasteAffectedFields = {
+      connectString,
+      access: structuredClone(plain(access)),
+      sessionTimeoutMs,
+      juteMaxBuffer,
+    };
     applyPasted(form, pasted);
     lastPaste.value = { pasted, before, wasSuggested };
     return true;

@@ -8,11 +8,11 @@ import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { toUiFailure, isCancelledCall } from '../../stores/backend.ts';
 import { useAppStore } from '../../stores/app.ts';
-import { useOpenRequestsStore } from '../../stores/arrivals.ts';
+import { useOpenRequestsStore } from '../../stores/open-requests.ts';
 import { useJobsStore, type ExportFileList } from '../../stores/jobs.ts';
 import Button from '../base/Button.vue';
 import TextField from '../base/TextField.vue';
-import { pickLocalFile } from '../node/files.ts';
+import { pickLocalFile } from '../node/local-files.ts';
 
 const { mode, folders = false } = defineProps<{ mode: 'open' | 'save'; folders?: boolean }>();
 const file = defineModel<string>({ required: true });
@@ -67,7 +67,11 @@ async function uploadFile(selected: File | null): Promise<void> {
   problem.value = '';
   uploadProgress.value = 0;
   try {
-    file.value = await transfers.upload(selected, (fraction) => (uploadProgress.value = fraction), uploadController.signal);
+    file.value = await transfers.upload(
+      selected,
+      (fraction) => (uploadProgress.value = fraction),
+      uploadController.signal,
+    );
   } catch (thrown) {
     if (!isCancelledCall(thrown)) problem.value = toUiFailure(thrown).message;
   } finally {
@@ -113,9 +117,13 @@ const getBaseName = (path: string): string => path.slice(Math.max(path.lastIndex
       />
       <Button v-if="hasDialog" class="browse" @click="browse(mode)">{{ t('jobs.form.browse') }}</Button>
       <Button v-if="hasDialog && folders" class="browse" @click="browse('folder')">{{ t('file.chooseFolder') }}</Button>
-      <Button v-if="canUpload && uploadProgress === null" class="browse" :title="t('jobs.form.uploadHint')" @click="pickAndUpload">{{
-        t('jobs.form.upload')
-      }}</Button>
+      <Button
+        v-if="canUpload && uploadProgress === null"
+        class="browse"
+        :title="t('jobs.form.uploadHint')"
+        @click="pickAndUpload"
+        >{{ t('jobs.form.upload') }}</Button
+      >
       <Button v-else-if="canUpload" class="browse numeric" @click="uploadController?.abort()">{{
         t('jobs.form.uploading', { part: number(Math.floor(100 * (uploadProgress ?? 0))) })
       }}</Button>

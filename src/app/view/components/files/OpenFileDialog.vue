@@ -12,7 +12,7 @@ import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
-import FilePickerField from './FileField.vue';
+import FilePickerField from './FilePickerField.vue';
 
 /** @property file A file that the user has already selected, which is opened immediately. */
 const { file } = defineProps<{ file: string | null }>();
@@ -69,9 +69,13 @@ if (file !== null) void openFile(false);
     <template #footer>
       <span v-if="running" class="read numeric" role="status">{{ count('file.reading', nodesRead) }}</span>
       <Button @click="cancel">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :disabled="enteredPath.trim() === ''" :busy="running !== null" @click="openFile(false)">{{
-        t('file.begin')
-      }}</Button>
+      <Button
+        variant="primary"
+        :disabled="enteredPath.trim() === ''"
+        :busy="running !== null"
+        @click="openFile(false)"
+        >{{ t('file.begin') }}</Button
+      >
     </template>
   </Dialog>
 </template>

@@ -19,7 +19,8 @@ const description = computed(() => {
   if (from === null || atMs === null) return t('file.aboutForeign', { format: t(`jobs.form.formats.${format}`) });
   return t('file.about', { root: root ?? '/', source: from, time: dateTime(atMs) });
 });
-const openTransferDialog = (what: 'copy' | 'compare'): void => dialogs.open({ kind: 'transfer', what, connectionId, path: '/' });
+const openTransferDialog = (what: 'copy' | 'compare'): void =>
+  dialogs.open({ kind: 'transfer', what, connectionId, path: '/' });
 </script>
 
 <template>

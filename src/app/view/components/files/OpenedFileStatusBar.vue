@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** The status bar of an opened file, with its path, znode count, size and format. */
 import { Lock } from '@lucide/vue';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import type { FileSourceInfo } from '../../../contract/sources.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import RunningJobsIndicator from '../workbench/RunningJobs.vue';
+import RunningJobsIndicator from '../workbench/RunningJobsIndicator.vue';
 
 const { source } = defineProps<{ source: FileSourceInfo }>();
 const { t, count } = useText();

@@ -14,7 +14,9 @@ const { t } = useText();
 
 const bindings = [
   ...listKeyBindings(),
-  ...listConnectionViews(undefined).flatMap(({ command, keys }) => (keys === undefined ? [] : { command, keys, scope: 'global' })),
+  ...listConnectionViews(undefined).flatMap(({ command, keys }) =>
+    keys === undefined ? [] : { command, keys, scope: 'global' },
+  ),
 ];
 const sections = computed(() =>
   (['global', 'tree'] as const).map((scope) => ({

@@ -5,22 +5,27 @@
  */
 import { Undo2 } from '@lucide/vue';
 import { computed, defineAsyncComponent, ref, shallowRef, watch } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { toUiFailure } from '../../stores/backend.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
-import { useHistoryStore, type HistoryEntriesPage, type HistoryEntry, type HistoryOperation } from '../../stores/history.ts';
-import { useNodeSnapshotStore } from '../../stores/node-now.ts';
+import {
+  useHistoryStore,
+  type HistoryEntriesPage,
+  type HistoryEntry,
+  type HistoryOperation,
+} from '../../stores/history.ts';
+import { useNodeSnapshotStore } from '../../stores/node-snapshot.ts';
 import type { TransferNode } from '../../stores/jobs.ts';
 import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';
-import { useIsOnScreen } from '../base/use-on-screen.ts';
-import { formatOperationName, formatOperationPath } from './operation-words.ts';
+import { useIsOnScreen } from '../base/use-is-on-screen.ts';
+import { formatOperationName, formatOperationPath } from './operation-text.ts';
 
-const NodeDiff = defineAsyncComponent(() => import('../jobs/NodeSides.vue'));
+const NodeDiff = defineAsyncComponent(() => import('../jobs/NodeDiff.vue'));
 
 const { operation } = defineProps<{ operation: HistoryOperation }>();
 const { t, count } = useText();
@@ -46,7 +51,9 @@ const connectionId = computed(
 /** The session for reading the znode's current state. A new session triggers another read. */
 const session = computed(() => connections.liveSessions.get(connectionId.value ?? ''));
 const onScreen = useIsOnScreen();
-const entry = computed<HistoryEntry | undefined>(() => page.value?.entries.find(({ index }) => index === selectedIndex.value));
+const entry = computed<HistoryEntry | undefined>(() =>
+  page.value?.entries.find(({ index }) => index === selectedIndex.value),
+);
 
 async function loadMore(): Promise<void> {
   try {

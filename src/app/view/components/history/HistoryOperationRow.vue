@@ -3,8 +3,8 @@
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
 import type { HistoryOperation } from '../../stores/history.ts';
-import ActivityRow from '../base/WorkRow.vue';
-import { formatOperationName, formatOperationPath } from './operation-words.ts';
+import ActivityRow from '../base/ActivityRow.vue';
+import { formatOperationName, formatOperationPath } from './operation-text.ts';
 
 const { operation, chosen } = defineProps<{ operation: HistoryOperation; chosen: boolean }>();
 const { t, count } = useText();

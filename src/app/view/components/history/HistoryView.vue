@@ -7,7 +7,7 @@ import { History as HistoryIcon, Trash2 } from '@lucide/vue';
 import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useFormat } from '../../i18n/use-format.ts';
-import { unescapeDisplayText } from '../../../../core/model/visible-text.ts';
+import { unescapeDisplayText } from '../../../../core/model/display-escape.ts';
 import { usePathValidator } from '../../i18n/use-path-problem.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useActivityStore } from '../../stores/activity.ts';
@@ -18,11 +18,11 @@ import Button from '../base/Button.vue';
 import ConfirmDialog from '../base/ConfirmDialog.vue';
 import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
-import { useIsOnScreen } from '../base/use-on-screen.ts';
-import LoadingIndicator from '../base/Waiting.vue';
+import { useIsOnScreen } from '../base/use-is-on-screen.ts';
+import LoadingIndicator from '../base/LoadingIndicator.vue';
 import FilterField from '../patterns/FilterField.vue';
-import HistoryOperationDetail from './OperationDetail.vue';
-import HistoryOperationRow from './OperationRow.vue';
+import HistoryOperationDetail from './HistoryOperationDetail.vue';
+import HistoryOperationRow from './HistoryOperationRow.vue';
 
 const { of = undefined } = defineProps<{
   /**
@@ -133,7 +133,12 @@ async function clearHistory(): Promise<void> {
         }}</Button>
       </footer>
     </div>
-    <HistoryOperationDetail v-if="selectedOperation" :key="selectedOperation.operationId" class="detail" :operation="selectedOperation" />
+    <HistoryOperationDetail
+      v-if="selectedOperation"
+      :key="selectedOperation.operationId"
+      class="detail"
+      :operation="selectedOperation"
+    />
     <EmptyState v-else-if="page && page.operations.length > 0" class="detail" :title="t('history.choose')" />
     <ConfirmDialog
       v-if="isConfirmingClear"

@@ -1,19 +1,19 @@
 <script setup lang="ts">
 /** Confirms an undo, and asks how to handle znodes that have changed since the operation. */
 import { computed, ref } from 'vue';
-import { matchesTypedConfirmation, escapeForDisplay } from '../../../../core/model/visible-text.ts';
-import { nodeName } from '../../../../core/model/zpath.ts';
+import { matchesTypedConfirmation, escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { nodeName } from '../../../../core/model/znode-path.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useHistoryStore, type HistoryOperation } from '../../stores/history.ts';
 import Button from '../base/Button.vue';
-import AllowWritesButton from '../connection/AllowWrites.vue';
+import AllowWritesButton from '../connection/AllowWritesButton.vue';
 import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import Select from '../base/Select.vue';
 import TextField from '../base/TextField.vue';
 import { useAttempt } from '../base/use-attempt.ts';
-import { useJobOutcomeReporter } from '../jobs/use-job-end.ts';
+import { useJobOutcomeReporter } from '../jobs/use-job-outcome.ts';
 
 const { connectionId, operation, indexes } = defineProps<{
   connectionId: string;
@@ -41,7 +41,9 @@ const mayRecreate = computed(() => operation.kind === 'delete' || (isMixed.value
 /** To undo more than one znode on production, the user must type the znode's name, as for every recursive operation. */
 const requiresTypedName = computed(() => connection.value?.environment === 'production' && nodeCount.value > 1);
 const canUndo = computed(
-  () => connection.value?.readOnly === false && (!requiresTypedName.value || matchesTypedConfirmation(typedName.value, name.value)),
+  () =>
+    connection.value?.readOnly === false &&
+    (!requiresTypedName.value || matchesTypedConfirmation(typedName.value, name.value)),
 );
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
 

@@ -8,7 +8,7 @@ import { useConnectionsStore } from '../../stores/connections.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
 import { useHistoryStore } from '../../stores/history.ts';
 import { useToastsStore, type Toast } from '../../stores/toasts.ts';
-import { useJobOutcomeReporter } from '../jobs/use-job-end.ts';
+import { useJobOutcomeReporter } from '../jobs/use-job-outcome.ts';
 
 /**
  * @returns A function that gives the undo action for the latest operation on a znode, or undefined if the history has
@@ -36,7 +36,8 @@ export function useUndoToastAction(): (connectionId: string, path: string) => To
         run: () => dialogs.open({ kind: 'undo', connectionId, operation, indexes: null }),
       };
     }
-    const undo = (): Promise<void> => history.undo(connectionId, operation.operationId, null, 'leave').then(reportJobOutcome);
+    const undo = (): Promise<void> =>
+      history.undo(connectionId, operation.operationId, null, 'leave').then(reportJobOutcome);
     return {
       label: t('history.undo'),
       run: () => void undo().catch((thrown: unknown) => toasts.showError(t('history.undoFailed'), thrown)),

@@ -5,8 +5,8 @@
  */
 import { ArrowLeft, ArrowRight, ChevronDown, ChevronRight, RefreshCw, X } from '@lucide/vue';
 import { computed, ref, shallowRef, watch } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
-import { hasCheckedAncestor, isPathChecked } from '../../base/difference-choice.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { hasCheckedAncestor, isPathChecked } from '../../base/difference-selection.ts';
 import { buildDifferenceRows, type DifferenceRow } from '../../base/difference-tree.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -18,11 +18,11 @@ import Checkbox from '../base/Checkbox.vue';
 import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import IconButton from '../base/IconButton.vue';
-import VirtualList from '../base/RowList.vue';
+import VirtualList from '../base/VirtualList.vue';
 import JobCounts from './JobCounts.vue';
-import JobItemDiff from './JobDifference.vue';
-import { useJobItemDescription } from './item-what.ts';
-import { formatTransferSide } from './job-words.ts';
+import JobItemDiff from './JobItemDiff.vue';
+import { useJobItemDescription } from './use-item-description.ts';
+import { formatTransferSide } from './job-display.ts';
 import { useApplyDifferences } from './use-apply-differences.ts';
 import { useComparisonDifferences } from './use-differences.ts';
 
@@ -41,7 +41,10 @@ const collapsedPaths = shallowRef<ReadonlySet<string>>(new Set());
 const active = ref<number>(0);
 
 const work = computed(() => (job.work.kind === 'compare' ? job.work : null));
-const { isWritable, getUnwritableReason, getApplyLabel, applyChecked, applyOne } = useApplyDifferences(work, differences);
+const { isWritable, getUnwritableReason, getApplyLabel, applyChecked, applyOne } = useApplyDifferences(
+  work,
+  differences,
+);
 const rows = computed(() => buildDifferenceRows(items.value, collapsedPaths.value, t('jobs.items.root')));
 const labels = computed(() => ({
   a: `${t('jobs.compare.a')} ${work.value === null ? '' : formatTransferSide(work.value.a)}`,
@@ -123,12 +126,20 @@ async function compareAgain(): Promise<void> {
       <JobCounts v-model:filter="filter" :job="job" words="sides" />
       <span class="fill" />
       <template v-if="checkedPaths.size > 0">
-        <Button size="small" :disabled="!isWritable(work?.a)" :title="getUnwritableReason(work?.a)" @click="applyChecked('a')">{{
-          getApplyLabel('a')
-        }}</Button>
-        <Button size="small" :disabled="!isWritable(work?.b)" :title="getUnwritableReason(work?.b)" @click="applyChecked('b')">{{
-          getApplyLabel('b')
-        }}</Button>
+        <Button
+          size="small"
+          :disabled="!isWritable(work?.a)"
+          :title="getUnwritableReason(work?.a)"
+          @click="applyChecked('a')"
+          >{{ getApplyLabel('a') }}</Button
+        >
+        <Button
+          size="small"
+          :disabled="!isWritable(work?.b)"
+          :title="getUnwritableReason(work?.b)"
+          @click="applyChecked('b')"
+          >{{ getApplyLabel('b') }}</Button
+        >
         <IconButton size="small" :icon="X" :label="t('common.chooseNone')" @click="checkedPaths = new Set()" />
       </template>
       <Button v-else size="small" variant="ghost" :icon="RefreshCw" @click="compareAgain">{{
@@ -184,7 +195,9 @@ async function compareAgain(): Promise<void> {
       </div>
       <div class="sides">
         <div v-if="highlightedItem" class="one">
-          <span class="mono truncate selectable path">{{ escapeForDisplay(highlightedItem.path) || t('jobs.items.root') }}</span>
+          <span class="mono truncate selectable path">{{
+            escapeForDisplay(highlightedItem.path) || t('jobs.items.root')
+          }}</span>
           <Button
             v-if="checkedPaths.size === 0"
             size="small"

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Says whether a job's result is a consistent snapshot, which znodes were skipped, and which warnings apply. */
 import { computed } from 'vue';
-import { getJobWarningMessageParams } from '../../../../core/model/caution-words.ts';
+import { getJobWarningMessageParams } from '../../../../core/model/warning-message.ts';
 import { formatHexId } from '../../../../core/model/zxid.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -22,7 +22,8 @@ const zxidRangeText = computed(() =>
     : t('jobs.job.zxids', { before: formatHexId(job.zxidBefore), after: formatHexId(job.zxidAfter) }),
 );
 const hasReadSource = computed(
-  () => READING_JOB_KINDS.has(job.work.kind) && !isJobActive(job) && (job.zxidBefore !== null || kind.value === 'compare'),
+  () =>
+    READING_JOB_KINDS.has(job.work.kind) && !isJobActive(job) && (job.zxidBefore !== null || kind.value === 'compare'),
 );
 /**
  * False for ClickHouse Keeper, which leaves no trace of a deleted child, and for a closed connection, whose server
@@ -43,10 +44,15 @@ const canDetectDeletions = computed(() => {
  * known.
  */
 const isConsistent = computed(
-  () => hasReadSource.value && canDetectDeletions.value && job.state === 'done' && (zxidRangeText.value !== '' || kind.value === 'compare'),
+  () =>
+    hasReadSource.value &&
+    canDetectDeletions.value &&
+    job.state === 'done' &&
+    (zxidRangeText.value !== '' || kind.value === 'compare'),
 );
 const KNOWN_SKIP_REASONS = ['ephemeral', 'system', 'unreadable', 'vanished'] as const;
-const isKnown = (reason: string): reason is (typeof KNOWN_SKIP_REASONS)[number] => (KNOWN_SKIP_REASONS as readonly string[]).includes(reason);
+const isKnown = (reason: string): reason is (typeof KNOWN_SKIP_REASONS)[number] =>
+  (KNOWN_SKIP_REASONS as readonly string[]).includes(reason);
 const skippedText = computed(() =>
   Object.entries(job.leftOut)
     .filter(([, n]) => n > 0)
@@ -60,7 +66,10 @@ const skippedText = computed(() =>
 </script>
 
 <template>
-  <div v-if="(hasReadSource && job.changed > 0) || isConsistent || skippedText || job.cautions?.length" class="consistency">
+  <div
+    v-if="(hasReadSource && job.changed > 0) || isConsistent || skippedText || job.cautions?.length"
+    class="consistency"
+  >
     <p v-if="hasReadSource && job.changed > 0">
       <strong>{{ count('jobs.job.changed', job.changed) }}.</strong> {{ t(`jobs.job.changedText.${kind}`) }}
       <span class="mono">{{ zxidRangeText }}</span>

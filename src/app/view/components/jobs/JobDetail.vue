@@ -20,22 +20,29 @@ import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import TextField from '../base/TextField.vue';
-import { useCopyToClipboard } from '../base/use-copy.ts';
+import { useCopyToClipboard } from '../base/use-copy-to-clipboard.ts';
 import CompareView from './CompareView.vue';
-import CopyAsCommandButton from '../base/CopyAsCommand.vue';
+import CopyAsCommandButton from '../base/CopyAsCommandButton.vue';
 import { jobToConsoleCommand } from '../base/job-command.ts';
-import JobItemList from './ItemList.vue';
-import JobConsistencyNotes from './JobConsistency.vue';
+import JobItemList from './JobItemList.vue';
+import JobConsistencyNotes from './JobConsistencyNotes.vue';
 import JobCounts from './JobCounts.vue';
 import JobProgress from './JobProgress.vue';
 import JobWarnings from './JobWarnings.vue';
 import SlotOutlet from '../base/SlotOutlet.vue';
 import { jobConflictSlot } from './extensions.ts';
-import { saveLocalFileOrShowError } from '../node/files.ts';
-import { useJobItemDescription } from './item-what.ts';
+import { saveLocalFileOrShowError } from '../node/local-files.ts';
+import { useJobItemDescription } from './use-item-description.ts';
 import { readRate } from './read-rate.ts';
-import { useExportDownload } from './use-download.ts';
-import { resolveJobItemPath, hasFailedOnConflict, isJobIncomplete, getJobKind, getJobRootNode, formatJobPaths } from './job-words.ts';
+import { useExportDownload } from './use-export-download.ts';
+import {
+  resolveJobItemPath,
+  hasFailedOnConflict,
+  isJobIncomplete,
+  getJobKind,
+  getJobRootNode,
+  formatJobPaths,
+} from './job-display.ts';
 
 const { job } = defineProps<{ job: TransferJob }>();
 const { t } = useText();
@@ -103,7 +110,9 @@ async function buildReport(): Promise<string> {
   for (let from = 0; from < MAX_REPORT_ITEMS; from += PAGE_SIZE) {
     const { items, total } = await transfers.items(job.jobId, ['leave', 'fail'], from, PAGE_SIZE);
     for (const item of items)
-      lines.push([t(`jobs.${labelSet.value}.${item.action}`), item.path, describeItem(item), item.message ?? ''].join('\t'));
+      lines.push(
+        [t(`jobs.${labelSet.value}.${item.action}`), item.path, describeItem(item), item.message ?? ''].join('\t'),
+      );
     if (from + PAGE_SIZE < total) continue;
     return lines.join('\n');
   }
@@ -113,7 +122,8 @@ async function buildReport(): Promise<string> {
 async function exportReport(to: 'clipboard' | 'file'): Promise<void> {
   try {
     const text = await buildReport();
-    if (to === 'file') saveLocalFileOrShowError(`zooscope-${getJobKind(job)}-report.txt`, new TextEncoder().encode(text));
+    if (to === 'file')
+      saveLocalFileOrShowError(`zooscope-${getJobKind(job)}-report.txt`, new TextEncoder().encode(text));
     else await copyText(text);
   } catch (thrown) {
     toasts.showError(t('jobs.items.loadFailed'), thrown);
@@ -126,7 +136,9 @@ async function exportReport(to: 'clipboard' | 'file'): Promise<void> {
     <header>
       <h2>{{ t(`jobs.kinds.${getJobKind(job)}`) }}</h2>
       <span class="mono truncate paths">{{ formatJobPaths(job) }}</span>
-      <span class="state" :class="isJobIncomplete(job) ? null : job.state">{{ t(`jobs.job.states.${job.state}`) }}</span>
+      <span class="state" :class="isJobIncomplete(job) ? null : job.state">{{
+        t(`jobs.job.states.${job.state}`)
+      }}</span>
       <span v-if="isJobIncomplete(job)" class="state incomplete">{{ t('jobs.job.incomplete') }}</span>
       <span class="fill" />
       <Button
@@ -189,7 +201,9 @@ async function exportReport(to: 'clipboard' | 'file'): Promise<void> {
       </form>
       <p v-if="job.state === 'interrupted'" class="muted">{{ t('jobs.job.interruptedText') }}</p>
       <ErrorNote v-if="job.failure" :failure="job.failure">
-        <template v-if="hasFailedOnConflict(job)" #default><SlotOutlet :of="jobConflictSlot" :props="{ job }" /></template>
+        <template v-if="hasFailedOnConflict(job)" #default
+          ><SlotOutlet :of="jobConflictSlot" :props="{ job }"
+        /></template>
       </ErrorNote>
       <JobWarnings :warnings="job.warnings" />
       <JobConsistencyNotes :job="job" />

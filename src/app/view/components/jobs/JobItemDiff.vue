@@ -7,9 +7,9 @@ import { toUiFailure } from '../../stores/backend.ts';
 import { useJobsStore, type TransferNode } from '../../stores/jobs.ts';
 import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
-import LoadingIndicator from '../base/Waiting.vue';
+import LoadingIndicator from '../base/LoadingIndicator.vue';
 
-const NodeDiff = defineAsyncComponent(() => import('./NodeSides.vue'));
+const NodeDiff = defineAsyncComponent(() => import('./NodeDiff.vue'));
 
 const {
   jobId,

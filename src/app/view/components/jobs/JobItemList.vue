@@ -11,8 +11,8 @@ import type { Failure } from '../../../contract/shapes.ts';
 import { useJobsStore, type TransferAction, type TransferItem } from '../../stores/jobs.ts';
 import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
-import VirtualList from '../base/RowList.vue';
-import JobItemRow from './ItemRow.vue';
+import VirtualList from '../base/VirtualList.vue';
+import JobItemRow from './JobItemRow.vue';
 
 const {
   jobId,
@@ -133,7 +133,9 @@ function onEnter(): void {
       :item-of="itemAt"
       :active="active"
       :label="t('jobs.items.label')"
-      :attributes="(item) => ({ class: 'item-grid', 'aria-selected': item !== undefined && item.path === selectedPath })"
+      :attributes="
+        (item) => ({ class: 'item-grid', 'aria-selected': item !== undefined && item.path === selectedPath })
+      "
       @activate="select"
       @shown="loadVisiblePages"
       @dblclick="(item) => item && emit('open', item)"

@@ -2,11 +2,11 @@
 /** One znode of a job, with its action, its path, and its differences or the reason why it was skipped. */
 import { CircleMinus, CirclePlus, CircleX, Equal, Pencil, SkipForward } from '@lucide/vue';
 import { computed } from 'vue';
-import { escapeControlCharacters, escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeControlCharacters, escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { TransferItem } from '../../stores/jobs.ts';
-import { useJobItemDescription } from './item-what.ts';
+import { useJobItemDescription } from './use-item-description.ts';
 
 const { item, words } = defineProps<{ item: TransferItem; words: 'actions' | 'done' | 'exported' | 'sides' }>();
 const { t } = useText();

@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** Shows a job's progress bar, its statistics and the znode that it is processing. */
 import { computed } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { isJobActive, type TransferJob } from '../../stores/jobs.ts';
-import { getJobNodeCount } from './job-words.ts';
+import { getJobNodeCount } from './job-display.ts';
 
 const { job } = defineProps<{ job: TransferJob }>();
 const { t, count } = useText();

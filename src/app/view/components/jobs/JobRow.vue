@@ -4,8 +4,8 @@ import { computed } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
 import { isJobActive, type TransferJob } from '../../stores/jobs.ts';
-import ActivityRow from '../base/WorkRow.vue';
-import { isJobIncomplete, getJobKind, getJobNodeCount, formatJobPaths } from './job-words.ts';
+import ActivityRow from '../base/ActivityRow.vue';
+import { isJobIncomplete, getJobKind, getJobNodeCount, formatJobPaths } from './job-display.ts';
 
 const { job, chosen } = defineProps<{ job: TransferJob; chosen: boolean }>();
 const { t, count } = useText();

@@ -6,14 +6,14 @@ import { computed, defineAsyncComponent } from 'vue';
 import { formatAcl } from '../../../../core/model/acl.ts';
 import { formatHexDump } from '../../editor/value/hex-text.ts';
 import { buildValueDiffSides } from '../../editor/value/layered-value.ts';
-import { decodeUtf8Text } from '../../editor/value/text-form.ts';
+import { decodeUtf8Text } from '../../editor/value/utf8-text.ts';
 import { detectValueKind } from '../../editor/value/value-kind.ts';
 import { toMonacoLanguage, resolveViewMode } from '../../editor/value/view-mode.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { TransferNode } from '../../stores/jobs.ts';
-import HiddenSecretsNotice from '../value/SecretsNote.vue';
-import { useSecretMasking } from '../value/use-secrets.ts';
+import HiddenSecretsNotice from '../value/HiddenSecretsNotice.vue';
+import { useSecretMasking } from '../value/use-secret-masking.ts';
 
 const MonacoDiff = defineAsyncComponent(() => import('../../editor/MonacoDiff.vue'));
 
@@ -30,7 +30,9 @@ const { bytes, number } = useFormat();
 const MAX_HEX_BYTES = 64 * 1024;
 const sides = computed(() => buildValueDiffSides([a?.data ?? null, b?.data ?? null]));
 const isText = computed(() => sides.value.every(({ data }) => data === null || decodeUtf8Text(data) !== null));
-const isTruncated = computed(() => !isText.value && sides.value.some(({ data }) => (data?.length ?? 0) > MAX_HEX_BYTES));
+const isTruncated = computed(
+  () => !isText.value && sides.value.some(({ data }) => (data?.length ?? 0) > MAX_HEX_BYTES),
+);
 const language = computed(() =>
   isText.value
     ? toMonacoLanguage(resolveViewMode('auto', detectValueKind(sides.value[1].data ?? sides.value[0].data), 0).mode)

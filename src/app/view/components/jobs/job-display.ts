@@ -1,8 +1,14 @@
 /** Derives the kind, locations and counts of a job for display. */
 
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../../core/model/zxid.ts';
-import { getTransferJobKind, countWrittenNodes, type TransferJobKind, type TransferJob, type TransferSide } from '../../stores/jobs.ts';
+import {
+  getTransferJobKind,
+  countWrittenNodes,
+  type TransferJobKind,
+  type TransferJob,
+  type TransferSide,
+} from '../../stores/jobs.ts';
 
 /** Returns true if the job restores znodes from a data directory. */
 export const isRestoreWork = (work: TransferJob['work']): boolean => getTransferJobKind(work) === 'putBack';
@@ -13,7 +19,9 @@ export const getJobKind = ({ work }: TransferJob): TransferJobKind => getTransfe
  * Returns the number of znodes written if the job is a finished write job, and otherwise the number of znodes visited.
  */
 export const getJobNodeCount = (job: TransferJob): number =>
-  job.endedAtMs === null || job.work.kind === 'export' || job.work.kind === 'compare' ? job.nodes : countWrittenNodes(job);
+  job.endedAtMs === null || job.work.kind === 'export' || job.work.kind === 'compare'
+    ? job.nodes
+    : countWrittenNodes(job);
 
 /**
  * Returns true if a job finished without doing all its work. For an undo, a skipped znode counts as unfinished work.
@@ -33,7 +41,9 @@ export function formatTransferSide(side: TransferSide): string {
 /** Formats the paths or file names of a job's sides for display, with the source first. */
 export function formatJobPaths(job: TransferJob): string {
   const locations = listJobSides(job).map(({ place }) => escapeForDisplay(place));
-  return (isRestoreWork(job.work) ? [...new Set(locations)] : locations).join(job.work.kind === 'compare' ? ' ↔ ' : ' → ');
+  return (isRestoreWork(job.work) ? [...new Set(locations)] : locations).join(
+    job.work.kind === 'compare' ? ' ↔ ' : ' → ',
+  );
 }
 
 /** Returns the source and target of a job. Each has an ensemble name, if known, and a path or file name. */
@@ -46,7 +56,10 @@ export function listJobSides({
     case 'write':
     case 'move':
       return [
-        { name: work.from.kind === 'file' && !isRestoreWork(work) ? null : fromName, place: formatTransferSide(work.from) },
+        {
+          name: work.from.kind === 'file' && !isRestoreWork(work) ? null : fromName,
+          place: formatTransferSide(work.from),
+        },
         { name: toName, place: work.path },
       ];
     case 'export':

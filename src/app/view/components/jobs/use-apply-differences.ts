@@ -1,15 +1,19 @@
 /** Applies the checked differences of a comparison, or the highlighted one, to side A or B. */
 
 import { computed, type Ref } from 'vue';
-import { getNodesToApply, getNodesForDifference, type SelectedDifferenceNode } from '../../base/difference-choice.ts';
+import {
+  getNodesToApply,
+  getNodesForDifference,
+  type SelectedDifferenceNode,
+} from '../../base/difference-selection.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useActivityStore } from '../../stores/activity.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
-import { buildDifferenceWriteJob } from '../../stores/difference-work.ts';
+import { buildDifferenceWriteJob } from '../../stores/difference-job.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useJobsStore, type TransferSide, type TransferJobSpec } from '../../stores/jobs.ts';
-import { useJobItemDescription } from './item-what.ts';
+import { useJobItemDescription } from './use-item-description.ts';
 import type { DifferenceList } from './use-differences.ts';
 
 type CompareWork = Extract<TransferJobSpec, { kind: 'compare' }>;
@@ -38,7 +42,9 @@ function useDirectWrite(): (writeWork: ReturnType<typeof buildDifferenceWriteJob
       }
       const [item] = unappliedCount === 0 ? [] : (await transfers.items(jobId, ['leave', 'fail'], 0, 1)).items;
       const why =
-        item === undefined ? (finishedJob?.failure?.message ?? t(`jobs.job.states.${finishedJob?.state ?? 'stopped'}`)) : describeItem(item);
+        item === undefined
+          ? (finishedJob?.failure?.message ?? t(`jobs.job.states.${finishedJob?.state ?? 'stopped'}`))
+          : describeItem(item);
       toasts.show(t('jobs.compare.notApplied', { why }), 'info', show);
     } catch (thrown) {
       toasts.showError(t('jobs.form.failed'), thrown);
@@ -96,7 +102,13 @@ export function useApplyDifferences(work: Readonly<Ref<CompareWork | null>>, dif
   function openPreview(to: 'a' | 'b', only: SelectedDifferenceNode[]): void {
     const writeWork = buildDifferenceWriteJob(work.value, to, only);
     if (writeWork !== null)
-      dialogs.open({ kind: 'transfer', what: 'copy', connectionId: writeWork.connectionId, path: writeWork.path, ready: writeWork });
+      dialogs.open({
+        kind: 'transfer',
+        what: 'copy',
+        connectionId: writeWork.connectionId,
+        path: writeWork.path,
+        ready: writeWork,
+      });
   }
 
   return { isWritable, getUnwritableReason, getApplyLabel, applyChecked, applyOne };

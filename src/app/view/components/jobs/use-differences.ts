@@ -36,7 +36,12 @@ export function useComparisonDifferences(currentJobId: () => string) {
     try {
       const loaded: TransferItem[] = [];
       for (let from = 0; from < MAX_TREE_ITEMS; from += PAGE_SIZE) {
-        const page = await transfers.items(jobId, requestedAction === null ? DEFAULT_ACTIONS : [requestedAction], from, PAGE_SIZE);
+        const page = await transfers.items(
+          jobId,
+          requestedAction === null ? DEFAULT_ACTIONS : [requestedAction],
+          from,
+          PAGE_SIZE,
+        );
         if (jobId !== currentJobId() || requestedAction !== filter.value) return;
         loaded.push(...page.items);
         total.value = page.total;

@@ -9,11 +9,13 @@ type DescribedItem = Pick<TransferItem, 'action' | 'differences' | 'reason' | 'm
 export function useJobItemDescription(): (item: DescribedItem) => string {
   const { t, any } = useText();
   return ({ action, differences, reason, message, warnings = [] }) => {
-    const reasonTexts = reason === null ? [] : [any(`jobs.reasons.${reason}`) ?? any(`error.${reason}`) ?? message ?? reason];
+    const reasonTexts =
+      reason === null ? [] : [any(`jobs.reasons.${reason}`) ?? any(`error.${reason}`) ?? message ?? reason];
     // A skipped or failed item is described by its reason. For other items, the reason follows the differences.
     const differenceTexts = differences.map((difference) => t(`jobs.differences.${difference}`));
     const warningTexts = warnings.map((kind) => t(`jobs.itemWarnings.${kind}`));
-    if (action !== 'leave' && action !== 'fail') return [...differenceTexts, ...reasonTexts, ...warningTexts].join(', ');
+    if (action !== 'leave' && action !== 'fail')
+      return [...differenceTexts, ...reasonTexts, ...warningTexts].join(', ');
     return reason === 'exists' && differenceTexts.length > 0
       ? t('jobs.items.differsIn', { why: reasonTexts.join(), what: differenceTexts.join(', ') })
       : reasonTexts.join();

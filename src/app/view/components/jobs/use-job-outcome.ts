@@ -8,8 +8,8 @@ import { useActivityStore } from '../../stores/activity.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { countWrittenNodes, useJobsStore, type TransferJob } from '../../stores/jobs.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
-import { getJobKind } from './job-words.ts';
-import { useExportDownload } from './use-download.ts';
+import { getJobKind } from './job-display.ts';
+import { useExportDownload } from './use-export-download.ts';
 
 const QUICK_JOB_TIMEOUT_MS = 2_000;
 
@@ -41,8 +41,11 @@ export function useJobOutcomeReporter(): (job: TransferJob) => Promise<void> {
     if (job?.state !== 'done' || job.work.kind === 'compare' || job.counts.leave + job.counts.fail > expectedSkips)
       return showJob();
     if (job.warnings?.some(({ kind }) => kind === 'temporaryAcl') === true) return showJob();
-    const skippedNotes = expectedSkips > 0 ? [t('jobs.job.leftOut', { list: count('jobs.leftOut.ephemeral', expectedSkips) })] : [];
-    const message = [count(`jobs.job.ended.${getJobKind(job)}`, countWrittenNodes(job)), ...skippedNotes].join(t('common.sentences'));
+    const skippedNotes =
+      expectedSkips > 0 ? [t('jobs.job.leftOut', { list: count('jobs.leftOut.ephemeral', expectedSkips) })] : [];
+    const message = [count(`jobs.job.ended.${getJobKind(job)}`, countWrittenNodes(job)), ...skippedNotes].join(
+      t('common.sentences'),
+    );
     const action = download.isOffered(job)
       ? { label: t('jobs.job.download'), run: () => download.start(job) }
       : { label: t('jobs.job.show'), run: showJob };

@@ -4,8 +4,8 @@
  */
 import { computed, ref } from 'vue';
 import { risksLockout } from '../../../../core/model/acl-change.ts';
-import { matchesTypedConfirmation, escapeForDisplay } from '../../../../core/model/visible-text.ts';
-import { nodeName } from '../../../../core/model/zpath.ts';
+import { matchesTypedConfirmation, escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { nodeName } from '../../../../core/model/znode-path.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { countZnodes, type AssessedAclChange } from '../../stores/acl-preview.ts';
 import Button from '../base/Button.vue';
@@ -30,7 +30,9 @@ const name = computed(() => nodeName(path) || '/');
 const total = computed(() => countZnodes(changes));
 const locksOut = computed(() => changes.some(({ assessment }) => risksLockout(assessment)));
 const canConfirm = computed(
-  () => (!locksOut.value || lockoutAccepted.value) && (!access.production || matchesTypedConfirmation(typedName.value, name.value)),
+  () =>
+    (!locksOut.value || lockoutAccepted.value) &&
+    (!access.production || matchesTypedConfirmation(typedName.value, name.value)),
 );
 </script>
 

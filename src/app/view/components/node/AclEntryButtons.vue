@@ -3,15 +3,15 @@
 import { ChevronDown, Plus, UserPlus } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import type { Acl } from '../../../../core/model/acl.ts';
-import { parentPath } from '../../../../core/model/zpath.ts';
+import { parentPath } from '../../../../core/model/znode-path.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { readAclForCopy } from '../../stores/acl.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import Button from '../base/Button.vue';
-import DropdownMenu from '../base/Menu.vue';
+import DropdownMenu from '../base/DropdownMenu.vue';
 import type { MenuItem } from '../base/menu-item.ts';
 import { ACL_TEMPLATES, NEW_ACL_ENTRY, type AclTemplate } from './acl-templates.ts';
-import DigestIdDialog from './DigestDialog.vue';
+import DigestIdDialog from './DigestIdDialog.vue';
 
 const { connectionId, path = undefined } = defineProps<{
   connectionId: string;

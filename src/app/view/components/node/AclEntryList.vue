@@ -6,7 +6,7 @@
 import { computed } from 'vue';
 import { widensAccess } from '../../../../core/model/acl-comparison.ts';
 import { equalIds, formatAcl, formatPerms, type Acl } from '../../../../core/model/acl.ts';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { formatAclIdentity } from './acl-text.ts';
 
 const { before, after, side } = defineProps<{

@@ -2,8 +2,8 @@
 /** Lists the subtrees that are excluded from a recursive ACL change, with a field for adding another. */
 import { X } from '@lucide/vue';
 import { computed, ref, watch } from 'vue';
-import { unescapeDisplayText, escapeForDisplay } from '../../../../core/model/visible-text.ts';
-import { isInSubtree, joinPath, describeInvalidPath } from '../../../../core/model/zpath.ts';
+import { unescapeDisplayText, escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { isInSubtree, joinPath, describeInvalidPath } from '../../../../core/model/znode-path.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { AclScanState } from '../../stores/acl-scan.ts';
 import Badge from '../base/Badge.vue';

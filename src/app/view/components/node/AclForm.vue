@@ -5,7 +5,7 @@ import { ACL_CHANGE_MODES, type AclChangeMode } from '../../../../core/model/acl
 import type { Acl } from '../../../../core/model/acl.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Checkbox from '../base/Checkbox.vue';
-import SegmentedSwitch from '../base/Switch.vue';
+import SegmentedSwitch from '../base/SegmentedSwitch.vue';
 import AclEntryButtons from './AclEntryButtons.vue';
 import AclTable from './AclTable.vue';
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** A group of znodes in the preview table. The slots fill its cells, and its paths expand in a second row. */
 import { ref } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { PathSample } from '../../stores/acl-preview.ts';

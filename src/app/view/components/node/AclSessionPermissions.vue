@@ -4,11 +4,15 @@ import { Check, CircleHelp, X } from '@lucide/vue';
 import type { AclReadResult } from '../../../contract/nodes.ts';
 import { useText } from '../../i18n/use-text.ts';
 
-const { rights, identities } = defineProps<{ rights: AclReadResult['rights']; identities: AclReadResult['identities'] }>();
+const { rights, identities } = defineProps<{
+  rights: AclReadResult['rights'];
+  identities: AclReadResult['identities'];
+}>();
 const { t } = useText();
 
 const ORDER = ['read', 'write', 'create', 'delete', 'admin'] as const;
-const toPermissionState = (granted: boolean | null): 'yes' | 'no' | 'unknown' => (granted === null ? 'unknown' : granted ? 'yes' : 'no');
+const toPermissionState = (granted: boolean | null): 'yes' | 'no' | 'unknown' =>
+  granted === null ? 'unknown' : granted ? 'yes' : 'no';
 const ICONS = { yes: Check, no: X, unknown: CircleHelp };
 </script>
 

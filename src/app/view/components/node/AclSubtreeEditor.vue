@@ -24,8 +24,8 @@ import AclApplyDialog from './AclApplyDialog.vue';
 import AclExclusions from './AclExclusions.vue';
 import AclPreviewTable from './AclPreviewTable.vue';
 import AclWarnings from './AclWarnings.vue';
-import AddCredentialsButton from './AddCredentials.vue';
-import NoticeBar from './NoteBar.vue';
+import AddCredentialsButton from './AddCredentialsButton.vue';
+import NoticeBar from './NoticeBar.vue';
 import { useApplySubtreeAcl } from './use-apply-acl.ts';
 import type { NodeAccess } from './use-node-access.ts';
 
@@ -125,7 +125,13 @@ onBeforeMount(() => void startScan(excludePaths.value));
           <h3>{{ t('aclEditor.preview') }}</h3>
           <Spinner v-if="scan.running" />
           <p role="status">{{ status }}</p>
-          <AddCredentialsButton v-if="needsCredentials" small :connection-id="connectionId" :path="path" @added="refresh" />
+          <AddCredentialsButton
+            v-if="needsCredentials"
+            small
+            :connection-id="connectionId"
+            :path="path"
+            @added="refresh"
+          />
           <Button v-if="scan.running" size="small" @click="stopScan">{{ t('aclEditor.stopScan') }}</Button>
           <Button v-else size="small" :disabled="applying" @click="refresh">{{ t('common.refresh') }}</Button>
         </header>

@@ -9,31 +9,31 @@ import {
   type AclChangeMode,
 } from '../../../../core/model/acl-change.ts';
 import { formatAcl, type Acl } from '../../../../core/model/acl.ts';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
-import { encodeUtf8Text } from '../../editor/value/text-form.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { encodeUtf8Text } from '../../editor/value/utf8-text.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useSessionIdentities } from '../../stores/acl-identities.ts';
 import { getCurrentAclEntries, hasBlockingAclProblem, useAclStore } from '../../stores/acl.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import Badge from '../base/Badge.vue';
 import Button from '../base/Button.vue';
-import AllowWritesButton from '../connection/AllowWrites.vue';
+import AllowWritesButton from '../connection/AllowWritesButton.vue';
 import ConfirmDialog from '../base/ConfirmDialog.vue';
 import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import IconButton from '../base/IconButton.vue';
 import { useCommandHandler } from '../base/use-command.ts';
-import LoadingIndicator from '../base/Waiting.vue';
+import LoadingIndicator from '../base/LoadingIndicator.vue';
 import { useUndoToastAction } from '../history/use-undo-action.ts';
-import AddCredentialsButton from './AddCredentials.vue';
+import AddCredentialsButton from './AddCredentialsButton.vue';
 import AclForm from './AclForm.vue';
-import AclSessionPermissions from './AclRights.vue';
+import AclSessionPermissions from './AclSessionPermissions.vue';
 import AclSubtreeEditor from './AclSubtreeEditor.vue';
 import AclTable from './AclTable.vue';
 import AclWarnings from './AclWarnings.vue';
-import NoticeBar from './NoteBar.vue';
-import NodeTabToolbar from './PartTools.vue';
-import SaveReviewDialog from './SaveReview.vue';
+import NoticeBar from './NoticeBar.vue';
+import NodeTabToolbar from './NodeTabToolbar.vue';
+import SaveReviewDialog from './SaveReviewDialog.vue';
 import type { NodeAccess } from './use-node-access.ts';
 
 const { connectionId, path, access, gone } = defineProps<{

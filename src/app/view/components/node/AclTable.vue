@@ -4,7 +4,7 @@
  * existing and new znodes.
  */
 import { ArrowDown, ArrowUp, KeyRound, Trash2 } from '@lucide/vue';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { Perms, type Acl } from '../../../../core/model/acl.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { ACL_SCHEMES, findAclEntryProblem, findPlaintextDigestPassword, useAclStore } from '../../stores/acl.ts';

@@ -16,8 +16,8 @@ import ErrorNote from '../base/ErrorNote.vue';
 import Select from '../base/Select.vue';
 import TextField from '../base/TextField.vue';
 import { useAttempt } from '../base/use-attempt.ts';
-import { validateAuthScheme } from '../connection/scheme-problem.ts';
-import PasswordStorageNote from '../passwords/SecretPlace.vue';
+import { validateAuthScheme } from '../connection/validate-auth-scheme.ts';
+import PasswordStorageNote from '../passwords/PasswordStorageNote.vue';
 
 const {
   connectionId,
@@ -75,7 +75,9 @@ async function add(): Promise<void> {
     isStillDenied.value = !(await credentials.add(connectionId, path, entered));
     if (isStillDenied.value) return;
     if (form.keep)
-      await credentials.saveToProfile(connectionId, entered).catch((thrown: unknown) => toasts.showError(t('login.notKept'), thrown));
+      await credentials
+        .saveToProfile(connectionId, entered)
+        .catch((thrown: unknown) => toasts.showError(t('login.notKept'), thrown));
     open.value = false;
     emit('added');
   });

@@ -2,10 +2,10 @@
 /** The name cell of the children table: the name, its decoded form, and icons for ephemeral and locked znodes. */
 import { Lock, Zap } from '@lucide/vue';
 import { computed } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
-import { decodeUrlEncodedName } from '../../../../core/model/zpath.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { decodeUrlEncodedName } from '../../../../core/model/znode-path.ts';
 import { useText } from '../../i18n/use-text.ts';
-import type { NodeBrief } from '../../stores/children.ts';
+import type { NodeBrief } from '../../stores/children-table.ts';
 import NodeName from '../base/NodeName.vue';
 
 const { name } = defineProps<{

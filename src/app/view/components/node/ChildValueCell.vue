@@ -1,11 +1,11 @@
 <script setup lang="ts">
 /** The value cell of the children table: a one-line preview with secrets masked, or a description of the value. */
 import { computed } from 'vue';
-import { escapeValueForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeValueForDisplay } from '../../../../core/model/display-escape.ts';
 import { isSecretName } from '../../../../core/values/secrets.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
-import type { NodeBrief } from '../../stores/children.ts';
+import type { NodeBrief } from '../../stores/children-table.ts';
 import Badge from '../base/Badge.vue';
 
 const { path, brief } = defineProps<{

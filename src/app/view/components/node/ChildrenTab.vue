@@ -4,31 +4,36 @@
  * click with a modifier key, or on the checkbox, selects rows for a bulk action.
  */
 import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
-import { joinPath } from '../../../../core/model/zpath.ts';
+import { joinPath } from '../../../../core/model/znode-path.ts';
 import { canRunCommand, listNodeCommands, type NodeCommandId } from '../../base/commands.ts';
 import { findCommandForKeyPress } from '../../base/key-bindings.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
-import { MAX_STAT_SORTED_CHILDREN, CHILDREN_SORT_KEYS, useChildrenTable, type ChildrenSortKey } from '../../stores/children.ts';
+import {
+  MAX_STAT_SORTED_CHILDREN,
+  CHILDREN_SORT_KEYS,
+  useChildrenTable,
+  type ChildrenSortKey,
+} from '../../stores/children-table.ts';
 import { isMac } from '../../stores/commands.ts';
 import { useTreeStore } from '../../stores/tree.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Button from '../base/Button.vue';
 import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
-import VirtualList from '../base/RowList.vue';
-import { useIsOnScreen } from '../base/use-on-screen.ts';
-import LoadingIndicator from '../base/Waiting.vue';
-import RowCheckbox from '../patterns/ChoiceBox.vue';
-import AllowWritesButton from '../connection/AllowWrites.vue';
-import SelectionActionBar from '../patterns/ChosenBar.vue';
+import VirtualList from '../base/VirtualList.vue';
+import { useIsOnScreen } from '../base/use-is-on-screen.ts';
+import LoadingIndicator from '../base/LoadingIndicator.vue';
+import RowCheckbox from '../patterns/RowCheckbox.vue';
+import AllowWritesButton from '../connection/AllowWritesButton.vue';
+import SelectionActionBar from '../patterns/SelectionActionBar.vue';
 import FilterField from '../patterns/FilterField.vue';
 import SortButton from '../patterns/SortButton.vue';
-import { runSelectionShortcut, useRowSelection } from '../patterns/use-chosen-rows.ts';
+import { runSelectionShortcut, useRowSelection } from '../patterns/use-row-selection.ts';
 import ChildNameCell from './ChildNameCell.vue';
 import ChildValueCell from './ChildValueCell.vue';
-import { useBulkNodeCommands } from './use-many-commands.ts';
+import { useBulkNodeCommands } from './use-bulk-node-commands.ts';
 import { useNodeAccess } from './use-node-access.ts';
 import { useNodeCommands } from './use-node-commands.ts';
 

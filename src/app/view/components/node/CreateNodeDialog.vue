@@ -3,9 +3,9 @@
 import { computed, defineAsyncComponent, onMounted, ref, useTemplateRef, watch } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { findJsonSyntaxProblem } from '../../../../core/values/json-text.ts';
-import { encodeUtf8Text } from '../../editor/value/text-form.ts';
+import { encodeUtf8Text } from '../../editor/value/utf8-text.ts';
 import { getMaxCreateDataBytes } from '../../editor/value/value-size.ts';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { usePathValidator } from '../../i18n/use-path-problem.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -19,10 +19,10 @@ import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
 import Dialog from '../base/Dialog.vue';
-import DiscardChangesDialog from '../base/DiscardQuestion.vue';
+import DiscardChangesDialog from '../base/DiscardChangesDialog.vue';
 import Select from '../base/Select.vue';
 import TextField from '../base/TextField.vue';
-import CreateNodeNotes from './CreateNotes.vue';
+import CreateNodeNotes from './CreateNodeNotes.vue';
 import {
   isSequentialKind,
   isTtlKind,
@@ -35,8 +35,8 @@ import {
   parseTtlMs,
   normalizeNewNodePath,
   type TtlUnit,
-} from './new-node.ts';
-import NewNodeAclFields from './NewNodeAcl.vue';
+} from './new-node-form.ts';
+import NewNodeAclFields from './NewNodeAclFields.vue';
 import { useNewNodeAcl } from './use-new-node-acl.ts';
 import { useNodeAccess } from './use-node-access.ts';
 
@@ -101,7 +101,9 @@ const data = computed(() =>
 );
 const pathFault = computed(() => validateNewNodePath(path.value, parent, sequential.value));
 const requestedPath = computed(() => normalizeNewNodePath(path.value, sequential.value));
-const typedParent = computed(() => (pathFault.value === null ? getParentOfPathInput(escapeForDisplay(requestedPath.value)) : null));
+const typedParent = computed(() =>
+  pathFault.value === null ? getParentOfPathInput(escapeForDisplay(requestedPath.value)) : null,
+);
 const aclForm = useNewNodeAcl({
   connectionId,
   parent: () => (pathFault.value?.kind === 'unnamed' ? parent : typedParent.value),
@@ -109,13 +111,16 @@ const aclForm = useNewNodeAcl({
 });
 
 const pathProblem = computed(() => {
-  if (pathFault.value?.kind === 'bad') return t('node.create.problemPath', { why: getPathProblem(pathFault.value.path) ?? '' });
-  if (missingParent.value !== null && !createParents.value) return t('node.create.noParent', { path: missingParent.value });
+  if (pathFault.value?.kind === 'bad')
+    return t('node.create.problemPath', { why: getPathProblem(pathFault.value.path) ?? '' });
+  if (missingParent.value !== null && !createParents.value)
+    return t('node.create.noParent', { path: missingParent.value });
   return touched.value && pathFault.value !== null ? t('node.create.needsName') : undefined;
 });
 const pathHint = computed(() => {
   if (pathFault.value !== null) return undefined;
-  if (sequential.value) return t('node.create.preview', { path: expectedPath.value || `${unescapePathInput(path.value)}…` });
+  if (sequential.value)
+    return t('node.create.preview', { path: expectedPath.value || `${unescapePathInput(path.value)}…` });
   return undefined;
 });
 const ttlMs = computed(() => (withTtl.value ? parseTtlMs(ttl.value, ttlUnit.value) : null));
@@ -164,7 +169,8 @@ watch([path, sequential, unconfirmedPath], async () => {
   // Keeper does not reveal its sequence counter.
   if (sequenceParent === null || connections.byId.get(connectionId)?.product === 'keeper') return;
   const stat = await jobs.tryReadStat(connectionId, sequenceParent);
-  if (requestId === latestRequestId && stat !== null) expectedPath.value = predictSequentialPath(unescapePathInput(path.value), stat);
+  if (requestId === latestRequestId && stat !== null)
+    expectedPath.value = predictSequentialPath(unescapePathInput(path.value), stat);
 });
 
 /** Enter does not repeat a create that may have succeeded. The user must click the relabelled button for that. */
@@ -200,7 +206,8 @@ async function create(): Promise<void> {
   } catch (thrown) {
     const error = toUiFailure(thrown);
     // The server reports NoNode with the new znode's path, although it is the parent that is missing.
-    if (error.code === 'NoNode' && !createParents.value) missingParent.value = getParentOfPathInput(escapeForDisplay(sentPath));
+    if (error.code === 'NoNode' && !createParents.value)
+      missingParent.value = getParentOfPathInput(escapeForDisplay(sentPath));
     else failure.value = error;
     if (!error.retrySafe) {
       unconfirmedPath.value = sentPath;

@@ -6,11 +6,11 @@
 import { computed } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { formatAcl } from '../../../../core/model/acl.ts';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Checkbox from '../base/Checkbox.vue';
 import ErrorNote from '../base/ErrorNote.vue';
-import NoticeBar from './NoteBar.vue';
+import NoticeBar from './NoticeBar.vue';
 import type { NewNodeAclForm } from './use-new-node-acl.ts';
 
 const {

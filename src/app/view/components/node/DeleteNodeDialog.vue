@@ -4,10 +4,10 @@
  * result. On production, the user must type the znode's name.
  */
 import { computed, onBeforeUnmount, ref, shallowRef, useTemplateRef, watch } from 'vue';
-import { matchesTypedConfirmation, escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { matchesTypedConfirmation, escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import type { DeletePreview } from '../../../contract/nodes.ts';
 import type { Failure } from '../../../contract/shapes.ts';
-import { joinPath, nodeName } from '../../../../core/model/zpath.ts';
+import { joinPath, nodeName } from '../../../../core/model/znode-path.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { toUiFailure, isCancelledCall } from '../../stores/backend.ts';
@@ -23,10 +23,10 @@ import ErrorNote from '../base/ErrorNote.vue';
 import SlotOutlet from '../base/SlotOutlet.vue';
 import Spinner from '../base/Spinner.vue';
 import TextField from '../base/TextField.vue';
-import DeletePlanSummary from './DeletePlan.vue';
+import DeletePlanSummary from './DeletePlanSummary.vue';
 import DeleteReport from './DeleteReport.vue';
 import { nodeBannerSlot } from './extensions.ts';
-import NoticeBar from './NoteBar.vue';
+import NoticeBar from './NoticeBar.vue';
 import { useUndoToastAction } from '../history/use-undo-action.ts';
 import { useNodeAccess } from './use-node-access.ts';
 
@@ -169,7 +169,8 @@ async function remove(): Promise<void> {
     failure.value = toUiFailure(thrown);
     phase.value = 'done';
   }
-  for (const rootPath of rootPaths.value.slice(0, MAX_TREE_NOTIFICATIONS)) tree.notifyNodeChanged(connectionId, rootPath);
+  for (const rootPath of rootPaths.value.slice(0, MAX_TREE_NOTIFICATIONS))
+    tree.notifyNodeChanged(connectionId, rootPath);
   // Znodes that this session cannot read fire no watch when they are deleted, so read them again.
   void nodes.rereadDenied(connectionId);
 }
@@ -226,7 +227,9 @@ onBeforeUnmount(() => {
       <NoticeBar
         v-if="preview.truncated"
         tone="warning"
-        :text="t(only ? 'node.delete.truncatedMany' : 'node.delete.truncated', { max: number(MAX_DELETE_PREVIEW_NODES) })"
+        :text="
+          t(only ? 'node.delete.truncatedMany' : 'node.delete.truncated', { max: number(MAX_DELETE_PREVIEW_NODES) })
+        "
       >
         <Button v-if="!only" size="small" @click="deleteAsJob">{{ t('node.delete.asJob') }}</Button>
       </NoticeBar>

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 /** Shows the first znodes of a delete plan as an indented list. */
 import { computed } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import type { DeletePreview } from '../../../contract/nodes.ts';
-import { nodeName, parentPath } from '../../../../core/model/zpath.ts';
+import { nodeName, parentPath } from '../../../../core/model/znode-path.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Badge from '../base/Badge.vue';

@@ -2,10 +2,10 @@
 /** Describes a delete plan: what is deleted, what is skipped, and what cannot be undone. */
 import { computed } from 'vue';
 import type { DeletePreview } from '../../../contract/deletion.ts';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import DeletePlanSample from './DeleteSample.vue';
+import DeletePlanSample from './DeletePlanSample.vue';
 
 const MAX_EXAMPLES = 3;
 

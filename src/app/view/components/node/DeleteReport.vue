@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Shows how many znodes were deleted, and which were skipped and why. */
 import { computed } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { NodeDeletionReport } from '../../stores/node-jobs.ts';

@@ -2,7 +2,7 @@
 /** Lets the user select the ACL of a new znode, and shows the ACLs that the znode and its missing parents will get. */
 import { computed } from 'vue';
 import { equalAcls, formatAcl, type Acl } from '../../../../core/model/acl.ts';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';

@@ -9,8 +9,8 @@ import { useText } from '../../i18n/use-text.ts';
 import { getCurrentNodeData, hasUnsavedData, useNodeStore, type NodeEditorState } from '../../stores/node.ts';
 import Button from '../base/Button.vue';
 import ErrorNote from '../base/ErrorNote.vue';
-import AddCredentialsButton from './AddCredentials.vue';
-import NoticeBar from './NoteBar.vue';
+import AddCredentialsButton from './AddCredentialsButton.vue';
+import NoticeBar from './NoticeBar.vue';
 import { DEFAULT_JUTE_MAX_BUFFER } from './use-node-access.ts';
 
 const { doc } = defineProps<{ doc: NodeEditorState }>();
@@ -24,7 +24,10 @@ const dirty = computed(() => hasUnsavedData(doc));
 const remoteChange = computed(() => (dirty.value && !doc.theirsSeen ? doc.theirs : null));
 /** Whether the save may have exceeded jute.maxbuffer. A server then closes the connection without giving a reason. */
 const mayBeTooLarge = computed(
-  () => dirty.value && doc.failure?.code === 'ConnectionLoss' && (getCurrentNodeData(doc)?.length ?? 0) >= DEFAULT_JUTE_MAX_BUFFER,
+  () =>
+    dirty.value &&
+    doc.failure?.code === 'ConnectionLoss' &&
+    (getCurrentNodeData(doc)?.length ?? 0) >= DEFAULT_JUTE_MAX_BUFFER,
 );
 const flash = ref<boolean>(false);
 let timer: ReturnType<typeof setTimeout> | undefined;
@@ -46,7 +49,9 @@ onBeforeUnmount(() => clearTimeout(timer));
   <NoticeBar
     v-if="remoteChange"
     tone="warning"
-    :text="t('node.banner.changed', { version: remoteChange.stat.version, time: time(Number(remoteChange.stat.mtime)) })"
+    :text="
+      t('node.banner.changed', { version: remoteChange.stat.version, time: time(Number(remoteChange.stat.mtime)) })
+    "
   >
     <Button size="small" @click="nodes.compare(doc.connectionId, doc.path)">{{ t('node.banner.compare') }}</Button>
     <Button size="small" @click="nodes.revert(doc.connectionId, doc.path)">{{ t('node.conflict.takeTheirs') }}</Button>
@@ -62,7 +67,12 @@ onBeforeUnmount(() => clearTimeout(timer));
   />
   <div v-if="doc.failure && doc.base" class="failure">
     <ErrorNote :failure="doc.failure" :title="dirty ? t('node.banner.saveFailed') : t('node.banner.readFailed')">
-      <AddCredentialsButton v-if="doc.failure.code === 'NoAuth'" small :connection-id="doc.connectionId" :path="doc.path" />
+      <AddCredentialsButton
+        v-if="doc.failure.code === 'NoAuth'"
+        small
+        :connection-id="doc.connectionId"
+        :path="doc.path"
+      />
       <Button size="small" @click="nodes.dismissFailure(doc.connectionId, doc.path)">{{ t('common.dismiss') }}</Button>
     </ErrorNote>
   </div>

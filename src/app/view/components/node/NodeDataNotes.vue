@@ -10,7 +10,7 @@ import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
 import type { NodeData } from '../../stores/node.ts';
 import Button from '../base/Button.vue';
-import NoticeBar from './NoteBar.vue';
+import NoticeBar from './NoticeBar.vue';
 import type { NodeAccess } from './use-node-access.ts';
 import type { ValueEditorModel } from './use-value-view.ts';
 
@@ -33,7 +33,10 @@ const hint = computed(() => {
   if (detectedHint === null || content === null) return '';
   const value = decodeCounterValue(content);
   if (detectedHint === 'counter' && value === null) return '';
-  const what = t(`node.data.hints.${detectedHint}`, { bits: content.length * 8, value: value === null ? '' : number(value) });
+  const what = t(`node.data.hints.${detectedHint}`, {
+    bits: content.length * 8,
+    value: value === null ? '' : number(value),
+  });
   return t('node.data.looksLike', { what });
 });
 const binaryText = computed(() => {

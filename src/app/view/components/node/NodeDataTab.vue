@@ -4,14 +4,14 @@ import { FileCog, RotateCcw, Save, Search, WrapText } from '@lucide/vue';
 import { computed, defineAsyncComponent, ref, useTemplateRef, watch } from 'vue';
 import { flushPendingEdits } from '../../base/pending-edits.ts';
 import HexEditor from '../../editor/HexEditor.vue';
-import type { EditorKeyboardState } from '../../editor/tab-leaves.ts';
+import type { EditorKeyboardState } from '../../editor/tab-focus-escape.ts';
 import { VALUE_LAYER_CODECS } from '../../../../core/values/layers.ts';
 import { BINARY_FORMAT_READERS } from '../../../../core/values/readers.ts';
 import { isTextEncodingLayer, getLayerNames } from '../../editor/value/layered-value.ts';
 import { toMonacoLanguage } from '../../editor/value/view-mode.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
 import { getCurrentNodeData, hasUnsavedData, useNodeStore, type NodeEditorState } from '../../stores/node.ts';
@@ -19,23 +19,23 @@ import { getDraftEncodingError } from '../../stores/node-doc.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import Badge from '../base/Badge.vue';
 import Button from '../base/Button.vue';
-import AllowWritesButton from '../connection/AllowWrites.vue';
+import AllowWritesButton from '../connection/AllowWritesButton.vue';
 import IconButton from '../base/IconButton.vue';
-import DropdownMenu from '../base/Menu.vue';
+import DropdownMenu from '../base/DropdownMenu.vue';
 import { useCommandHandler } from '../base/use-command.ts';
-import ValueLayerBar from '../value/LayerBar.vue';
-import ValueLayerNotes from '../value/LayerNotes.vue';
-import HiddenSecretsNotice from '../value/SecretsNote.vue';
-import { useValueLayers } from '../value/use-layers.ts';
-import { useValuePresentation } from '../value/use-reading.ts';
-import { useValueViewSettings } from '../value/use-view-choice.ts';
-import NodeDataNotes from './DataNotes.vue';
-import NodeDataStatusBar from './DataStatus.vue';
-import ValueLayoutSwitch from './LookSwitch.vue';
-import NoticeBar from './NoteBar.vue';
-import NodeTabToolbar from './PartTools.vue';
-import NodeReadInfo from './ReadInfo.vue';
-import SaveReviewDialog from './SaveReview.vue';
+import ValueLayerBar from '../value/ValueLayerBar.vue';
+import ValueLayerNotes from '../value/ValueLayerNotes.vue';
+import HiddenSecretsNotice from '../value/HiddenSecretsNotice.vue';
+import { useValueLayers } from '../value/use-value-layers.ts';
+import { useValuePresentation } from '../value/use-value-presentation.ts';
+import { useValueViewSettings } from '../value/use-value-view-settings.ts';
+import NodeDataNotes from './NodeDataNotes.vue';
+import NodeDataStatusBar from './NodeDataStatusBar.vue';
+import ValueLayoutSwitch from './ValueLayoutSwitch.vue';
+import NoticeBar from './NoticeBar.vue';
+import NodeTabToolbar from './NodeTabToolbar.vue';
+import NodeReadInfo from './NodeReadInfo.vue';
+import SaveReviewDialog from './SaveReviewDialog.vue';
 import { useDataTabMenu } from './use-data-menu.ts';
 import type { NodeAccess } from './use-node-access.ts';
 import { useSaveNodeValue } from './use-save-value.ts';
@@ -72,7 +72,12 @@ const layers = useValueLayers(() => latestDoc.value, viewChoice);
 const { opened, content } = layers;
 const view = useValueEditorModel(() => content.value, layers.editContent, viewChoice);
 const { shown, text, formatted, canEditFormatted } = view;
-const { reading, secrets, looks, look, fixedText } = useValuePresentation(() => latestDoc.value, view, layers, viewChoice);
+const { reading, secrets, looks, look, fixedText } = useValuePresentation(
+  () => latestDoc.value,
+  view,
+  layers,
+  viewChoice,
+);
 const unwritable = computed(() => getDraftEncodingError(latestDoc.value));
 /**
  * The key of the editors. A change of layers recreates them, so that undo cannot bring back content from a different
@@ -80,7 +85,9 @@ const unwritable = computed(() => getDraftEncodingError(latestDoc.value));
  */
 const layerChainKey = computed(() => getLayerNames(opened.value).join());
 const encoding = computed(() => getLayerNames(opened.value).find(isTextEncodingLayer));
-const readingNote = computed(() => reading.value && t('value.reading', { form: BINARY_FORMAT_READERS[reading.value.reader].label }));
+const readingNote = computed(
+  () => reading.value && t('value.reading', { form: BINARY_FORMAT_READERS[reading.value.reader].label }),
+);
 /** For plain text, the layer bar is hidden until the user requests it. */
 const isLayerBarRequested = ref<boolean>(false);
 const hasLayers = computed(
@@ -109,7 +116,9 @@ const cursor = ref<{ readonly line: number; readonly column: number } | { readon
 const cursorText = computed(() => {
   const position = cursor.value;
   if (position === null) return '';
-  return 'offset' in position ? t('node.data.offset', { offset: `0x${position.offset.toString(16)}` }) : t('node.data.cursor', position);
+  return 'offset' in position
+    ? t('node.data.offset', { offset: `0x${position.offset.toString(16)}` })
+    : t('node.data.cursor', position);
 });
 const keyboard = ref<EditorKeyboardState>('away');
 /** A hint on how to leave the editor with the keyboard, shown while the editor has the focus. */
@@ -152,7 +161,10 @@ const menu = useDataTabMenu({
   layers,
   readOnly: () => access.readOnly,
   isHex,
-  layerBar: { isVisible: () => hasLayers.value || isLayerBarRequested.value, show: () => (isLayerBarRequested.value = true) },
+  layerBar: {
+    isVisible: () => hasLayers.value || isLayerBarRequested.value,
+    show: () => (isLayerBarRequested.value = true),
+  },
 });
 
 function focus(): void {

@@ -7,8 +7,8 @@ import { computed, ref } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import { hasUnsavedData, type NodeEditorState } from '../../stores/node.ts';
 import Button from '../base/Button.vue';
-import NoticeBar from './NoteBar.vue';
-import RecreateNodeDialog from './RecreateDialog.vue';
+import NoticeBar from './NoticeBar.vue';
+import RecreateNodeDialog from './RecreateNodeDialog.vue';
 import type { NodeAccess } from './use-node-access.ts';
 
 const { doc, access } = defineProps<{ doc: NodeEditorState; access: NodeAccess }>();

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** The dialogs that create, rename, delete and watch nodes, shown when stores/dialogs.ts asks for them. Mounted once. */
 import { useDialogsStore } from '../../stores/dialogs.ts';
-import CreateNodeDialog from './CreateDialog.vue';
-import DeleteNodeDialog from './DeleteDialog.vue';
-import RenameNodeDialog from './RenameDialog.vue';
-import { useEditorPreload } from './use-early-editor.ts';
+import CreateNodeDialog from './CreateNodeDialog.vue';
+import DeleteNodeDialog from './DeleteNodeDialog.vue';
+import RenameNodeDialog from './RenameNodeDialog.vue';
+import { useEditorPreload } from './use-editor-preload.ts';
 import WatchDialog from './WatchDialog.vue';
 
 const dialogs = useDialogsStore();

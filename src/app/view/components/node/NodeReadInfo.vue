@@ -8,7 +8,11 @@ import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import type { NodeAccess } from './use-node-access.ts';
 
-const { connectionId, value, access } = defineProps<{ connectionId: string; value: NodeReadResult; access: NodeAccess }>();
+const { connectionId, value, access } = defineProps<{
+  connectionId: string;
+  value: NodeReadResult;
+  access: NodeAccess;
+}>();
 const { t } = useText();
 const { time, dateTime } = useFormat();
 const connections = useConnectionsStore();

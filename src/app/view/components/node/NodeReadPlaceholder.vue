@@ -3,7 +3,7 @@
  * Replaces the content of a znode that is still loading or could not be read. It gives the reason and offers next
  * steps.
  */
-import { nodeName, parentPath } from '../../../../core/model/zpath.ts';
+import { nodeName, parentPath } from '../../../../core/model/znode-path.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
@@ -11,10 +11,10 @@ import { useDialogsStore } from '../../stores/dialogs.ts';
 import Button from '../base/Button.vue';
 import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
-import LoadingIndicator from '../base/Waiting.vue';
-import OpenNearestAncestorButton from '../tree/NearestNode.vue';
-import AddCredentialsButton from './AddCredentials.vue';
-import { useWrongPasswordHint } from './use-password-doubt.ts';
+import LoadingIndicator from '../base/LoadingIndicator.vue';
+import OpenNearestAncestorButton from '../tree/OpenNearestAncestorButton.vue';
+import AddCredentialsButton from './AddCredentialsButton.vue';
+import { useWrongPasswordHint } from './use-wrong-password-hint.ts';
 
 defineProps<{ connectionId: string; path: string; failure: Failure | null; readOnly: boolean; aclShown: boolean }>();
 const emit = defineEmits<{ retry: []; showAcl: [] }>();

@@ -3,16 +3,16 @@
 import { Check, Copy } from '@lucide/vue';
 import { computed, ref } from 'vue';
 import type { Stat } from '../../../../core/model/stat.ts';
-import { nodeName, splitSequenceSuffix } from '../../../../core/model/zpath.ts';
+import { nodeName, splitSequenceSuffix } from '../../../../core/model/znode-path.ts';
 import { getZxidCounter, getZxidEpoch, formatHexId } from '../../../../core/model/zxid.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import Badge from '../base/Badge.vue';
 import IconButton from '../base/IconButton.vue';
-import GlossaryTerm from '../base/Term.vue';
+import GlossaryTerm from '../base/GlossaryTerm.vue';
 import Tooltip from '../base/Tooltip.vue';
-import { useCopyToClipboard } from '../base/use-copy.ts';
+import { useCopyToClipboard } from '../base/use-copy-to-clipboard.ts';
 import { ephemeralOwnerLinks } from './extensions.ts';
 
 const { connectionId, stat, path, sessionId } = defineProps<{
@@ -87,7 +87,10 @@ const hasClient = computed(
   () => stat.ephemeralOwner !== 0n && connections.byId.get(connectionId)?.source?.can.servers !== false,
 );
 const groups = computed(() => [
-  { name: 'data' as const, rows: [buildCountRow('dataLength'), buildCountRow('version'), buildDateRow('mtime'), buildZxidRow('mzxid')] },
+  {
+    name: 'data' as const,
+    rows: [buildCountRow('dataLength'), buildCountRow('version'), buildDateRow('mtime'), buildZxidRow('mzxid')],
+  },
   { name: 'children' as const, rows: [buildCountRow('numChildren'), buildCountRow('cversion'), buildZxidRow('pzxid')] },
   { name: 'acl' as const, rows: [buildCountRow('aversion')] },
   { name: 'node' as const, rows: [buildDateRow('ctime'), buildZxidRow('czxid'), ownerRow.value] },

@@ -2,7 +2,7 @@
 /** Shows one open znode, with tabs for its children, data, Stat, ACL, watches and history. */
 import { Ellipsis, RefreshCw } from '@lucide/vue';
 import { computed, onActivated, onBeforeUnmount, onDeactivated, provide, ref, useTemplateRef, watch } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAclStore } from '../../stores/acl.ts';
@@ -12,26 +12,26 @@ import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Badge from '../base/Badge.vue';
 import EmptyState from '../base/EmptyState.vue';
 import IconButton from '../base/IconButton.vue';
-import DropdownMenu from '../base/Menu.vue';
+import DropdownMenu from '../base/DropdownMenu.vue';
 import SlotOutlet from '../base/SlotOutlet.vue';
 import Spinner from '../base/Spinner.vue';
 import Tabs from '../base/Tabs.vue';
-import GlossaryTerm from '../base/Term.vue';
+import GlossaryTerm from '../base/GlossaryTerm.vue';
 import { useCommandHandler } from '../base/use-command.ts';
 import HistoryView from '../history/HistoryView.vue';
 import AclTab from './AclTab.vue';
 import ChildrenTab from './ChildrenTab.vue';
-import SaveConflictDialog from './ConflictDialog.vue';
-import NodeDataTab from './DataTab.vue';
-import NodeDeletedBanner from './GoneBar.vue';
+import SaveConflictDialog from './SaveConflictDialog.vue';
+import NodeDataTab from './NodeDataTab.vue';
+import NodeDeletedBanner from './NodeDeletedBanner.vue';
 import NodeBanners from './NodeBanners.vue';
-import NodeStatTab from './StatTab.vue';
-import NodeReadPlaceholder from './UnreadNode.vue';
-import NodeWatchTab from './WatchTab.vue';
+import NodeStatTab from './NodeStatTab.vue';
+import NodeReadPlaceholder from './NodeReadPlaceholder.vue';
+import NodeWatchTab from './NodeWatchTab.vue';
 import { ephemeralOwnerLinks, nodeBannerSlot, nodeTabs } from './extensions.ts';
-import { getInitialNodeViewTab, rememberNodeViewTab, type NodeViewTab } from './last-part.ts';
-import { NODE_TAB_TOOLBAR_KEY } from './part-tools.ts';
-import NodeReadInfo from './ReadInfo.vue';
+import { getInitialNodeViewTab, rememberNodeViewTab, type NodeViewTab } from './last-node-tab.ts';
+import { NODE_TAB_TOOLBAR_KEY } from './node-tab-toolbar.ts';
+import NodeReadInfo from './NodeReadInfo.vue';
 import { useNodeAccess } from './use-node-access.ts';
 import { useNodeCommands } from './use-node-commands.ts';
 
@@ -79,7 +79,9 @@ const tabs = computed(() => [
 /** The selected tab. It is null until the znode has been read and the initial tab is known. */
 const selectedTab = ref<NodeViewTab | null>(null);
 /** Falls back to the data tab if the selected tab disappears, for example when the last child is deleted. */
-const activeTab = computed<NodeViewTab>(() => tabs.value.find(({ value }) => value === selectedTab.value)?.value ?? 'data');
+const activeTab = computed<NodeViewTab>(
+  () => tabs.value.find(({ value }) => value === selectedTab.value)?.value ?? 'data',
+);
 const tools = useTemplateRef<HTMLElement>('tools');
 provide(NODE_TAB_TOOLBAR_KEY, tools);
 const profileId = computed(() => connections.byId.get(connectionId)?.profileId);
@@ -118,7 +120,12 @@ function selectTab(tab: NodeViewTab): void {
 watch(
   () => doc.value?.base != null,
   (isRead) => {
-    if (isRead) selectedTab.value ??= getInitialNodeViewTab(connectionId, childCount.value > 0, (doc.value?.base?.data?.length ?? 0) > 0);
+    if (isRead)
+      selectedTab.value ??= getInitialNodeViewTab(
+        connectionId,
+        childCount.value > 0,
+        (doc.value?.base?.data?.length ?? 0) > 0,
+      );
   },
   { immediate: true },
 );

@@ -1,15 +1,15 @@
 <script setup lang="ts">
 /** Shows the watch controls of one znode, its recent events, and the other clients that watch it. */
 import { computed } from 'vue';
-import { isInSubtree } from '../../../../core/model/zpath.ts';
+import { isInSubtree } from '../../../../core/model/znode-path.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { isEntryLogGap, useFeedStore, type EventFeedEntry } from '../../stores/feed.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useWatchesStore } from '../../stores/watches.ts';
 import EmptyState from '../base/EmptyState.vue';
-import FeedEntryRow from '../panels/FeedLine.vue';
+import FeedEntryRow from '../panels/FeedEntryRow.vue';
 import { nodeWatchSlot } from './extensions.ts';
-import NoticeBar from './NoteBar.vue';
+import NoticeBar from './NoticeBar.vue';
 import WatchControls from './WatchControls.vue';
 
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
@@ -57,7 +57,9 @@ feed.track(connectionId).catch((thrown: unknown) => toasts.showError(t('panels.h
       />
       <h3 class="part-title">{{ t('node.watch.recent') }}</h3>
       <ul v-if="events.length > 0" class="events" :aria-label="t('node.watch.recent')">
-        <li v-for="event in events" :key="event.seq"><FeedEntryRow :entry="event" :show-path="event.path !== path" /></li>
+        <li v-for="event in events" :key="event.seq">
+          <FeedEntryRow :entry="event" :show-path="event.path !== path" />
+        </li>
       </ul>
       <EmptyState v-else compact :title="t('node.watch.noEvents')" :text="t('node.watch.noEventsText')" />
     </div>

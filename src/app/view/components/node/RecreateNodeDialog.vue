@@ -2,15 +2,15 @@
 /** Recreates a deleted znode. ACL changes fire no watch, so the user confirms the last known ACL first. */
 import { computed, shallowRef } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
-import { parentPath } from '../../../../core/model/zpath.ts';
+import { parentPath } from '../../../../core/model/znode-path.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAclStore } from '../../stores/acl.ts';
 import { useNodeStore, type NodeEditorState } from '../../stores/node.ts';
 import { useTreeStore } from '../../stores/tree.ts';
 import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
-import CreateNodeNotes from './CreateNotes.vue';
-import NewNodeAclFields from './NewNodeAcl.vue';
+import CreateNodeNotes from './CreateNodeNotes.vue';
+import NewNodeAclFields from './NewNodeAclFields.vue';
 import { useNewNodeAcl } from './use-new-node-acl.ts';
 import type { NodeAccess } from './use-node-access.ts';
 
@@ -22,7 +22,9 @@ const tree = useTreeStore();
 const { connectionId, path, base } = doc;
 
 const aclTabValue = useAclStore().doc(connectionId, path)?.base;
-const shownAcl = aclTabValue ? { acl: aclTabValue.acl, czxid: aclTabValue.stat.czxid, aversion: aclTabValue.stat.aversion } : null;
+const shownAcl = aclTabValue
+  ? { acl: aclTabValue.acl, czxid: aclTabValue.stat.czxid, aversion: aclTabValue.stat.aversion }
+  : null;
 const aclForm = useNewNodeAcl({
   connectionId,
   parent: () => parentPath(path),

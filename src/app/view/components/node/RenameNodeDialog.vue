@@ -5,8 +5,8 @@
  */
 import { computed, onBeforeUnmount, onMounted, ref, shallowRef, useTemplateRef } from 'vue';
 import type { RenamePreview } from '../../../contract/nodes.ts';
-import { matchesTypedConfirmation, escapeForDisplay } from '../../../../core/model/visible-text.ts';
-import { nodeName } from '../../../../core/model/zpath.ts';
+import { matchesTypedConfirmation, escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { nodeName } from '../../../../core/model/znode-path.ts';
 import { usePathValidator } from '../../i18n/use-path-problem.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { toUiFailure, isCancelledCall } from '../../stores/backend.ts';
@@ -17,9 +17,9 @@ import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import TextField from '../base/TextField.vue';
 import { useAttempt } from '../base/use-attempt.ts';
-import { resolveRenameTarget } from './new-node.ts';
+import { resolveRenameTarget } from './new-node-form.ts';
 import { useNodeAccess } from './use-node-access.ts';
-import { useRenameNode } from './use-rename.ts';
+import { useRenameNode } from './use-rename-node.ts';
 
 const { connectionId, path } = defineProps<{ connectionId: string; path: string }>();
 const emit = defineEmits<{ close: [] }>();
@@ -44,7 +44,9 @@ const abort = new AbortController();
 const target = computed(() => resolveRenameTarget(path, name.value));
 const problem = computed(() => {
   if (target.value.kind === 'slash') return t('rename.slash');
-  return target.value.kind === 'bad' ? t('node.create.problemPath', { why: getPathProblem(target.value.path) ?? '' }) : undefined;
+  return target.value.kind === 'bad'
+    ? t('node.create.problemPath', { why: getPathProblem(target.value.path) ?? '' })
+    : undefined;
 });
 const blockedReason = computed(() => {
   if (preview.value?.itself === true) return t('rename.itself');

@@ -4,15 +4,15 @@
  * save, or on request. Closing the dialog returns to the edit, so nothing is lost.
  */
 import { computed, defineAsyncComponent, ref, watch } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { formatHexDump } from '../../editor/value/hex-text.ts';
 import { encodeLayeredEdit, getLayerNames, buildValueDiffSides } from '../../editor/value/layered-value.ts';
-import { isEditableLineEnding, encodeUtf8Text, decodeUtf8Text } from '../../editor/value/text-form.ts';
+import { isEditableLineEnding, encodeUtf8Text, decodeUtf8Text } from '../../editor/value/utf8-text.ts';
 import { detectValueKind } from '../../editor/value/value-kind.ts';
 import { toMonacoLanguage, resolveViewMode } from '../../editor/value/view-mode.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { nodeName } from '../../../../core/model/zpath.ts';
+import { nodeName } from '../../../../core/model/znode-path.ts';
 import { getCurrentNodeData, isSameNodeData, useNodeStore, type NodeEditorState } from '../../stores/node.ts';
 import { getDraftEncodingError } from '../../stores/node-doc.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
@@ -20,8 +20,8 @@ import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import Select from '../base/Select.vue';
-import { useValueErrorText } from '../value/use-fault-text.ts';
-import NoticeBar from './NoteBar.vue';
+import { useValueErrorText } from '../value/use-value-error-text.ts';
+import NoticeBar from './NoticeBar.vue';
 import type { NodeAccess } from './use-node-access.ts';
 
 const MonacoDiff = defineAsyncComponent(() => import('../../editor/MonacoDiff.vue'));
@@ -44,7 +44,10 @@ const unwritable = computed(() => getDraftEncodingError(doc));
 const size = computed(() => getCurrentNodeData(doc)?.length ?? 0);
 /** The three values, decoded through their encoding layers for comparison. */
 const sides = computed(() =>
-  buildValueDiffSides([getCurrentNodeData(doc), doc.base?.data ?? null, doc.conflict?.data ?? null], draftLayers.value && getLayerNames(draftLayers.value)),
+  buildValueDiffSides(
+    [getCurrentNodeData(doc), doc.base?.data ?? null, doc.conflict?.data ?? null],
+    draftLayers.value && getLayerNames(draftLayers.value),
+  ),
 );
 const mine = computed(() => sides.value[0].data);
 const base = computed(() => sides.value[1].data);
@@ -93,7 +96,8 @@ const modified = computed({
     nodes.edit(doc.connectionId, doc.path, data, edit);
   },
 });
-const formatLayers = (side: 0 | 1 | 2): string => (sides.value[side].chain === '' ? '' : `, ${sides.value[side].chain}`);
+const formatLayers = (side: 0 | 1 | 2): string =>
+  sides.value[side].chain === '' ? '' : `, ${sides.value[side].chain}`;
 const baseLabel = computed(() => t('node.conflict.base', { version: doc.base?.stat.version ?? '' }) + formatLayers(1));
 const theirsLabel = computed(() => t('node.conflict.theirs', { version: theirsVersion.value }) + formatLayers(2));
 const originalLabel = computed(() => (pair.value === 'theirsMine' ? theirsLabel.value : baseLabel.value));

@@ -7,7 +7,7 @@
 import { computed, defineAsyncComponent, shallowRef } from 'vue';
 import type { ValueLayerName } from '../../../../core/values/layers.ts';
 import { buildValueDiffSides } from '../../editor/value/layered-value.ts';
-import { measureLines } from '../../editor/value/text-form.ts';
+import { measureLines } from '../../editor/value/utf8-text.ts';
 import { computeValueDifference, type InvisibleTextChange } from '../../editor/value/value-difference.ts';
 import { toMonacoLanguage } from '../../editor/value/view-mode.ts';
 import { useFormat } from '../../i18n/use-format.ts';
@@ -46,7 +46,9 @@ const open = computed({ get: () => true, set: (next) => next || emit('back') });
 const [old, next] = buildValueDiffSides([before, after], layers);
 /** True if the decoded contents are equal, so that only the encoding differs, for example in a header. */
 const differsOnlyInEncoding = old.chain === next.chain && isSameNodeData(old.data as NodeData, next.data as NodeData);
-const difference = shallowRef(differsOnlyInEncoding ? computeValueDifference(before, after) : computeValueDifference(old.data, next.data));
+const difference = shallowRef(
+  differsOnlyInEncoding ? computeValueDifference(before, after) : computeValueDifference(old.data, next.data),
+);
 
 /** The diff is as tall as its lines, up to a share of the window's height. */
 const height = computed(() => {

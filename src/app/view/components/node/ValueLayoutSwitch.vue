@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** Switches between showing a value as stored, formatted or as a table. Switching does not change the value. */
 import { useText } from '../../i18n/use-text.ts';
-import type { ValueLayout } from '../../stores/value-views.ts';
-import SegmentedSwitch from '../base/Switch.vue';
+import type { ValueLayout } from '../../stores/value-view-preferences.ts';
+import SegmentedSwitch from '../base/SegmentedSwitch.vue';
 
 defineProps<{ looks: readonly ValueLayout[] }>();
 const layout = defineModel<ValueLayout>({ required: true });

@@ -26,7 +26,9 @@ watch(
   },
   { immediate: true },
 );
-watches.track(connectionId).catch((thrown: unknown) => toasts.showError(t('node.watch.listFailed'), thrown, connectionId));
+watches
+  .track(connectionId)
+  .catch((thrown: unknown) => toasts.showError(t('node.watch.listFailed'), thrown, connectionId));
 </script>
 
 <template>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** Lets the user add and remove watches on a znode without opening it. */
 import { computed } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
-import { nodeName } from '../../../../core/model/zpath.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { nodeName } from '../../../../core/model/znode-path.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
@@ -15,7 +15,11 @@ const open = computed({ get: () => true, set: (next) => next || emit('close') })
 </script>
 
 <template>
-  <Dialog v-model:open="open" :title="t('node.watch.title', { name: escapeForDisplay(nodeName(path)) || '/' })" :width="560">
+  <Dialog
+    v-model:open="open"
+    :title="t('node.watch.title', { name: escapeForDisplay(nodeName(path)) || '/' })"
+    :width="560"
+  >
     <p class="path mono selectable">{{ escapeForDisplay(path) }}</p>
     <WatchControls :connection-id="connectionId" :path="path" />
     <template #footer

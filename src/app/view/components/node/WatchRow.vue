@@ -6,7 +6,7 @@ import { useText } from '../../i18n/use-text.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useWatchesStore, type UserWatchKind } from '../../stores/watches.ts';
 import Button from '../base/Button.vue';
-import GlossaryTerm from '../base/Term.vue';
+import GlossaryTerm from '../base/GlossaryTerm.vue';
 
 const { connectionId, path, kind } = defineProps<{ connectionId: string; path: string; kind: UserWatchKind }>();
 const { t, count } = useText();
@@ -21,7 +21,9 @@ const busy = ref<boolean>(false);
  * their protocol name.
  */
 const persistentKind = computed(() => (kind === 'persistent' || kind === 'recursive' ? kind : null));
-const currentWatch = computed(() => watches.of(connectionId).find((watch) => watch.path === path && watch.kind === kind));
+const currentWatch = computed(() =>
+  watches.of(connectionId).find((watch) => watch.path === path && watch.kind === kind),
+);
 /** A one-shot watch that has fired is still shown, but it is no longer active and cannot be removed. */
 const activeWatch = computed(() => (currentWatch.value?.ended === 'fired' ? undefined : currentWatch.value));
 const startLabel = computed(() => t(persistentKind.value === null ? 'node.watch.start' : 'node.watch.startFollowing'));
@@ -43,10 +45,14 @@ async function toggle(): Promise<void> {
 <template>
   <li :class="{ on: activeWatch }">
     <div class="words">
-      <p :id="nameId">{{ persistentKind ? t(`node.watch.follow.${persistentKind}`) : t(`node.watch.kinds.${kind}`) }}</p>
+      <p :id="nameId">
+        {{ persistentKind ? t(`node.watch.follow.${persistentKind}`) : t(`node.watch.kinds.${kind}`) }}
+      </p>
       <p class="text">
         {{ t(`node.watch.texts.${kind}`) }}
-        <GlossaryTerm v-if="persistentKind" :word="`${persistentKind}Watch`">{{ t(`node.watch.kindNames.${persistentKind}`) }}</GlossaryTerm>
+        <GlossaryTerm v-if="persistentKind" :word="`${persistentKind}Watch`">{{
+          t(`node.watch.kindNames.${persistentKind}`)
+        }}</GlossaryTerm>
       </p>
       <p v-if="activeWatch?.unread" class="unread" role="status">
         {{ t(kind === 'recursive' ? 'node.watch.unreadRecursive' : 'node.watch.unread') }}

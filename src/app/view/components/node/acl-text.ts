@@ -2,7 +2,7 @@
 
 import type { AclComparison } from '../../../../core/model/acl-comparison.ts';
 import { WORLD_ANYONE_ID, equalIds, Perms, type Acl, type Id } from '../../../../core/model/acl.ts';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useText } from '../../i18n/use-text.ts';
 
 const PERMISSION_NAMES = ['CREATE', 'DELETE', 'READ', 'WRITE', 'ADMIN'] as const;
@@ -36,7 +36,10 @@ export function describeAclChange({ gained, lost }: AclComparison): string {
     ),
   });
   const gains = gained.map((entry) => {
-    return t(equalIds(entry.id, WORLD_ANYONE_ID) ? 'aclEditor.effect.everyoneGains' : 'aclEditor.effect.gains', toParams(entry));
+    return t(
+      equalIds(entry.id, WORLD_ANYONE_ID) ? 'aclEditor.effect.everyoneGains' : 'aclEditor.effect.gains',
+      toParams(entry),
+    );
   });
   const losses = lost.map((entry) => {
     if (!equalIds(entry.id, WORLD_ANYONE_ID)) return t('aclEditor.effect.loses', toParams(entry));

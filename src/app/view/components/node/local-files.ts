@@ -58,5 +58,7 @@ export async function saveBytesToLocalFile(name: string, bytes: Uint8Array<Array
 
 /** Calls `saveBytesToLocalFile`, and reports a failure in a toast. */
 export function saveLocalFileOrShowError(name: string, bytes: Uint8Array<ArrayBuffer>): void {
-  saveBytesToLocalFile(name, bytes).catch((thrown: unknown) => useToastsStore().showError(useText().t('file.notSaved'), thrown));
+  saveBytesToLocalFile(name, bytes).catch((thrown: unknown) =>
+    useToastsStore().showError(useText().t('file.notSaved'), thrown),
+  );
 }

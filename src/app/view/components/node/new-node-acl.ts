@@ -107,7 +107,11 @@ function findParentWarnings(plan: NodeCreatePlan, parentAcl: readonly Acl[]): Ne
   return warnings;
 }
 
-function findWarnings(input: NewNodeAclPreviewInput, acl: readonly Acl[], parentAcl: readonly Acl[] | null): NewNodeAclWarning[] {
+function findWarnings(
+  input: NewNodeAclPreviewInput,
+  acl: readonly Acl[],
+  parentAcl: readonly Acl[] | null,
+): NewNodeAclWarning[] {
   const { plan, previous } = input;
   const warnings: NewNodeAclWarning[] = [];
   const gained = findGainedAccess(input, acl);

@@ -1,8 +1,13 @@
 /** Parses and validates the input of the dialogs that create and rename a znode. */
 
 import { MAX_TTL_MS } from '../../../../core/model/create-mode.ts';
-import { unescapeDisplayText } from '../../../../core/model/visible-text.ts';
-import { describeInvalidCreatePath, formatSequenceSuffix, joinPath, parentPath } from '../../../../core/model/zpath.ts';
+import { unescapeDisplayText } from '../../../../core/model/display-escape.ts';
+import {
+  describeInvalidCreatePath,
+  formatSequenceSuffix,
+  joinPath,
+  parentPath,
+} from '../../../../core/model/znode-path.ts';
 
 export const TTL_UNIT_MS = { ms: 1, s: 1_000, min: 60_000, h: 3_600_000, d: 86_400_000 } as const;
 export type TtlUnit = keyof typeof TTL_UNIT_MS;
@@ -54,7 +59,9 @@ export function validateNewNodePath(
   const prefix = parent === '/' ? '/' : `${parent}/`;
   if (!sequential && [prefix, parent, ''].includes(unescapePathInput(text))) return { kind: 'unnamed', path: '' };
   const path = normalizeNewNodePath(text, sequential);
-  return describeInvalidCreatePath(path, sequential) === null ? null : { kind: 'bad', path: sequential ? `${path}1` : path };
+  return describeInvalidCreatePath(path, sequential) === null
+    ? null
+    : { kind: 'bad', path: sequential ? `${path}1` : path };
 }
 
 /**

@@ -3,14 +3,19 @@
  * and ACLs. Each command is one operation with one undo.
  */
 
-import { canRunCommand, getCommandDefinition, isCommandAvailableOffline, type NodeCommandId } from '../../base/commands.ts';
+import {
+  canRunCommand,
+  getCommandDefinition,
+  isCommandAvailableOffline,
+  type NodeCommandId,
+} from '../../base/commands.ts';
 import { defineExtensionPoint } from '../../base/extension-point.ts';
-import { groupUnderCommonParent } from '../../base/together.ts';
+import { groupUnderCommonParent } from '../../base/common-parent.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { getSourceCapabilities, useConnectionsStore } from '../../stores/connections.ts';
 import { useDialogsStore, type SearchResultSelection } from '../../stores/dialogs.ts';
 import type { MenuAction } from '../base/menu-item.ts';
-import { useCopyToClipboard } from '../base/use-copy.ts';
+import { useCopyToClipboard } from '../base/use-copy-to-clipboard.ts';
 import { getMenuLabel } from './use-node-commands.ts';
 
 export interface NodeSelection {
@@ -40,7 +45,8 @@ export function registerSelectionCommand(
     const { icon, danger } = getCommandDefinition(id) ?? {};
     const label = useText().any(`tree.many.${id}`) ?? getMenuLabel(id);
     // Disable the command if the root is selected, because it would affect the whole tree.
-    const disabled = !canRunCommand(id, { path: paths[0] ?? null, readOnly }) || (id !== 'copyPath' && paths.includes('/'));
+    const disabled =
+      !canRunCommand(id, { path: paths[0] ?? null, readOnly }) || (id !== 'copyPath' && paths.includes('/'));
     return { id, icon, danger, label, disabled, run: () => run(selection) };
   }, order);
 }

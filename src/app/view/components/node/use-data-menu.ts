@@ -1,7 +1,7 @@
 /** The menu of the Data tab: reformatting, replacing the whole value, line endings, and loading and saving files. */
 
 import { computed, type ComputedRef, type Ref } from 'vue';
-import { nodeName } from '../../../../core/model/zpath.ts';
+import { nodeName } from '../../../../core/model/znode-path.ts';
 import { minifyJson } from '../../../../core/values/json-text.ts';
 import { flushPendingEdits } from '../../base/pending-edits.ts';
 import { minifyXml } from '../../editor/value/xml-layout.ts';
@@ -10,9 +10,9 @@ import { useText } from '../../i18n/use-text.ts';
 import type { NodeData, NodeEditorState } from '../../stores/node.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import type { MenuItem } from '../base/menu-item.ts';
-import type { ValueLayersModel } from '../value/use-layers.ts';
-import { pickAndReadLocalFile, saveLocalFileOrShowError } from './files.ts';
-import { getTextFormatter } from './use-look.ts';
+import type { ValueLayersModel } from '../value/use-value-layers.ts';
+import { pickAndReadLocalFile, saveLocalFileOrShowError } from './local-files.ts';
+import { getTextFormatter } from './use-text-layout.ts';
 import type { ValueEditorModel } from './use-value-view.ts';
 
 interface DataMenuOptions {

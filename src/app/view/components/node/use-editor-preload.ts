@@ -18,7 +18,10 @@ export function useEditorPreload(): void {
     () => app.isStartingUp || listLocalEnsembles().some(({ state }) => state === 'starting'),
     (starting, _before, onCleanup) => {
       if (starting) return;
-      const timer = setTimeout(() => requestIdleCallback(() => void loadMonaco().catch(() => undefined)), PRELOAD_DELAY_MS);
+      const timer = setTimeout(
+        () => requestIdleCallback(() => void loadMonaco().catch(() => undefined)),
+        PRELOAD_DELAY_MS,
+      );
       onCleanup(() => clearTimeout(timer));
     },
   );

@@ -13,7 +13,12 @@ import { hasBlockingAclProblem } from '../../stores/acl.ts';
 import { toUiFailure } from '../../stores/backend.ts';
 import { readNodeCreatePlan, type NodeCreatePlan, type NewNodeAcls } from '../../stores/create-plan.ts';
 import { ACL_TEMPLATES } from './acl-templates.ts';
-import { EMPTY_NEW_NODE_ACL_PREVIEW, findDeletedNodeAcl, previewNewNodeAcl, type LastKnownAcl } from './new-node-acl.ts';
+import {
+  EMPTY_NEW_NODE_ACL_PREVIEW,
+  findDeletedNodeAcl,
+  previewNewNodeAcl,
+  type LastKnownAcl,
+} from './new-node-acl.ts';
 
 const CHOICES = ['previous', 'inherit', 'open', 'readOnly', 'creator', 'own'] as const;
 /** `none` replaces `previous` if the previous ACL is unknown, so that the user has to select another option. */
@@ -88,12 +93,17 @@ export function useNewNodeAcl(options: NewNodeAclOptions) {
   return { ...state, preview, hasWarnings, request, ready, choose, edit, refresh };
 }
 
-function useChoices(plan: Ref<NodeCreatePlan | null>, picked: Ref<NewNodeAclChoice>, deleted: NewNodeAclOptions['deleted']) {
+function useChoices(
+  plan: Ref<NodeCreatePlan | null>,
+  picked: Ref<NewNodeAclChoice>,
+  deleted: NewNodeAclOptions['deleted'],
+) {
   const previous = computed(() =>
     deleted === undefined || plan.value === null ? null : findDeletedNodeAcl(plan.value, deleted.stat, deleted.shown),
   );
   const isUnknown = computed(() => plan.value !== null && (previous.value === null || hasMaskedDigest(previous.value)));
-  const replaceUnknown = (each: NewNodeAclChoice): NewNodeAclChoice => (each === 'previous' && isUnknown.value ? 'none' : each);
+  const replaceUnknown = (each: NewNodeAclChoice): NewNodeAclChoice =>
+    each === 'previous' && isUnknown.value ? 'none' : each;
   const offered = CHOICES.filter((each) => each !== 'previous' || deleted !== undefined);
   const choices = computed(() => offered.map(replaceUnknown));
   return { previous, choices, choice: computed(() => replaceUnknown(picked.value)) };
@@ -118,7 +128,11 @@ function useCreatePlan({ connectionId, parent, deleted }: NewNodeAclOptions) {
       return;
     }
     try {
-      const loadedPlan = await readNodeCreatePlan({ connectionId, parent: path, ...(deleted && { deleted: deleted.path }) });
+      const loadedPlan = await readNodeCreatePlan({
+        connectionId,
+        parent: path,
+        ...(deleted && { deleted: deleted.path }),
+      });
       if (requestId === latestRequestId) plan.value = loadedPlan;
     } catch (thrown) {
       if (requestId !== latestRequestId) return;

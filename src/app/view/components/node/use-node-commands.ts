@@ -3,9 +3,15 @@
  * Which there are, their icons, order and conditions stand in base/commands.ts; here is what the app's own do.
  */
 
-import { nodeName } from '../../../../core/model/zpath.ts';
+import { nodeName } from '../../../../core/model/znode-path.ts';
 import type { OwnNodeCommandId } from '../../base/app-commands.ts';
-import { canRunCommand, getCommandDefinition, isCommandAvailableOffline, getMenuGroups, type NodeCommandId } from '../../base/commands.ts';
+import {
+  canRunCommand,
+  getCommandDefinition,
+  isCommandAvailableOffline,
+  getMenuGroups,
+  type NodeCommandId,
+} from '../../base/commands.ts';
 import { getCommandLabelKey } from '../../i18n/command-name.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAclStore } from '../../stores/acl.ts';
@@ -18,7 +24,7 @@ import { useToastsStore } from '../../stores/toasts.ts';
 import { useTreeStore } from '../../stores/tree.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import type { MenuItem } from '../base/menu-item.ts';
-import { useCopyToClipboard } from '../base/use-copy.ts';
+import { useCopyToClipboard } from '../base/use-copy-to-clipboard.ts';
 
 interface NodeRef {
   readonly connectionId: string;
@@ -114,7 +120,9 @@ export function useNodeCommands(): NodeCommands {
       const visibleGroups = groups
         .map((ids) =>
           ids.filter(
-            (id) => (tree || !TREE_ONLY_COMMANDS.has(id)) && (getSourceCapabilities(state).write || isCommandAvailableOffline(id, state?.source?.format)),
+            (id) =>
+              (tree || !TREE_ONLY_COMMANDS.has(id)) &&
+              (getSourceCapabilities(state).write || isCommandAvailableOffline(id, state?.source?.format)),
           ),
         )
         .filter((ids) => ids.length > 0);

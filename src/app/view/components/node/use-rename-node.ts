@@ -1,7 +1,7 @@
 /** Renames a znode, updates its open tabs and the tree, and offers an undo. */
 
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
-import { isInSubtree, nodeName, parentPath } from '../../../../core/model/zpath.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { isInSubtree, nodeName, parentPath } from '../../../../core/model/znode-path.ts';
 import { isViewTabPath } from '../../base/tab-set.ts';
 import type { ViewName } from '../../i18n/command-name.ts';
 import { useText } from '../../i18n/use-text.ts';

@@ -5,7 +5,12 @@
 
 import { computed, ref, shallowRef, type ComputedRef, type Ref } from 'vue';
 import { flushPendingEdits } from '../../base/pending-edits.ts';
-import { formatJson, detectSingleLineJsonStyle, formatSingleLineJson, type SingleLineJsonStyle } from '../../../../core/values/json-text.ts';
+import {
+  formatJson,
+  detectSingleLineJsonStyle,
+  formatSingleLineJson,
+  type SingleLineJsonStyle,
+} from '../../../../core/values/json-text.ts';
 import type { ResolvedViewMode } from '../../editor/value/view-mode.ts';
 import { formatXml } from '../../editor/value/xml-layout.ts';
 
@@ -23,7 +28,9 @@ const MAX_AUTO_FORMAT_LENGTH = 200_000;
 let lastChoiceWasFormatted: boolean | null = null;
 
 /** Returns the pretty-printer for a view mode, or null if the mode has none. */
-export const getTextFormatter = (mode: ResolvedViewMode): ((text: string, lineBreak?: string) => string | null) | null =>
+export const getTextFormatter = (
+  mode: ResolvedViewMode,
+): ((text: string, lineBreak?: string) => string | null) | null =>
   mode === 'json' ? formatJson : mode === 'xml' ? formatXml : null;
 
 export interface TextLayoutState {
@@ -51,12 +58,16 @@ export function useTextLayout(
   change: (text: string) => void,
   initiallyFormatted?: boolean,
 ): TextLayoutState {
-  const lastTyped = shallowRef<{ readonly shown: string; readonly stored: string; readonly packing: SingleLineJsonStyle } | null>(
-    null,
-  );
+  const lastTyped = shallowRef<{
+    readonly shown: string;
+    readonly stored: string;
+    readonly packing: SingleLineJsonStyle;
+  } | null>(null);
   /** The formatted text exactly as the user typed it. It is kept until the stored text changes for another reason. */
   const draft = computed(() => (mode() === 'json' && lastTyped.value?.stored === text.value ? lastTyped.value : null));
-  const jsonStyle = computed(() => draft.value?.packing ?? (mode() === 'json' ? detectSingleLineJsonStyle(text.value) : null));
+  const jsonStyle = computed(
+    () => draft.value?.packing ?? (mode() === 'json' ? detectSingleLineJsonStyle(text.value) : null),
+  );
   const { length } = text.value;
   const isFormatted = ref<boolean>(
     initiallyFormatted ??
@@ -84,7 +95,11 @@ export function useTextLayout(
     },
     onFormattedEdit(shown) {
       if (jsonStyle.value === null) return;
-      lastTyped.value = { shown, stored: formatSingleLineJson(shown, jsonStyle.value) ?? shown, packing: jsonStyle.value };
+      lastTyped.value = {
+        shown,
+        stored: formatSingleLineJson(shown, jsonStyle.value) ?? shown,
+        packing: jsonStyle.value,
+      };
       change(lastTyped.value.stored);
     },
   };

@@ -5,16 +5,23 @@
 
 import { computed, ref, shallowRef, watch, type ComputedRef, type Ref, type ShallowRef } from 'vue';
 import { findJsonSyntaxProblem, type JsonSyntaxProblem } from '../../../../core/values/json-text.ts';
-import { encodeUtf8Text, detectLineEnding, convertLineEndings, type LineEnding } from '../../editor/value/text-form.ts';
+import { encodeUtf8Text, detectLineEnding, convertLineEndings, type LineEnding } from '../../editor/value/utf8-text.ts';
 import { detectValueKind, type DetectedValueKind } from '../../editor/value/value-kind.ts';
-import { getAllowedEditorFeatures, resolveViewMode, type ViewModeResolution, type ResolvedViewMode, type ValueViewMode } from '../../editor/value/view-mode.ts';
+import {
+  getAllowedEditorFeatures,
+  resolveViewMode,
+  type ViewModeResolution,
+  type ResolvedViewMode,
+  type ValueViewMode,
+} from '../../editor/value/view-mode.ts';
 import { findXmlProblem, type XmlProblem } from '../../editor/value/xml-text.ts';
 import type { NodeData } from '../../stores/node.ts';
-import type { ValueViewSettings } from '../value/use-view-choice.ts';
-import { useTextLayout, type TextLayoutState } from './use-look.ts';
+import type { ValueViewSettings } from '../value/use-value-view-settings.ts';
+import { useTextLayout, type TextLayoutState } from './use-text-layout.ts';
 
 export type ValueSyntaxError =
-  { readonly kind: 'json'; readonly problem: JsonSyntaxProblem } | { readonly kind: 'xml'; readonly problem: XmlProblem };
+  | { readonly kind: 'json'; readonly problem: JsonSyntaxProblem }
+  | { readonly kind: 'xml'; readonly problem: XmlProblem };
 
 /** A syntax error prepared for display. The line and column are 1-based. */
 export interface DisplayedSyntaxError {
@@ -154,6 +161,22 @@ export function useValueEditorModel(
   watch(mode, detectAgain);
   adopt(data(), detected.value);
 
-  const textLayout = useTextLayout(text, () => shown.value.mode, onTextEdit, choice.value.look && choice.value.look !== 'stored');
-  return { ...textLayout, ...decoded, mode, problem, checkNow, onHexEdit, replaceValue, setMode, detectAgain, setLineEnding };
+  const textLayout = useTextLayout(
+    text,
+    () => shown.value.mode,
+    onTextEdit,
+    choice.value.look && choice.value.look !== 'stored',
+  );
+  return {
+    ...textLayout,
+    ...decoded,
+    mode,
+    problem,
+    checkNow,
+    onHexEdit,
+    replaceValue,
+    setMode,
+    detectAgain,
+    setLineEnding,
+  };
 }

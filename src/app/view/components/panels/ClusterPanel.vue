@@ -16,14 +16,14 @@ import EmptyState from '../base/EmptyState.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import IconButton from '../base/IconButton.vue';
 import Spinner from '../base/Spinner.vue';
-import GlossaryTerm from '../base/Term.vue';
+import GlossaryTerm from '../base/GlossaryTerm.vue';
 import Tooltip from '../base/Tooltip.vue';
-import { runWhileOnScreen } from '../base/use-on-screen.ts';
-import LoadingIndicator from '../base/Waiting.vue';
+import { runWhileOnScreen } from '../base/use-is-on-screen.ts';
+import LoadingIndicator from '../base/LoadingIndicator.vue';
 import { useHealthText } from '../status/use-health-text.ts';
 import ConfidenceBadge from '../patterns/ConfidenceBadge.vue';
-import ClusterServerRow from './ClusterRow.vue';
-import MembershipNotices from './EnsembleNews.vue';
+import ClusterServerRow from './ClusterServerRow.vue';
+import MembershipNotices from './MembershipNotices.vue';
 import { CLUSTER_COLUMNS, NUMERIC_CLUSTER_COLUMNS } from './cluster-columns.ts';
 import PanelFrame from './PanelFrame.vue';
 
@@ -51,7 +51,9 @@ const summary = computed(() => {
 });
 const pollIntervalText = computed(() => {
   const intervalMs = app.settings.clusterPollMs;
-  return intervalMs === 0 ? t('panels.clusterPanel.byHand') : t('panels.clusterPanel.every', { time: duration(intervalMs) });
+  return intervalMs === 0
+    ? t('panels.clusterPanel.byHand')
+    : t('panels.clusterPanel.every', { time: duration(intervalMs) });
 });
 
 runWhileOnScreen(

@@ -10,8 +10,8 @@ import { findServerOutliers, type ServerOutlierKind } from '../../stores/cluster
 import { useEnsembleStatusStore } from '../../stores/status-store.ts';
 import Badge from '../base/Badge.vue';
 import IconButton from '../base/IconButton.vue';
-import DropdownMenu from '../base/Menu.vue';
-import GlossaryTerm from '../base/Term.vue';
+import DropdownMenu from '../base/DropdownMenu.vue';
+import GlossaryTerm from '../base/GlossaryTerm.vue';
 import { useHealthText } from '../status/use-health-text.ts';
 import { CLUSTER_COLUMNS } from './cluster-columns.ts';
 import { serverControlProviders } from './server-controls.ts';
@@ -100,8 +100,13 @@ const refusedCommandsText = computed(() =>
       <td class="role">
         <span class="cell">
           <Crown v-if="server.role === 'leader'" class="crown" :size="13" aria-hidden="true" />
-          <span :class="{ strong: server.role === 'leader', degraded: server.role === 'read-only' }" :title="syncedFollowersText">
-            <GlossaryTerm v-if="server.role === 'observer'" word="observer">{{ t('panels.clusterPanel.roles.observer') }}</GlossaryTerm>
+          <span
+            :class="{ strong: server.role === 'leader', degraded: server.role === 'read-only' }"
+            :title="syncedFollowersText"
+          >
+            <GlossaryTerm v-if="server.role === 'observer'" word="observer">{{
+              t('panels.clusterPanel.roles.observer')
+            }}</GlossaryTerm>
             <template v-else>{{
               server.role === null ? t('common.unknown') : t(`panels.clusterPanel.roles.${server.role}`)
             }}</template>
@@ -109,9 +114,13 @@ const refusedCommandsText = computed(() =>
         </span>
       </td>
       <td class="mono selectable">{{ server.zxid === null ? '–' : formatHexId(server.zxid) }}</td>
-      <td class="figure" :class="{ odd: getOutlierTitle('epoch') }" :title="getOutlierTitle('epoch')">{{ formatMetric(server.epoch) }}</td>
+      <td class="figure" :class="{ odd: getOutlierTitle('epoch') }" :title="getOutlierTitle('epoch')">
+        {{ formatMetric(server.epoch) }}
+      </td>
       <td class="figure counter">{{ formatMetric(server.counter) }}</td>
-      <td class="figure" :class="{ odd: getOutlierTitle('lag') }" :title="getOutlierTitle('lag')">{{ formatMetric(server.lag) }}</td>
+      <td class="figure" :class="{ odd: getOutlierTitle('lag') }" :title="getOutlierTitle('lag')">
+        {{ formatMetric(server.lag) }}
+      </td>
       <td
         class="figure"
         :class="{ odd: getOutlierTitle('latency') }"
@@ -126,11 +135,16 @@ const refusedCommandsText = computed(() =>
       <td class="figure" :class="{ odd: getOutlierTitle('outstanding') }" :title="getOutlierTitle('outstanding')">
         {{ formatMetric(server.outstanding) }}
       </td>
-      <td class="figure" :class="{ odd: getOutlierTitle('nodes') }" :title="getOutlierTitle('nodes')">{{ formatMetric(server.nodeCount) }}</td>
+      <td class="figure" :class="{ odd: getOutlierTitle('nodes') }" :title="getOutlierTitle('nodes')">
+        {{ formatMetric(server.nodeCount) }}
+      </td>
       <td class="figure">
-        <span v-if="server.watchCount === null && server.refused.includes('mntr')" class="refused" :title="refusedCommandsText">{{
-          t('panels.clusterPanel.refusedShort')
-        }}</span>
+        <span
+          v-if="server.watchCount === null && server.refused.includes('mntr')"
+          class="refused"
+          :title="refusedCommandsText"
+          >{{ t('panels.clusterPanel.refusedShort') }}</span
+        >
         <template v-else>{{ formatMetric(server.watchCount) }}</template>
       </td>
       <td

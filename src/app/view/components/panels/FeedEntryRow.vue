@@ -2,13 +2,13 @@
 /** One entry of the event feed, with its time, type and path. */
 import { CircleDot, CirclePlus, Eraser, Link2, Link2Off, Pencil, Trash2, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../../core/model/zxid.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { EventFeedEntry } from '../../stores/feed.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
-import CopyAsCommandButton from '../base/CopyAsCommand.vue';
+import CopyAsCommandButton from '../base/CopyAsCommandButton.vue';
 import { getFeedEntryStyle, formatFeedEntryType, describeWatchOwner, type FeedEntryStyle } from './feed-text.ts';
 
 const { entry, showPath = true } = defineProps<{ entry: EventFeedEntry; showPath?: boolean | undefined }>();
@@ -57,7 +57,9 @@ const detailText = computed(() => {
       {{ escapeForDisplay(entry.path) }}
     </button>
     <slot />
-    <span class="detail truncate" :title="detailText">{{ tone === 'gap' ? t('panels.feedPanel.gapText') : detailText }}</span>
+    <span class="detail truncate" :title="detailText">{{
+      tone === 'gap' ? t('panels.feedPanel.gapText') : detailText
+    }}</span>
     <CopyAsCommandButton v-if="entry.command" :command="entry.command" />
     <span v-if="entry.zxid !== null" class="zxid mono">{{ formatHexId(entry.zxid) }}</span>
   </div>

@@ -16,10 +16,10 @@ import IconButton from '../base/IconButton.vue';
 import Select from '../base/Select.vue';
 import FilterField from '../patterns/FilterField.vue';
 import { feedEntryHasValues } from './feed-text.ts';
-import FeedEntryRow from './FeedLine.vue';
-import FeedValueDiff from './FeedValues.vue';
-import DroppedEntriesRow from './MissingLine.vue';
-import NewestFirstList from './NewestList.vue';
+import FeedEntryRow from './FeedEntryRow.vue';
+import FeedValueDiff from './FeedValueDiff.vue';
+import DroppedEntriesRow from './DroppedEntriesRow.vue';
+import NewestFirstList from './NewestFirstList.vue';
 import PanelFrame from './PanelFrame.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
@@ -58,7 +58,9 @@ function matchesFilters(row: FeedRow): boolean {
 }
 const rows = computed(() => {
   const from = feed.clearedSeq(connectionId);
-  return (pausedRows.value ?? liveRows.value).filter((row) => getLastSeq(row) > from && matchesFilters(row)).toReversed();
+  return (pausedRows.value ?? liveRows.value)
+    .filter((row) => getLastSeq(row) > from && matchesFilters(row))
+    .toReversed();
 });
 
 const isOpen = (row: FeedRow): boolean => !isEntryLogGap(row) && expanded.value.has(row.seq);

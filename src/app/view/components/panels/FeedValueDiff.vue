@@ -3,12 +3,12 @@
 import { computed } from 'vue';
 import { formatHexDump } from '../../editor/value/hex-text.ts';
 import { buildValueDiffSides } from '../../editor/value/layered-value.ts';
-import { decodeUtf8Text } from '../../editor/value/text-form.ts';
+import { decodeUtf8Text } from '../../editor/value/utf8-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { EventFeedEntry } from '../../stores/feed.ts';
-import HiddenSecretsNotice from '../value/SecretsNote.vue';
-import { useSecretMasking } from '../value/use-secrets.ts';
+import HiddenSecretsNotice from '../value/HiddenSecretsNotice.vue';
+import { useSecretMasking } from '../value/use-secret-masking.ts';
 import { findChangedLines } from '../../../../core/model/line-diff.ts';
 
 const { entry } = defineProps<{ entry: EventFeedEntry }>();
@@ -21,7 +21,9 @@ const MAX_RETAINED_BYTES = 4096;
 const decoded = computed(() => buildValueDiffSides([entry.before ?? null, entry.after ?? null]));
 const texts = computed(() =>
   decoded.value.map(({ data }) =>
-    data === null ? '' : (decodeUtf8Text(data)?.text.slice(0, MAX_RETAINED_BYTES) ?? formatHexDump(data, MAX_RETAINED_BYTES)),
+    data === null
+      ? ''
+      : (decodeUtf8Text(data)?.text.slice(0, MAX_RETAINED_BYTES) ?? formatHexDump(data, MAX_RETAINED_BYTES)),
   ),
 );
 const secrets = useSecretMasking(
@@ -29,7 +31,8 @@ const secrets = useSecretMasking(
   () => texts.value,
 );
 
-const toMaskedLines = (text = ''): readonly string[] | null => (text === '' ? null : secrets.mask(text).split(/\r\n?|\n/));
+const toMaskedLines = (text = ''): readonly string[] | null =>
+  text === '' ? null : secrets.mask(text).split(/\r\n?|\n/);
 
 const sides = computed(() => {
   const before = toMaskedLines(texts.value[0]);

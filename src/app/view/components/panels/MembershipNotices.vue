@@ -7,11 +7,16 @@ import { Info } from '@lucide/vue';
 import { ref } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import Button from '../base/Button.vue';
-import { useMembershipChanges } from './use-ensemble-news.ts';
+import { useMembershipChanges } from './use-membership-changes.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
-const { news: changes, unknown: unresolvedHostsText, editAddressMappings, saveCurrentServers } = useMembershipChanges(() => connectionId);
+const {
+  news: changes,
+  unknown: unresolvedHostsText,
+  editAddressMappings,
+  saveCurrentServers,
+} = useMembershipChanges(() => connectionId);
 const busy = ref<boolean>(false);
 
 async function run(work: () => Promise<void>): Promise<void> {
@@ -35,12 +40,16 @@ async function run(work: () => Promise<void>): Promise<void> {
         t('panels.clusterPanel.news.removed', { servers: changes.removed.join(t('common.list')) })
       }}</template>
     </p>
-    <Button size="small" :busy="busy" @click="run(saveCurrentServers)">{{ t('panels.clusterPanel.news.takeOver') }}</Button>
+    <Button size="small" :busy="busy" @click="run(saveCurrentServers)">{{
+      t('panels.clusterPanel.news.takeOver')
+    }}</Button>
   </div>
   <div v-if="unresolvedHostsText" class="news" role="status">
     <Info :size="14" aria-hidden="true" />
     <p class="selectable">{{ unresolvedHostsText }}</p>
-    <Button size="small" :busy="busy" @click="run(editAddressMappings)">{{ t('panels.clusterPanel.news.enter') }}</Button>
+    <Button size="small" :busy="busy" @click="run(editAddressMappings)">{{
+      t('panels.clusterPanel.news.enter')
+    }}</Button>
   </div>
 </template>
 

@@ -5,7 +5,7 @@
  */
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
-import VirtualList from '../base/RowList.vue';
+import VirtualList from '../base/VirtualList.vue';
 
 const {
   items,

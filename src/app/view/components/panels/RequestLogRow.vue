@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** One request in the request log. It uses the column grid of RequestsPanel. */
 import { computed } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { RequestLogEntry } from '../../stores/requests.ts';

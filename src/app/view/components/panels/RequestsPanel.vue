@@ -12,10 +12,10 @@ import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Checkbox from '../base/Checkbox.vue';
 import EmptyState from '../base/EmptyState.vue';
 import FilterField from '../patterns/FilterField.vue';
-import DroppedEntriesRow from './MissingLine.vue';
-import NewestFirstList from './NewestList.vue';
+import DroppedEntriesRow from './DroppedEntriesRow.vue';
+import NewestFirstList from './NewestFirstList.vue';
 import PanelFrame from './PanelFrame.vue';
-import RequestLine from './RequestLine.vue';
+import RequestLine from './RequestLogRow.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t, count } = useText();
@@ -51,7 +51,9 @@ function open(row: RequestLogRow): void {
   if (!isEntryLogGap(row) && row.path !== null) workbench.openNode(connectionId, row.path);
 }
 
-requests.track(connectionId).catch((thrown: unknown) => toasts.showError(t('panels.historyFailed'), thrown, connectionId));
+requests
+  .track(connectionId)
+  .catch((thrown: unknown) => toasts.showError(t('panels.historyFailed'), thrown, connectionId));
 </script>
 
 <template>

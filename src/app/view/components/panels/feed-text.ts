@@ -40,4 +40,5 @@ export function describeWatchOwner({ kind, watchId, watchKind }: EventFeedEntry,
   });
 }
 
-export const feedEntryHasValues = (entry: EventFeedEntry): boolean => entry.before !== undefined || entry.after !== undefined;
+export const feedEntryHasValues = (entry: EventFeedEntry): boolean =>
+  entry.before !== undefined || entry.after !== undefined;

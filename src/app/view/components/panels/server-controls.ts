@@ -1,6 +1,6 @@
 /** Lets the cluster panel control the servers whose processes this app manages. */
 
-import type { LocalServerInfo } from '../../../core/cluster/health-facts.ts';
+import type { LocalServerInfo } from '../../../core/cluster/poll-result.ts';
 import { defineExtensionPoint } from '../../base/extension-point.ts';
 import type { MenuItem } from '../base/menu-item.ts';
 

@@ -4,7 +4,7 @@
 
 import { computed, onScopeDispose, watch, type ComputedRef } from 'vue';
 import type { EnsembleMembershipDiff } from '../../../contract/connections.ts';
-import { claimOneTimeNotice } from '../../base/said-once.ts';
+import { claimOneTimeNotice } from '../../base/one-time-notices.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useClusterStore } from '../../stores/cluster.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
@@ -49,7 +49,11 @@ export function useMembershipChanges(connectionId: () => string): MembershipChan
       const mappings = await cluster.findMemberAddresses(connectionId());
       if (profile.value === undefined) return;
       const { access } = profile.value;
-      dialogs.editProfile(profile.value, { access: { ...access, addresses: [...access.addresses, ...mappings] } }, true);
+      dialogs.editProfile(
+        profile.value,
+        { access: { ...access, addresses: [...access.addresses, ...mappings] } },
+        true,
+      );
     } catch (thrown) {
       toasts.showError(t('panels.clusterPanel.news.enterFailed'), thrown, connectionId());
     }

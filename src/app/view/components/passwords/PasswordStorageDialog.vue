@@ -7,7 +7,7 @@ import { RadioGroupItem, RadioGroupRoot } from 'reka-ui';
 import { computed, ref } from 'vue';
 import type { SecretStorageState } from '../../../contract/secrets.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { usePasswordStorageStore } from '../../stores/keeping.ts';
+import { usePasswordStorageStore } from '../../stores/password-storage.ts';
 import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
 import Dialog from '../base/Dialog.vue';
@@ -77,7 +77,12 @@ async function save(): Promise<void> {
         </RadioGroupItem>
       </RadioGroupRoot>
       <template v-if="hasPassphrase">
-        <TextField v-model="currentPassphrase" type="password" :label="t('passwords.current')" :disabled="busy || startOver" />
+        <TextField
+          v-model="currentPassphrase"
+          type="password"
+          :label="t('passwords.current')"
+          :disabled="busy || startOver"
+        />
         <Checkbox v-model="startOver" :label="t('passwords.anew')" :hint="t('passwords.anewHint')" />
       </template>
       <div v-if="kind === 'passphrase'" class="pair">

@@ -2,7 +2,7 @@
 /** Says where passwords are stored, with a button to change that. */
 import { computed } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
-import { usePasswordStorageStore } from '../../stores/keeping.ts';
+import { usePasswordStorageStore } from '../../stores/password-storage.ts';
 
 const { t } = useText();
 const passwordStorage = usePasswordStorageStore();

@@ -7,7 +7,7 @@ import { ref } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { toUiFailure } from '../../stores/backend.ts';
-import { usePasswordStorageStore } from '../../stores/keeping.ts';
+import { usePasswordStorageStore } from '../../stores/password-storage.ts';
 import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';

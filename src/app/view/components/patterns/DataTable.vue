@@ -78,7 +78,9 @@ const expandedGroups = computed(() =>
   groups.value.map((group) => (collapsedGroups.value.has(group.name) ? { name: group.name, rows: [] } : group)),
 );
 const shownGroups = computed(() => limitGroupedRows(expandedGroups.value, rowLimit.value));
-const hiddenRowCount = computed(() => Math.max(0, expandedGroups.value.reduce((sum, group) => sum + group.rows.length, 0) - rowLimit.value));
+const hiddenRowCount = computed(() =>
+  Math.max(0, expandedGroups.value.reduce((sum, group) => sum + group.rows.length, 0) - rowLimit.value),
+);
 const gridStyle = computed(() => ({
   '--columns': columns.map(({ width }) => width).join(' '),
   '--columns-narrow': columns
@@ -87,8 +89,11 @@ const gridStyle = computed(() => ({
     .join(' '),
 }));
 
-const getColumnDirection = ({ key, numeric = false, largestFirst = numeric }: TableColumn<Row>): SortDirection | undefined =>
-  getColumnSortDirection(order.value, key, largestFirst);
+const getColumnDirection = ({
+  key,
+  numeric = false,
+  largestFirst = numeric,
+}: TableColumn<Row>): SortDirection | undefined => getColumnSortDirection(order.value, key, largestFirst);
 
 function toggleGroup(name: string): void {
   const next = new Set(collapsedGroups.value);
@@ -132,9 +137,12 @@ function onKey(event: KeyboardEvent): void {
         :class="{ numeric: column.numeric, spare: column.spare }"
         :aria-sort="getColumnDirection(column)"
       >
-        <SortButton v-if="column.compare" :direction="getColumnDirection(column)" @click="order = getNextSortOrder(order, column.key)">{{
-          column.label
-        }}</SortButton>
+        <SortButton
+          v-if="column.compare"
+          :direction="getColumnDirection(column)"
+          @click="order = getNextSortOrder(order, column.key)"
+          >{{ column.label }}</SortButton
+        >
         <template v-else>{{ column.label }}</template>
       </span>
     </div>
@@ -142,7 +150,11 @@ function onKey(event: KeyboardEvent): void {
       <div v-if="groupOf" class="group" role="row">
         <span role="rowheader"
           ><button type="button" :aria-expanded="!collapsedGroups.has(group.name)" @click="toggleGroup(group.name)">
-            <component :is="collapsedGroups.has(group.name) ? ChevronRight : ChevronDown" :size="14" aria-hidden="true" />
+            <component
+              :is="collapsedGroups.has(group.name) ? ChevronRight : ChevronDown"
+              :size="14"
+              aria-hidden="true"
+            />
             <span class="truncate">{{ group.name }}</span><span class="size numeric">{{
               number(groupSizes.get(group.name) ?? 0)
             }}</span>

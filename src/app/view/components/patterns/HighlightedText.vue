@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** A line of text with one highlighted part: a search match, removed text or inserted text. */
-import type { HighlightedSnippet } from './marked-text.ts';
+import type { HighlightedSnippet } from './highlighted-snippet.ts';
 
 defineProps<{ text: HighlightedSnippet; tone: 'found' | 'goes' | 'comes' }>();
 </script>

@@ -9,7 +9,7 @@ import { useText } from '../../i18n/use-text.ts';
 import { useCommandHandler } from '../base/use-command.ts';
 import Button from '../base/Button.vue';
 import IconButton from '../base/IconButton.vue';
-import DropdownMenu from '../base/Menu.vue';
+import DropdownMenu from '../base/DropdownMenu.vue';
 import type { MenuAction } from '../base/menu-item.ts';
 
 const {

@@ -3,7 +3,7 @@
  * masks secrets.
  */
 
-import { escapeControlCharacters } from '../../../../core/model/visible-text.ts';
+import { escapeControlCharacters } from '../../../../core/model/display-escape.ts';
 import { SECRET_MASK, isSecretName, maskSecretsInText } from '../../../../core/values/secrets.ts';
 
 export interface HighlightedSnippet {

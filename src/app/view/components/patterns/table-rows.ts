@@ -49,11 +49,18 @@ export const getNextSortOrder = (order: TableSortOrder | null, key: string): Tab
 export type SortDirection = 'ascending' | 'descending';
 
 /** Returns the sort direction of a column, or undefined if the table is not sorted by it. */
-export const getColumnSortDirection = (order: TableSortOrder | null, key: string, largestFirst: boolean): SortDirection | undefined =>
+export const getColumnSortDirection = (
+  order: TableSortOrder | null,
+  key: string,
+  largestFirst: boolean,
+): SortDirection | undefined =>
   order?.key !== key ? undefined : order.reversed === largestFirst ? 'ascending' : 'descending';
 
 /** Groups the rows by name. The groups are ordered by their first row. */
-export function groupTableRows<Row>(rows: readonly Row[], groupOf: (row: Row) => string): readonly TableRowGroup<Row>[] {
+export function groupTableRows<Row>(
+  rows: readonly Row[],
+  groupOf: (row: Row) => string,
+): readonly TableRowGroup<Row>[] {
   const groups = new Map<string, Row[]>();
   for (const row of rows) {
     const name = groupOf(row);
@@ -65,7 +72,10 @@ export function groupTableRows<Row>(rows: readonly Row[], groupOf: (row: Row) =>
 }
 
 /** Truncates the groups to `maxRows` rows in total, filling the earlier groups first. */
-export function limitGroupedRows<Row>(groups: readonly TableRowGroup<Row>[], maxRows: number): readonly TableRowGroup<Row>[] {
+export function limitGroupedRows<Row>(
+  groups: readonly TableRowGroup<Row>[],
+  maxRows: number,
+): readonly TableRowGroup<Row>[] {
   let remaining = maxRows;
   const limited: TableRowGroup<Row>[] = [];
   for (const { name, rows } of groups) {

@@ -1,7 +1,13 @@
 /** Manages the multi-row selection of a table from clicks and key presses. */
 
 import { computed, shallowRef, watch, type ComputedRef, type Ref } from 'vue';
-import { selectAllRows, EMPTY_ROW_SELECTION, selectRowRange, pruneRowSelection, type RowSelection } from '../../base/chosen-rows.ts';
+import {
+  selectAllRows,
+  EMPTY_ROW_SELECTION,
+  selectRowRange,
+  pruneRowSelection,
+  type RowSelection,
+} from '../../base/row-selection.ts';
 import { findCommandForKeyPress } from '../../base/key-bindings.ts';
 import { isMac } from '../../stores/commands.ts';
 import type { MenuAction } from '../base/menu-item.ts';
@@ -17,7 +23,10 @@ export interface RowSelectionOptions {
    * For grouped rows: `namesAt` returns the names that a row represents, and `getVisibleNames` returns the names that a
    * range selection can span.
    */
-  readonly groups?: { readonly namesAt: (at: number) => readonly string[]; readonly getVisibleNames: () => readonly string[] };
+  readonly groups?: {
+    readonly namesAt: (at: number) => readonly string[];
+    readonly getVisibleNames: () => readonly string[];
+  };
 }
 
 export interface RowSelectionController {
@@ -63,9 +72,11 @@ export function useRowSelection(
     { flush: 'sync' },
   );
 
-  const stateAmong = (subset: readonly string[]): SelectionState => (!subset.some(isSelected) ? 'none' : subset.every(isSelected) ? 'all' : 'some');
+  const stateAmong = (subset: readonly string[]): SelectionState =>
+    !subset.some(isSelected) ? 'none' : subset.every(isSelected) ? 'all' : 'some';
   // Avoid reading all names while nothing is selected, because there may be a million.
-  const getState = (subset?: readonly string[]): SelectionState => (isEmpty.value ? 'none' : stateAmong(subset ?? names.value));
+  const getState = (subset?: readonly string[]): SelectionState =>
+    isEmpty.value ? 'none' : stateAmong(subset ?? names.value);
   function toggle(subset = names.value): void {
     const next = new Set(selection.value.names);
     const step = getState(subset) === 'all' ? 'delete' : 'add';
@@ -82,7 +93,8 @@ export function useRowSelection(
   function moveTo(at: number, shift: boolean): boolean {
     const [to] = namesAt(at);
     const order = shift ? (groups?.getVisibleNames() ?? names.value) : [];
-    if (to !== undefined && order.includes(to)) selection.value = selectRowRange(selection.value, order, previousName, to);
+    if (to !== undefined && order.includes(to))
+      selection.value = selectRowRange(selection.value, order, previousName, to);
     else if (!shift && selection.value.anchor !== null) selection.value = { ...selection.value, anchor: null };
     return shift;
   }

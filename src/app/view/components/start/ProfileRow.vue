@@ -12,10 +12,10 @@ import ColourDot from '../base/ColourDot.vue';
 import ContextMenu from '../base/ContextMenu.vue';
 import EnvironmentBadge from '../base/EnvironmentBadge.vue';
 import IconButton from '../base/IconButton.vue';
-import DropdownMenu from '../base/Menu.vue';
+import DropdownMenu from '../base/DropdownMenu.vue';
 import Spinner from '../base/Spinner.vue';
 import type { MenuItem } from '../base/menu-item.ts';
-import HealthSummaryLine from '../status/HealthLine.vue';
+import HealthSummaryLine from '../status/HealthSummaryLine.vue';
 
 const { profile } = defineProps<{
   profile: ConnectionProfile;

@@ -29,7 +29,8 @@ const currentTexts = computed<ReadonlyMap<string, string>>(() => {
   }
   for (const { connectionId, profileId, name } of connections.list) {
     const view = ensembleStatus.of(connectionId);
-    if (view !== null) texts.set(profileId, t('status.news', { name, text: formatLine({ ...view, oldSinceMs: null }) }));
+    if (view !== null)
+      texts.set(profileId, t('status.news', { name, text: formatLine({ ...view, oldSinceMs: null }) }));
   }
   return texts;
 });
@@ -38,7 +39,9 @@ let timer: ReturnType<typeof setTimeout> | undefined;
 
 /** Announces only changes. The first status of an ensemble is not announced, because it is already on the screen. */
 function announceChanges(): void {
-  const changed = [...currentTexts.value].filter(([id, text]) => announcedTexts.has(id) && announcedTexts.get(id) !== text);
+  const changed = [...currentTexts.value].filter(
+    ([id, text]) => announcedTexts.has(id) && announcedTexts.get(id) !== text,
+  );
   announcedTexts = new Map([...announcedTexts, ...currentTexts.value]);
   if (changed.length > 0) announcement.value = changed.map(([, text]) => text).join(t('common.sentences'));
 }

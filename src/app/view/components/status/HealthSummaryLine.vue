@@ -3,7 +3,7 @@
 import { computed } from 'vue';
 import type { EnsembleHealthSummary } from '../../stores/status-store.ts';
 import ConfidenceBadge from '../patterns/ConfidenceBadge.vue';
-import HealthStatusIcon from './HealthMark.vue';
+import HealthStatusIcon from './HealthStatusIcon.vue';
 import { useHealthText } from './use-health-text.ts';
 
 const { view, judged = false } = defineProps<{

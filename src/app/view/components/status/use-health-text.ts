@@ -7,7 +7,12 @@ import type { ServerStatus } from '../../../contract/cluster.ts';
 import type { MessageParams } from '../../i18n/use-text.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import type { EnsembleHealth, EnsembleHealthSummary, ServerAvailability, EnsembleHealthVerdict } from '../../stores/status-store.ts';
+import type {
+  EnsembleHealth,
+  EnsembleHealthSummary,
+  ServerAvailability,
+  EnsembleHealthVerdict,
+} from '../../stores/status-store.ts';
 
 export interface HealthTextFormatter {
   /** Returns a very short status, such as `2 of 3 up`. */
@@ -90,7 +95,9 @@ export function useHealthText(): HealthTextFormatter {
     const observing = observers === 0 ? [] : [count('status.observers', observers)];
     const [note] = ALL_UP_VERDICTS.has(health.verdict) ? [...formatNotes(health), ...observing] : [];
     return addTimeIfStale(
-      [formatVerdict(health), ...(note === undefined ? [] : [note]), ...formatAlertCount(view)].join(t('common.between')),
+      [formatVerdict(health), ...(note === undefined ? [] : [note]), ...formatAlertCount(view)].join(
+        t('common.between'),
+      ),
       view,
     );
   }
@@ -102,10 +109,17 @@ export function useHealthText(): HealthTextFormatter {
     },
     formatLine,
     formatAssessment: (view) =>
-      view.health.verdict === 'all' && view.tone === 'good' ? addTimeIfStale(formatHealthy(view), view) : formatLine(view),
+      view.health.verdict === 'all' && view.tone === 'good'
+        ? addTimeIfStale(formatHealthy(view), view)
+        : formatLine(view),
     formatNotes,
     formatFull: (view) =>
-      addTimeIfStale([formatVerdict(view.health), ...formatNotes(view.health), ...formatAlertCount(view)].join(t('common.sentences')), view),
+      addTimeIfStale(
+        [formatVerdict(view.health), ...formatNotes(view.health), ...formatAlertCount(view)].join(
+          t('common.sentences'),
+        ),
+        view,
+      ),
     explainFailure(state, { server, refused, failure }) {
       if (state === 'unknown')
         return t(refused.includes('srvr') ? 'status.silence.refused' : 'status.silence.unparsed');

@@ -4,18 +4,18 @@
  * counts are loaded.
  */
 import { computed, onBeforeUnmount, onMounted, useTemplateRef, watch } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
-import type { RowSelection } from '../../base/chosen-rows.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import type { RowSelection } from '../../base/row-selection.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
 import { rowKeyToPath, type TreeSession } from '../../stores/tree.ts';
-import VirtualList from '../base/RowList.vue';
+import VirtualList from '../base/VirtualList.vue';
 import type { TreeDecorations } from './decorations.ts';
-import { buildTreeRowView, type TreeRowView } from './row-view.ts';
+import { buildTreeRowView, type TreeRowView } from './tree-row-view.ts';
 import { createTreeKeyHandler } from './tree-keys.ts';
 import TreeRow from './TreeRow.vue';
-import { useTreeSelection } from './use-chosen-nodes.ts';
-import { useTreeRowClicks } from './use-row-clicks.ts';
+import { useTreeSelection } from './use-tree-selection.ts';
+import { useTreeRowClicks } from './use-tree-row-clicks.ts';
 
 const ROW_PX = 22;
 const COMFORTABLE_ROW_PX = 26;
@@ -88,7 +88,8 @@ const getRowAttributes = (view: TreeRowView): Record<string, unknown> => {
   };
 };
 
-const reportVisibleRange = (): void => tree.setVisibleRows(visibleRange.first, Math.min(tree.model.rowCount - 1, visibleRange.last));
+const reportVisibleRange = (): void =>
+  tree.setVisibleRows(visibleRange.first, Math.min(tree.model.rowCount - 1, visibleRange.last));
 
 function onShown(first: number, last: number): void {
   visibleRange = { first, last };

@@ -2,9 +2,9 @@
 /** The left pane, which contains the znode tree with its filter, its options and its context menu. */
 import { ArrowDown01, ChevronsDownUp, Ellipsis, ListFilter, ListTree, PanelRightOpen, RefreshCw, X } from '@lucide/vue';
 import { computed, ref, shallowRef, useTemplateRef, watch } from 'vue';
-import { unescapeDisplayText } from '../../../../core/model/visible-text.ts';
+import { unescapeDisplayText } from '../../../../core/model/display-escape.ts';
 import type { ConnectionState } from '../../../contract/connections.ts';
-import { EMPTY_ROW_SELECTION, pruneRowSelection, type RowSelection } from '../../base/chosen-rows.ts';
+import { EMPTY_ROW_SELECTION, pruneRowSelection, type RowSelection } from '../../base/row-selection.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
 import { getSourceCapabilities, getConnectionHealth } from '../../stores/connections.ts';
@@ -15,12 +15,12 @@ import { useWorkbenchStore } from '../../stores/workbench.ts';
 import ContextMenu from '../base/ContextMenu.vue';
 import EmptyState from '../base/EmptyState.vue';
 import IconButton from '../base/IconButton.vue';
-import DropdownMenu from '../base/Menu.vue';
+import DropdownMenu from '../base/DropdownMenu.vue';
 import type { MenuItem } from '../base/menu-item.ts';
 import { useCommandHandler } from '../base/use-command.ts';
-import { useBulkNodeCommands } from '../node/use-many-commands.ts';
+import { useBulkNodeCommands } from '../node/use-bulk-node-commands.ts';
 import { useNodeCommands } from '../node/use-node-commands.ts';
-import SelectionActionBar from '../patterns/ChosenBar.vue';
+import SelectionActionBar from '../patterns/SelectionActionBar.vue';
 import { useTreeDecorations } from './decorations.ts';
 import TreeList from './TreeList.vue';
 import { useTreeCommands } from './use-tree-commands.ts';
@@ -88,7 +88,9 @@ const nodeCommands = useNodeCommands();
 const getBulkCommands = useBulkNodeCommands();
 const selection = shallowRef<RowSelection>(EMPTY_ROW_SELECTION);
 const selectionActions = computed(() =>
-  selection.value.names.size === 0 ? [] : getBulkCommands(id.value, [...selection.value.names].sort(), connection.readOnly),
+  selection.value.names.size === 0
+    ? []
+    : getBulkCommands(id.value, [...selection.value.names].sort(), connection.readOnly),
 );
 watch(selected, () => (selection.value = EMPTY_ROW_SELECTION));
 // Deselect znodes that no longer have a row, so that no action affects znodes that the user cannot see.

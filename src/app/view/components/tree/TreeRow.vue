@@ -5,13 +5,13 @@
  */
 import { ChevronRight, CircleAlert, Eye, Lock, RefreshCw, Zap } from '@lucide/vue';
 import { computed } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import NodeName from '../base/NodeName.vue';
 import Spinner from '../base/Spinner.vue';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { TreeBadge } from './decorations.ts';
-import type { TreeRowView } from './row-view.ts';
+import type { TreeRowView } from './tree-row-view.ts';
 
 const { view, chroot } = defineProps<{
   view: TreeRowView;

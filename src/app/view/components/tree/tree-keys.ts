@@ -61,7 +61,10 @@ async function expandSiblings(tree: TreeSession, { listing }: TreeNodeRef): Prom
 const TYPEAHEAD_RESET_KEYS = /^(?:Arrow|Page|Home|End|Enter|Escape|Tab)/;
 
 /** Creates the key handler for one tree. The handler returns true if it handled the key. */
-export function createTreeKeyHandler(tree: TreeSession, { page, open, note }: TreeKeyActions): (event: KeyboardEvent) => boolean {
+export function createTreeKeyHandler(
+  tree: TreeSession,
+  { page, open, note }: TreeKeyActions,
+): (event: KeyboardEvent) => boolean {
   const { model } = tree;
   const typed = createTypeahead(tree);
   const current = (): number => (tree.cursor.value === null ? -1 : tree.rowOf(tree.cursor.value));

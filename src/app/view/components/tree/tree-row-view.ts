@@ -2,7 +2,7 @@
 
 import { NOTE_ROW } from '../../base/tree/flat-tree.ts';
 import { TreeNodeFlag, UNKNOWN_CHILD_COUNT, type ListingNote } from '../../base/tree/listing.ts';
-import { decodeUrlEncodedName } from '../../../../core/model/zpath.ts';
+import { decodeUrlEncodedName } from '../../../../core/model/znode-path.ts';
 import type { TreeSession } from '../../stores/tree.ts';
 
 export interface TreeRowView {

@@ -37,7 +37,8 @@ export function useTreeCommands(source: TreeCommandSource): (event: KeyboardEven
   /** @returns The function that runs the command, or null if the command is unavailable. */
   function findAction(id: NodeCommandId): (() => void) | null {
     const connection = source.connection();
-    if (!getSourceCapabilities(connection).write && !isCommandAvailableOffline(id, connection.source?.format)) return null;
+    if (!getSourceCapabilities(connection).write && !isCommandAvailableOffline(id, connection.source?.format))
+      return null;
     const bulk = source.selectionActions().find((action) => action.id === id);
     if (bulk !== undefined) return bulk.disabled === true ? null : bulk.run;
     const [first, second] = DISPLAY_COMMANDS.has(id) ? [] : source.selection();

@@ -5,7 +5,7 @@
 import { nextTick } from 'vue';
 import { NOTE_ROW } from '../../base/tree/flat-tree.ts';
 import type { TreeSession } from '../../stores/tree.ts';
-import { buildTreeRowView, type TreeRowView } from './row-view.ts';
+import { buildTreeRowView, type TreeRowView } from './tree-row-view.ts';
 
 /** The number of child rows to scroll into view when a branch at the bottom edge is expanded. */
 const REVEALED_CHILD_ROWS = 5;
@@ -26,7 +26,10 @@ export interface TreeRowClickHandlers {
   readonly toggle: (view: TreeRowView) => Promise<void>;
 }
 
-export function useTreeRowClicks(tree: TreeSession, { open, select, getLastVisibleRow, reveal }: TreeRowClickActions): TreeRowClickHandlers {
+export function useTreeRowClicks(
+  tree: TreeSession,
+  { open, select, getLastVisibleRow, reveal }: TreeRowClickActions,
+): TreeRowClickHandlers {
   const { model } = tree;
 
   async function toggle({ key, row }: TreeRowView): Promise<void> {

@@ -1,9 +1,9 @@
 /** Multi-selection in the tree, by Ctrl+click, Shift+click, Shift+arrow keys and Ctrl+Space. */
 
 import type { Ref } from 'vue';
-import { EMPTY_ROW_SELECTION, toggleRowSelection, type RowSelection } from '../../base/chosen-rows.ts';
+import { EMPTY_ROW_SELECTION, toggleRowSelection, type RowSelection } from '../../base/row-selection.ts';
 import type { TreeSession } from '../../stores/tree/tree-session.ts';
-import { buildTreeRowView } from './row-view.ts';
+import { buildTreeRowView } from './tree-row-view.ts';
 
 export function useTreeSelection(tree: TreeSession, selection: Ref<RowSelection>) {
   const cursorRow = (): number => (tree.cursor.value === null ? -1 : tree.rowOf(tree.cursor.value));
@@ -20,7 +20,10 @@ export function useTreeSelection(tree: TreeSession, selection: Ref<RowSelection>
   }
 
   function toggle(row: number, before: RowSelection): void {
-    selection.value = { ...getPathsInRange(row, row).reduce(toggleRowSelection, before), anchor: buildTreeRowView(tree, row).key };
+    selection.value = {
+      ...getPathsInRange(row, row).reduce(toggleRowSelection, before),
+      anchor: buildTreeRowView(tree, row).key,
+    };
   }
 
   return {
@@ -32,9 +35,13 @@ export function useTreeSelection(tree: TreeSession, selection: Ref<RowSelection>
      */
     handleClick(row: number, open: string | null, { shiftKey, ctrlKey, metaKey }: MouseEvent): boolean {
       const includesOpenNode =
-        selection.value.names.size === 0 && open !== null && open !== buildTreeRowView(tree, row).path && tree.rowOf(open) >= 0;
+        selection.value.names.size === 0 &&
+        open !== null &&
+        open !== buildTreeRowView(tree, row).path &&
+        tree.rowOf(open) >= 0;
       if (shiftKey) selectRange(row);
-      else if (ctrlKey || metaKey) toggle(row, includesOpenNode ? toggleRowSelection(EMPTY_ROW_SELECTION, open) : selection.value);
+      else if (ctrlKey || metaKey)
+        toggle(row, includesOpenNode ? toggleRowSelection(EMPTY_ROW_SELECTION, open) : selection.value);
       else selection.value = EMPTY_ROW_SELECTION;
       return shiftKey || ctrlKey || metaKey;
     },

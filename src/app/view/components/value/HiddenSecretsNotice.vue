@@ -2,8 +2,8 @@
 /** Tells the user that secrets are masked, with a button that shows or hides them. */
 import { useText } from '../../i18n/use-text.ts';
 import Button from '../base/Button.vue';
-import NoticeBar from '../node/NoteBar.vue';
-import type { SecretMasking } from './use-secrets.ts';
+import NoticeBar from '../node/NoticeBar.vue';
+import type { SecretMasking } from './use-secret-masking.ts';
 
 const { secrets } = defineProps<{ secrets: SecretMasking; editable?: boolean }>();
 const { present, hidden, revealed } = secrets;

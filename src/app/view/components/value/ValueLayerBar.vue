@@ -5,22 +5,27 @@
  */
 import { ChevronDown, ChevronRight } from '@lucide/vue';
 import { computed } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { VALUE_LAYER_CODECS, VALUE_LAYER_NAMES, type ValueLayerName } from '../../../../core/values/layers.ts';
-import { BINARY_FORMAT_READERS, BINARY_FORMAT_NAMES, decodeBinaryValueAsJson, type BinaryFormatName } from '../../../../core/values/readers.ts';
+import {
+  BINARY_FORMAT_READERS,
+  BINARY_FORMAT_NAMES,
+  decodeBinaryValueAsJson,
+  type BinaryFormatName,
+} from '../../../../core/values/readers.ts';
 import { ValueError } from '../../../../core/values/value-error.ts';
 import { isTextEncodingLayer, getLayerNames } from '../../editor/value/layered-value.ts';
 import type { ValueKind } from '../../editor/value/value-kind.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
-import { toPathPattern } from '../../stores/value-views.ts';
+import { toPathPattern } from '../../stores/value-view-preferences.ts';
 import Button from '../base/Button.vue';
-import DropdownMenu from '../base/Menu.vue';
+import DropdownMenu from '../base/DropdownMenu.vue';
 import type { MenuAction, MenuItem } from '../base/menu-item.ts';
-import { useValueErrorText } from './use-fault-text.ts';
-import type { ValueLayersModel } from './use-layers.ts';
-import type { ValueViewSettings } from './use-view-choice.ts';
+import { useValueErrorText } from './use-value-error-text.ts';
+import type { ValueLayersModel } from './use-value-layers.ts';
+import type { ValueViewSettings } from './use-value-view-settings.ts';
 
 const { layers, choosing, reader, readOnly } = defineProps<{
   path: string;
@@ -65,8 +70,17 @@ const heading = (id: 'instead' | 'encoding' | 'packing' | 'format' | 'around'): 
   id,
   label: t(`value.headings.${id}`),
 });
-const createLayerItems = (candidates: readonly ValueLayerName[], run: (name: ValueLayerName) => void, current?: ValueLayerName): MenuAction[] =>
-  candidates.map((name) => ({ id: name, label: VALUE_LAYER_CODECS[name].label, checked: name === current, run: () => run(name) }));
+const createLayerItems = (
+  candidates: readonly ValueLayerName[],
+  run: (name: ValueLayerName) => void,
+  current?: ValueLayerName,
+): MenuAction[] =>
+  candidates.map((name) => ({
+    id: name,
+    label: VALUE_LAYER_CODECS[name].label,
+    checked: name === current,
+    run: () => run(name),
+  }));
 
 function createChipMenu(name: ValueLayerName, at: number): MenuItem[] {
   const form = VALUE_LAYER_CODECS[name].label;
@@ -76,7 +90,11 @@ function createChipMenu(name: ValueLayerName, at: number): MenuItem[] {
     { id: 'leave', label: t('value.leave', { form }), run: () => readAs(outerLayers) },
     { id: 'without', label: without, disabled: readOnly, run: () => storeAs(names.value.toSpliced(at, 1)) },
     heading('instead'),
-    ...createLayerItems(isTextEncodingLayer(name) ? ENCODINGS : BINARY_LAYERS, (other) => readAs([...outerLayers, other]), name),
+    ...createLayerItems(
+      isTextEncodingLayer(name) ? ENCODINGS : BINARY_LAYERS,
+      (other) => readAs([...outerLayers, other]),
+      name,
+    ),
   ];
 }
 
@@ -132,10 +150,14 @@ const storeMenu = computed<MenuItem[]>(() => [
     </template>
     <span class="menus">
       <DropdownMenu :items="readMenu" align="end"
-        ><Button size="small" variant="ghost" :title="t('value.readAsTitle')">{{ t('value.readAs') }}</Button></DropdownMenu
+        ><Button size="small" variant="ghost" :title="t('value.readAsTitle')">{{
+          t('value.readAs')
+        }}</Button></DropdownMenu
       >
       <DropdownMenu v-if="!readOnly" :items="storeMenu" align="end"
-        ><Button size="small" variant="ghost" :title="t('value.storeAsTitle')">{{ t('value.storeAs') }}</Button></DropdownMenu
+        ><Button size="small" variant="ghost" :title="t('value.storeAsTitle')">{{
+          t('value.storeAs')
+        }}</Button></DropdownMenu
       >
     </span>
   </div>

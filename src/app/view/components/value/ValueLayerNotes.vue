@@ -5,19 +5,23 @@
  */
 import { computed } from 'vue';
 import { VALUE_LAYER_CODECS } from '../../../../core/values/layers.ts';
-import { findNonReproducibleLayers } from '../../../../core/values/open-value.ts';
+import { findNonReproducibleLayers } from '../../../../core/values/decode-value.ts';
 import type { ValueError } from '../../../../core/values/value-error.ts';
 import { isTextEncodingLayer, getLayerNames } from '../../editor/value/layered-value.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Button from '../base/Button.vue';
-import NoticeBar from '../node/NoteBar.vue';
-import { useValueErrorText } from './use-fault-text.ts';
-import type { ValueLayersModel } from './use-layers.ts';
+import NoticeBar from '../node/NoticeBar.vue';
+import { useValueErrorText } from './use-value-error-text.ts';
+import type { ValueLayersModel } from './use-value-layers.ts';
 
 /** Larger content is not re-encoded just to check whether it produces the same bytes. */
 const MAX_ROUND_TRIP_CHECK_BYTES = 512 * 1024;
 
-const { layers, editable } = defineProps<{ layers: ValueLayersModel; unwritable: ValueError | null; editable: boolean }>();
+const { layers, editable } = defineProps<{
+  layers: ValueLayersModel;
+  unwritable: ValueError | null;
+  editable: boolean;
+}>();
 const { t } = useText();
 const formatFault = useValueErrorText();
 
@@ -26,7 +30,8 @@ const decodedLayers = computed(() => layers.opened.value.layers);
 const notes = computed(() =>
   (editable ? decodedLayers.value : []).flatMap((layer) => {
     const form = VALUE_LAYER_CODECS[layer.name].label;
-    if (layer.inner.length > MAX_ROUND_TRIP_CHECK_BYTES && !isTextEncodingLayer(layer.name)) return [t('value.untried', { form })];
+    if (layer.inner.length > MAX_ROUND_TRIP_CHECK_BYTES && !isTextEncodingLayer(layer.name))
+      return [t('value.untried', { form })];
     return findNonReproducibleLayers({ layers: [layer] }).map((name) =>
       t(isTextEncodingLayer(name) ? 'value.inexactEncoding' : 'value.inexact', { form }),
     );

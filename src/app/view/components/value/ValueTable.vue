@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Shows a JSON list of similar objects as a table that can be sorted and filtered. */
 import { computed, ref } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { SECRET_MASK, isSecretName, maskSecretsInText } from '../../../../core/values/secrets.ts';
 import { compareNames, NATURAL_NAME_ORDER } from '../../base/tree/name-order.ts';
 import { findJsonTables } from '../../editor/value/json-tables.ts';
@@ -25,7 +25,8 @@ const filter = ref<string>('');
 const tables = computed(() => findJsonTables(text));
 const table = computed(
   () =>
-    tables.value.find(({ path }) => path === selectedPath.value) ?? tables.value[0] ?? { path: '$', columns: [], rows: [] },
+    tables.value.find(({ path }) => path === selectedPath.value) ??
+    tables.value[0] ?? { path: '$', columns: [], rows: [] },
 );
 const rows = computed(() => {
   const { path, columns: names, rows: jsonRows } = table.value;
@@ -35,7 +36,11 @@ const rows = computed(() => {
     ...names.map((name, at) => {
       const cell = cells.get(name) ?? '';
       const masked =
-        !hidesSecrets || cell === '' ? cell : secret[at] === true || isSecretName(key) ? SECRET_MASK : maskSecretsInText(cell);
+        !hidesSecrets || cell === ''
+          ? cell
+          : secret[at] === true || isSecretName(key)
+            ? SECRET_MASK
+            : maskSecretsInText(cell);
       return escapeForDisplay(masked.replace(/\s+/g, ' '));
     }),
   ]);
@@ -60,7 +65,8 @@ const columns = computed(() =>
       text: (row) => cell(row).slice(0, MAX_CELL_LENGTH),
       largestFirst: false,
       compare: (one, other) =>
-        (numeric ? Number(cell(one)) - Number(cell(other)) : 0) || compareNames(cell(one), cell(other), NATURAL_NAME_ORDER),
+        (numeric ? Number(cell(one)) - Number(cell(other)) : 0) ||
+        compareNames(cell(one), cell(other), NATURAL_NAME_ORDER),
     };
   }),
 );

@@ -1,6 +1,6 @@
 /** Translates an error from encoding or decoding a value layer. */
 
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import type { ValueError } from '../../../../core/values/value-error.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -10,5 +10,8 @@ export function useValueErrorText(): (error: ValueError) => string {
   const { t } = useText();
   const { bytes } = useFormat();
   return ({ fault, form, detail }) =>
-    t(`value.faults.${fault}`, { form, detail: fault === 'tooLarge' ? bytes(Number(detail)) : escapeForDisplay(detail) });
+    t(`value.faults.${fault}`, {
+      form,
+      detail: fault === 'tooLarge' ? bytes(Number(detail)) : escapeForDisplay(detail),
+    });
 }

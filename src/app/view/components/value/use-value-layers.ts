@@ -5,7 +5,7 @@
 
 import { computed, onUnmounted, shallowRef, type ComputedRef } from 'vue';
 import type { ValueLayerName } from '../../../../core/values/layers.ts';
-import { encodeValueLayers, decodeValueLayers, type DecodedValue } from '../../../../core/values/open-value.ts';
+import { encodeValueLayers, decodeValueLayers, type DecodedValue } from '../../../../core/values/decode-value.ts';
 import { ValueError, catchValueError } from '../../../../core/values/value-error.ts';
 import { onFlushPendingEdits, flushPendingEdits } from '../../base/pending-edits.ts';
 import {
@@ -16,7 +16,7 @@ import {
   type LayeredValueEdit,
 } from '../../editor/value/layered-value.ts';
 import { getCurrentNodeData, useNodeStore, type NodeData, type NodeEditorState } from '../../stores/node.ts';
-import type { ValueViewSettings } from './use-view-choice.ts';
+import type { ValueViewSettings } from './use-value-view-settings.ts';
 
 const NO_BYTES = new Uint8Array(0);
 /** Larger content is encoded after a pause in typing instead of on every keystroke. */
@@ -105,7 +105,8 @@ function useDecodedLayers(
 /** @param doc Returns the current document from the store. */
 export function useValueLayers(doc: () => NodeEditorState, { choice, update }: ValueViewSettings): ValueLayersModel {
   const nodes = useNodeStore();
-  const edit = (next: NodeData, layeredEdit?: LayeredValueEdit): void => nodes.edit(doc().connectionId, doc().path, next, layeredEdit);
+  const edit = (next: NodeData, layeredEdit?: LayeredValueEdit): void =>
+    nodes.edit(doc().connectionId, doc().path, next, layeredEdit);
   const data = computed(() => getCurrentNodeData(doc()));
   const draftEdit = computed(() => doc().draft?.within);
   const { opened, manualLayersData } = useDecodedLayers(data, draftEdit, choice);

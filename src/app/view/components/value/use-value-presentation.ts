@@ -6,13 +6,13 @@ import { isSecretName } from '../../../../core/values/secrets.ts';
 import { flushPendingEdits } from '../../base/pending-edits.ts';
 import { hasJsonTable } from '../../editor/value/json-tables.ts';
 import { hasUnsavedData, type NodeEditorState } from '../../stores/node.ts';
-import type { ValueLayout } from '../../stores/value-views.ts';
+import type { ValueLayout } from '../../stores/value-view-preferences.ts';
 import { secretDetectors } from '../node/extensions.ts';
-import { getTextFormatter } from '../node/use-look.ts';
+import { getTextFormatter } from '../node/use-text-layout.ts';
 import type { ValueEditorModel } from '../node/use-value-view.ts';
-import type { ValueLayersModel } from './use-layers.ts';
-import { useSecretMasking, type SecretMasking } from './use-secrets.ts';
-import type { ValueViewSettings } from './use-view-choice.ts';
+import type { ValueLayersModel } from './use-value-layers.ts';
+import { useSecretMasking, type SecretMasking } from './use-secret-masking.ts';
+import type { ValueViewSettings } from './use-value-view-settings.ts';
 
 export interface ValuePresentation {
   readonly reading: Readonly<Ref<BinaryValueAsJson | null>>;
@@ -39,7 +39,8 @@ export function useValuePresentation(
     ([{ kind }, reader]) => {
       const { bytes, stopped } = layers.opened.value;
       const read = (): BinaryValueAsJson | null =>
-        (reader && decodeBinaryValueAsJson(bytes, reader)) ?? (kind === 'binary' && stopped === null ? decodeBinaryValueAsJson(bytes) : null);
+        (reader && decodeBinaryValueAsJson(bytes, reader)) ??
+        (kind === 'binary' && stopped === null ? decodeBinaryValueAsJson(bytes) : null);
       binaryAsJson.value = view.mode.value === 'auto' && bytes.length > 0 ? read() : null;
     },
     { immediate: true },
@@ -47,7 +48,8 @@ export function useValuePresentation(
 
   const detectedText = computed(
     () =>
-      binaryAsJson.value?.text ?? (view.detected.value.kind === 'binary' ? null : (view.detected.value.form?.text ?? '')),
+      binaryAsJson.value?.text ??
+      (view.detected.value.kind === 'binary' ? null : (view.detected.value.form?.text ?? '')),
   );
   const isWhollySecret = (): boolean =>
     isSecretName(doc().path) || secretDetectors.items.some((detect) => detect(doc().connectionId, doc().path));
@@ -70,7 +72,11 @@ export function useValuePresentation(
   const layouts = computed<readonly ValueLayout[]>(() => {
     if (secrets.hidden.value && isWhollySecret()) return [];
     const textLayouts: ValueLayout[] =
-      binaryAsJson.value !== null ? ['formatted'] : getTextFormatter(view.shown.value.mode) === null ? [] : ['stored', 'formatted'];
+      binaryAsJson.value !== null
+        ? ['formatted']
+        : getTextFormatter(view.shown.value.mode) === null
+          ? []
+          : ['stored', 'formatted'];
     return hasTable.value ? [...textLayouts, 'table'] : textLayouts;
   });
   const layout = computed<ValueLayout>({

@@ -5,7 +5,11 @@
 
 import { shallowRef, type Ref } from 'vue';
 import { useConnectionsStore } from '../../stores/connections.ts';
-import { saveValueViewPreference, loadValueViewPreference, type ValueViewPreference } from '../../stores/value-views.ts';
+import {
+  saveValueViewPreference,
+  loadValueViewPreference,
+  type ValueViewPreference,
+} from '../../stores/value-view-preferences.ts';
 
 export interface ValueViewSettings {
   readonly choice: Readonly<Ref<ValueViewPreference>>;

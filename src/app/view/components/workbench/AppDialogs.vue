@@ -6,20 +6,20 @@ import { getView } from '../../base/views.ts';
 import { parseViewTabId } from '../../i18n/command-name.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { findDialog, useDialogsStore } from '../../stores/dialogs.ts';
-import { useWindowCloseStore } from '../../stores/leaving.ts';
+import { useWindowCloseStore } from '../../stores/window-close.ts';
 import { useProfilesStore } from '../../stores/profiles.ts';
 import { useSecretsStore } from '../../stores/secrets.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import ConfirmDialog from '../base/ConfirmDialog.vue';
 import ConnectionDialog from '../connection/ConnectionDialog.vue';
-import MissingSecretsDialog from '../connection/SecretsDialog.vue';
+import MissingSecretsDialog from '../connection/MissingSecretsDialog.vue';
 import OpenFileDialog from '../files/OpenFileDialog.vue';
 import UndoDialog from '../history/UndoDialog.vue';
 import CommandPalette from './CommandPalette.vue';
 import EndSessionDialog from './EndSessionDialog.vue';
 import GoToPathDialog from './GoToPathDialog.vue';
-import CloseWindowDialog from './LeaveDialog.vue';
+import CloseWindowDialog from './CloseWindowDialog.vue';
 import SettingsDialog from './SettingsDialog.vue';
 
 const ImportConnectionsDialog = defineAsyncComponent(() => import('../connection/ImportConnectionsDialog.vue'));
@@ -46,7 +46,9 @@ const confirmation = computed(() => {
     const { connectionId, path } = request;
     return {
       title: t('workbench.closeTabTitle'),
-      text: t('workbench.closeTabText', { path: isViewTabPath(path) ? t(getView(parseViewTabId(path).name).title) : path }),
+      text: t('workbench.closeTabText', {
+        path: isViewTabPath(path) ? t(getView(parseViewTabId(path).name).title) : path,
+      }),
       confirm: t('workbench.discard'),
       doing: '',
       run: async () => workbench.closeTab(connectionId, path),

@@ -23,8 +23,8 @@ import IconButton from '../base/IconButton.vue';
 import MenuRow from '../base/MenuRow.vue';
 import { getMenuCheckboxAttributes, type MenuAction, type MenuItem } from '../base/menu-item.ts';
 import { useCommandHandler } from '../base/use-command.ts';
-import { useDeferredMenuAction } from '../base/use-menu-choice.ts';
-import { useCommandMenuItems } from './use-menu-rows.ts';
+import { useDeferredMenuAction } from '../base/use-deferred-menu-action.ts';
+import { useCommandMenuItems } from './use-command-menu-items.ts';
 
 const { t } = useText();
 const commands = useCommandsStore();

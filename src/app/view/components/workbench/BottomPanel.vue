@@ -21,7 +21,9 @@ const views = computed(() => listConnectionViews(connections.byId.get(connection
 const tabs = computed(() => views.value.map(({ name, title, icon }) => ({ value: name, label: t(title), icon })));
 const workspace = computed(() => workbench.getWorkspace(connectionId));
 /** Falls back to the first view if the one that was open last is no longer available. */
-const activePanel = computed(() => views.value.find(({ name }) => name === workspace.value?.panel)?.name ?? views.value[0]?.name);
+const activePanel = computed(
+  () => views.value.find(({ name }) => name === workspace.value?.panel)?.name ?? views.value[0]?.name,
+);
 
 function selectPanel(panel: ViewName): void {
   if (workspace.value !== undefined) workspace.value.panel = panel;

@@ -5,10 +5,10 @@
  */
 import { computed } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
-import { useWindowCloseStore, type WindowCloseLosses } from '../../stores/leaving.ts';
+import { useWindowCloseStore, type WindowCloseLosses } from '../../stores/window-close.ts';
 import ConfirmDialog from '../base/ConfirmDialog.vue';
-import { getJobKind, formatJobPaths } from '../jobs/job-words.ts';
-import AffectedItemsList from './LossList.vue';
+import { getJobKind, formatJobPaths } from '../jobs/job-display.ts';
+import AffectedItemsList from './AffectedItemsList.vue';
 
 const { losses } = defineProps<{ losses: WindowCloseLosses }>();
 const { t, count } = useText();

@@ -1,11 +1,16 @@
 <script setup lang="ts">
 /** Lets the user search and run the currently available commands, and shows their shortcuts. */
 import { computed, nextTick, ref, useId, useTemplateRef, watch } from 'vue';
-import { getInitialPaletteIndex, recordRecentCommand, sortPaletteEntries, loadRecentCommands } from '../../base/palette-order.ts';
+import {
+  getInitialPaletteIndex,
+  recordRecentCommand,
+  sortPaletteEntries,
+  loadRecentCommands,
+} from '../../base/palette-order.ts';
 import { getCommandLabelKey } from '../../i18n/command-name.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore, type CommandId } from '../../stores/commands.ts';
-import QuickInputDialog from '../base/QuickDialog.vue';
+import QuickInputDialog from '../base/QuickInputDialog.vue';
 
 const emit = defineEmits<{ close: [] }>();
 const { t, language } = useText();

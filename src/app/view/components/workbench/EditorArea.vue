@@ -10,7 +10,7 @@ import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Button from '../base/Button.vue';
 import EmptyState from '../base/EmptyState.vue';
 import { nodeWatchSlot } from '../node/extensions.ts';
-import EditorTabs from './NodeTabs.vue';
+import EditorTabs from './EditorTabs.vue';
 import { getView, HOME_VIEW, listConnectionViews } from '../../base/views.ts';
 
 /** The maximum number of tabs whose state KeepAlive retains. */
@@ -45,7 +45,12 @@ const activeContent = computed(() => {
       <KeepAlive :max="MAX_CACHED_TABS">
         <component :is="activeContent.component" v-if="activeContent" :key="active" v-bind="activeContent.props" />
       </KeepAlive>
-      <EmptyState v-if="!activeContent" drawing="whole" :title="t('workbench.noNodeTitle')" :text="t('workbench.noNodeText')">
+      <EmptyState
+        v-if="!activeContent"
+        drawing="whole"
+        :title="t('workbench.noNodeTitle')"
+        :text="t('workbench.noNodeText')"
+      >
         <Button size="small" @click="commands.run('goToPath')">{{ t('command.goToPath') }}</Button>
       </EmptyState>
     </div>

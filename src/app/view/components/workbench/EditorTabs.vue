@@ -4,7 +4,7 @@
  */
 import { X } from '@lucide/vue';
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { getShortestUniqueSuffix } from '../../base/short-names.ts';
 import { isViewTabPath, type WorkbenchTab } from '../../base/tab-set.ts';
 import { parseViewTabId, type ViewTabId } from '../../i18n/command-name.ts';
@@ -34,11 +34,14 @@ const active = computed(() => workbench.activeTab(connectionId));
 function getFullTitle(path: string): string {
   if (!isViewTabPath(path)) return escapeForDisplay(path);
   const { name, subject } = parseViewTabId(path);
-  return subject === '' ? t(getView(name).title) : escapeForDisplay(getView(name).each?.title(connectionId, subject) ?? subject);
+  return subject === ''
+    ? t(getView(name).title)
+    : escapeForDisplay(getView(name).each?.title(connectionId, subject) ?? subject);
 }
 
 const paths = computed(() => tabs.value.map(({ path }) => path).filter((path) => !isViewTabPath(path)));
-const getShortTitle = ({ path }: WorkbenchTab): string => (isViewTabPath(path) ? getFullTitle(path) : getShortestUniqueSuffix(path, paths.value));
+const getShortTitle = ({ path }: WorkbenchTab): string =>
+  isViewTabPath(path) ? getFullTitle(path) : getShortestUniqueSuffix(path, paths.value);
 
 function show(path: string): void {
   if (isViewTabPath(path)) workbench.openView(connectionId, path as ViewTabId, false);
@@ -134,7 +137,12 @@ useCommandHandler(
         @auxclick="onAuxClick($event, tab.path)"
         @contextmenu="menuPath = tab.path"
       >
-        <component :is="getView(parseViewTabId(tab.path).name).icon" v-if="isViewTabPath(tab.path)" :size="14" aria-hidden="true" />
+        <component
+          :is="getView(parseViewTabId(tab.path).name).icon"
+          v-if="isViewTabPath(tab.path)"
+          :size="14"
+          aria-hidden="true"
+        />
         <span v-if="isViewTabPath(tab.path)" class="name truncate">{{ getShortTitle(tab) }}</span>
         <NodeName v-else class="name" :name="getShortTitle(tab)" />
         <span v-if="tab.dirty" class="sr-only">{{ t('workbench.unsaved') }}</span>

@@ -2,14 +2,14 @@
 /** Asks for confirmation before a session is closed or replaced, and lists what would be lost. */
 import { computed, ref } from 'vue';
 import type { SessionCloseImpact } from '../../../contract/connections.ts';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useWatchesStore } from '../../stores/watches.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import ConfirmDialog from '../base/ConfirmDialog.vue';
-import AffectedItemsList from './LossList.vue';
+import AffectedItemsList from './AffectedItemsList.vue';
 
 const { connectionId, renew, ephemerals } = defineProps<{
   connectionId: string;

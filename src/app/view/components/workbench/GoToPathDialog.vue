@@ -5,8 +5,8 @@ import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
 import { useTreeStore } from '../../stores/tree.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
-import QuickInputDialog from '../base/QuickDialog.vue';
-import NodePathField from './PathField.vue';
+import QuickInputDialog from '../base/QuickInputDialog.vue';
+import NodePathField from './NodePathField.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const emit = defineEmits<{ close: [] }>();

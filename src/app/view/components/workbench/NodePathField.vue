@@ -6,18 +6,18 @@
  */
 import { Search, Star } from '@lucide/vue';
 import { computed, nextTick, ref, toRef, useId, useTemplateRef, watch } from 'vue';
-import { quoteFilterTextIfNeeded } from '../../../../core/filter/tokens.ts';
-import { unescapeDisplayText, escapeForDisplay } from '../../../../core/model/visible-text.ts';
-import { describeInvalidPath } from '../../../../core/model/zpath.ts';
+import { quoteFilterTextIfNeeded } from '../../../../core/filter/tokenizer.ts';
+import { unescapeDisplayText, escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { describeInvalidPath } from '../../../../core/model/znode-path.ts';
 import { fuzzyMatchPaths } from '../../base/fuzzy-paths.ts';
 import { normalizeTypedPath } from '../../base/path-completion.ts';
 import { usePathValidator } from '../../i18n/use-path-problem.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { usePathCompletionStore } from '../../stores/paths.ts';
+import { usePathCompletionStore } from '../../stores/path-completion.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Spinner from '../base/Spinner.vue';
 import { nameSearches } from './extensions.ts';
-import { usePathCompletion } from './use-completion.ts';
+import { usePathCompletion } from './use-path-completion.ts';
 
 const MAX_NAME_MATCHES = 10;
 /** The value of the last suggestion, which starts a search instead of opening a path. */
@@ -60,7 +60,11 @@ const favourites = computed(() => (keep ? [] : (useWorkbenchStore().getWorkspace
 const isNameQuery = computed(() => !keep && edited.value && /^\s*[^\s/]/.test(inputText.value));
 const suggestions = computed(() => {
   if (!isNameQuery.value) return edited.value ? offered.value : [...new Set([...favourites.value, ...recent])];
-  const known = fuzzyMatchPaths(usePathCompletionStore().listKnownPaths(connectionId), unescapeDisplayText(inputText.value), MAX_NAME_MATCHES);
+  const known = fuzzyMatchPaths(
+    usePathCompletionStore().listKnownPaths(connectionId),
+    unescapeDisplayText(inputText.value),
+    MAX_NAME_MATCHES,
+  );
   // Text that contains a slash may be a path without its leading slash, so suggest that path too.
   return [
     ...new Set([
@@ -93,7 +97,10 @@ function search(): void {
   nameSearch?.run(
     connectionId,
     terms
-      .map((term, at) => `${at < terms.length - 1 || term.includes('/') ? 'path' : 'name'} ${quoteFilterTextIfNeeded(term)}`)
+      .map(
+        (term, at) =>
+          `${at < terms.length - 1 || term.includes('/') ? 'path' : 'name'} ${quoteFilterTextIfNeeded(term)}`,
+      )
       .join(' '),
   );
 }
@@ -128,7 +135,8 @@ function moveHighlight(step: number): void {
 
 function onTab(event: KeyboardEvent): void {
   const only = suggestions.value.length === 1 ? suggestions.value[0] : undefined;
-  const suggestion = suggestions.value[activeIndex.value] ?? (edited.value ? (only ?? suggestions.value[0]) : undefined);
+  const suggestion =
+    suggestions.value[activeIndex.value] ?? (edited.value ? (only ?? suggestions.value[0]) : undefined);
   if (suggestion === undefined || suggestion === SEARCH_OPTION || event.shiftKey) return;
   event.preventDefault();
   complete(suggestion);
@@ -225,7 +233,11 @@ defineExpose({ focus: () => input.value?.focus() });
           @click="go(suggestion)"
         >
           <Search v-if="suggestion === SEARCH_OPTION" class="sign" :size="12" aria-hidden="true" />
-          {{ suggestion === SEARCH_OPTION ? nameSearch && t(nameSearch.label, { text: inputText.trim() }) : escapeForDisplay(suggestion) }}
+          {{
+            suggestion === SEARCH_OPTION
+              ? nameSearch && t(nameSearch.label, { text: inputText.trim() })
+              : escapeForDisplay(suggestion)
+          }}
           <Star
             v-if="favourites.includes(suggestion)"
             class="sign"

@@ -2,15 +2,15 @@
 /** The navigation bar, with the path of the open znode and buttons for back, forward, parent, favourite and copy. */
 import { ArrowLeft, ArrowRight, ArrowUp, Copy, Star } from '@lucide/vue';
 import { computed } from 'vue';
-import { parentPath } from '../../../../core/model/zpath.ts';
+import { parentPath } from '../../../../core/model/znode-path.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
 import { useTreeStore } from '../../stores/tree.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import IconButton from '../base/IconButton.vue';
 import { useCommandHandler } from '../base/use-command.ts';
-import { useCopyToClipboard } from '../base/use-copy.ts';
-import NodePathField from './PathField.vue';
+import { useCopyToClipboard } from '../base/use-copy-to-clipboard.ts';
+import NodePathField from './NodePathField.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Warns that a writable connection uses servers that another saved connection marks as production. */
 import { TriangleAlert } from '@lucide/vue';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useText } from '../../i18n/use-text.ts';
 import Banner from '../base/Banner.vue';
 
@@ -11,7 +11,9 @@ const { t } = useText();
 
 <template>
   <Banner :icon="TriangleAlert" tone="warning">
-    <strong>{{ t('workbench.productionAliasTitle', { name: escapeForDisplay(savedAs) }) }}{{ t('common.sentences') }}</strong>
+    <strong
+      >{{ t('workbench.productionAliasTitle', { name: escapeForDisplay(savedAs) }) }}{{ t('common.sentences') }}</strong
+    >
     {{ t('workbench.productionAliasText') }}
   </Banner>
 </template>

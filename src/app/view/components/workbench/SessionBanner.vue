@@ -3,7 +3,7 @@
 import { FolderX, KeyRound, Settings2, TimerOff, TriangleAlert, Unplug } from '@lucide/vue';
 import { computed, onBeforeUnmount, ref, watch, type Component } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useClusterStore } from '../../stores/cluster.ts';
@@ -16,7 +16,7 @@ import Button from '../base/Button.vue';
 import { useCommandHandler } from '../base/use-command.ts';
 import { useHealthText } from '../status/use-health-text.ts';
 import { serverManagers } from './extensions.ts';
-import { areServersBehindSession } from './left-behind.ts';
+import { areServersBehindSession } from './servers-behind-session.ts';
 import { useEndSession } from './use-end-session.ts';
 
 /** The banner shifts the whole layout, so it is not shown for a shorter disconnection. */
@@ -36,7 +36,9 @@ const { formatLine: formatHealthLine } = useHealthText();
 const endSession = useEndSession();
 /** The local ensemble behind this connection, if any. The app then knows why its servers do not respond. */
 const managed = computed(() => serverManagers.items.flatMap((findServers) => findServers(connection) ?? []).at(0));
-const areServersBehind = computed(() => areServersBehindSession(connection, cluster.of(connection.connectionId).status?.servers ?? []));
+const areServersBehind = computed(() =>
+  areServersBehindSession(connection, cluster.of(connection.connectionId).status?.servers ?? []),
+);
 const busy = ref<boolean>(false);
 
 const showsConnectionLost = ref<boolean>(false);
@@ -167,7 +169,11 @@ async function createChroot(): Promise<void> {
   try {
     await connections.makeChroot(connection.connectionId);
   } catch (thrown) {
-    toasts.showError(t('workbench.chrootFailed', { chroot: escapeForDisplay(connection.chroot) }), thrown, connection.connectionId);
+    toasts.showError(
+      t('workbench.chrootFailed', { chroot: escapeForDisplay(connection.chroot) }),
+      thrown,
+      connection.connectionId,
+    );
   } finally {
     busy.value = false;
   }
@@ -200,7 +206,10 @@ useCommandHandler(
     <span v-if="!outdated && !chrootMissing" class="aside">{{
       t('workbench.since', { time: time(connection.sinceMs) })
     }}</span>
-    <!-- This text is hidden from screen readers, because the health announcer already reads it out. --><strong v-if="ensembleHealthText" aria-hidden="true">{{ ensembleHealthText }}{{ t('common.sentences') }}</strong
+    <!-- This text is hidden from screen readers, because the health announcer already reads it out. --><strong
+      v-if="ensembleHealthText"
+      aria-hidden="true"
+      >{{ ensembleHealthText }}{{ t('common.sentences') }}</strong
     >{{ banner.text }}
     <template #actions>
       <Button

@@ -36,7 +36,9 @@ const isIntegerAtLeast = (text: string, min: number): boolean => /^\d{1,9}$/.tes
 const wideProblem = computed(() =>
   isIntegerAtLeast(form.wideNodeChildren, 1) ? undefined : t('settings.number', { min: 1 }),
 );
-const pollProblem = computed(() => (isIntegerAtLeast(form.clusterPollMs, 0) ? undefined : t('settings.number', { min: 0 })));
+const pollProblem = computed(() =>
+  isIntegerAtLeast(form.clusterPollMs, 0) ? undefined : t('settings.number', { min: 0 }),
+);
 
 async function save(): Promise<void> {
   if (wideProblem.value !== undefined || pollProblem.value !== undefined) return;

@@ -16,11 +16,11 @@ import { useEnsembleStatusStore } from '../../stores/status-store.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import Spinner from '../base/Spinner.vue';
 import Tooltip from '../base/Tooltip.vue';
-import { useCopyToClipboard } from '../base/use-copy.ts';
-import AllowWritesButton from '../connection/AllowWrites.vue';
-import HealthSummaryLine from '../status/HealthLine.vue';
+import { useCopyToClipboard } from '../base/use-copy-to-clipboard.ts';
+import AllowWritesButton from '../connection/AllowWritesButton.vue';
+import HealthSummaryLine from '../status/HealthSummaryLine.vue';
 import { statusWarnings } from './extensions.ts';
-import RunningJobsIndicator from './RunningJobs.vue';
+import RunningJobsIndicator from './RunningJobsIndicator.vue';
 
 const { connection } = defineProps<{ connection: ConnectionState; panelOpen: boolean }>();
 const { t, cause, count } = useText();
@@ -113,7 +113,9 @@ async function revokeWrites(): Promise<void> {
     <span v-if="connection.sessionId !== 0n" class="own">
       {{ t('workbench.ownSession') }}
       <Tooltip :text="t('workbench.copySession', { time: duration(connection.sessionTimeoutMs) })" side="top">
-        <button type="button" class="session mono" @click="copySessionId">{{ formatHexId(connection.sessionId) }}</button>
+        <button type="button" class="session mono" @click="copySessionId">
+          {{ formatHexId(connection.sessionId) }}
+        </button>
       </Tooltip>
     </span>
     <Tooltip :text="traffic" side="top">

@@ -19,13 +19,13 @@ import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Button from '../base/Button.vue';
 import EnvironmentBadge from '../base/EnvironmentBadge.vue';
 import IconButton from '../base/IconButton.vue';
-import DropdownMenu from '../base/Menu.vue';
+import DropdownMenu from '../base/DropdownMenu.vue';
 import Spinner from '../base/Spinner.vue';
-import HealthStatusIcon from '../status/HealthMark.vue';
-import ConnectionTabHealth from '../status/TabHealth.vue';
+import HealthStatusIcon from '../status/HealthStatusIcon.vue';
+import ConnectionTabHealth from '../status/ConnectionTabHealth.vue';
 import AppMenu from './AppMenu.vue';
 import { useEndSession } from './use-end-session.ts';
-import { useCommandMenuItems } from './use-menu-rows.ts';
+import { useCommandMenuItems } from './use-command-menu-items.ts';
 
 const { t, count } = useText();
 const app = useAppStore();
@@ -99,11 +99,21 @@ function onKey(event: KeyboardEvent): void {
         @keydown.enter="workbench.show(connection.connectionId)"
         @auxclick="(event) => event.button === 1 && close(connection)"
       >
-        <Spinner v-if="getConnectionHealth(connection) === 'waiting' || getConnectionHealth(connection) === 'lost'" :size="9" />
-        <Unplug v-else-if="getConnectionHealth(connection) === 'ended'" class="unplugged" :size="12" aria-hidden="true" />
+        <Spinner
+          v-if="getConnectionHealth(connection) === 'waiting' || getConnectionHealth(connection) === 'lost'"
+          :size="9"
+        />
+        <Unplug
+          v-else-if="getConnectionHealth(connection) === 'ended'"
+          class="unplugged"
+          :size="12"
+          aria-hidden="true"
+        />
         <FileText v-else-if="connection.source" class="file" :size="12" aria-hidden="true" />
         <HealthStatusIcon v-else :tone="healthStore.of(connection.connectionId)?.tone ?? 'unknown'" />
-        <span class="name truncate" :class="getConnectionHealth(connection)" :title="connection.name">{{ connection.name }}</span>
+        <span class="name truncate" :class="getConnectionHealth(connection)" :title="connection.name">{{
+          connection.name
+        }}</span>
         <span v-if="getDisambiguator(connection)" class="place truncate" :title="getLocation(connection)">{{
           getDisambiguator(connection)
         }}</span>

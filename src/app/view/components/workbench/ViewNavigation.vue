@@ -22,16 +22,20 @@ const extraRows = viewListRows.items.map((useRows) => useRows(() => connection))
 const badges = viewBadges.items.map((useBadges) => useBadges(() => connection));
 const active = computed(() => workbench.activeTab(connection.connectionId) ?? HOME_VIEW);
 
-const rows = computed((): (ViewBadge & { tab: ViewTabId; name: string; icon: Component; keys?: string | undefined })[] => [
-  ...views.value.map(({ name, title, icon, command }) => ({
-    tab: name,
-    name: t(title),
-    icon,
-    keys: commands.getShortcutLabel(command),
-    ...badges.find(({ value }) => name in value)?.value[name],
-  })),
-  ...extraRows.flatMap(({ value }) => value).map((row) => ({ ...row, icon: getView(parseViewTabId(row.tab).name).icon })),
-]);
+const rows = computed(
+  (): (ViewBadge & { tab: ViewTabId; name: string; icon: Component; keys?: string | undefined })[] => [
+    ...views.value.map(({ name, title, icon, command }) => ({
+      tab: name,
+      name: t(title),
+      icon,
+      keys: commands.getShortcutLabel(command),
+      ...badges.find(({ value }) => name in value)?.value[name],
+    })),
+    ...extraRows
+      .flatMap(({ value }) => value)
+      .map((row) => ({ ...row, icon: getView(parseViewTabId(row.tab).name).icon })),
+  ],
+);
 </script>
 
 <template>

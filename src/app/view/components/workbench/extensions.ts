@@ -25,7 +25,9 @@ export const viewBadges = defineExtensionPoint<ViewListComposable<ViewBadges>>()
 
 /** Rows that follow the views in the view list. Each has the icon of the view that its tab shows. */
 export const viewListRows =
-  defineExtensionPoint<ViewListComposable<readonly (ViewBadge & { readonly tab: ViewTabId; readonly name: string })[]>>();
+  defineExtensionPoint<
+    ViewListComposable<readonly (ViewBadge & { readonly tab: ViewTabId; readonly name: string })[]>
+  >();
 
 /** The content of the home view. The first page that applies to the connection is shown. */
 export const homePages = defineExtensionPoint<(connection: ConnectionState) => BoundComponent | undefined>();

@@ -43,7 +43,11 @@ export function useEndSession(): EndSessionActions {
       try {
         const { ephemerals, outdated } = await connections.getCloseImpact(connectionId);
         const state = connections.byId.get(connectionId);
-        if (!outdated && !refused && (state === undefined || (getConnectionHealth(state) !== 'ended' && !state.needsPerson)))
+        if (
+          !outdated &&
+          !refused &&
+          (state === undefined || (getConnectionHealth(state) !== 'ended' && !state.needsPerson))
+        )
           return;
         if (ephemerals.count > 0) dialogs.open({ kind: 'endSession', connectionId, renew: true, ephemerals });
         else await connections.reopen(connectionId);

@@ -5,10 +5,10 @@
 
 import { onBeforeUnmount, onMounted, watch } from 'vue';
 import { maskEmbeddedPasswords } from '../../../../core/model/connect-string.ts';
-import { extractConnectString } from '../../base/paste/read-pasted.ts';
+import { extractConnectString } from '../../base/paste/parse-pasted-settings.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useActivityStore } from '../../stores/activity.ts';
-import { useOpenRequestsStore, type OpenRequest } from '../../stores/arrivals.ts';
+import { useOpenRequestsStore, type OpenRequest } from '../../stores/open-requests.ts';
 import { useDialogsStore } from '../../stores/dialogs.ts';
 import { createEmptyProfileDraft } from '../../stores/profiles.ts';
 import { useToastsStore } from '../../stores/toasts.ts';

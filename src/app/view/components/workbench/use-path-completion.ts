@@ -4,7 +4,7 @@ import { onBeforeUnmount, ref, shallowRef, watch, type Ref } from 'vue';
 import { parsePathCompletionQuery, getPathCompletions } from '../../base/path-completion.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { usePathCompletionStore } from '../../stores/paths.ts';
+import { usePathCompletionStore } from '../../stores/path-completion.ts';
 
 const MAX_SUGGESTIONS = 200;
 const DEBOUNCE_MS = 60;
@@ -22,7 +22,11 @@ export interface PathCompletion {
  *
  * @param inputText The text of the field.
  */
-export function usePathCompletion(connectionId: () => string, inputText: Ref<string>, active: Ref<boolean>): PathCompletion {
+export function usePathCompletion(
+  connectionId: () => string,
+  inputText: Ref<string>,
+  active: Ref<boolean>,
+): PathCompletion {
   const paths = usePathCompletionStore();
   const { t } = useText();
   const { number } = useFormat();

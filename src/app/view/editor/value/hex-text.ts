@@ -9,7 +9,8 @@ const HEX_PAIRS: readonly string[] = Array.from({ length: 256 }, (_, byte) => by
 export const byteToHex = (byte: number): string => HEX_PAIRS[byte] as string;
 
 /** Returns the ASCII character for a byte, or a middle dot if the byte is not printable. */
-export const byteToPrintableAscii = (byte: number): string => (byte >= 0x20 && byte < 0x7f ? String.fromCharCode(byte) : '·');
+export const byteToPrintableAscii = (byte: number): string =>
+  byte >= 0x20 && byte < 0x7f ? String.fromCharCode(byte) : '·';
 
 /** Formats an offset as eight hex digits. */
 export const formatHexOffset = (offset: number): string => offset.toString(16).padStart(8, '0');
@@ -52,7 +53,9 @@ export function formatHexDump(bytes: Uint8Array, maxBytes: number, from = 0): st
   const end = Math.min(bytes.length, from + maxBytes);
   for (let at = from; at < end; at += HEX_ROW_BYTES) {
     const row = bytes.subarray(at, Math.min(at + HEX_ROW_BYTES, end));
-    out.push(`${formatHexOffset(at)}  ${formatHexBytes(row).padEnd(HEX_ROW_BYTES * 3)} ${[...row].map(byteToPrintableAscii).join('')}`);
+    out.push(
+      `${formatHexOffset(at)}  ${formatHexBytes(row).padEnd(HEX_ROW_BYTES * 3)} ${[...row].map(byteToPrintableAscii).join('')}`,
+    );
   }
   return out.join('\n');
 }

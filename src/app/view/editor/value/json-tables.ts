@@ -69,7 +69,8 @@ function containsTable(value: unknown, depth: number): boolean {
  * but counts a duplicate key only once.
  */
 export function hasJsonTable(text: string): boolean {
-  if (text.length < LONG_TEXT_LENGTH || text.length > MAX_JSON_TABLE_TEXT_LENGTH) return findJsonTables(text).length > 0;
+  if (text.length < LONG_TEXT_LENGTH || text.length > MAX_JSON_TABLE_TEXT_LENGTH)
+    return findJsonTables(text).length > 0;
   try {
     return containsTable(JSON.parse(text), 0);
   } catch {

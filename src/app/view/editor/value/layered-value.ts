@@ -5,7 +5,7 @@
 
 import { tryDecodePlainText, toUtf8Bytes } from '../../../../core/values/charsets/unicode.ts';
 import { VALUE_LAYER_CODECS, type ValueLayerName } from '../../../../core/values/layers.ts';
-import { reencodeValueLayers, decodeValueLayers, type DecodedValue } from '../../../../core/values/open-value.ts';
+import { reencodeValueLayers, decodeValueLayers, type DecodedValue } from '../../../../core/values/decode-value.ts';
 import { ValueError, catchValueError } from '../../../../core/values/value-error.ts';
 import { formatLayerChain, decodeValueAsText } from '../../../../core/values/value-text.ts';
 
@@ -26,7 +26,9 @@ export function encodeLayeredEdit(
   const encoded = catchValueError(() => reencodeValueLayers({ layers }, bytes));
   const unwritable = encoded instanceof ValueError ? encoded : null;
   const data =
-    unwritable === null ? encoded : reencodeValueLayers({ layers: layers.filter(({ name }) => !isTextEncodingLayer(name)) }, bytes);
+    unwritable === null
+      ? encoded
+      : reencodeValueLayers({ layers: layers.filter(({ name }) => !isTextEncodingLayer(name)) }, bytes);
   return { data: data as Uint8Array<ArrayBuffer>, edit: { layers, bytes, stopped: null, unwritable } };
 }
 
@@ -34,12 +36,17 @@ export function encodeLayeredEdit(
  * Decodes a value with the layers that the user chose for another value. Falls back to the detected layers if the
  * chosen ones fail or garble the text.
  */
-export function decodeWithPreferredLayers(stored: Uint8Array, layers: readonly ValueLayerName[] | undefined): DecodedValue {
+export function decodeWithPreferredLayers(
+  stored: Uint8Array,
+  layers: readonly ValueLayerName[] | undefined,
+): DecodedValue {
   const detected = decodeValueLayers(stored);
   if (layers === undefined) return detected;
   const { opened, text } = decodeValueAsText(stored, { layers });
   if (layers.every((name, at) => detected.layers[at]?.name === name)) return opened;
-  const garblesUtf8 = opened.layers.some(({ name, outer }) => isTextEncodingLayer(name) && (tryDecodePlainText(outer) ?? text) !== text);
+  const garblesUtf8 = opened.layers.some(
+    ({ name, outer }) => isTextEncodingLayer(name) && (tryDecodePlainText(outer) ?? text) !== text,
+  );
   return opened.stopped !== null || text === null || garblesUtf8 ? detected : opened;
 }
 
@@ -64,7 +71,10 @@ export function buildValueDiffSides<const Values extends readonly (Uint8Array | 
 ): { [At in keyof Values]: ValueDiffSide } {
   const all = values.map(
     (stored) =>
-      stored && decodeValueAsText(stored, { layers: layers?.length ? getLayerNames(decodeWithPreferredLayers(stored, layers)) : undefined }),
+      stored &&
+      decodeValueAsText(stored, {
+        layers: layers?.length ? getLayerNames(decodeWithPreferredLayers(stored, layers)) : undefined,
+      }),
   );
   const readable = all.every((decoded) => decoded?.text !== null);
   return all.map((decoded): ValueDiffSide => {

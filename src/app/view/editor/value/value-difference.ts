@@ -5,7 +5,7 @@
 
 import { formatJson } from '../../../../core/values/json-text.ts';
 import { HEX_ROW_BYTES, formatHexDump } from './hex-text.ts';
-import { measureLines, convertLineEndings, type LineEnding, type DecodedText } from './text-form.ts';
+import { measureLines, convertLineEndings, type LineEnding, type DecodedText } from './utf8-text.ts';
 import { detectValueKind, type DetectedValueKind, type TextValueKind } from './value-kind.ts';
 import { getAllowedEditorFeatures } from './view-mode.ts';
 import { formatXml } from './xml-layout.ts';
@@ -103,5 +103,10 @@ function findFirstByteDifference(before: Uint8Array, after: Uint8Array): ValueDi
   let at = 0;
   while (at < before.length && at < after.length && before[at] === after[at]) at++;
   const from = at - (at % HEX_ROW_BYTES);
-  return { kind: 'place', at, before: formatHexDump(before, SHOWN_BYTES, from), after: formatHexDump(after, SHOWN_BYTES, from) };
+  return {
+    kind: 'place',
+    at,
+    before: formatHexDump(before, SHOWN_BYTES, from),
+    after: formatHexDump(after, SHOWN_BYTES, from),
+  };
 }

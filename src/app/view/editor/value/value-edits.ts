@@ -3,7 +3,13 @@
  * other byte of the value unchanged.
  */
 
-import { selectJsonFields, parseJsonTree, parseJsonPath, type JsonNode, type JsonPath } from '../../../../core/filter/json-path.ts';
+import {
+  selectJsonFields,
+  parseJsonTree,
+  parseJsonPath,
+  type JsonNode,
+  type JsonPath,
+} from '../../../../core/filter/json-path.ts';
 import { compileRe2Regex, type TextRange } from '../../../../core/filter/text-pattern.ts';
 
 /** A range of a text, and the text that replaces it. */
@@ -19,12 +25,14 @@ export type ValueEditFn = (text: string) => readonly TextSplice[] | 'notJson' | 
 
 export function applyTextSplices(text: string, splices: readonly TextSplice[]): string {
   return (
-    splices.map(({ start, text: replacement }, at) => text.slice(splices[at - 1]?.end ?? 0, start) + replacement).join('') +
-    text.slice(splices.at(-1)?.end ?? 0)
+    splices
+      .map(({ start, text: replacement }, at) => text.slice(splices[at - 1]?.end ?? 0, start) + replacement)
+      .join('') + text.slice(splices.at(-1)?.end ?? 0)
   );
 }
 
-const splicesOrNotFound = (splices: readonly TextSplice[]): ReturnType<ValueEditFn> => (splices.length === 0 ? 'notThere' : splices);
+const splicesOrNotFound = (splices: readonly TextSplice[]): ReturnType<ValueEditFn> =>
+  splices.length === 0 ? 'notThere' : splices;
 
 /** Creates an edit that replaces every occurrence of `search`, which must not be empty. */
 export const createTextReplaceEdit =

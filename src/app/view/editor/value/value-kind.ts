@@ -5,7 +5,7 @@
 
 import { hasControlCharacters } from '../../../../core/values/charsets/unicode.ts';
 import { findJsonSyntaxProblem } from '../../../../core/values/json-text.ts';
-import { decodeUtf8Text, type DecodedText } from './text-form.ts';
+import { decodeUtf8Text, type DecodedText } from './utf8-text.ts';
 
 export type TextValueKind = 'json' | 'xml' | 'yaml' | 'properties' | 'text';
 export type ValueKind = 'null' | 'empty' | TextValueKind | 'binary';
@@ -57,7 +57,8 @@ export function detectTextKind(text: string): TextValueKind {
 }
 
 function looksLikeJson(text: string): boolean {
-  if (text.length > MAX_JSON_VALIDATION_LENGTH) return /^\s*(\{\s*("|\})|\[)/.test(text.slice(0, DETECTION_SAMPLE_LENGTH));
+  if (text.length > MAX_JSON_VALIDATION_LENGTH)
+    return /^\s*(\{\s*("|\})|\[)/.test(text.slice(0, DETECTION_SAMPLE_LENGTH));
   return findJsonSyntaxProblem(text) === null;
 }
 

@@ -3,7 +3,7 @@
  * which editor features must be disabled to keep a large value responsive.
  */
 
-import { isEditableLineEnding, measureLines } from './text-form.ts';
+import { isEditableLineEnding, measureLines } from './utf8-text.ts';
 import type { DetectedValueKind } from './value-kind.ts';
 
 /** The view modes that the user can choose. */
@@ -26,7 +26,11 @@ export interface ViewModeResolution {
 export const MAX_AUTO_TEXT_BYTES = 4 * 1024 * 1024;
 
 /** Resolves the view mode for a value. Data that is not valid UTF-8 is always shown as hex, whatever the user chose. */
-export function resolveViewMode(requested: ValueViewMode, detected: DetectedValueKind, bytesLength: number): ViewModeResolution {
+export function resolveViewMode(
+  requested: ValueViewMode,
+  detected: DetectedValueKind,
+  bytesLength: number,
+): ViewModeResolution {
   const { kind, form } = detected;
   const hex = (note: ViewModeNotice | null): ViewModeResolution => ({ mode: 'hex', note, textLocked: false });
   if (requested === 'hex') return hex(null);

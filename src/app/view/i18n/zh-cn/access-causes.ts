@@ -1,6 +1,6 @@
 /** Chinese translations of the error messages about Kerberos, Kubernetes and imported connection files. */
 
-import type { ErrorCauseTranslations } from '../same.ts';
+import type { ErrorCauseTranslations } from '../message-types.ts';
 import { storedFileErrorTranslations } from './stored-file-causes.ts';
 
 const kerberos: ErrorCauseTranslations = {
@@ -116,4 +116,9 @@ const files: ErrorCauseTranslations = {
   'the JSON of the file is damaged in line {line}': '文件中的 JSON 在第 {line} 行损坏',
 };
 
-export const accessErrorTranslations: ErrorCauseTranslations = { ...kerberos, ...kubernetes, ...files, ...storedFileErrorTranslations };
+export const accessErrorTranslations: ErrorCauseTranslations = {
+  ...kerberos,
+  ...kubernetes,
+  ...files,
+  ...storedFileErrorTranslations,
+};

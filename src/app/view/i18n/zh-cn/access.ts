@@ -3,7 +3,7 @@
  * mappings.
  */
 
-import type { TranslationOf } from '../same.ts';
+import type { TranslationOf } from '../message-types.ts';
 import type { connectionAccessMessages as en } from '../en/access.ts';
 
 export const connectionAccessMessages: TranslationOf<typeof en> = {

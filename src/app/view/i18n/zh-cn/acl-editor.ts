@@ -1,7 +1,7 @@
 /** Messages for previewing and applying an ACL change to one znode, a selection or a subtree. */
 
 import type * as en from '../en/acl-editor.ts';
-import type { TranslationOf } from '../same.ts';
+import type { TranslationOf } from '../message-types.ts';
 
 export const aclEditorMessages: TranslationOf<typeof en.aclEditorMessages> = {
   descendants: '应用到所有后代节点',

@@ -3,7 +3,7 @@
  * text is no longer in the source.
  */
 
-import type { ErrorCauseTranslations } from '../same.ts';
+import type { ErrorCauseTranslations } from '../message-types.ts';
 import { accessErrorTranslations } from './access-causes.ts';
 
 /** Socket, DNS and session errors. */

@@ -1,6 +1,6 @@
 /** The command labels that the palette and the menus show. */
 
-import type { TranslationOf } from '../same.ts';
+import type { TranslationOf } from '../message-types.ts';
 import type { commandMessages as en } from '../en/commands.ts';
 
 export const commandMessages: TranslationOf<typeof en> = {

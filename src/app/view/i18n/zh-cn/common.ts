@@ -1,6 +1,6 @@
 /** Messages that are shared across the UI. */
 
-import type { TranslationOf } from '../same.ts';
+import type { TranslationOf } from '../message-types.ts';
 import type { commonMessages as en } from '../en/common.ts';
 
 export const commonMessages: TranslationOf<typeof en> = {

@@ -1,6 +1,6 @@
 /** Messages for the connection dialog and the states of an open connection. */
 
-import type { TranslationOf } from '../same.ts';
+import type { TranslationOf } from '../message-types.ts';
 import type { connectionMessages as en } from '../en/connection.ts';
 
 export const connectionMessages: TranslationOf<typeof en> = {

@@ -3,7 +3,7 @@
  * system.
  */
 
-import type { TranslationOf } from '../same.ts';
+import type { TranslationOf } from '../message-types.ts';
 import type { desktopMessages as en } from '../en/desktop.ts';
 
 export const desktopMessages: TranslationOf<typeof en> = {

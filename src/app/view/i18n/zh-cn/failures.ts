@@ -2,8 +2,13 @@
  * Error messages: a title for each error code, hints on what to try next, and the names of the layers that can fail.
  */
 
-import type { TranslationOf } from '../same.ts';
-import type { errorTitleMessages as enError, errorHintMessages as enHint, errorLayerMessages as enLayer, errorReasonMessages as enReason } from '../en/failures.ts';
+import type { TranslationOf } from '../message-types.ts';
+import type {
+  errorTitleMessages as enError,
+  errorHintMessages as enHint,
+  errorLayerMessages as enLayer,
+  errorReasonMessages as enReason,
+} from '../en/failures.ts';
 
 export const errorTitleMessages: TranslationOf<typeof enError> = {
   NoSsh: '这台机器上没有 ssh',

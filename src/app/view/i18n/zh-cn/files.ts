@@ -1,7 +1,7 @@
 /** Messages for browsing an export file, which is shown like a read-only ensemble. */
 
 import type { exportFileMessages as en } from '../en/files.ts';
-import type { TranslationOf } from '../same.ts';
+import type { TranslationOf } from '../message-types.ts';
 
 export const exportFileMessages: TranslationOf<typeof en> = {
   notSaved: '文件未保存',

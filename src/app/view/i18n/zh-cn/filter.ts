@@ -1,7 +1,7 @@
 /** What the parser of filter expressions expected at the position of an error. */
 
 import type { filter as en } from '../en/filter.ts';
-import type { TranslationOf } from '../same.ts';
+import type { TranslationOf } from '../message-types.ts';
 
 export const filter: TranslationOf<typeof en> = {
   expected: {

@@ -4,7 +4,7 @@
  */
 
 import type { ensembleStatusMessages as en } from '../en/health.ts';
-import type { TranslationOf } from '../same.ts';
+import type { TranslationOf } from '../message-types.ts';
 
 export const ensembleStatusMessages: TranslationOf<typeof en> = {
   verdict: {

@@ -1,6 +1,6 @@
 /** Messages for the dialogs of the Help menu, and for the editor's context menu. */
 
-import type { TranslationOf } from '../same.ts';
+import type { TranslationOf } from '../message-types.ts';
 import type { editorMenuMessages as enEditorMenu, helpMessages as enHelp } from '../en/help.ts';
 
 export const helpMessages: TranslationOf<typeof enHelp> = {

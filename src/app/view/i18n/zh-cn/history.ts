@@ -1,7 +1,7 @@
 /** Messages for the History page and for undo. */
 
 import type { historyMessages as enHistory } from '../en/history.ts';
-import type { TranslationOf } from '../same.ts';
+import type { TranslationOf } from '../message-types.ts';
 
 export const historyMessages: TranslationOf<typeof enHistory> = {
   none: '还没有任何更改记录',

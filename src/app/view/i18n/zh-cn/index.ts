@@ -1,6 +1,6 @@
 /** The messages of the app in simplified Chinese. */
 
-import type { TranslationOf } from '../same.ts';
+import type { TranslationOf } from '../message-types.ts';
 import type { en } from '../en/index.ts';
 import { connectionAccessMessages } from './access.ts';
 import { aclEditorMessages } from './acl-editor.ts';

@@ -1,6 +1,6 @@
 /** Messages for the Jobs page and for subtree jobs: export, import, copy, move, set ACL and compare. */
 
-import type { TranslationOf } from '../same.ts';
+import type { TranslationOf } from '../message-types.ts';
 import type { transferMessages as enTransfer } from '../en/jobs.ts';
 
 export const transferMessages: TranslationOf<typeof enTransfer> = {

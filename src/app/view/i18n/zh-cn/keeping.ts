@@ -1,6 +1,6 @@
 /** Messages for choosing and unlocking the password storage. */
 
-import type { TranslationOf } from '../same.ts';
+import type { TranslationOf } from '../message-types.ts';
 import type { passwordStorageMessages as en } from '../en/keeping.ts';
 
 export const passwordStorageMessages: TranslationOf<typeof en> = {

@@ -1,6 +1,6 @@
 /** Messages for adding credentials to an open session. */
 
-import type { TranslationOf } from '../same.ts';
+import type { TranslationOf } from '../message-types.ts';
 import type { addCredentialsMessages as en } from '../en/login.ts';
 
 export const addCredentialsMessages: TranslationOf<typeof en> = {

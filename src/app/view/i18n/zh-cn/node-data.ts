@@ -1,6 +1,6 @@
 /** Messages for the Data tab of a znode. */
 
-import type { TranslationOf } from '../same.ts';
+import type { TranslationOf } from '../message-types.ts';
 import type { nodeDataMessages as en } from '../en/node-data.ts';
 
 export const nodeDataMessages: TranslationOf<typeof en> = {

@@ -1,6 +1,6 @@
 /** Messages for the Watch tab of a znode, including the descriptions of the watch types. */
 
-import type { TranslationOf } from '../same.ts';
+import type { TranslationOf } from '../message-types.ts';
 import type { nodeWatchMessages as en } from '../en/node-watch.ts';
 
 export const nodeWatchMessages: TranslationOf<typeof en> = {

@@ -3,7 +3,7 @@
  * own files.
  */
 
-import type { TranslationOf } from '../same.ts';
+import type { TranslationOf } from '../message-types.ts';
 import type { nodeMessages as en } from '../en/node.ts';
 import { nodeDataMessages } from './node-data.ts';
 import { nodeWatchMessages } from './node-watch.ts';

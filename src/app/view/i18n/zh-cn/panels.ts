@@ -1,6 +1,6 @@
 /** Messages for the bottom panels: Feed, Cluster and Requests. */
 
-import type { TranslationOf } from '../same.ts';
+import type { TranslationOf } from '../message-types.ts';
 import type { panelMessages as en } from '../en/panels.ts';
 
 export const panelMessages: TranslationOf<typeof en> = {

@@ -1,7 +1,7 @@
 /** Messages for the dialog that renames a znode. */
 
 import type { renameNodeMessages as en } from '../en/rename.ts';
-import type { TranslationOf } from '../same.ts';
+import type { TranslationOf } from '../message-types.ts';
 
 export const renameNodeMessages: TranslationOf<typeof en> = {
   title: '重命名 {name}',

@@ -1,6 +1,6 @@
 /** Messages for the dialog that shows a diff for confirmation before a risky save. */
 
-import type { TranslationOf } from '../same.ts';
+import type { TranslationOf } from '../message-types.ts';
 import type { saveReviewMessages as en } from '../en/review.ts';
 
 export const saveReviewMessages: TranslationOf<typeof en> = {

@@ -1,7 +1,7 @@
 /** Actions on several selected znodes: deleting them, and applying their differences. */
 
 import type { selection as en } from '../en/selection.ts';
-import type { TranslationOf } from '../same.ts';
+import type { TranslationOf } from '../message-types.ts';
 
 export const selection: TranslationOf<typeof en> = {
   delete: {

@@ -1,6 +1,6 @@
 /** Messages for the settings dialog. */
 
-import type { TranslationOf } from '../same.ts';
+import type { TranslationOf } from '../message-types.ts';
 import type { settingsMessages as en } from '../en/settings.ts';
 
 export const settingsMessages: TranslationOf<typeof en> = {

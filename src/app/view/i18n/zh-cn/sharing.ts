@@ -1,6 +1,6 @@
 /** Messages for importing and exporting saved connections. */
 
-import type { TranslationOf } from '../same.ts';
+import type { TranslationOf } from '../message-types.ts';
 import type { connectionSharingMessages as en } from '../en/sharing.ts';
 
 export const connectionSharingMessages: TranslationOf<typeof en> = {

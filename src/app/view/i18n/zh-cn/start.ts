@@ -1,6 +1,6 @@
 /** Messages for the start page. */
 
-import type { TranslationOf } from '../same.ts';
+import type { TranslationOf } from '../message-types.ts';
 import type { startPageMessages as en } from '../en/start.ts';
 
 export const startPageMessages: TranslationOf<typeof en> = {

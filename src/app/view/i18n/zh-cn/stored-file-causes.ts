@@ -1,6 +1,6 @@
 /** Chinese translations of the notices about damaged stored files, keyed by the English text. */
 
-import type { ErrorCauseTranslations } from '../same.ts';
+import type { ErrorCauseTranslations } from '../message-types.ts';
 
 export const storedFileErrorTranslations: ErrorCauseTranslations = {
   'The saved {kind} could not be read: {cause}. They are kept as {copy}. To restore them, quit Zooscope, repair that file and rename it to {file}.':

@@ -1,6 +1,6 @@
 /** Messages for the znode tree. */
 
-import type { TranslationOf } from '../same.ts';
+import type { TranslationOf } from '../message-types.ts';
 import type { treeMessages as en } from '../en/tree.ts';
 
 export const treeMessages: TranslationOf<typeof en> = {

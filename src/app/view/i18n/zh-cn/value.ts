@@ -1,6 +1,6 @@
 /** Messages for value layers (compression and encoding), binary formats, JSON tables and hidden secrets. */
 
-import type { TranslationOf } from '../same.ts';
+import type { TranslationOf } from '../message-types.ts';
 import type { valueFormatMessages as en } from '../en/value.ts';
 
 export const valueFormatMessages: TranslationOf<typeof en> = {

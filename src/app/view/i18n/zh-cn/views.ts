@@ -1,6 +1,6 @@
 /** The name of each view, and the label of the command that opens it. The English keys define which views exist. */
 
-import type { TranslationOf } from '../same.ts';
+import type { TranslationOf } from '../message-types.ts';
 import type { viewLabelMessages as en } from '../en/views.ts';
 import { panelMessages } from './panels.ts';
 

@@ -1,6 +1,6 @@
 /** One-sentence definitions of ZooKeeper terms, which the UI shows where a term appears. */
 
-import type { TranslationOf } from '../same.ts';
+import type { TranslationOf } from '../message-types.ts';
 import type { glossaryMessages as en } from '../en/words.ts';
 
 export const glossaryMessages: TranslationOf<typeof en> = {

@@ -1,6 +1,6 @@
 /** Messages for the workbench, which is the page of an open connection. */
 
-import type { TranslationOf } from '../same.ts';
+import type { TranslationOf } from '../message-types.ts';
 import type { workbenchMessages as en } from '../en/workbench.ts';
 
 export const workbenchMessages: TranslationOf<typeof en> = {

@@ -1,6 +1,6 @@
 /** Checks with the server whether znodes exist, independently of the tree's listings. */
 
-import { isInSubtree, listPathsFromRoot } from '../../../../core/model/zpath.ts';
+import { isInSubtree, listPathsFromRoot } from '../../../../core/model/znode-path.ts';
 import { getBackend } from '../backend.ts';
 
 /** Returns false for each path that definitely does not exist. If the request fails, every path is assumed to exist. */

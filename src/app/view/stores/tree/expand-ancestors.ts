@@ -1,6 +1,6 @@
 /** Expands the ancestors of a path, from the root down. No other znode is listed. */
 
-import { listPathsFromRoot } from '../../../../core/model/zpath.ts';
+import { listPathsFromRoot } from '../../../../core/model/znode-path.ts';
 import type { FlatTree, TreeNodeRef } from '../../base/tree/flat-tree.ts';
 
 interface ExpandableTree {

@@ -4,7 +4,7 @@
  */
 
 import type { FlatTree } from '../../base/tree/flat-tree.ts';
-import { isInSubtree, listPathsFromRoot } from '../../../../core/model/zpath.ts';
+import { isInSubtree, listPathsFromRoot } from '../../../../core/model/znode-path.ts';
 
 /** The note kinds which mean that a znode's children are unknown. */
 const UNLISTED_NOTE_KINDS = ['failed', 'wide', 'denied'];

@@ -1,7 +1,7 @@
 /** Chooses the znode to select after a deletion. */
 
 import type { FlatTree } from '../../base/tree/flat-tree.ts';
-import { isInSubtree, parentPath } from '../../../../core/model/zpath.ts';
+import { isInSubtree, parentPath } from '../../../../core/model/znode-path.ts';
 
 /**
  * Returns the next remaining sibling of a znode that is about to be deleted, in tree order, or its parent if there is

@@ -12,7 +12,8 @@ export function getTreeRowKey(model: FlatTree, node: TreeNodeRef): string {
 }
 
 /** Returns the path of a row's znode. For a note row, this is the znode that the note belongs to. */
-export const rowKeyToPath = (key: string): string => (key.endsWith(NOTE_SUFFIX) ? key.slice(0, -NOTE_SUFFIX.length) : key);
+export const rowKeyToPath = (key: string): string =>
+  key.endsWith(NOTE_SUFFIX) ? key.slice(0, -NOTE_SUFFIX.length) : key;
 
 /** Returns the index of the row with a key, or -1 if that row is not shown. */
 export function findRowByKey(model: FlatTree, key: string): number {

@@ -89,12 +89,15 @@ export class RowStatsLoader {
     const update = (): void => {
       model.setNodeInfo(node, marks, stat.numChildren, performance.now());
       // A stat does not show whether the znode is readable, so a `locked` flag that was stale must stay stale.
-      if ((before.marks & (TreeNodeFlag.locked | TreeNodeFlag.known)) === TreeNodeFlag.locked) model.invalidateNodeInfo(node);
+      if ((before.marks & (TreeNodeFlag.locked | TreeNodeFlag.known)) === TreeNodeFlag.locked)
+        model.invalidateNodeInfo(node);
     };
     if (before.count === stat.numChildren && (before.marks & ~TreeNodeFlag.known) === marks) update();
     else change(update);
     const childListing = model.listingOf(node);
-    return childListing === undefined || childListing.note?.kind === 'wide' || childListing.names.length === stat.numChildren;
+    return (
+      childListing === undefined || childListing.note?.kind === 'wide' || childListing.names.length === stat.numChildren
+    );
   }
 
   stop(): void {
@@ -113,7 +116,8 @@ export class RowStatsLoader {
       if (!shown.some((path) => running.paths.has(path))) running.abort.abort();
       return;
     }
-    if (shown.length > 0 && !this.#stopped && this.#options.isReady()) void this.#fetchStats(shown.slice(0, MAX_PATHS_PER_CALL));
+    if (shown.length > 0 && !this.#stopped && this.#options.isReady())
+      void this.#fetchStats(shown.slice(0, MAX_PATHS_PER_CALL));
   }
 
   #getStalePaths(): string[] {
@@ -158,5 +162,7 @@ export class RowStatsLoader {
 }
 
 function isFresh({ listing, index }: TreeNodeRef, nowMs: number): boolean {
-  return ((listing.marks[index] ?? 0) & TreeNodeFlag.known) !== 0 && nowMs - (listing.askedAtMs[index] ?? 0) < STAT_TTL_MS;
+  return (
+    ((listing.marks[index] ?? 0) & TreeNodeFlag.known) !== 0 && nowMs - (listing.askedAtMs[index] ?? 0) < STAT_TTL_MS
+  );
 }

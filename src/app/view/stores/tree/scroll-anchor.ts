@@ -1,7 +1,7 @@
 /** Keeps the visible rows in place when rows are added or removed above them. */
 
 import type { FlatTree } from '../../base/tree/flat-tree.ts';
-import { joinPath } from '../../../../core/model/zpath.ts';
+import { joinPath } from '../../../../core/model/znode-path.ts';
 
 /** The number of rows, starting at the top of the viewport, that can serve as an anchor. */
 const MAX_ANCHORS = 60;

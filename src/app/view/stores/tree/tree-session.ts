@@ -7,22 +7,22 @@ import { shallowRef } from 'vue';
 import type { EventPayload, CommandResult } from '../../../contract/contract.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import type { Stat } from '../../../../core/model/stat.ts';
-import { isInSubtree, parentPath, listPathsFromRoot } from '../../../../core/model/zpath.ts';
-import { runSlicedTask, LatestTaskRunner } from '../../base/steps.ts';
+import { isInSubtree, parentPath, listPathsFromRoot } from '../../../../core/model/znode-path.ts';
+import { runSlicedTask, LatestTaskRunner } from '../../base/time-slicing.ts';
 import { FlatTree, type TreeNodeRef } from '../../base/tree/flat-tree.ts';
 import { TreeNodeFlag, UNKNOWN_CHILD_COUNT } from '../../base/tree/listing.ts';
 import type { NameMatchCache } from '../../base/tree/name-filter.ts';
 import type { NameOrder } from '../../base/tree/name-order.ts';
-import type { ChildNames } from '../../base/tree/names.ts';
+import type { ChildNames } from '../../base/tree/child-names.ts';
 import { sortNameVector } from '../../base/tree/sort-names.ts';
 import { getBackend, toUiFailure } from '../backend.ts';
-import { measureRowShift } from './anchor.ts';
+import { measureRowShift } from './scroll-anchor.ts';
 import { checkNodesMayExist } from './existence.ts';
 import { InFlightListings } from './listing-calls.ts';
-import { replyToListingNote, failureToListingNote } from './notes.ts';
-import { expandAncestors } from './open-way.ts';
-import { RelistQueue } from './relister.ts';
-import { ExpansionRestorer } from './restoring.ts';
+import { replyToListingNote, failureToListingNote } from './listing-notes.ts';
+import { expandAncestors } from './expand-ancestors.ts';
+import { RelistQueue } from './relist-queue.ts';
+import { ExpansionRestorer } from './expansion-restorer.ts';
 import { getTreeRowKey, rowKeyToPath, findRowByKey } from './row-keys.ts';
 import { RowStatsLoader } from './row-stats.ts';
 import type { TreeSessionOptions } from './tree-options.ts';
@@ -297,7 +297,11 @@ export class TreeSession {
     const watch = isLiveRefreshOn();
     try {
       const limit = this.#confirmedWide.has(path) ? null : getMaxAutoListChildren();
-      const reply = await getBackend().call('tree.children', { connectionId, path, wideAbove: limit, watch }, { signal });
+      const reply = await getBackend().call(
+        'tree.children',
+        { connectionId, path, wideAbove: limit, watch },
+        { signal },
+      );
       if (reply.kind === 'listed' && watch) this.#stale.delete(path);
       else this.#stale.add(path);
       this.#sorting.add(path);
@@ -341,7 +345,12 @@ export class TreeSession {
         this.model.setNote(listing, note);
       else this.model.setChildren(node, [], note);
       if (note.kind === 'denied')
-        this.model.setNodeInfo(node, (node.listing.marks[node.index] ?? 0) | TreeNodeFlag.locked, UNKNOWN_CHILD_COUNT, performance.now());
+        this.model.setNodeInfo(
+          node,
+          (node.listing.marks[node.index] ?? 0) | TreeNodeFlag.locked,
+          UNKNOWN_CHILD_COUNT,
+          performance.now(),
+        );
     });
   }
 

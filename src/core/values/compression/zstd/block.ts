@@ -6,7 +6,7 @@
 import { concatBytes } from '../../../base/bytes.ts';
 import { ByteInput, ByteOutput } from '../../byte-streams.ts';
 import { assertWellFormed } from '../../value-error.ts';
-import { findLz77Sequences } from '../matches.ts';
+import { findLz77Sequences } from '../match-finder.ts';
 import { BackwardBitReader, BitWriter, highestSetBit } from './bits.ts';
 import {
   readInitialFseState,
@@ -38,7 +38,12 @@ export interface ZstdFrameState {
 
 const times = (count: number, value: number): number[] => new Array<number>(count).fill(value);
 
-function createSequenceCode(first: number, extraBits: readonly number[], normalizedCounts: readonly number[], maxLog: number): SequenceCode {
+function createSequenceCode(
+  first: number,
+  extraBits: readonly number[],
+  normalizedCounts: readonly number[],
+  maxLog: number,
+): SequenceCode {
   let next = first;
   return {
     bases: extraBits.map((bits) => (next += 2 ** bits) - 2 ** bits),
@@ -60,7 +65,12 @@ const MATCH_LENGTH = createSequenceCode(
   [1, 4, 3, ...times(6, 2), ...times(37, 1), ...times(7, -1)],
   9,
 );
-const OFFSET = createSequenceCode(1, [...times(32, 0).keys()], [...times(6, 1), 2, 2, 2, ...times(15, 1), ...times(5, -1)], 8);
+const OFFSET = createSequenceCode(
+  1,
+  [...times(32, 0).keys()],
+  [...times(6, 1), 2, 2, 2, ...times(15, 1), ...times(5, -1)],
+  8,
+);
 
 const MODE = { predefined: 0, run: 1, described: 2, asBefore: 3 } as const;
 /** Offset values up to this one refer to one of the recent distances. */
@@ -98,7 +108,8 @@ export function decompressZstdBlock(block: Uint8Array, out: ByteOutput, frame: Z
   const input = new ByteInput(block);
   const literals = new ByteInput(readZstdLiterals(input, frame));
   const first = input.byte();
-  const count = first < 128 ? first : first < 255 ? ((first - 128) << 8) + input.byte() : input.readUintLE(2) + LONG_COUNT;
+  const count =
+    first < 128 ? first : first < 255 ? ((first - 128) << 8) + input.byte() : input.readUintLE(2) + LONG_COUNT;
   if (count > 0) {
     const modes = input.byte();
     const literalTable = readTable(input, LITERAL_LENGTH, modes >> 6, frame);
@@ -134,7 +145,11 @@ interface SequenceFieldWriter {
 }
 
 /** @param descriptions Receives the description of a custom table. Null selects the predefined table. */
-function createFieldWriter(code: SequenceCode, values: readonly number[], descriptions: ByteOutput | null): SequenceFieldWriter {
+function createFieldWriter(
+  code: SequenceCode,
+  values: readonly number[],
+  descriptions: ByteOutput | null,
+): SequenceFieldWriter {
   const symbols = values.map((value) => code.bases.findLastIndex((base) => base <= value));
   const table = descriptions === null ? code.predefined : writeFseTable(descriptions, symbols, code.logMax);
   const states = computeFseStatePath(table, symbols);
@@ -161,7 +176,8 @@ export function compressZstdBlock(block: Uint8Array): Uint8Array {
   else out.byte(255).readUintLE(count - LONG_COUNT, 2);
   if (count === 0) return out.written();
 
-  const [mode, descriptions] = count < MIN_SEQUENCES_FOR_CUSTOM_TABLES ? [MODE.predefined, null] : [MODE.described, out];
+  const [mode, descriptions] =
+    count < MIN_SEQUENCES_FOR_CUSTOM_TABLES ? [MODE.predefined, null] : [MODE.described, out];
   out.byte((mode << 6) | (mode << 4) | (mode << 2));
   const offsets = sequences.map(({ distance, literals }, at) =>
     literals.length > 0 && distance === sequences[at - 1]?.distance ? 1 : distance + REPEAT_OFFSET_COUNT,

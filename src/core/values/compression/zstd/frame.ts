@@ -3,7 +3,7 @@
 import { ByteOutput, toMagicBytes, splitIntoChunks, type ByteInput } from '../../byte-streams.ts';
 import type { ValueLayerCodec, LayerEncodeFn } from '../../codec.ts';
 import { ValueError, assertWellFormed } from '../../value-error.ts';
-import { xxh64Low } from '../hashes.ts';
+import { xxh64Low } from '../checksums.ts';
 import { isSkippableFrame, decodeFrameSequence } from '../skippable-frames.ts';
 import { createZstdFrameState, compressZstdBlock, decompressZstdBlock } from './block.ts';
 

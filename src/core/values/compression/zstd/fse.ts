@@ -19,14 +19,16 @@ export interface FseState {
 export type FseTable = readonly FseState[];
 
 const MIN_ACCURACY_LOG = 5;
-const sumCounts = (normalizedCounts: readonly number[]): number => normalizedCounts.reduce((sum, normalizedCount) => sum + Math.abs(normalizedCount), 0);
+const sumCounts = (normalizedCounts: readonly number[]): number =>
+  normalizedCounts.reduce((sum, normalizedCount) => sum + Math.abs(normalizedCount), 0);
 
 /** @param normalizedCounts The number of states for each symbol. -1 means a single state at the end of the table. */
 export function buildFseTable(normalizedCounts: readonly number[]): FseTable {
   const size = sumCounts(normalizedCounts);
   const symbols = new Array<number>(size).fill(0);
   let end = size;
-  for (const [symbol, normalizedCount] of normalizedCounts.entries()) if (normalizedCount === -1) symbols[--end] = symbol;
+  for (const [symbol, normalizedCount] of normalizedCounts.entries())
+    if (normalizedCount === -1) symbols[--end] = symbol;
   let at = 0;
   for (const [symbol, normalizedCount] of normalizedCounts.entries()) {
     for (let left = normalizedCount; left > 0; left--) {
@@ -85,7 +87,9 @@ export function writeFseTable(out: ByteOutput, symbols: readonly number[], log: 
   const counts = new Array<number>(symbols.reduce((a, b) => Math.max(a, b), 1) + 1).fill(0);
   for (const symbol of symbols) (counts[symbol] as number)++;
   // Give every symbol up to the highest at least one state. That costs little, and avoids encoding runs of zeros.
-  const normalizedCounts = counts.map((count) => 1 + Math.floor((count * ((1 << log) - counts.length)) / symbols.length));
+  const normalizedCounts = counts.map(
+    (count) => 1 + Math.floor((count * ((1 << log) - counts.length)) / symbols.length),
+  );
   (normalizedCounts[counts.indexOf(Math.max(...counts))] as number) += (1 << log) - sumCounts(normalizedCounts);
   const bits = new BitWriter(out);
   bits.write(log - MIN_ACCURACY_LOG, 4);

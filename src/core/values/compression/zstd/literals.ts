@@ -84,7 +84,11 @@ export function readZstdLiterals(input: ByteInput, frame: { huffman: HuffmanTabl
   const lengths = format === 0 ? [] : [coded.readUintLE(2), coded.readUintLE(2), coded.readUintLE(2)];
   const each = Math.ceil(literals.length / (lengths.length + 1));
   for (let at = 0; at <= lengths.length; at++)
-    decodeStream(coded.take(lengths[at] ?? coded.remaining), frame.huffman, literals.subarray(at * each, (at + 1) * each));
+    decodeStream(
+      coded.take(lengths[at] ?? coded.remaining),
+      frame.huffman,
+      literals.subarray(at * each, (at + 1) * each),
+    );
   return literals;
 }
 

@@ -12,7 +12,7 @@ import {
   type MachineEnvironment,
   type SimulatedMachine,
   type SimulatedProtocol,
-} from '../three-machines.ts';
+} from '../simulation.ts';
 
 interface Proposal {
   readonly ballot: number;

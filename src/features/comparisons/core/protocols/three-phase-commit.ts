@@ -11,7 +11,7 @@ import {
   type MachineEnvironment,
   type SimulatedMachine,
   type SimulatedProtocol,
-} from '../three-machines.ts';
+} from '../simulation.ts';
 
 type Message = 'CAN-COMMIT' | 'YES' | 'PRE-COMMIT' | 'ACK' | 'COMMIT' | 'ABORT' | 'STATE?' | 'VOTED' | 'PRE-COMMITTED';
 

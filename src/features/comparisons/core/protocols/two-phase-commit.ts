@@ -4,7 +4,7 @@
  */
 
 import type { ProtocolDecision } from '../../contract.ts';
-import { LEADER_MACHINE_ID, setUndecidedTimeout, type SimulatedProtocol } from '../three-machines.ts';
+import { LEADER_MACHINE_ID, setUndecidedTimeout, type SimulatedProtocol } from '../simulation.ts';
 
 type Message = 'PREPARE' | 'YES' | 'COMMIT' | 'ABORT' | 'DECISION?' | 'UNSURE';
 

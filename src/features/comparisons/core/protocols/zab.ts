@@ -23,7 +23,7 @@ import {
   type MachineEnvironment,
   type SimulatedMachine,
   type SimulatedProtocol,
-} from '../three-machines.ts';
+} from '../simulation.ts';
 
 type Message =
   | { readonly to: 'election'; readonly payload: Uint8Array }
@@ -53,7 +53,9 @@ const labelOf = (packet: LeaderMessage | LearnerMessage): string | null =>
 class ZabMachine implements SimulatedMachine<Message> {
   readonly #world: MachineEnvironment<Message>;
   readonly #sid: bigint;
-  readonly #membership = parseMembershipText(MACHINE_IDS.map((id) => `server.${id}=machine-${id}:2888:3888`).join('\n'));
+  readonly #membership = parseMembershipText(
+    MACHINE_IDS.map((id) => `server.${id}=machine-${id}:2888:3888`).join('\n'),
+  );
   readonly #disk = { acceptedEpoch: 0, currentEpoch: 0, log: [] as readonly Transaction[] };
   #election: FastLeaderElection;
   #role: LeaderStateMachine | LearnerStateMachine | null = null;
@@ -94,10 +96,13 @@ class ZabMachine implements SimulatedMachine<Message> {
 
   receive(from: number, message: Message): void {
     const { nowMs } = this.#world;
-    if (message.to === 'election') return this.#applyElectionEffects(this.#election.receive(BigInt(from), message.payload, nowMs));
+    if (message.to === 'election')
+      return this.#applyElectionEffects(this.#election.receive(BigInt(from), message.payload, nowMs));
     if (message.to === 'leader') {
       const input = { kind: 'message', link: from, message: message.packet, nowMs } as const;
-      return this.#role === null && message.packet.kind === 'info' ? void this.#earlyInputs.push(input) : this.#stepLeader(input);
+      return this.#role === null && message.packet.kind === 'info'
+        ? void this.#earlyInputs.push(input)
+        : this.#stepLeader(input);
     }
     this.#snapshot = message.log;
     if (from === this.#leaderId) this.#stepLearner({ kind: 'message', message: message.packet, nowMs });

@@ -1,19 +1,19 @@
 /** The console commands for ACLs and authentication. */
 
-import { encodeUtf8 } from '../../../../core/base/text.ts';
+import { encodeUtf8 } from '../../../../core/base/utf8.ts';
 import { formatAcl, formatPerms, hasMaskedDigest, parseAcl, type Acl, type Id } from '../../../../core/model/acl.ts';
-import { looksLikeTwoAclEntries, splitAclEntries } from '../../../../core/model/acl-words.ts';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
-import { hashAcl } from '../../../../core/transfer/prints.ts';
+import { looksLikeTwoAclEntries, splitAclEntries } from '../../../../core/model/acl-argument.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { hashAcl } from '../../../../core/transfer/hashes.ts';
 import { computeDigestId } from '../../../../app/service/acl/digest.ts';
 import { getEffectivePermissions } from '../../../../core/model/acl-rights.ts';
 import { createUsageError } from '../console-error.ts';
 import { toPathSegment, toStatJson } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
-import { forEachNodeRecord } from '../walking.ts';
-import { confirmWrite } from '../writing/consent.ts';
-import { toLiveSubtreeRef, previewAndRunJob } from '../writing/many-nodes.ts';
-import { printLineDiff } from '../writing/one-node.ts';
+import { forEachNodeRecord } from '../traversal.ts';
+import { confirmWrite } from '../writing/confirm-write.ts';
+import { toLiveSubtreeRef, previewAndRunJob } from '../writing/subtree-jobs.ts';
+import { printLineDiff } from '../writing/single-node.ts';
 import { readBeforeImageOrThrow, sendSingleWrite } from '../writing/recorded-writes.ts';
 
 async function digestOf(call: CommandInvocation, login: string): Promise<Id> {
@@ -46,15 +46,21 @@ async function getAcl(call: CommandInvocation): Promise<void> {
     return forEachNodeRecord(call, root, 'acl', levels, (path, { acl, kind }) => {
       const entries = acl?.map(formatAcl) ?? null;
       if (kind !== 'ephemeral' || args.isEnabled('-R', 'ephemerals'))
-        call.printResult([toPathSegment(path), `: ${entries?.map(escapeForDisplay).join(',') ?? '?'}`], { path, acl: entries });
+        call.printResult([toPathSegment(path), `: ${entries?.map(escapeForDisplay).join(',') ?? '?'}`], {
+          path,
+          acl: entries,
+        });
     });
   }
   const { acl, stat } = await call.client.getACL(root, call.readOptions);
-  call.printResult(acl.map(({ id, perms }) => `'${id.scheme},'${escapeForDisplay(id.id)}\n: ${formatPerms(perms)}`).join('\n'), {
-    path: root,
-    acl: acl.map(formatAcl),
-    stat: toStatJson(stat),
-  });
+  call.printResult(
+    acl.map(({ id, perms }) => `'${id.scheme},'${escapeForDisplay(id.id)}\n: ${formatPerms(perms)}`).join('\n'),
+    {
+      path: root,
+      acl: acl.map(formatAcl),
+      stat: toStatJson(stat),
+    },
+  );
   call.printStat(stat);
 }
 
@@ -99,7 +105,8 @@ async function addAuth(call: CommandInvocation): Promise<void> {
 async function whoAmI(call: CommandInvocation): Promise<void> {
   const identities = await call.client.whoAmI(call.readOptions);
   call.printResult('Auth scheme: User', null);
-  for (const { authScheme, user } of identities) call.printResult(`${authScheme}: ${user}`, { scheme: authScheme, user });
+  for (const { authScheme, user } of identities)
+    call.printResult(`${authScheme}: ${user}`, { scheme: authScheme, user });
 }
 
 export const aclCommands: ConsoleCommandGroup = {

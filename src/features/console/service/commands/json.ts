@@ -12,17 +12,24 @@ import {
   type JsonNode,
   type JsonPath,
 } from '../../../../core/filter/json-path.ts';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
-import { nodeName } from '../../../../core/model/zpath.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { nodeName } from '../../../../core/model/znode-path.ts';
 import { formatJson } from '../../../../core/values/json-text.ts';
 import { decodeValueAsText } from '../../../../core/values/value-text.ts';
 import { createUsageError, createCommandError } from '../console-error.ts';
 import { toPathSegment } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
-import { findJsonField, findDottedJsonKey, getJsonNodeSource, setJsonField, appendJsonMember, removeJsonItems } from '../json-edits.ts';
+import {
+  findJsonField,
+  findDottedJsonKey,
+  getJsonNodeSource,
+  setJsonField,
+  appendJsonMember,
+  removeJsonItems,
+} from '../json-edits.ts';
 import { openValueForEditing, findGuessedEncoding } from '../stored-values.ts';
-import { forEachNodeRecord } from '../walking.ts';
-import { setNodeValue } from '../writing/one-node.ts';
+import { forEachNodeRecord } from '../traversal.ts';
+import { setNodeValue } from '../writing/single-node.ts';
 
 interface ParsedJson {
   readonly text: string;
@@ -115,7 +122,8 @@ function toJsonLiteral(word: string, type: string): string {
   const text = type === 'bool' ? word.toLowerCase() : word;
   const isJson = parseJsonValue(text) !== null;
   if (type === 'str' || (type === '' && !isJson)) return JSON.stringify(word);
-  if (!isJson || TYPE_PATTERNS.get(type || 'json')?.test(text) !== true) throw createUsageError('badJsonType', { word, type });
+  if (!isJson || TYPE_PATTERNS.get(type || 'json')?.test(text) !== true)
+    throw createUsageError('badJsonType', { word, type });
   return text;
 }
 
@@ -160,7 +168,8 @@ function printField(call: CommandInvocation): Promise<void> {
 
 function setFields(call: CommandInvocation): Promise<void> {
   const words = call.args.texts('keys,value,type');
-  if (words.length % 3 !== 0) throw createUsageError('missingWord', { name: words.length % 3 === 1 ? 'value' : 'type' });
+  if (words.length % 3 !== 0)
+    throw createUsageError('missingWord', { name: words.length % 3 === 1 ? 'value' : 'type' });
   return applyEdits(
     call,
     Array.from({ length: words.length / 3 }, (_, at) => createSetFieldEdit(call, words.slice(3 * at, 3 * at + 3))),
@@ -182,7 +191,11 @@ function editArray(call: CommandInvocation): Promise<void> {
       const matchingItems = (list.children ?? []).filter((item) => normalize({ text, root: item }) === wanted);
       return matchingItems.length === 0
         ? text
-        : removeJsonItems(text, list, new Set(args.isEnabled('remove_all') ? matchingItems : matchingItems.slice(0, 1)));
+        : removeJsonItems(
+            text,
+            list,
+            new Set(args.isEnabled('remove_all') ? matchingItems : matchingItems.slice(0, 1)),
+          );
     },
   ]);
 }
@@ -228,7 +241,11 @@ async function printDuplicates(call: CommandInvocation): Promise<void> {
 }
 
 export const jsonCommands: ConsoleCommandGroup = {
-  json_valid: { usage: '[-R] path', older: 'recursive', run: createPrintCommand((value) => (value === null ? 'no.' : 'yes.')) },
+  json_valid: {
+    usage: '[-R] path',
+    older: 'recursive',
+    run: createPrintCommand((value) => (value === null ? 'no.' : 'yes.')),
+  },
   json_cat: {
     usage: '[-R] path',
     older: 'recursive',

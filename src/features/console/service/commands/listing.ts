@@ -1,15 +1,19 @@
 /** The console commands that show the structure and size of a subtree. */
 
-import { getStatIfReadable } from '../../../../core/client/presence.ts';
-import { joinPath, nodeName } from '../../../../core/model/zpath.ts';
+import { getStatIfReadable } from '../../../../core/client/znode-existence.ts';
+import { joinPath, nodeName } from '../../../../core/model/znode-path.ts';
 import { formatHexId } from '../../../../core/model/zxid.ts';
 import { measureSpaceUsage } from '../../../search/service/measure-space.ts';
 import { toPathSegment, toStatJson } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
-import { forEachNodeListing, readInOrderedBatches, runConsoleScan } from '../walking.ts';
+import { forEachNodeListing, readInOrderedBatches, runConsoleScan } from '../traversal.ts';
 
 /** Prints a table with one row per child: creation time, modification time, owner, size, child count and name. */
-export async function printChildSummaries(call: CommandInvocation, parent: string, names: readonly string[]): Promise<void> {
+export async function printChildSummaries(
+  call: CommandInvocation,
+  parent: string,
+  names: readonly string[],
+): Promise<void> {
   const read = async (name: string) => ({
     name,
     stat: await getStatIfReadable(call.client, joinPath(parent, name), { signal: call.signal }),
@@ -35,7 +39,10 @@ export async function printChildSummaries(call: CommandInvocation, parent: strin
             `${stat.dataLength}`,
             `${stat.numChildren}`,
           ];
-    call.printResult([formatColumns(cells), toPathSegment(path, name)], { path, stat: stat === undefined ? null : toStatJson(stat) });
+    call.printResult([formatColumns(cells), toPathSegment(path, name)], {
+      path,
+      stat: stat === undefined ? null : toStatJson(stat),
+    });
   }
 }
 
@@ -69,7 +76,8 @@ async function childCount(call: CommandInvocation): Promise<void> {
   const levels = call.args.integer(0, 'depth') ?? 1;
   const openSubtrees: { path: string; count: number }[] = [];
   const printFinishedSubtrees = (depth: number): void => {
-    for (const each of openSubtrees.splice(depth).reverse()) call.printResult([toPathSegment(each.path), `: ${each.count}`], each);
+    for (const each of openSubtrees.splice(depth).reverse())
+      call.printResult([toPathSegment(each.path), `: ${each.count}`], each);
   };
   await forEachNodeListing(call, call.path(), 0, ({ path, lasts: { length: depth } }) => {
     if (depth === 0) return;
@@ -88,9 +96,12 @@ async function du(call: CommandInvocation): Promise<void> {
     if (!call.output.piped)
       call.printResult([{ text: `${'Bytes'.padStart(12)} ${'Nodes'.padStart(9)}  Path`, strong: true }], null);
     for (const each of [total, ...subtrees.toSorted((a, b) => b.bytes - a.bytes).slice(0, top)]) {
-      call.printResult([`${String(each.bytes).padStart(12)} ${String(each.nodes).padStart(9)}  `, toPathSegment(each.path)], {
-        ...each,
-      });
+      call.printResult(
+        [`${String(each.bytes).padStart(12)} ${String(each.nodes).padStart(9)}  `, toPathSegment(each.path)],
+        {
+          ...each,
+        },
+      );
     }
   });
 }

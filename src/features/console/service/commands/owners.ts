@@ -5,12 +5,12 @@ import { ErrorCode } from '../../../../core/model/error-code.ts';
 import { KeeperError } from '../../../../core/model/errors.ts';
 import { formatHexId, parseHexId } from '../../../../core/model/zxid.ts';
 import { isSkippedEntry } from '../../../../core/transfer/source.ts';
-import { recordUnreadablePath, scanSubtree } from '../../../../app/service/scan/ground.ts';
+import { recordUnreadablePath, scanSubtree } from '../../../../app/service/scan/scan-source.ts';
 import { lookUpSessions } from '../../../sessions/service/find-sessions.ts';
 import { createCommandError } from '../console-error.ts';
 import { toPathSegment } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
-import { runConsoleScan } from '../walking.ts';
+import { runConsoleScan } from '../traversal.ts';
 
 /**
  * Prints `session address server` for each owner, as zk_shell does. The line starts with the znode's path if one is

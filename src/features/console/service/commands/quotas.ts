@@ -1,6 +1,6 @@
 /** The console's quota commands. They create the same znodes and values as zkCli (SetQuotaCommand, DelQuotaCommand). */
 
-import { decodeUtf8 } from '../../../../core/base/text.ts';
+import { decodeUtf8 } from '../../../../core/base/utf8.ts';
 import { Op } from '../../../../core/client/op.ts';
 import { isKeeperError } from '../../../../core/model/errors.ts';
 import {
@@ -11,12 +11,16 @@ import {
   QUOTA_FLAGS,
   getQuotaStatsPath,
 } from '../../../../core/model/quota-nodes.ts';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
-import { findCommonAncestor } from '../../../../core/model/zpath.ts';
-import { buildQuotaCreateOps, listQuotaNodesToDelete, assertQuotaLimitsSupported } from '../../../quotas/service/quota-handlers.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { findCommonAncestor } from '../../../../core/model/znode-path.ts';
+import {
+  buildQuotaCreateOps,
+  listQuotaNodesToDelete,
+  assertQuotaLimitsSupported,
+} from '../../../quotas/service/quota-handlers.ts';
 import { createUsageError, createCommandError } from '../console-error.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
-import { setNodeValue } from '../writing/one-node.ts';
+import { setNodeValue } from '../writing/single-node.ts';
 import { confirmAndSendTransaction } from '../writing/recorded-writes.ts';
 
 /** @returns Null if the path has no quota. */
@@ -45,8 +49,16 @@ async function listQuota(call: CommandInvocation): Promise<void> {
   const used = await readQuotaUsage(call, path);
   const formatLine = (what: string, values: ReadonlyMap<string, number>): string =>
     `Output ${what} for ${escapeForDisplay(path)} ${decodeUtf8(formatQuota(values))}`;
-  const lines = [`absolute path is ${escapeForDisplay(getQuotaLimitsPath(path))}`, formatLine('quota', existing.limits), formatLine('stat', used)];
-  call.printResult(lines.join('\n'), { path, limits: Object.fromEntries(existing.limits), used: Object.fromEntries(used) });
+  const lines = [
+    `absolute path is ${escapeForDisplay(getQuotaLimitsPath(path))}`,
+    formatLine('quota', existing.limits),
+    formatLine('stat', used),
+  ];
+  call.printResult(lines.join('\n'), {
+    path,
+    limits: Object.fromEntries(existing.limits),
+    used: Object.fromEntries(used),
+  });
 }
 
 async function setQuota(call: CommandInvocation): Promise<void> {
@@ -64,7 +76,12 @@ async function setQuota(call: CommandInvocation): Promise<void> {
   if (existing === null) {
     const ops = await buildQuotaCreateOps(call.client, path, formatQuota(limits), call.signal);
     const what = call.text('willCreate', { path: getQuotaLimitsPath(path) });
-    await confirmAndSendTransaction(call, { kind: 'create', path: findCommonAncestor(ops.map(({ request }) => request.path)), ops, what });
+    await confirmAndSendTransaction(call, {
+      kind: 'create',
+      path: findCommonAncestor(ops.map(({ request }) => request.path)),
+      ops,
+      what,
+    });
   } else {
     await setNodeValue(call, getQuotaLimitsPath(path), formatQuota(limits), existing.version);
   }
@@ -82,7 +99,12 @@ async function deleteQuota(call: CommandInvocation): Promise<void> {
   if (existing === null) throw createCommandError('noQuota', { path });
   const removedLimits = QUOTA_FLAGS.filter(([flag]) => call.args.has(flag)).map(([, key]) => [key, -1] as const);
   if (removedLimits.length > 0)
-    return setNodeValue(call, getQuotaLimitsPath(path), formatQuota(new Map([...existing.limits, ...removedLimits])), existing.version);
+    return setNodeValue(
+      call,
+      getQuotaLimitsPath(path),
+      formatQuota(new Map([...existing.limits, ...removedLimits])),
+      existing.version,
+    );
   const nodes = await listQuotaNodesToDelete(client, path, signal);
   const what = call.text('willDelete', { path: getQuotaLimitsPath(path), version: String(existing.version) });
   const ops = nodes.map((node, index) => Op.delete(node, index === 0 ? existing.version : -1));

@@ -2,16 +2,23 @@
 
 import { toBase64 } from '../../../../core/base/base64.ts';
 import { EMPTY_BYTES } from '../../../../core/base/bytes.ts';
-import { znodeExists } from '../../../../core/client/presence.ts';
+import { znodeExists } from '../../../../core/client/znode-existence.ts';
 import { ErrorCode } from '../../../../core/model/error-code.ts';
 import { KeeperError } from '../../../../core/model/errors.ts';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
-import { joinPath } from '../../../../core/model/zpath.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { joinPath } from '../../../../core/model/znode-path.ts';
 import { saveValueToFile } from '../files.ts';
-import { formatHexDump, formatSegmentList, toPathSegment, toStatJson, formatZkCliStat, toValueJson } from '../formats.ts';
+import {
+  formatHexDump,
+  formatSegmentList,
+  toPathSegment,
+  toStatJson,
+  formatZkCliStat,
+  toValueJson,
+} from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import { decodeStoredValue, formatValueForDisplay } from '../stored-values.ts';
-import { forEachNodeListing } from '../walking.ts';
+import { forEachNodeListing } from '../traversal.ts';
 import { printChildSummaries } from './listing.ts';
 
 async function ls(call: CommandInvocation): Promise<void> {
@@ -31,7 +38,11 @@ async function ls(call: CommandInvocation): Promise<void> {
   const parts = children.map((name) => toPathSegment(joinPath(path, name), name));
   call.printResult(null, { path, children, stat: toStatJson(listed.stat) });
   if (args.isEnabled('-1')) for (const part of parts) call.printResult([part], null);
-  else call.printResult(args.has('sep') ? children.map(escapeForDisplay).join(args.text('sep')) : formatSegmentList(parts), null);
+  else
+    call.printResult(
+      args.has('sep') ? children.map(escapeForDisplay).join(args.text('sep')) : formatSegmentList(parts),
+      null,
+    );
   call.printStat(listed.stat, args.isEnabled('-s') || call.name === 'ls2');
   if (/^(?:true|false)$/i.test(args.text('watch')) && !args.has('sep')) call.hint('differsLs');
 }
@@ -85,7 +96,11 @@ export const readCommands: ConsoleCommandGroup = {
   get: { usage: '[-s] [-w] [-b] [-x] [--decode] [-o file] path', older: 'watch', aliases: ['cat'], run: get },
   stat: { usage: '[-w] [path]', older: 'watch pretty_date', aliases: ['exists'], run: stat },
   cd: { usage: '[path]', run: cd },
-  pwd: { usage: '', needs: 'nothing', run: (call) => call.printResult([toPathSegment(call.path())], { path: call.path() }) },
+  pwd: {
+    usage: '',
+    needs: 'nothing',
+    run: (call) => call.printResult([toPathSegment(call.path())], { path: call.path() }),
+  },
   sync: {
     usage: 'path',
     async run(call) {

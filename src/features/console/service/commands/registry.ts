@@ -37,9 +37,10 @@ export interface NamedConsoleCommand {
   readonly command: ConsoleCommand;
 }
 
-export const ALL_CONSOLE_COMMANDS: readonly NamedConsoleCommand[] = [...Object.values(GROUPS), fourLetterCommands].flatMap((group) =>
-  Object.entries<ConsoleCommand>(group).map(([name, command]) => ({ name, command })),
-);
+export const ALL_CONSOLE_COMMANDS: readonly NamedConsoleCommand[] = [
+  ...Object.values(GROUPS),
+  fourLetterCommands,
+].flatMap((group) => Object.entries<ConsoleCommand>(group).map(([name, command]) => ({ name, command })));
 
 const listNames = ({ name, command }: NamedConsoleCommand): string[] => [name, ...(command.aliases ?? [])];
 export const CONSOLE_COMMAND_NAMES = ALL_CONSOLE_COMMANDS.flatMap(listNames);
@@ -60,9 +61,14 @@ export function getConsoleCommand(name: string): NamedConsoleCommand {
   if (found !== undefined) return found;
   const sortedLetters = (text: string): string => [...new Set(normalizeName(text))].sort().join('');
   const similarNames = CONSOLE_COMMAND_NAMES.filter(
-    (each) => sortedLetters(each) === sortedLetters(name) || normalizeName(each).slice(0, 3) === normalizeName(name).slice(0, 3),
+    (each) =>
+      sortedLetters(each) === sortedLetters(name) ||
+      normalizeName(each).slice(0, 3) === normalizeName(name).slice(0, 3),
   );
-  throw createUsageError(similarNames.length > 0 ? 'unknownCommandLike' : 'unknownCommand', { name, alike: similarNames.join(', ') });
+  throw createUsageError(similarNames.length > 0 ? 'unknownCommandLike' : 'unknownCommand', {
+    name,
+    alike: similarNames.join(', '),
+  });
 }
 
 export const formatUsageLine = ({ name, command }: NamedConsoleCommand): string => `${name} ${command.usage}`.trim();
@@ -82,7 +88,10 @@ function help(call: CommandInvocation): void {
   const { aliases, older } = found.command;
   const key = `help.${found.name}`;
   const text = call.text(isConsoleTextKey(key) ? key : 'help.flwc');
-  call.printResult([{ text: formatUsageLine(found), strong: true }, `\n${text}`], { usage: formatUsageLine(found), text });
+  call.printResult([{ text: formatUsageLine(found), strong: true }, `\n${text}`], {
+    usage: formatUsageLine(found),
+    text,
+  });
   if (aliases !== undefined) call.printResult(call.text('helpAliases', { names: aliases.join(', ') }), null);
   if (older !== undefined) call.printResult(call.text('helpOlder', { words: older }), null);
 }

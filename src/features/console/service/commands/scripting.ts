@@ -1,6 +1,6 @@
 /** The console commands for scripting, most of which run or repeat other commands. */
 
-import { decodeUtf8 } from '../../../../core/base/text.ts';
+import { decodeUtf8 } from '../../../../core/base/utf8.ts';
 import { cancellableSleep, throwIfCancelled } from '../../../../core/tasks/cancel.ts';
 import { createUsageError } from '../console-error.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
@@ -13,7 +13,8 @@ const MAX_HISTORY_LINES_SHOWN = 50;
 
 function parseSecondsAsMs(call: CommandInvocation, name: string): number {
   const word = call.args.text(name);
-  if (!/^\d*\.?\d+$/.test(word) || Number(word) > MAX_SECONDS) throw createUsageError('notSeconds', { word, most: MAX_SECONDS });
+  if (!/^\d*\.?\d+$/.test(word) || Number(word) > MAX_SECONDS)
+    throw createUsageError('notSeconds', { word, most: MAX_SECONDS });
   return Number(word) * 1_000;
 }
 
@@ -29,7 +30,10 @@ export async function repeatWithDelay(
   action: () => Promise<void> | void,
 ): Promise<void> {
   for (let done = 0; (times === 0 || done < times) && !call.state.ended; done++) {
-    if (done > 0) await (pauseMs > 0 ? cancellableSleep(call.host.clock, pauseMs, call.signal) : call.host.tools.yieldToEventLoop());
+    if (done > 0)
+      await (pauseMs > 0
+        ? cancellableSleep(call.host.clock, pauseMs, call.signal)
+        : call.host.tools.yieldToEventLoop());
     throwIfCancelled(call.signal);
     await action();
   }
@@ -112,7 +116,9 @@ export const scriptingCommands: ConsoleCommandGroup = {
     usage: 'repeat pause command...',
     needs: 'nothing',
     run: (call) =>
-      repeatWithDelay(call, call.args.integer(0, 'repeat') ?? 1, parseSecondsAsMs(call, 'pause'), () => runNestedCommands(call)),
+      repeatWithDelay(call, call.args.integer(0, 'repeat') ?? 1, parseSecondsAsMs(call, 'pause'), () =>
+        runNestedCommands(call),
+      ),
   },
   time: { usage: 'command...', needs: 'nothing', run: time },
   sleep: {

@@ -7,11 +7,11 @@ import { FIND_COMMAND_OPTIONS, joinFilterArguments } from '../../../../core/filt
 import { parseFilter } from '../../../../core/filter/parse-filter.ts';
 import { createContainsPattern, createRegexPattern, type TextPattern } from '../../../../core/filter/text-pattern.ts';
 import { findMatchingNodes } from '../../../search/service/find-nodes.ts';
-import { resolveFilterHostSessions } from '../../../search/service/machines.ts';
+import { resolveFilterHostSessions } from '../../../search/service/host-sessions.ts';
 import { createUsageError, createCommandError } from '../console-error.ts';
 import { toPathSegment, toStatJson } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
-import { forEachNodeListing, runConsoleScan } from '../walking.ts';
+import { forEachNodeListing, runConsoleScan } from '../traversal.ts';
 
 const OPTIONS = FIND_COMMAND_OPTIONS.map(([flags, , words]) => ({
   flag: flags.replace(/ .*/, ''),
@@ -36,7 +36,12 @@ function readFilter(text: string): NodeFilter {
   return filter;
 }
 
-async function search(call: CommandInvocation, root: string, conditions: readonly NodeFilter[], excerpts: boolean): Promise<void> {
+async function search(
+  call: CommandInvocation,
+  root: string,
+  conditions: readonly NodeFilter[],
+  excerpts: boolean,
+): Promise<void> {
   const filter: NodeFilter = { on: 'all', of: [{ on: 'below', path: root }, ...conditions] };
   const limit = call.args.integer(1, '--limit') ?? Infinity;
   const { clock, machine } = call.host;
@@ -66,7 +71,8 @@ function find(call: CommandInvocation): Promise<void> {
   const words = call.args.texts('filter');
   const [firstTerm = ''] = (words[0] ?? '').split(' ');
   const beginsFilter =
-    words.join(' ').includes(' ') && (Object.hasOwn(FILTER_KEYWORD_EXAMPLES, firstTerm) || /^(?:not$|[($])/.test(firstTerm));
+    words.join(' ').includes(' ') &&
+    (Object.hasOwn(FILTER_KEYWORD_EXAMPLES, firstTerm) || /^(?:not$|[($])/.test(firstTerm));
   const root = call.path(beginsFilter ? '' : words.shift());
   const [only = ' '] = words.length === 1 ? words : [];
   // A single argument is a regular expression for the path, as in zk_shell, unless it is not a valid one (such as

@@ -2,26 +2,26 @@
 
 import { EMPTY_BYTES } from '../../../../core/base/bytes.ts';
 import { decodeTextFile } from '../../../../core/base/text-file.ts';
-import { decodeUtf8 } from '../../../../core/base/text.ts';
+import { decodeUtf8 } from '../../../../core/base/utf8.ts';
 import type { ReconfigChange } from '../../../../core/client/api.ts';
 import { parseConnectString } from '../../../../core/client/connect-string.ts';
 import type { ServerAddress } from '../../../../core/client/transport.ts';
 import { UnsupportedError } from '../../../../core/model/capabilities.ts';
 import { ZooError } from '../../../../core/model/errors.ts';
-import { formatAddress } from '../../../../core/model/server-names.ts';
-import { CONFIG_NODE_PATH } from '../../../../core/model/zpath.ts';
+import { formatAddress } from '../../../../core/model/server-address.ts';
+import { CONFIG_NODE_PATH } from '../../../../core/model/znode-path.ts';
 import { formatHexId } from '../../../../core/model/zxid.ts';
 import { mapWithConcurrency } from '../../../../core/tasks/pool.ts';
 import { isWhitelistRefusal, parseMntr, parseSrvr } from '../../../../app/service/cluster/parse-srvr.ts';
-import { mayWriteHaveApplied } from '../../../../app/service/history/keep.ts';
+import { mayWriteHaveApplied } from '../../../../app/service/history/write-recorder.ts';
 import { createUsageError, createCommandError } from '../console-error.ts';
 import { toStatJson } from '../formats.ts';
 import type { ConsoleCommandGroup, ConsoleCommand, CommandInvocation } from '../invocation.ts';
 import type { ConsoleTextKey } from '../texts/texts.ts';
-import { MAX_CONCURRENT_READS } from '../walking.ts';
-import { confirmWrite } from '../writing/consent.ts';
-import { printLineDiff } from '../writing/one-node.ts';
-import { pushUndoEntry } from '../writing/record.ts';
+import { MAX_CONCURRENT_READS } from '../traversal.ts';
+import { confirmWrite } from '../writing/confirm-write.ts';
+import { printLineDiff } from '../writing/single-node.ts';
+import { pushUndoEntry } from '../writing/undo-stack.ts';
 import { areServersCloseToLeader, haveServersDiverged, type ServerSrvrReport } from './compare-servers.ts';
 
 const REPLY_TIMEOUT_MS = 5_000;
@@ -224,7 +224,10 @@ const FOUR_LETTER_USAGE = '[--all] [--match text] [hosts] [match]';
 export const fourLetterCommands: Readonly<Record<string, ConsoleCommand>> = Object.fromEntries(
   [...READ_ONLY_COMMANDS, 'crst', 'srst']
     .filter((word) => word !== 'stat')
-    .map((word) => [word, { usage: FOUR_LETTER_USAGE, needs: 'servers', run: (call) => sendFourLetterCommand(call, word) }]),
+    .map((word) => [
+      word,
+      { usage: FOUR_LETTER_USAGE, needs: 'servers', run: (call) => sendFourLetterCommand(call, word) },
+    ]),
 );
 
 export const serverCommands: ConsoleCommandGroup = {

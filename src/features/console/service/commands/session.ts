@@ -1,6 +1,6 @@
 /** The commands that open, inspect and close the console's own session. */
 
-import { formatAddress } from '../../../../core/model/server-names.ts';
+import { formatAddress } from '../../../../core/model/server-address.ts';
 import { formatHexId } from '../../../../core/model/zxid.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 

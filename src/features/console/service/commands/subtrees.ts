@@ -4,29 +4,37 @@
  */
 
 import { EMPTY_BYTES } from '../../../../core/base/bytes.ts';
-import { encodeUtf8 } from '../../../../core/base/text.ts';
-import { znodeExists } from '../../../../core/client/presence.ts';
+import { encodeUtf8 } from '../../../../core/base/utf8.ts';
+import { znodeExists } from '../../../../core/client/znode-existence.ts';
 import { createGlobPattern, unescapeDisplayedGlob } from '../../../../core/filter/text-pattern.ts';
 import { OPEN_ACL } from '../../../../core/model/acl.ts';
 import { CreateMode } from '../../../../core/model/create-mode.ts';
 import { ErrorCode } from '../../../../core/model/error-code.ts';
 import { KeeperError } from '../../../../core/model/errors.ts';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
-import { joinPath, nodeName, listPathsFromRoot, findCommonAncestor } from '../../../../core/model/zpath.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { joinPath, nodeName, listPathsFromRoot, findCommonAncestor } from '../../../../core/model/znode-path.ts';
 import { mapWithConcurrency } from '../../../../core/tasks/pool.ts';
-import { withoutPartialExport } from '../../../../core/transfer/anew.ts';
+import { withoutPartialExport } from '../../../../core/transfer/restart-export.ts';
 import type { JobNodeAction, LiveSubtreeRef, SubtreeRef } from '../../../../core/transfer/api.ts';
-import { toRelativePath } from '../../../../core/transfer/order.ts';
-import { scanForDeletion } from '../../../../app/service/nodes/delete-preview.ts';
+import { toRelativePath } from '../../../../core/transfer/relative-path.ts';
+import { scanForDeletion } from '../../../../app/service/nodes/delete-scan.ts';
 import { isUndeletableSystemPath } from '../../../../app/service/nodes/system-paths.ts';
 import { createUsageError, createCommandError } from '../console-error.ts';
 import { saveValueToFile } from '../files.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import type { ConsoleSession } from '../ports.ts';
-import { MAX_CONCURRENT_READS } from '../walking.ts';
-import { confirmWrite } from '../writing/consent.ts';
-import { deleteAndReportNodes, createJobBuilder, toLiveSubtreeRef, MAX_PLANNED_DELETIONS, printPathPreview, runConsoleJob, previewAndRunJob } from '../writing/many-nodes.ts';
-import { toOperationInfo, pushUndoEntry, printUndoHint } from '../writing/record.ts';
+import { MAX_CONCURRENT_READS } from '../traversal.ts';
+import { confirmWrite } from '../writing/confirm-write.ts';
+import {
+  deleteAndReportNodes,
+  createJobBuilder,
+  toLiveSubtreeRef,
+  MAX_PLANNED_DELETIONS,
+  printPathPreview,
+  runConsoleJob,
+  previewAndRunJob,
+} from '../writing/subtree-jobs.ts';
+import { toOperationInfo, pushUndoEntry, printUndoHint } from '../writing/undo-stack.ts';
 import { createSingleNode, createOrSetValue } from './writing.ts';
 
 /**
@@ -61,11 +69,19 @@ async function deleteAll(call: CommandInvocation): Promise<void> {
         .slice(0, -1)
         .some((ancestor) => selected.has(ancestor)),
   );
-  for (const root of roots) if (isUndeletableSystemPath(call.client, root)) throw createUsageError('systemPath', { path: root });
+  for (const root of roots)
+    if (isUndeletableSystemPath(call.client, root)) throw createUsageError('systemPath', { path: root });
   const path = findCommonAncestor(roots);
-  const walk = await scanForDeletion(call, roots, MAX_PLANNED_DELETIONS, call.signal, (done) => call.reportProgress(done), {
-    checkAcls: true,
-  });
+  const walk = await scanForDeletion(
+    call,
+    roots,
+    MAX_PLANNED_DELETIONS,
+    call.signal,
+    (done) => call.reportProgress(done),
+    {
+      checkAcls: true,
+    },
+  );
   const {
     planned,
     truncated,
@@ -111,7 +127,10 @@ type CopyLocation =
   | { readonly kind: 'json' | 'file'; readonly file: string; readonly path: string };
 
 /** Opens the `src` and `dst` locations, runs `work`, and closes any sessions that were opened for them. */
-async function withLocations(call: CommandInvocation, work: (from: CopyLocation, to: CopyLocation) => Promise<void>): Promise<void> {
+async function withLocations(
+  call: CommandInvocation,
+  work: (from: CopyLocation, to: CopyLocation) => Promise<void>,
+): Promise<void> {
   const opened: ConsoleSession[] = [];
   const open = async (name: 'src' | 'dst'): Promise<CopyLocation> => {
     const text = call.args.text(name);
@@ -147,16 +166,31 @@ function toSubtreeRef(call: CommandInvocation, location: CopyLocation): SubtreeR
   };
 }
 
-async function copyValue(call: CommandInvocation, from: CopyLocation, to: CopyLocation, overwrite: boolean): Promise<void> {
+async function copyValue(
+  call: CommandInvocation,
+  from: CopyLocation,
+  to: CopyLocation,
+  overwrite: boolean,
+): Promise<void> {
   const { machine, exports } = call.host;
   if (from.kind === 'live' && to.kind === 'file') {
-    if (!overwrite && (await exports.exists(machine.locate(to.file)))) throw createCommandError('fileExists', { file: to.file });
-    return saveValueToFile(call, to.file, (await from.session.client.getData(from.path, call.readOptions)).data ?? EMPTY_BYTES);
+    if (!overwrite && (await exports.exists(machine.locate(to.file))))
+      throw createCommandError('fileExists', { file: to.file });
+    return saveValueToFile(
+      call,
+      to.file,
+      (await from.session.client.getData(from.path, call.readOptions)).data ?? EMPTY_BYTES,
+    );
   }
-  if (from.kind !== 'file' || to.kind !== 'live' || to.session !== call.session) throw createUsageError('oneValueInFile');
+  if (from.kind !== 'file' || to.kind !== 'live' || to.session !== call.session)
+    throw createUsageError('oneValueInFile');
   const data = await machine.readFile(from.file, call.session.source.requestBytesMax);
   if (overwrite) return createOrSetValue(call, to.path, data);
-  return createSingleNode(call, { path: to.path, data, mode: CreateMode.PERSISTENT, acl: OPEN_ACL, defaultAcl: true }, true);
+  return createSingleNode(
+    call,
+    { path: to.path, data, mode: CreateMode.PERSISTENT, acl: OPEN_ACL, defaultAcl: true },
+    true,
+  );
 }
 
 async function copy(call: CommandInvocation, from: CopyLocation, to: CopyLocation): Promise<void> {
@@ -226,7 +260,12 @@ async function diff(call: CommandInvocation, from: CopyLocation, to: CopyLocatio
 function move(call: CommandInvocation): Promise<void> {
   const side = (name: string): LiveSubtreeRef => toLiveSubtreeRef(call, call.targetPath(call.args.text(name)));
   return previewAndRunJob(call, {
-    work: { kind: 'move', from: side('src'), to: side('dst'), policy: call.args.isEnabled('-f') ? 'overwrite' : 'stop' },
+    work: {
+      kind: 'move',
+      from: side('src'),
+      to: side('dst'),
+      policy: call.args.isEnabled('-f') ? 'overwrite' : 'stop',
+    },
   });
 }
 

@@ -5,7 +5,7 @@ import { Op } from '../../../../core/client/op.ts';
 import { CreateMode } from '../../../../core/model/create-mode.ts';
 import { ErrorCode } from '../../../../core/model/error-code.ts';
 import { KeeperError } from '../../../../core/model/errors.ts';
-import { parentPath, findCommonAncestor } from '../../../../core/model/zpath.ts';
+import { parentPath, findCommonAncestor } from '../../../../core/model/znode-path.ts';
 import { isSequentialCreate } from '../../../../app/service/history/record-multi.ts';
 import { createUsageError } from '../console-error.ts';
 import { toPathSegment } from '../formats.ts';
@@ -16,7 +16,10 @@ import { parseCreateArguments, readValueArgument, readVersionArgument, warnIfDef
 
 async function parseOperation(subcommand: CommandInvocation): Promise<MultiOp> {
   const { name, args } = subcommand;
-  if (!['create', 'set', 'zero', 'delete', 'rm', 'check'].includes(name) || args.isEnabled('-p', 'recursive', '--encode'))
+  if (
+    !['create', 'set', 'zero', 'delete', 'rm', 'check'].includes(name) ||
+    args.isEnabled('-p', 'recursive', '--encode')
+  )
     throw createUsageError('notInTxn');
   if (name === 'create') {
     const node = await parseCreateArguments(subcommand);
@@ -54,7 +57,12 @@ async function txn(call: CommandInvocation): Promise<void> {
     isSequentialCreate(op) ? (parentPath(`${op.request.path}0`) ?? '/') : op.request.path,
   );
   const what = call.text('willTxn', { count: ops.length });
-  const created = await confirmAndSendTransaction(call, { kind: 'transfer', path: findCommonAncestor(paths), ops, what });
+  const created = await confirmAndSendTransaction(call, {
+    kind: 'transfer',
+    path: findCommonAncestor(paths),
+    ops,
+    what,
+  });
   for (const { request } of ops) call.state.seen.delete(request.path);
   for (const path of created) call.printResult(['Created ', toPathSegment(path)], { path });
 }

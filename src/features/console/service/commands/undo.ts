@@ -4,12 +4,12 @@
  */
 
 import type { HistoryOperation } from '../../../../app/contract/history.ts';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
-import { findCommonAncestor } from '../../../../core/model/zpath.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { findCommonAncestor } from '../../../../core/model/znode-path.ts';
 import { onCancel } from '../../../../core/base/signal.ts';
 import { throwIfCancelled } from '../../../../core/tasks/cancel.ts';
 import type { JobNodeResult } from '../../../../core/transfer/api.ts';
-import { toAbsolutePath } from '../../../../core/transfer/order.ts';
+import { toAbsolutePath } from '../../../../core/transfer/relative-path.ts';
 import { operationAffectsPath } from '../../../../app/service/history/history-handlers.ts';
 import { UNKNOWN_SEQUENCE_SUFFIX } from '../../../../app/service/history/record-creates.ts';
 import { createUndoJob, findUndoRoot } from '../../../../app/service/history/undo-job.ts';
@@ -19,9 +19,9 @@ import { toPathSegment } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import type { ConsoleWriteRecord } from '../shell-state.ts';
 import { isConsoleTextKey } from '../texts/texts.ts';
-import { confirmWrite } from '../writing/consent.ts';
-import { deleteAndReportNodes, toLiveSubtreeRef } from '../writing/many-nodes.ts';
-import { toOperationInfo, UNDO_ID_LENGTH } from '../writing/record.ts';
+import { confirmWrite } from '../writing/confirm-write.ts';
+import { deleteAndReportNodes, toLiveSubtreeRef } from '../writing/subtree-jobs.ts';
+import { toOperationInfo, UNDO_ID_LENGTH } from '../writing/undo-stack.ts';
 import { UndoJsonCollector, type UnrestoredNode } from '../writing/undo-results.ts';
 
 /** The limit for `undo --list` when no path is given and the output is not piped. */
@@ -73,7 +73,11 @@ async function selectWriteToUndo(call: CommandInvocation): Promise<ConsoleWriteR
  * @param isOwnWrite Whether this console ran the operation.
  * @throws ConsoleError unless all znodes were restored.
  */
-async function restoreOperation(call: CommandInvocation, operation: HistoryOperation, isOwnWrite: boolean): Promise<void> {
+async function restoreOperation(
+  call: CommandInvocation,
+  operation: HistoryOperation,
+  isOwnWrite: boolean,
+): Promise<void> {
   const { journal, clock, tools } = call.host;
   const { operationId } = operation;
   const path = findUndoRoot(operation);

@@ -5,14 +5,14 @@ import type { WatchedEvent, Watcher } from '../../../../core/client/api.ts';
 import { ErrorCode } from '../../../../core/model/error-code.ts';
 import { KeeperError, ZooError } from '../../../../core/model/errors.ts';
 import { AddWatchMode, EventType, getWatchEventName, WatcherType } from '../../../../core/model/watch.ts';
-import { joinPath } from '../../../../core/model/zpath.ts';
+import { joinPath } from '../../../../core/model/znode-path.ts';
 import { createCancelSource, cancellableSleep, throwIfCancelled } from '../../../../core/tasks/cancel.ts';
-import { LruMap } from '../../../../app/service/util/recent-map.ts';
+import { LruMap } from '../../../../app/service/util/lru-map.ts';
 import { createUsageError } from '../console-error.ts';
 import { formatSegmentList, toPathSegment } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import type { ActiveConsoleWatch } from '../shell-state.ts';
-import { getRelativeDepth } from '../walking.ts';
+import { getRelativeDepth } from '../traversal.ts';
 import { repeatWithDelay } from './scripting.ts';
 
 const MAX_COUNTED_PATHS = 10_000;
@@ -40,7 +40,9 @@ function removeWatches(call: CommandInvocation): Promise<void> {
 function printWatches(call: CommandInvocation): void {
   const { state, args } = call;
   if (!args.has('on|off'))
-    return call.printResult(`printwatches is ${state.printWatches ? 'on' : 'off'}`, { printwatches: state.printWatches });
+    return call.printResult(`printwatches is ${state.printWatches ? 'on' : 'off'}`, {
+      printwatches: state.printWatches,
+    });
   if (!/^(?:on|off)$/i.test(args.text('on|off'))) throw createUsageError('oneOf', { flags: 'on, off' });
   state.printWatches = args.text('on|off').toLowerCase() === 'on';
 }
@@ -129,7 +131,10 @@ async function watch(call: CommandInvocation): Promise<void> {
     // For `watch stats`, the last two arguments are the repeat count and the interval in seconds.
     return repeatWithDelay(call, args.integer(0, 'debug') ?? 1, 1_000 * (args.integer(0, 'depth') ?? 1), () => {
       for (const path of existing.counts.keys().sort())
-        call.printResult([toPathSegment(path), `: ${existing.counts.get(path)}`], { path, count: existing.counts.get(path) });
+        call.printResult([toPathSegment(path), `: ${existing.counts.get(path)}`], {
+          path,
+          count: existing.counts.get(path),
+        });
     });
   }
   activeWatches.delete(root);
@@ -146,7 +151,9 @@ async function childWatch(call: CommandInvocation): Promise<void> {
   const list = async (): Promise<void> => {
     if (activeWatches.get(key)?.watcher !== watcher) return;
     const children = (await call.client.getChildren(path, { watch: watcher })).children.toSorted();
-    const names = verbose ? [' ', ...formatSegmentList(children.map((name) => toPathSegment(joinPath(path, name), name)))] : [];
+    const names = verbose
+      ? [' ', ...formatSegmentList(children.map((name) => toPathSegment(joinPath(path, name), name)))]
+      : [];
     call.printResult(
       [toPathSegment(path), `: ${children.length}`, ...names],
       { path, count: children.length, ...(verbose ? { children } : {}) },

@@ -2,19 +2,23 @@
 
 import { EMPTY_BYTES } from '../../../../core/base/bytes.ts';
 import { decodeTextFile } from '../../../../core/base/text-file.ts';
-import { encodeUtf8 } from '../../../../core/base/text.ts';
-import { znodeExists } from '../../../../core/client/presence.ts';
+import { encodeUtf8 } from '../../../../core/base/utf8.ts';
+import { znodeExists } from '../../../../core/client/znode-existence.ts';
 import { widensAccess } from '../../../../core/model/acl-comparison.ts';
 import { OPEN_ACL, equalAcls, formatAcl, type Acl, type Id } from '../../../../core/model/acl.ts';
 import { UnsupportedError } from '../../../../core/model/capabilities.ts';
 import { CreateMode, isSequentialMode } from '../../../../core/model/create-mode.ts';
 import { ZooError, isKeeperError } from '../../../../core/model/errors.ts';
 import { findParentAclRisks, inheritAcl, letsEveryoneDelete } from '../../../../core/model/inherited-acl.ts';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
-import { parentPath } from '../../../../core/model/zpath.ts';
-import { hashNodeData } from '../../../../core/transfer/prints.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { parentPath } from '../../../../core/model/znode-path.ts';
+import { hashNodeData } from '../../../../core/transfer/hashes.ts';
 import { haveLineEndingsChanged, removeAddedLineEnding } from '../../../../core/values/editable-text.ts';
-import { recordCreatesInJournal, type CreatedZnode, type CreateRecorder } from '../../../../app/service/history/record-creates.ts';
+import {
+  recordCreatesInJournal,
+  type CreatedZnode,
+  type CreateRecorder,
+} from '../../../../app/service/history/record-creates.ts';
 import { readNearestAncestor, type NearestAncestor } from '../../../../app/service/nodes/ancestors.ts';
 import { createWithParents, type NodeAndParentAcls } from '../../../../app/service/nodes/create-with-parents.ts';
 import { createUsageError, createCommandError } from '../console-error.ts';
@@ -22,9 +26,9 @@ import { toPathSegment, toStatJson } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import type { ConsoleCreatedNode, ConsoleShellState } from '../shell-state.ts';
 import { openValueForEditing } from '../stored-values.ts';
-import { confirmWrite, throwIfSessionReadOnly } from '../writing/consent.ts';
-import { deleteSingleNode, setNodeValue } from '../writing/one-node.ts';
-import { planDeletionOfNewNode, pushUndoEntry } from '../writing/record.ts';
+import { confirmWrite, throwIfSessionReadOnly } from '../writing/confirm-write.ts';
+import { deleteSingleNode, setNodeValue } from '../writing/single-node.ts';
+import { planDeletionOfNewNode, pushUndoEntry } from '../writing/undo-stack.ts';
 import { parseAclArgument } from './acls.ts';
 
 /**
@@ -41,7 +45,13 @@ export async function readValueArgument(call: CommandInvocation): Promise<Uint8A
     ? await call.host.machine.readFile(call.fileName('data').slice(1), maxInputBytes)
     : encodeUtf8(word.text);
   if (isFile && data.length === 0) call.note('emptyFile', { file: call.fileName('data') });
-  if (isFile && data[0] === 0xff && data[1] === 0xfe && call.host.machine.platform === 'win32' && !call.args.isEnabled('-b'))
+  if (
+    isFile &&
+    data[0] === 0xff &&
+    data[1] === 0xfe &&
+    call.host.machine.platform === 'win32' &&
+    !call.args.isEnabled('-b')
+  )
     call.warn('utf16File', { file: call.fileName('data') });
   if (!call.args.isEnabled('-b')) return data;
   const decoded = call.host.tools.base64.decode(decodeTextFile(data).text.replace(/\s+/g, ''));
@@ -49,7 +59,8 @@ export async function readValueArgument(call: CommandInvocation): Promise<Uint8A
   return decoded;
 }
 
-export const readVersionArgument = (call: CommandInvocation): number | undefined => call.args.integer(-1, '-v', 'version');
+export const readVersionArgument = (call: CommandInvocation): number | undefined =>
+  call.args.integer(-1, '-v', 'version');
 
 export interface NodeCreationRequest {
   readonly path: string;
@@ -96,7 +107,11 @@ const identitiesOf = (call: CommandInvocation): Id[] => [...call.session.source.
 const parentOf = (path: string): string => parentPath(`${path}0`) ?? '/';
 
 /** ZooKeeper does not inherit ACLs, so zkCli's open default exposes a znode even if its parent is protected. */
-function warnIfMoreOpen(call: CommandInvocation, { path, defaultAcl }: NodeCreationRequest, ancestor: NearestAncestor): void {
+function warnIfMoreOpen(
+  call: CommandInvocation,
+  { path, defaultAcl }: NodeCreationRequest,
+  ancestor: NearestAncestor,
+): void {
   if (defaultAcl !== true || (ancestor.acl !== null && !widensAccess(ancestor.acl, OPEN_ACL))) return;
   call.warn('openUnderProtected', { path, parent: escapeForDisplay(ancestor.path) });
 }
@@ -123,7 +138,11 @@ async function readAncestor(call: CommandInvocation, path: string): Promise<Near
  * Chooses the ACL of missing parents. Asks the user for confirmation if the ACL cannot be inherited or would make
  * deletion impossible.
  */
-async function chooseAcls(call: CommandInvocation, { path, acl }: NodeCreationRequest, ancestor: NearestAncestor): Promise<NodeAndParentAcls> {
+async function chooseAcls(
+  call: CommandInvocation,
+  { path, acl }: NodeCreationRequest,
+  ancestor: NearestAncestor,
+): Promise<NodeAndParentAcls> {
   if (ancestor.missing.length === 0) return { acl, parentAcl: acl };
   const identities = identitiesOf(call);
   const inherited = inheritAcl(ancestor.acl, identities);
@@ -132,7 +151,8 @@ async function chooseAcls(call: CommandInvocation, { path, acl }: NodeCreationRe
   if (parentAcl === null) throw createCommandError('parentAclUnknown', { path, parent });
   const aclText = escapeForDisplay(parentAcl.map(formatAcl).join(','));
   const { droppedUsers, lacksAdmin, lacksDelete } = findParentAclRisks(ancestor.acl, parentAcl, identities);
-  if (droppedUsers.length > 0) call.warn('parentsDropUsers', { parent, users: escapeForDisplay(droppedUsers.join(', ')) });
+  if (droppedUsers.length > 0)
+    call.warn('parentsDropUsers', { parent, users: escapeForDisplay(droppedUsers.join(', ')) });
   if (lacksAdmin) call.warn('parentsLackAdmin');
   if (lacksDelete) call.warn('parentsLackDelete', { path });
   if (inherited.kind !== 'known') {
@@ -173,7 +193,10 @@ async function runUndoably<T>(
       history.lastPath = znode.path;
       call.state.seen.delete(znode.path);
       if (znode.stat === null) return;
-      created.push({ ...planDeletionOfNewNode(znode.path, znode.stat.czxid), print: hashNodeData(call.host.tools, znode.data) });
+      created.push({
+        ...planDeletionOfNewNode(znode.path, znode.stat.czxid),
+        print: hashNodeData(call.host.tools, znode.data),
+      });
     },
     addUnnamed(prefix: string): void {
       history.recorder?.addUnnamed(prefix);
@@ -201,7 +224,11 @@ async function runUndoably<T>(
  *
  * @param parents Whether to create missing parents, with the ACL that `inheritAcl` returns.
  */
-export async function createSingleNode(call: CommandInvocation, node: NodeCreationRequest, parents: boolean): Promise<void> {
+export async function createSingleNode(
+  call: CommandInvocation,
+  node: NodeCreationRequest,
+  parents: boolean,
+): Promise<void> {
   const { path, data, mode, ttlMs } = node;
   throwIfSessionReadOnly(call.session);
   const found = await readAncestor(call, path);
@@ -232,7 +259,8 @@ export async function createSingleNode(call: CommandInvocation, node: NodeCreati
 
 /** Sets the value of a znode, or creates the znode and its parents if it does not exist. */
 export async function createOrSetValue(call: CommandInvocation, path: string, data: Uint8Array | null): Promise<void> {
-  if (await znodeExists(call.client, path, call.readOptions)) return setNodeValue(call, path, data, readVersionArgument(call));
+  if (await znodeExists(call.client, path, call.readOptions))
+    return setNodeValue(call, path, data, readVersionArgument(call));
   return createSingleNode(call, { path, data, mode: CreateMode.PERSISTENT, acl: OPEN_ACL, defaultAcl: true }, true);
 }
 
@@ -284,7 +312,8 @@ export const writeCommands: ConsoleCommandGroup = {
     usage: '[-s] [-e] [-c] [-t ttl] [-p] [-b] [--acl acl] path [data] [acl]',
     older: 'sequence recursive async',
     needs: 'write',
-    run: async (call) => createSingleNode(call, await parseCreateArguments(call), call.args.isEnabled('-p', 'recursive')),
+    run: async (call) =>
+      createSingleNode(call, await parseCreateArguments(call), call.args.isEnabled('-p', 'recursive')),
   },
   set: { usage: '[-s] [-v version] [-b] [-p] [--encode] path data', older: 'version', needs: 'write', run: set },
   zero: {

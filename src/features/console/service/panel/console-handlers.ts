@@ -38,7 +38,8 @@ export class ConsoleService {
   constructor(parts: ConsoleServiceDeps) {
     this.#parts = parts;
     parts.connections.onClosed((connectionId) => {
-      for (const [consoleId, panel] of this.#panels) if (panel.connectionId === connectionId) this.#closePanel(consoleId);
+      for (const [consoleId, panel] of this.#panels)
+        if (panel.connectionId === connectionId) this.#closePanel(consoleId);
     });
   }
 

@@ -2,9 +2,9 @@
 
 import type { Clock } from '../../../../core/base/clock.ts';
 import { onCancel, type CancelSignal } from '../../../../core/base/signal.ts';
-import { decodeUtf8 } from '../../../../core/base/text.ts';
+import { decodeUtf8 } from '../../../../core/base/utf8.ts';
 import { MAX_CONSOLE_LINES, estimateConsoleLineCost, type ConsoleLine } from '../../contract.ts';
-import { escapeControlCharacters } from '../../../../core/model/visible-text.ts';
+import { escapeControlCharacters } from '../../../../core/model/display-escape.ts';
 import { createThrottle, type Throttle } from '../../../../core/tasks/throttle.ts';
 import type { EmitEvent } from '../../../../app/service/context.ts';
 import type { ConsoleOutput } from '../ports.ts';

@@ -4,13 +4,13 @@
  */
 
 import { parseConnectString } from '../../../../core/client/connect-string.ts';
-import { formatAddress } from '../../../../core/model/server-names.ts';
+import { formatAddress } from '../../../../core/model/server-address.ts';
 import type { OpenConnection } from '../../../../app/service/connections/open-connection.ts';
 import type { ServerCommandSender, PlatformPorts } from '../../../../app/service/ports.ts';
-import { createServerQueryContext } from '../../../../app/service/server-queries/asking.ts';
+import { createServerQueryContext } from '../../../../app/service/server-queries/server-queries.ts';
 import { createJobEndpointSource, type JobSessionDeps } from '../../../../app/service/jobs/job-sessions.ts';
 import { createCommandError } from '../console-error.ts';
-import { areHostsInEnsemble, createSessionEndpointSource } from '../own-source.ts';
+import { areHostsInEnsemble, createSessionEndpointSource } from '../session-source.ts';
 import type { ConsoleSession } from '../ports.ts';
 
 export interface ConsolePanelDeps extends JobSessionDeps {

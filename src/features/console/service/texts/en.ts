@@ -1,6 +1,6 @@
 /** The console's messages and help texts, in English. */
 
-import { CAUTION_ENGLISH } from '../../../../core/model/caution-words.ts';
+import { CAUTION_ENGLISH } from '../../../../core/model/warning-message.ts';
 import { CONSOLE_SAFETY_TEXTS_EN } from './en-safety.ts';
 import { CONSOLE_UNDO_TEXTS_EN } from './undo-en.ts';
 

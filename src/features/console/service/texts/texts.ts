@@ -3,7 +3,7 @@
  * format, because scripts parse them.
  */
 
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { CONSOLE_TEXTS_EN } from './en.ts';
 import { CONSOLE_TEXTS_ZH_CN } from './zh-cn.ts';
 
@@ -17,7 +17,11 @@ export const isConsoleTextKey = (key: string): key is ConsoleTextKey => Object.h
  * Returns a message with its placeholders filled in. `{name}` inserts a value, and `{name:node}` inserts a count
  * followed by the noun, which is plural unless the count is 1.
  */
-export function formatConsoleText(language: ConsoleLanguage, key: ConsoleTextKey, values: ConsoleTextParams = {}): string {
+export function formatConsoleText(
+  language: ConsoleLanguage,
+  key: ConsoleTextKey,
+  values: ConsoleTextParams = {},
+): string {
   return (language === 'en' ? CONSOLE_TEXTS_EN : CONSOLE_TEXTS_ZH_CN)[key].replace(
     /\{(\w+)(?::([\w ]+))?\}/g,
     (placeholder, name: string, noun?: string) => {

@@ -1,6 +1,6 @@
 /** The checks and the confirmation prompt that precede every write from the console. */
 
-import { matchesTypedConfirmation } from '../../../../core/model/visible-text.ts';
+import { matchesTypedConfirmation } from '../../../../core/model/display-escape.ts';
 import { throwIfCancelled } from '../../../../core/tasks/cancel.ts';
 import { ConsoleError, createUsageError, createCommandError } from '../console-error.ts';
 import type { CommandInvocation } from '../invocation.ts';
@@ -68,7 +68,8 @@ export async function confirmWrite(
   });
   const answer = (await output.ask(question, signal))?.trim() ?? '';
   throwIfCancelled(signal);
-  if (requiresTypedName ? !matchesTypedConfirmation(answer, name) : !/^(?:y|yes|是)$/i.test(answer)) throw createCommandError('declined');
+  if (requiresTypedName ? !matchesTypedConfirmation(answer, name) : !/^(?:y|yes|是)$/i.test(answer))
+    throw createCommandError('declined');
   // The connection may have been made read-only while the prompt was open.
   throwIfSessionReadOnly(session);
   call.state.writeStarted = true;

@@ -7,13 +7,17 @@ import type { MultiOp } from '../../../../core/client/api.ts';
 import { ErrorCode } from '../../../../core/model/error-code.ts';
 import { isKeeperError, KeeperError } from '../../../../core/model/errors.ts';
 import type { BeforeImage } from '../../../../core/transfer/api.ts';
-import { findUndoObstacle, readBeforeImageOrPlaceholder, isPlaceholderImage } from '../../../../app/service/history/image-of.ts';
+import {
+  findUndoObstacle,
+  readBeforeImageOrPlaceholder,
+  isPlaceholderImage,
+} from '../../../../app/service/history/read-before-image.ts';
 import type { HistoryOperationInfo } from '../../../../app/service/history/journal.ts';
-import { mayWriteHaveApplied, runJournaledWrite } from '../../../../app/service/history/keep.ts';
+import { mayWriteHaveApplied, runJournaledWrite } from '../../../../app/service/history/write-recorder.ts';
 import { prepareTransaction, sendRecordedMulti } from '../../../../app/service/history/record-multi.ts';
 import type { CommandInvocation } from '../invocation.ts';
-import { confirmWrite, type WriteRiskLevel } from './consent.ts';
-import { toOperationInfo, pushUndoEntry } from './record.ts';
+import { confirmWrite, type WriteRiskLevel } from './confirm-write.ts';
+import { toOperationInfo, pushUndoEntry } from './undo-stack.ts';
 
 const ANY_VERSION = -1;
 /** After this many conflicts the write is sent without a version, as zkCli sends it. */
@@ -24,7 +28,11 @@ const MAX_CONFLICTS = 5;
  *
  * @throws KeeperError (NoNode) if the znode does not exist.
  */
-export async function readBeforeImageOrThrow(call: CommandInvocation, path: string, action: BeforeImage['action']): Promise<BeforeImage> {
+export async function readBeforeImageOrThrow(
+  call: CommandInvocation,
+  path: string,
+  action: BeforeImage['action'],
+): Promise<BeforeImage> {
   const image = await readBeforeImageOrPlaceholder(call.client, path, action, call.signal);
   if (image === null) throw new KeeperError(ErrorCode.NoNode, path);
   return image;
@@ -35,7 +43,11 @@ export async function readBeforeImageOrThrow(call: CommandInvocation, path: stri
  *
  * @returns The risk level for `confirmWrite`: `risky` if there was a warning, otherwise `weight`.
  */
-export function warnIfNotUndoable(call: CommandInvocation, images: readonly BeforeImage[], weight: WriteRiskLevel): WriteRiskLevel {
+export function warnIfNotUndoable(
+  call: CommandInvocation,
+  images: readonly BeforeImage[],
+  weight: WriteRiskLevel,
+): WriteRiskLevel {
   let result = weight;
   for (const image of images) {
     const obstacle = findUndoObstacle(image);
@@ -103,7 +115,10 @@ interface TransactionRequest extends Pick<HistoryOperationInfo, 'kind' | 'path'>
  *
  * @returns The paths of the created znodes.
  */
-export async function confirmAndSendTransaction(call: CommandInvocation, request: TransactionRequest): Promise<string[]> {
+export async function confirmAndSendTransaction(
+  call: CommandInvocation,
+  request: TransactionRequest,
+): Promise<string[]> {
   const { kind, path, ops, what } = request;
   const deps = { journal: call.host.journal, tools: call.host.tools, client: call.client, signal: call.signal };
   let prepared = await prepareTransaction(deps, ops);

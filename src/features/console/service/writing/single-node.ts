@@ -7,14 +7,14 @@ import { ErrorCode } from '../../../../core/model/error-code.ts';
 import { isKeeperError, KeeperError } from '../../../../core/model/errors.ts';
 import { findChangedLines } from '../../../../core/model/line-diff.ts';
 import type { BeforeImage } from '../../../../core/transfer/api.ts';
-import { hashNodeData } from '../../../../core/transfer/prints.ts';
-import { isPlaceholderImage } from '../../../../app/service/history/image-of.ts';
+import { hashNodeData } from '../../../../core/transfer/hashes.ts';
+import { isPlaceholderImage } from '../../../../app/service/history/read-before-image.ts';
 import { createCommandError } from '../console-error.ts';
 import { toStatJson } from '../formats.ts';
 import type { CommandInvocation } from '../invocation.ts';
 import { toValueDiffLines, describeLostLayers } from '../stored-values.ts';
 import type { ConsoleTextKey } from '../texts/texts.ts';
-import { confirmWrite, type WriteRiskLevel } from './consent.ts';
+import { confirmWrite, type WriteRiskLevel } from './confirm-write.ts';
 import { readBeforeImageOrThrow, sendSingleWrite, warnIfNotUndoable } from './recorded-writes.ts';
 
 const MAX_DIFF_LINES = 20;
@@ -29,7 +29,10 @@ export function printLineDiff(call: CommandInvocation, before: readonly string[]
   ] as const) {
     for (const index of [...indexes].slice(0, MAX_DIFF_LINES)) {
       const line = lines[index] ?? '';
-      call.print(kind, `${sign} ${line.slice(0, MAX_DIFF_LINE_LENGTH)}${line.length > MAX_DIFF_LINE_LENGTH ? '…' : ''}`);
+      call.print(
+        kind,
+        `${sign} ${line.slice(0, MAX_DIFF_LINE_LENGTH)}${line.length > MAX_DIFF_LINE_LENGTH ? '…' : ''}`,
+      );
     }
     if (indexes.size > MAX_DIFF_LINES) call.note('andMore', { count: indexes.size - MAX_DIFF_LINES });
   }
@@ -107,9 +110,20 @@ export async function setNodeValue(
 }
 
 /** Deletes a znode that has no children. */
-export async function deleteSingleNode(call: CommandInvocation, path: string, version: number | undefined): Promise<void> {
+export async function deleteSingleNode(
+  call: CommandInvocation,
+  path: string,
+  version: number | undefined,
+): Promise<void> {
   const image = await readBeforeImageOrThrow(call, path, 'delete');
-  const expectedVersion = await confirmOverwrite(call, { path, image, data: null, version, weight: 'one', what: 'willDelete' });
+  const expectedVersion = await confirmOverwrite(call, {
+    path,
+    image,
+    data: null,
+    version,
+    weight: 'one',
+    what: 'willDelete',
+  });
   const write = { image, after: null, version: expectedVersion };
   await sendSingleWrite(call, write, (expected) => call.client.delete(path, expected)).catch((error: unknown) => {
     if (isKeeperError(error, 'NoAuth')) call.note('parentDecides');

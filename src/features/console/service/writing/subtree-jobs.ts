@@ -4,22 +4,30 @@
  */
 
 import { onCancel } from '../../../../core/base/signal.ts';
-import { getJobWarningMessageParams } from '../../../../core/model/caution-words.ts';
+import { getJobWarningMessageParams } from '../../../../core/model/warning-message.ts';
 import { formatWarningPaths, type JobWarning } from '../../../../core/model/job-warnings.ts';
-import { nodeName, findCommonAncestor } from '../../../../core/model/zpath.ts';
+import { nodeName, findCommonAncestor } from '../../../../core/model/znode-path.ts';
 import { throwIfCancelled } from '../../../../core/tasks/cancel.ts';
-import type { BeforeImageSink, JobHandle, JobCounts, JobDeps, JobNodeResult, LiveSubtreeRef, JobSpec } from '../../../../core/transfer/api.ts';
+import type {
+  BeforeImageSink,
+  JobHandle,
+  JobCounts,
+  JobDeps,
+  JobNodeResult,
+  LiveSubtreeRef,
+  JobSpec,
+} from '../../../../core/transfer/api.ts';
 import { createJob } from '../../../../core/transfer/job.ts';
-import { toAbsolutePath } from '../../../../core/transfer/order.ts';
+import { toAbsolutePath } from '../../../../core/transfer/relative-path.ts';
 import type { HistoryOperationInfo } from '../../../../app/service/history/journal.ts';
-import type { NodeToDelete } from '../../../../app/service/nodes/delete-preview.ts';
+import type { NodeToDelete } from '../../../../app/service/nodes/delete-scan.ts';
 import { deletePlannedNodes } from '../../../../app/service/nodes/delete-run.ts';
 import { ConsoleError, createCommandError } from '../console-error.ts';
 import { toPathSegment } from '../formats.ts';
 import type { CommandInvocation } from '../invocation.ts';
 import type { ConsoleSession } from '../ports.ts';
-import { confirmWrite, throwIfSessionReadOnly, type WriteRiskLevel } from './consent.ts';
-import { toOperationInfo, pushUndoEntry, printUndoHint } from './record.ts';
+import { confirmWrite, throwIfSessionReadOnly, type WriteRiskLevel } from './confirm-write.ts';
+import { toOperationInfo, pushUndoEntry, printUndoHint } from './undo-stack.ts';
 
 /** The number of paths that are printed in a preview or in a list of failures. */
 const MAX_LISTED_PATHS = 10;
@@ -88,7 +96,8 @@ export async function runConsoleJob(
   return {
     counts,
     warnings,
-    warn: () => cautions.map(getJobWarningMessageParams).forEach(({ key, paths }) => call.note(`caution.${key}`, { paths })),
+    warn: () =>
+      cautions.map(getJobWarningMessageParams).forEach(({ key, paths }) => call.note(`caution.${key}`, { paths })),
     check() {
       throwIfCancelled(call.signal);
       if (failure !== null) throw failure;
@@ -145,14 +154,19 @@ export async function previewAndRunJob(
   const { path: root } = work.kind === 'setAcl' ? work.at : work.to;
   const sample: { path: string; action: keyof typeof SIGNS }[] = [];
   const masked: string[] = [];
-  const preview = await runConsoleJob(call, root, createJobBuilder(work, true), ({ action, reason, path: relative }, path) => {
-    if (action === 'create' && reason === 'aclMasked') masked[0] ??= toAbsolutePath(findSourceRoot(work), relative);
-    if (
-      (action === 'create' || action === 'change' || (action === 'remove' && work.kind !== 'move')) &&
-      sample.length < MAX_LISTED_PATHS
-    )
-      sample.push({ path, action });
-  });
+  const preview = await runConsoleJob(
+    call,
+    root,
+    createJobBuilder(work, true),
+    ({ action, reason, path: relative }, path) => {
+      if (action === 'create' && reason === 'aclMasked') masked[0] ??= toAbsolutePath(findSourceRoot(work), relative);
+      if (
+        (action === 'create' || action === 'change' || (action === 'remove' && work.kind !== 'move')) &&
+        sample.length < MAX_LISTED_PATHS
+      )
+        sample.push({ path, action });
+    },
+  );
   // A copy with a masked ACL would lock out the users who may change it, so that it could be neither filled nor
   // repaired.
   if (masked[0] !== undefined) throw createCommandError('aclNotCopied', { path: masked[0] });
@@ -175,12 +189,23 @@ export async function previewAndRunJob(
     ...(weight === 'many' ? { name: nodeName(root) || '/' } : {}),
   });
 
-  const operationInfo = toOperationInfo(session, 'transfer', work.kind === 'move' ? findCommonAncestor([work.from.path, root]) : root);
-  const operation = await call.host.journal.begin(work.kind === 'move' ? { ...operationInfo, job: 'move' } : operationInfo);
-  const { counts, check, warnings } = await runConsoleJob(call, root, createJobBuilder(work, false, operation), ({ action }, path) => {
-    call.state.seen.delete(path);
-    if (call.args.isEnabled('verbose')) call.printResult([`${action} `, toPathSegment(path)], { action, path });
-  }).finally(() => operation.end());
+  const operationInfo = toOperationInfo(
+    session,
+    'transfer',
+    work.kind === 'move' ? findCommonAncestor([work.from.path, root]) : root,
+  );
+  const operation = await call.host.journal.begin(
+    work.kind === 'move' ? { ...operationInfo, job: 'move' } : operationInfo,
+  );
+  const { counts, check, warnings } = await runConsoleJob(
+    call,
+    root,
+    createJobBuilder(work, false, operation),
+    ({ action }, path) => {
+      call.state.seen.delete(path);
+      if (call.args.isEnabled('verbose')) call.printResult([`${action} `, toPathSegment(path)], { action, path });
+    },
+  ).finally(() => operation.end());
   const isNew = ({ kind, count }: JobWarning): boolean =>
     !preview.warnings.some((shown) => shown.kind === kind && shown.count >= count);
   printWarnings(call, warnings.filter(isNew));
@@ -221,7 +246,8 @@ export async function deleteAndReportNodes(
   const { deleted, left, leftCount = 0, stopped = null, unconfirmed = [] } = outcome;
   for (const path of unconfirmed.slice(0, MAX_LISTED_PATHS)) call.warn('deleteUnconfirmed', { path });
   if (unconfirmed.length > MAX_LISTED_PATHS) call.note('andMore', { count: unconfirmed.length - MAX_LISTED_PATHS });
-  for (const { path, failure } of left.slice(0, MAX_LISTED_PATHS)) call.note('leftNode', { path, reason: failure.message });
+  for (const { path, failure } of left.slice(0, MAX_LISTED_PATHS))
+    call.note('leftNode', { path, reason: failure.message });
   call.printResult(null, { path: operationInfo.path, deleted, left: planned.length - deleted });
   call.note('deletedMany', { nodes: deleted });
   return {

@@ -3,7 +3,7 @@
  * restored, followed by one with `deleted` and `left` for the znodes that the command had created.
  */
 
-import { findCommonAncestor } from '../../../../core/model/zpath.ts';
+import { findCommonAncestor } from '../../../../core/model/znode-path.ts';
 import type { JobNodeAction, JobCounts } from '../../../../core/transfer/api.ts';
 import type { UndoObserver } from '../../../../app/service/history/undo-job.ts';
 import type { UndoPlan } from '../../../../app/service/history/undo-plan.ts';

@@ -1,8 +1,8 @@
 /** Tracks the console's writes, so that `undo` can find the most recent one. */
 
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import type { HistoryOperationInfo } from '../../../../app/service/history/journal.ts';
-import type { NodeToDelete } from '../../../../app/service/nodes/delete-preview.ts';
+import type { NodeToDelete } from '../../../../app/service/nodes/delete-scan.ts';
 import type { CommandInvocation } from '../invocation.ts';
 import type { ConsoleSession } from '../ports.ts';
 import type { ConsoleWriteRecord } from '../shell-state.ts';
@@ -36,7 +36,10 @@ export function pushUndoEntry(
   { operationId = null, created = [], profileId = call.session.profileId }: Partial<ConsoleWriteRecord>,
 ): void {
   const { writes } = call.state;
-  if (writes.push({ profileId, command: `${call.name} ${escapeForDisplay(path)}`, operationId, created }) > MAX_UNDO_STACK_SIZE)
+  if (
+    writes.push({ profileId, command: `${call.name} ${escapeForDisplay(path)}`, operationId, created }) >
+    MAX_UNDO_STACK_SIZE
+  )
     writes.shift();
 }
 

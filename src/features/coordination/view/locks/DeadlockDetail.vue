@@ -1,13 +1,13 @@
 <script setup lang="ts">
 /** Sessions that wait for each other. A deadlock is only inferred, so this panel does not offer to break a lock. */
 import { computed } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
 import type { DetectedRecipe, Finding, RecipeParticipantInfo } from '../store.ts';
 import { useWorkbenchStore } from '../../../../app/view/stores/workbench.ts';
 import Button from '../../../../app/view/components/base/Button.vue';
-import DetailSection from '../../../../app/view/components/patterns/DetailPart.vue';
-import DetailPane from '../../../../app/view/components/patterns/SideDetail.vue';
+import DetailSection from '../../../../app/view/components/patterns/DetailSection.vue';
+import DetailPane from '../../../../app/view/components/patterns/DetailPane.vue';
 import { getLockDisplayName, getParticipantHost, getParticipantName } from './lock-rows.ts';
 
 const { connectionId, finding, found, places } = defineProps<{

@@ -4,7 +4,7 @@
  * their consequences.
  */
 import { computed } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
 import { useLiveLock, type DetectedRecipe } from '../store.ts';
@@ -13,13 +13,13 @@ import { useLensesStore } from '../../../lenses/view/store.ts';
 import { useSessionsStore } from '../../../sessions/view/store.ts';
 import { useWorkbenchStore } from '../../../../app/view/stores/workbench.ts';
 import Button from '../../../../app/view/components/base/Button.vue';
-import AllowWritesButton from '../../../../app/view/components/connection/AllowWrites.vue';
+import AllowWritesButton from '../../../../app/view/components/connection/AllowWritesButton.vue';
 import { useNodeAccess } from '../../../../app/view/components/node/use-node-access.ts';
 import ConfidenceBadge from '../../../../app/view/components/patterns/ConfidenceBadge.vue';
-import DetailSection from '../../../../app/view/components/patterns/DetailPart.vue';
-import DetailPane from '../../../../app/view/components/patterns/SideDetail.vue';
+import DetailSection from '../../../../app/view/components/patterns/DetailSection.vue';
+import DetailPane from '../../../../app/view/components/patterns/DetailPane.vue';
 import { getLockTableGroup, isLockBreakable, getLockDisplayName, getParticipantName } from './lock-rows.ts';
-import LockQueueList from './QueueList.vue';
+import LockQueueList from './LockQueueList.vue';
 
 const { connectionId, listed, places, nowMs } = defineProps<{
   connectionId: string;
@@ -90,7 +90,11 @@ function breakLock(): void {
 </script>
 
 <template>
-  <DetailPane :title="escapeForDisplay(getLockDisplayName(listed.path, places))" :address="escapeForDisplay(listed.path)" @close="emit('close')">
+  <DetailPane
+    :title="escapeForDisplay(getLockDisplayName(listed.path, places))"
+    :address="escapeForDisplay(listed.path)"
+    @close="emit('close')"
+  >
     <template #address
       ><button type="button" class="link open" @click="open(listed.path)">{{ t('common.openNode') }}</button></template
     >

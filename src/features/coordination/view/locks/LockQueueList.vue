@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Shows the queue of one lock: the holders first, then the waiters in order. */
 import { Lock } from '@lucide/vue';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../../core/model/zxid.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
@@ -13,8 +13,10 @@ const emit = defineEmits<{ open: [path: string]; client: [session: bigint] }>();
 const { t, count } = useText();
 const { span } = useFormat();
 
-const formatElapsed = ({ sinceMs }: RecipeParticipantInfo): string => (sinceMs === null ? t('common.unknown') : span(nowMs - sinceMs));
-const formatTimeToExpiry = ({ expiresAtMs }: RecipeParticipantInfo): string | null => (expiresAtMs === null ? null : span(expiresAtMs - nowMs));
+const formatElapsed = ({ sinceMs }: RecipeParticipantInfo): string =>
+  sinceMs === null ? t('common.unknown') : span(nowMs - sinceMs);
+const formatTimeToExpiry = ({ expiresAtMs }: RecipeParticipantInfo): string | null =>
+  expiresAtMs === null ? null : span(expiresAtMs - nowMs);
 /** Returns the line that is shown below a participant's name. */
 const formatAddressAndSession = ({ address, session }: RecipeParticipantInfo): string =>
   [address, session === null ? null : formatHexId(session)].filter((part) => part !== null).join(' · ');
@@ -46,19 +48,36 @@ function describeParticipant(participant: RecipeParticipantInfo, at: number, hol
         }}</template></span
       >
       <div class="says">
-        <button type="button" class="name" :title="escapeForDisplay(participant.node)" @click="emit('open', participant.node)">
-          {{ describeParticipant(participant, at - (at < lock.holders.length ? 0 : lock.holders.length), at < lock.holders.length) }}
+        <button
+          type="button"
+          class="name"
+          :title="escapeForDisplay(participant.node)"
+          @click="emit('open', participant.node)"
+        >
+          {{
+            describeParticipant(
+              participant,
+              at - (at < lock.holders.length ? 0 : lock.holders.length),
+              at < lock.holders.length,
+            )
+          }}
         </button>
         <p v-if="hasServers && participant.session !== null" class="mono where">
-          <button type="button" class="client" :title="t('sessions.owner')" @click="emit('client', participant.session)">
+          <button
+            type="button"
+            class="client"
+            :title="t('sessions.owner')"
+            @click="emit('client', participant.session)"
+          >
             {{ formatAddressAndSession(participant) }}
           </button>
         </p>
         <p v-else class="mono where">{{ formatAddressAndSession(participant) }}</p>
         <p v-if="participant.connected === false" class="gone">
-          <span>{{ t('coordination.locks.detail.noConnection') }}</span><strong v-if="formatTimeToExpiry(participant)">{{
-            t('coordination.locks.detail.endsIn', { time: formatTimeToExpiry(participant) ?? '' })
-          }}</strong>
+          <span>{{ t('coordination.locks.detail.noConnection') }}</span><strong
+            v-if="formatTimeToExpiry(participant)"
+            >{{ t('coordination.locks.detail.endsIn', { time: formatTimeToExpiry(participant) ?? '' }) }}</strong
+          >
         </p>
         <p
           v-else-if="participant.lasting && lock.product === null && lock.kind !== 'queue' && lock.kind !== 'lease'"
@@ -67,7 +86,9 @@ function describeParticipant(participant: RecipeParticipantInfo, at: number, hol
           {{ t('coordination.locks.detail.lasting') }}
         </p>
         <p
-          v-else-if="hasServers && participant.session !== null && participant.connected === null && at < lock.holders.length"
+          v-else-if="
+            hasServers && participant.session !== null && participant.connected === null && at < lock.holders.length
+          "
           class="where"
         >
           {{ t('coordination.locks.detail.connectionUnknown') }}

@@ -4,31 +4,40 @@
  * and waiters. A side panel shows the wait queue of the selected row.
  */
 import { computed, ref } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
-import { parentPath } from '../../../../core/model/zpath.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { parentPath } from '../../../../core/model/znode-path.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
 import { useCoordinationStore, getEmptyRecipeListReason, type DetectedRecipe, type Finding } from '../store.ts';
 import { useWorkbenchStore } from '../../../../app/view/stores/workbench.ts';
 import EmptyState from '../../../../app/view/components/base/EmptyState.vue';
-import { runWhileOnScreen } from '../../../../app/view/components/base/use-on-screen.ts';
+import { runWhileOnScreen } from '../../../../app/view/components/base/use-is-on-screen.ts';
 import { useSourceTimeMs } from '../../../../app/view/components/base/use-source-time.ts';
 import { useNodeAccess } from '../../../../app/view/components/node/use-node-access.ts';
 import SlotOutlet from '../../../../app/view/components/base/SlotOutlet.vue';
 import { recipeToolsSlot } from '../extensions.ts';
-import SessionListGapNote from '../../../sessions/view/GapNote.vue';
-import MissingServerSettingNote from '../../../sessions/view/MissingSetting.vue';
+import SessionListGapNote from '../../../sessions/view/SessionListGapNote.vue';
+import MissingServerSettingNote from '../../../sessions/view/MissingServerSettingNote.vue';
 import ConfidenceBadge from '../../../../app/view/components/patterns/ConfidenceBadge.vue';
 import DataTable from '../../../../app/view/components/patterns/DataTable.vue';
 import FilterField from '../../../../app/view/components/patterns/FilterField.vue';
 import type { TableColumn } from '../../../../app/view/components/patterns/table-rows.ts';
 import ViewPage from '../../../../app/view/components/patterns/ViewPage.vue';
-import RecipeScanStatus from './CoordinationAbout.vue';
+import RecipeScanStatus from './RecipeScanStatus.vue';
 import DeadlockDetail from './DeadlockDetail.vue';
-import RecipeFindingList from './FindingList.vue';
-import { isFindingAboutRecipe, selectRecipeFindings, getLockTableGroup, sortRecipesByUrgency, getLongestWaitMs, getParticipantHost, filterRecipes, getParticipantName } from './lock-rows.ts';
+import RecipeFindingList from './RecipeFindingList.vue';
+import {
+  isFindingAboutRecipe,
+  selectRecipeFindings,
+  getLockTableGroup,
+  sortRecipesByUrgency,
+  getLongestWaitMs,
+  getParticipantHost,
+  filterRecipes,
+  getParticipantName,
+} from './lock-rows.ts';
 import LockDetail from './LockDetail.vue';
-import RecipeScanDialog from './SearchDialog.vue';
+import RecipeScanDialog from './RecipeScanDialog.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t, count } = useText();
@@ -50,11 +59,17 @@ const searching = ref<boolean>(false);
 const state = computed(() => store.of(connectionId));
 const scannedPaths = computed(() => state.value.report?.places ?? []);
 const findings = computed(() => (state.value.report === null ? [] : selectRecipeFindings(state.value.report, false)));
-const recipes = computed(() => (state.value.report?.found ?? []).filter((recipe) => getLockTableGroup(recipe) !== null));
-const rows = computed(() => sortRecipesByUrgency(filterRecipes(recipes.value, filterText.value), findings.value, state.value.report?.atMs ?? 0));
+const recipes = computed(() =>
+  (state.value.report?.found ?? []).filter((recipe) => getLockTableGroup(recipe) !== null),
+);
+const rows = computed(() =>
+  sortRecipesByUrgency(filterRecipes(recipes.value, filterText.value), findings.value, state.value.report?.atMs ?? 0),
+);
 /** The selected deadlock. It becomes undefined when the deadlock ends, which closes the side panel. */
 const selectedDeadlock = computed(() =>
-  findings.value.find(({ code, paths }) => code === 'deadlock' && paths.some((path) => deadlockPaths.value.includes(path))),
+  findings.value.find(
+    ({ code, paths }) => code === 'deadlock' && paths.some((path) => deadlockPaths.value.includes(path)),
+  ),
 );
 const selectedRecipe = computed(() => recipes.value.find(({ path }) => path === selected.value));
 
@@ -71,7 +86,9 @@ const title = computed(() => {
 
 const isHolderDisconnected = ({ holders }: DetectedRecipe): boolean => holders[0]?.connected === false;
 const isDeadlocked = (recipe: DetectedRecipe): boolean =>
-  findings.value.some((each) => each.code === 'deadlock' && each.tone === 'wrong' && isFindingAboutRecipe(each, recipe));
+  findings.value.some(
+    (each) => each.code === 'deadlock' && each.tone === 'wrong' && isFindingAboutRecipe(each, recipe),
+  );
 function formatHolder(recipe: DetectedRecipe): string {
   const {
     kind,
@@ -149,7 +166,8 @@ const columns = computed((): TableColumn<DetectedRecipe>[] => [
 const visibleColumns = computed(() =>
   columns.value.filter(({ key }) => key !== 'machine' || recipes.value.some((recipe) => formatHosts(recipe) !== '')),
 );
-const groupName = (recipe: DetectedRecipe): string => t(`coordination.locks.group.${getLockTableGroup(recipe) ?? 'others'}`);
+const groupName = (recipe: DetectedRecipe): string =>
+  t(`coordination.locks.group.${getLockTableGroup(recipe) ?? 'others'}`);
 const parentOf = (path: string): string => {
   const parent = parentPath(path) ?? '';
   return escapeForDisplay(parent === '/' ? '/' : `${parent}/`);

@@ -9,7 +9,7 @@ import { useText } from '../../../../app/view/i18n/use-text.ts';
 import type { Finding } from '../store.ts';
 import { useDialogsStore } from '../../../../app/view/stores/dialogs.ts';
 import FindingRow from '../../../../app/view/components/patterns/FindingRow.vue';
-import { useRecipeFindingText } from './use-finding-text.ts';
+import { useRecipeFindingText } from './use-recipe-finding-text.ts';
 
 /** More rows would push the table off the screen. */
 const INITIAL_ROW_COUNT = 5;

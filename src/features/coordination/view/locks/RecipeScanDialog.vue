@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /** Prompts for the path and the rate limit of a subtree scan, and shows how many znodes the scan will visit. */
 import { computed, ref, watch } from 'vue';
-import { unescapeDisplayText } from '../../../../core/model/visible-text.ts';
-import { describeInvalidPath } from '../../../../core/model/zpath.ts';
+import { unescapeDisplayText } from '../../../../core/model/display-escape.ts';
+import { describeInvalidPath } from '../../../../core/model/znode-path.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
 import { useCoordinationStore } from '../store.ts';
 import Button from '../../../../app/view/components/base/Button.vue';
@@ -65,7 +65,9 @@ function start(): void {
     </form>
     <template #footer>
       <Button @click="emit('close')">{{ t('common.cancel') }}</Button>
-      <Button variant="primary" :disabled="!isValidPath" @click="start">{{ t('coordination.locks.search.start') }}</Button>
+      <Button variant="primary" :disabled="!isValidPath" @click="start">{{
+        t('coordination.locks.search.start')
+      }}</Button>
     </template>
   </Dialog>
 </template>

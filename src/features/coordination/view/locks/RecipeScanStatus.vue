@@ -4,7 +4,7 @@
  * requests, what was skipped, and a link to scan more paths.
  */
 import { computed } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../../../app/view/stores/connections.ts';

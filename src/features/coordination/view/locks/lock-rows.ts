@@ -1,7 +1,7 @@
 /** Pure helpers that name, group, filter and sort the recipes for the Locks and Services views. */
 
 import { allowsDestructiveAdvice } from '../../../../core/model/confidence.ts';
-import { isInSubtree, nodeName } from '../../../../core/model/zpath.ts';
+import { isInSubtree, nodeName } from '../../../../core/model/znode-path.ts';
 import type { DetectedRecipe, RecipeReport, Finding, RecipeParticipantInfo } from '../store.ts';
 
 export type LockTableGroup = 'locks' | 'elections' | 'others';
@@ -67,7 +67,9 @@ export function filterRecipes(found: readonly DetectedRecipe[], filterText: stri
     ...(one.instance?.says.map(({ value }) => value) ?? []),
   ];
   return found.filter(({ path, holders, waiting }) =>
-    [path, ...holders.flatMap(getSearchableTexts), ...waiting.flatMap(getSearchableTexts)].some((word) => word.toLowerCase().includes(needle)),
+    [path, ...holders.flatMap(getSearchableTexts), ...waiting.flatMap(getSearchableTexts)].some((word) =>
+      word.toLowerCase().includes(needle),
+    ),
   );
 }
 
@@ -78,7 +80,9 @@ export function sortRecipesByUrgency(
   nowMs: number,
 ): readonly DetectedRecipe[] {
   const order = ['locks', 'elections', 'others'];
-  const withErrors = new Set(found.filter((one) => findings.some((each) => each.tone === 'wrong' && isFindingAboutRecipe(each, one))));
+  const withErrors = new Set(
+    found.filter((one) => findings.some((each) => each.tone === 'wrong' && isFindingAboutRecipe(each, one))),
+  );
   return found.toSorted(
     (a, b) =>
       order.indexOf(getLockTableGroup(a) ?? '') - order.indexOf(getLockTableGroup(b) ?? '') ||

@@ -1,6 +1,6 @@
 /** Formats findings about locks and services for display. */
 
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText, type MessageParams } from '../../../../app/view/i18n/use-text.ts';
 import type { Finding } from '../store.ts';
@@ -12,7 +12,11 @@ export interface RecipeFindingText {
 }
 
 /** Returns a function that formats a finding. The time left until a session expires is computed from `nowMs`. */
-export function useRecipeFindingText(): (finding: Finding, scannedPaths: readonly string[], nowMs: number) => RecipeFindingText {
+export function useRecipeFindingText(): (
+  finding: Finding,
+  scannedPaths: readonly string[],
+  nowMs: number,
+) => RecipeFindingText {
   const { any, t, count } = useText();
   const { span } = useFormat();
   const toTextParams = (facts: Finding['facts']): MessageParams => {
@@ -22,7 +26,12 @@ export function useRecipeFindingText(): (finding: Finding, scannedPaths: readonl
   return ({ code, subject, facts }, scannedPaths, nowMs) => {
     const node = subject.kind === 'node' ? subject.path : '';
     const path = String(facts['path'] ?? node);
-    const params = { ...toTextParams(facts), path, name: escapeForDisplay(getLockDisplayName(path, scannedPaths)), node: escapeForDisplay(node) };
+    const params = {
+      ...toTextParams(facts),
+      path,
+      name: escapeForDisplay(getLockDisplayName(path, scannedPaths)),
+      node: escapeForDisplay(node),
+    };
     switch (code) {
       case 'holderGone': {
         const endsAtMs = facts['expiresAtMs'];

@@ -4,13 +4,13 @@
  * its znode.
  */
 import { computed } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
-import { nodeName, parentPath } from '../../../../core/model/zpath.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { nodeName, parentPath } from '../../../../core/model/znode-path.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
 import type { DetectedRecipe, RecipeParticipantInfo } from '../store.ts';
 import DataTable from '../../../../app/view/components/patterns/DataTable.vue';
-import DetailSection from '../../../../app/view/components/patterns/DetailPart.vue';
+import DetailSection from '../../../../app/view/components/patterns/DetailSection.vue';
 import type { TableColumn } from '../../../../app/view/components/patterns/table-rows.ts';
 
 const { found } = defineProps<{ found: readonly DetectedRecipe[] }>();

@@ -2,8 +2,8 @@
 /** Manually registers a service instance that does not register itself. The znode is previewed before it is created. */
 import { computed, ref, shallowRef } from 'vue';
 import type { Failure } from '../../../../app/contract/shapes.ts';
-import { unescapeDisplayText, escapeForDisplay } from '../../../../core/model/visible-text.ts';
-import { parentPath } from '../../../../core/model/zpath.ts';
+import { unescapeDisplayText, escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { parentPath } from '../../../../core/model/znode-path.ts';
 import { usePathValidator } from '../../../../app/view/i18n/use-path-problem.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
 import { toUiFailure } from '../../../../app/view/stores/backend.ts';
@@ -15,12 +15,12 @@ import Button from '../../../../app/view/components/base/Button.vue';
 import Checkbox from '../../../../app/view/components/base/Checkbox.vue';
 import Dialog from '../../../../app/view/components/base/Dialog.vue';
 import TextField from '../../../../app/view/components/base/TextField.vue';
-import CreateNodeNotes from '../../../../app/view/components/node/CreateNotes.vue';
-import NewNodeAclFields from '../../../../app/view/components/node/NewNodeAcl.vue';
+import CreateNodeNotes from '../../../../app/view/components/node/CreateNodeNotes.vue';
+import NewNodeAclFields from '../../../../app/view/components/node/NewNodeAclFields.vue';
 import { useNewNodeAcl } from '../../../../app/view/components/node/use-new-node-acl.ts';
 import { useNodeAccess } from '../../../../app/view/components/node/use-node-access.ts';
-import DetailSection from '../../../../app/view/components/patterns/DetailPart.vue';
-import { buildServiceInstanceNode } from './new-instance.ts';
+import DetailSection from '../../../../app/view/components/patterns/DetailSection.vue';
+import { buildServiceInstanceNode } from './service-instance-node.ts';
 
 const { connectionId, services, first } = defineProps<{
   connectionId: string;
@@ -50,7 +50,9 @@ const failure = shallowRef<Failure | null>(null);
 // Dubbo's consumers cannot read an application instance that has no payload.
 const hasUnsupportedFormat = ({ madeBy, holders, holdersTotal }: DetectedRecipe): boolean =>
   (madeBy === null && holdersTotal > 0) || holders.some(({ instance }) => instance?.framework === 'Dubbo');
-const suggestions = computed(() => services.filter((service) => !hasUnsupportedFormat(service)).map(({ path }) => escapeForDisplay(path)));
+const suggestions = computed(() =>
+  services.filter((service) => !hasUnsupportedFormat(service)).map(({ path }) => escapeForDisplay(path)),
+);
 const folder = computed(() => unescapeDisplayText(folderInput.value.trim()));
 const existingService = computed(() => services.find(({ path }) => path === folder.value));
 const folderProblem = computed(() => {
@@ -69,9 +71,14 @@ const addressHint = computed(() =>
 const node = computed(() => {
   const instanceNode =
     folderProblem.value === undefined
-      ? buildServiceInstanceNode({ folder: folder.value, address: address.value, lasting: persistent.value }, Date.now())
+      ? buildServiceInstanceNode(
+          { folder: folder.value, address: address.value, lasting: persistent.value },
+          Date.now(),
+        )
       : null;
-  return instanceNode !== null && instanceNode.madeBy === (existingService.value?.madeBy ?? instanceNode.madeBy) ? instanceNode : null;
+  return instanceNode !== null && instanceNode.madeBy === (existingService.value?.madeBy ?? instanceNode.madeBy)
+    ? instanceNode
+    : null;
 });
 const preview = computed(() =>
   node.value === null
@@ -80,7 +87,13 @@ const preview = computed(() =>
         { label: t('coordination.services.register.node'), text: escapeForDisplay(node.value.path), mono: true },
         ...(node.value.value === ''
           ? []
-          : [{ label: t('coordination.services.register.value'), text: escapeForDisplay(node.value.value), mono: true }]),
+          : [
+              {
+                label: t('coordination.services.register.value'),
+                text: escapeForDisplay(node.value.value),
+                mono: true,
+              },
+            ]),
       ],
 );
 const aclForm = useNewNodeAcl({

@@ -3,7 +3,7 @@
  * The side panel for one service instance. It shows the instance's state and metadata, and lets the user deregister it.
  */
 import { computed, ref, watch } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../../core/model/zxid.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
@@ -13,10 +13,15 @@ import { useSessionsStore } from '../../../sessions/view/store.ts';
 import { useWorkbenchStore } from '../../../../app/view/stores/workbench.ts';
 import Button from '../../../../app/view/components/base/Button.vue';
 import { useNodeAccess } from '../../../../app/view/components/node/use-node-access.ts';
-import DetailSection from '../../../../app/view/components/patterns/DetailPart.vue';
-import DetailPane from '../../../../app/view/components/patterns/SideDetail.vue';
+import DetailSection from '../../../../app/view/components/patterns/DetailSection.vue';
+import DetailPane from '../../../../app/view/components/patterns/DetailPane.vue';
 import { isSecretName } from '../../../../core/values/secrets.ts';
-import { getDubboLoadBalanceRule, isServiceConsumerRow, getServiceName, getServiceInstanceState } from './service-rows.ts';
+import {
+  getDubboLoadBalanceRule,
+  isServiceConsumerRow,
+  getServiceName,
+  getServiceInstanceState,
+} from './service-rows.ts';
 
 const { connectionId, service, instance } = defineProps<{
   connectionId: string;
@@ -42,7 +47,10 @@ watch(
   },
 );
 const details = computed(() => [
-  { label: t('coordination.services.detail.state'), text: t(`coordination.services.state.${getServiceInstanceState(instance)}`) },
+  {
+    label: t('coordination.services.detail.state'),
+    text: t(`coordination.services.state.${getServiceInstanceState(instance)}`),
+  },
   ...(instance.session === null
     ? []
     : [{ label: t('coordination.services.detail.session'), text: formatHexId(instance.session), mono: true }]),

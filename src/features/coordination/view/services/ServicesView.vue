@@ -1,30 +1,30 @@
 <script setup lang="ts">
 /** The Services view. It lists the registered services, their instances, and whether each instance is connected. */
 import { computed, ref } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
 import { useCoordinationStore, getEmptyRecipeListReason, type Finding } from '../store.ts';
 import { useWorkbenchStore } from '../../../../app/view/stores/workbench.ts';
 import Button from '../../../../app/view/components/base/Button.vue';
 import EmptyState from '../../../../app/view/components/base/EmptyState.vue';
-import { runWhileOnScreen } from '../../../../app/view/components/base/use-on-screen.ts';
+import { runWhileOnScreen } from '../../../../app/view/components/base/use-is-on-screen.ts';
 import { useSourceTimeMs } from '../../../../app/view/components/base/use-source-time.ts';
-import RecipeScanStatus from '../locks/CoordinationAbout.vue';
-import RecipeFindingList from '../locks/FindingList.vue';
+import RecipeScanStatus from '../locks/RecipeScanStatus.vue';
+import RecipeFindingList from '../locks/RecipeFindingList.vue';
 import { selectRecipeFindings, filterRecipes } from '../locks/lock-rows.ts';
-import RecipeScanDialog from '../locks/SearchDialog.vue';
+import RecipeScanDialog from '../locks/RecipeScanDialog.vue';
 import { useNodeAccess } from '../../../../app/view/components/node/use-node-access.ts';
 import SlotOutlet from '../../../../app/view/components/base/SlotOutlet.vue';
 import { recipeToolsSlot } from '../extensions.ts';
-import MissingServerSettingNote from '../../../sessions/view/MissingSetting.vue';
+import MissingServerSettingNote from '../../../sessions/view/MissingServerSettingNote.vue';
 import ConfidenceBadge from '../../../../app/view/components/patterns/ConfidenceBadge.vue';
 import DataTable from '../../../../app/view/components/patterns/DataTable.vue';
 import FilterField from '../../../../app/view/components/patterns/FilterField.vue';
 import type { TableColumn } from '../../../../app/view/components/patterns/table-rows.ts';
 import ViewPage from '../../../../app/view/components/patterns/ViewPage.vue';
-import NamingServiceTables from './NamingTables.vue';
-import RegisterServiceDialog from './RegisterDialog.vue';
+import NamingServiceTables from './NamingServiceTables.vue';
+import RegisterServiceDialog from './RegisterServiceDialog.vue';
 import {
   buildServiceInstanceRows,
   isServiceConsumerRow,
@@ -34,7 +34,7 @@ import {
   getServiceInstanceVersion,
   type ServiceInstanceRow,
 } from './service-rows.ts';
-import ServiceInstanceDetail from './ServiceDetail.vue';
+import ServiceInstanceDetail from './ServiceInstanceDetail.vue';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t, count } = useText();
@@ -87,7 +87,13 @@ const columns = computed((): TableColumn<ServiceInstanceRow>[] => [
     spare: true,
     text: ({ instance }) => (instance === null ? '' : escapeForDisplay(getServiceInstanceVersion(instance))),
   },
-  { key: 'share', label: t('coordination.services.column.share'), width: '100px', numeric: true, text: formatCallShare },
+  {
+    key: 'share',
+    label: t('coordination.services.column.share'),
+    width: '100px',
+    numeric: true,
+    text: formatCallShare,
+  },
   {
     key: 'since',
     label: t('coordination.services.column.since'),
@@ -110,7 +116,10 @@ function getGroupLabel({ service }: ServiceInstanceRow): string {
     : `${name} (${t('coordination.services.partly', { shown: number(holders.length), total: number(holdersTotal) })})`;
 }
 
-function describeApplications({ applications, instances }: NonNullable<ServiceInstanceRow['service']['dubbo']>): string {
+function describeApplications({
+  applications,
+  instances,
+}: NonNullable<ServiceInstanceRow['service']['dubbo']>): string {
   if (instances === null) return t('coordination.services.noProviderUrl');
   return count('coordination.services.applicationInstances', instances, {
     applications: escapeForDisplay(applications.join(', ')),
@@ -210,7 +219,10 @@ runWhileOnScreen(
       drawing="empty"
       :text="t('coordination.services.where')"
     />
-    <NamingServiceTables :found="filterRecipes(namingRecipes, filterText)" @open="workbench.openNode(connectionId, $event)" />
+    <NamingServiceTables
+      :found="filterRecipes(namingRecipes, filterText)"
+      @open="workbench.openNode(connectionId, $event)"
+    />
 
     <template #detail>
       <ServiceInstanceDetail

@@ -3,7 +3,7 @@
  * Dubbo (ZookeeperRegistry) reads.
  */
 
-import { joinPath, nodeName } from '../../../../core/model/zpath.ts';
+import { joinPath, nodeName } from '../../../../core/model/znode-path.ts';
 
 export interface ServiceRegistrationForm {
   readonly folder: string;
@@ -28,7 +28,10 @@ const MAX_PORT = 65_535;
  * @param nowMs The wall-clock time of the registration.
  * @returns Null if the address is invalid.
  */
-export function buildServiceInstanceNode({ folder, address, lasting }: ServiceRegistrationForm, nowMs: number): ServiceInstanceNode | null {
+export function buildServiceInstanceNode(
+  { folder, address, lasting }: ServiceRegistrationForm,
+  nowMs: number,
+): ServiceInstanceNode | null {
   const [, scheme, host, digits, urlPath, query] = ADDRESS_PATTERN.exec(address.trim()) ?? [];
   const port = Number(digits);
   if (host === undefined || port < 1 || port > MAX_PORT) return null;

@@ -1,6 +1,6 @@
 /** Pure helpers that build the rows of the Services view, one for each instance. */
 
-import { nodeName } from '../../../../core/model/zpath.ts';
+import { nodeName } from '../../../../core/model/znode-path.ts';
 import type { DetectedRecipe, RecipeParticipantInfo } from '../store.ts';
 
 export interface ServiceInstanceRow {
@@ -23,13 +23,16 @@ export const isServiceConsumerRow = ({ service, instance }: ServiceInstanceRow):
 /**
  * Returns the name of the service's znode. For Dubbo's `providers` and Kafka's `ids`, returns the name of the parent.
  */
-export const getServiceName = ({ path }: DetectedRecipe): string => nodeName(path.replace(/(?<=.)\/(?:providers|ids)$/, ''));
+export const getServiceName = ({ path }: DetectedRecipe): string =>
+  nodeName(path.replace(/(?<=.)\/(?:providers|ids)$/, ''));
 
 /** Returns the display name of each service. Services that have the same name are shown by their full path. */
 export function getUniqueServiceNames(services: readonly DetectedRecipe[]): ReadonlyMap<DetectedRecipe, string> {
   const nameCounts = new Map<string, number>();
   for (const name of services.map(getServiceName)) nameCounts.set(name, (nameCounts.get(name) ?? 0) + 1);
-  return new Map(services.map((one) => [one, nameCounts.get(getServiceName(one)) === 1 ? getServiceName(one) : one.path]));
+  return new Map(
+    services.map((one) => [one, nameCounts.get(getServiceName(one)) === 1 ? getServiceName(one) : one.path]),
+  );
 }
 
 const getMetadataValue = ({ instance }: RecipeParticipantInfo, key: string): string | undefined =>
@@ -38,7 +41,8 @@ const DUBBO_DEFAULT_WEIGHT = 100;
 const DUBBO_DEFAULT_WARMUP_MS = 600_000;
 
 /** Returns the load-balancing rule that a Dubbo provider suggests to its consumers. */
-export const getDubboLoadBalanceRule = (one: RecipeParticipantInfo): string => getMetadataValue(one, 'loadbalance') ?? 'random';
+export const getDubboLoadBalanceRule = (one: RecipeParticipantInfo): string =>
+  getMetadataValue(one, 'loadbalance') ?? 'random';
 
 /** A provider's weight grows linearly during its warm-up (AbstractLoadBalance.getWeight). */
 function getDubboWeight(provider: RecipeParticipantInfo, nowMs: number): number {
@@ -53,7 +57,11 @@ function getDubboWeight(provider: RecipeParticipantInfo, nowMs: number): number 
  * Curator and Spring Cloud use round robin. Dubbo balances by weight among providers with the same version, group and
  * tag. Returns null if the znodes do not contain enough information.
  */
-export function estimateInstanceCallShare(service: DetectedRecipe, one: RecipeParticipantInfo, nowMs: number): number | null {
+export function estimateInstanceCallShare(
+  service: DetectedRecipe,
+  one: RecipeParticipantInfo,
+  nowMs: number,
+): number | null {
   const { madeBy, holders, holdersTotal, dubbo } = service;
   if (madeBy === null || !holders.includes(one)) return null;
   if (one.instance?.enabled === false) return 0;
@@ -64,11 +72,14 @@ export function estimateInstanceCallShare(service: DetectedRecipe, one: RecipePa
   )
     return null;
   const isDubbo = madeBy === 'Dubbo';
-  if (isDubbo && (dubbo?.hasPlainRouting !== true || !['random', 'roundrobin'].includes(getDubboLoadBalanceRule(one)))) return null;
+  if (isDubbo && (dubbo?.hasPlainRouting !== true || !['random', 'roundrobin'].includes(getDubboLoadBalanceRule(one))))
+    return null;
   const weightOf = (each: RecipeParticipantInfo): number =>
     each.instance?.enabled === false ? 0 : isDubbo ? getDubboWeight(each, nowMs) : 1;
   const peers = holders.filter(
-    (each) => !isDubbo || ['version', 'group', 'dubbo.tag'].every((name) => getMetadataValue(each, name) === getMetadataValue(one, name)),
+    (each) =>
+      !isDubbo ||
+      ['version', 'group', 'dubbo.tag'].every((name) => getMetadataValue(each, name) === getMetadataValue(one, name)),
   );
   const total = peers.reduce((sum, each) => sum + weightOf(each), 0);
   return total > 0 ? weightOf(one) / total : null;

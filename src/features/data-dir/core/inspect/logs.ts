@@ -12,7 +12,7 @@ import type { LogIndex } from '../log/index-format.ts';
 import { readDataFileRange, type IndexedTxnLog } from '../log/indexed-log.ts';
 import { LOG_ENTRY_LENGTH_OFFSET } from '../log/log-range.ts';
 import type { DataDirFile } from '../ports.ts';
-import { parseZxidFromFileName } from '../server-names.ts';
+import { parseZxidFromFileName } from '../data-file-names.ts';
 import { DEFAULT_MAX_RECORD_BYTES, type LargestFileRecord } from './max-buffer.ts';
 import { createDataDirProblem, type DataDirCheckContext, type DataDirCheckProblem } from './problem.ts';
 
@@ -107,7 +107,12 @@ function checkLogName(
   return [createDataDirProblem(nameZxid === log.zxid ? 'shadowed' : 'notRead', { ...fields, fatal: true })];
 }
 
-async function checkLog(context: DataDirCheckContext, log: IndexedTxnLog, read: readonly IndexedTxnLog[], report: LogReport) {
+async function checkLog(
+  context: DataDirCheckContext,
+  log: IndexedTxnLog,
+  read: readonly IndexedTxnLog[],
+  report: LogReport,
+) {
   const { name, bytes } = log.file;
   const { signal } = context.readOptions;
   const isRead = read.includes(log);
@@ -130,7 +135,9 @@ async function checkLog(context: DataDirCheckContext, log: IndexedTxnLog, read: 
   const { largest, valueBytes, checkZxid } = await log.statistics(signal);
   if (largest !== null) report.records.push({ file: name, valueBytes, ...largest });
   if (checkZxid !== null)
-    report.problems.push(createDataDirProblem('checkEntry', { fatal: true, file: name, detail: formatHexId(checkZxid) }));
+    report.problems.push(
+      createDataDirProblem('checkEntry', { fatal: true, file: name, detail: formatHexId(checkZxid) }),
+    );
 }
 
 /** If a log from another ensemble overlaps no other log, only its timestamps can reveal it. */

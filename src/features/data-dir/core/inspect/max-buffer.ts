@@ -39,7 +39,11 @@ export function checkRecordSizes(
   const proven = records.reduce((most, { valueBytes }) => Math.max(most, valueBytes), DEFAULT_MAX_BUFFER);
   if (exceeds(maxBuffer ?? proven))
     return [
-      createDataDirProblem('tooLarge', { ...fields, fatal: true, confidence: maxBuffer === null ? 'inferred' : 'confirmed' }),
+      createDataDirProblem('tooLarge', {
+        ...fields,
+        fatal: true,
+        confidence: maxBuffer === null ? 'inferred' : 'confirmed',
+      }),
     ];
   return mayExceed(maxBuffer ?? DEFAULT_MAX_BUFFER)
     ? [createDataDirProblem('mayBeTooLarge', { ...fields, confidence: 'inferred', castsDoubt: true })]

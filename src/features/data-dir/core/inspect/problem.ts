@@ -3,7 +3,7 @@
 import type { DataDirFileProblem } from '../../contract.ts';
 import { DATA_DIR_PROBLEMS, type DataDirProblemReason } from '../../contract/file-problems.ts';
 import type { DataDir } from '../data-dir.ts';
-import type { ReplayedTree } from '../past-tree.ts';
+import type { ReplayedTree } from '../replayed-tree.ts';
 import type { DataDirReadOptions } from '../ports.ts';
 
 export interface DataDirCheckContext {

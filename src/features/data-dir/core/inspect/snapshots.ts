@@ -7,7 +7,7 @@ import type { SnapshotTarget } from '../../../../server/txn/snapshot-content.ts'
 import { getZxidCounter } from '../../../../core/model/zxid.ts';
 import { formatSnapshotName, type SnapshotFile } from '../catalog.ts';
 import { readDataFileRange } from '../log/indexed-log.ts';
-import { parseCompressionSuffix, parseZxidFromFileName } from '../server-names.ts';
+import { parseCompressionSuffix, parseZxidFromFileName } from '../data-file-names.ts';
 import type { LargestFileRecord } from './max-buffer.ts';
 import { createDataDirProblem, type DataDirCheckContext, type DataDirCheckProblem } from './problem.ts';
 
@@ -68,14 +68,17 @@ export async function checkSnapshots(context: DataDirCheckContext): Promise<Snap
     const error = await dir.readSnapshot(snapshot, { ...target, addNode }, readOptions);
     const sound = error === null;
     report.files.push({ name, kind: 'snapshot', bytes, sound, firstZxid: snapshot.zxid, lastZxid: null, count });
-    if (!sound) report.problems.push(await classifyDamage(context, snapshot, error.replace(`${name} is damaged at `, '')));
+    if (!sound)
+      report.problems.push(await classifyDamage(context, snapshot, error.replace(`${name} is damaged at `, '')));
     if (snapshot !== past?.snapshot) continue;
     report.records.push({ file: name, bytes: valueBytes, detail: '', valueBytes });
     const isRenamed = parseZxidFromFileName(name, 'snapshot') === null;
     if (isRenamed && past.precision !== 'exact')
       report.problems.push(createDataDirProblem('originalNameNeeded', { fatal: true, file: name }));
     else if (isRenamed || parseCompressionSuffix(name) !== content.compression)
-      report.problems.push(createDataDirProblem('notRead', { fatal: true, file: name, detail: formatSnapshotName(snapshot) }));
+      report.problems.push(
+        createDataDirProblem('notRead', { fatal: true, file: name, detail: formatSnapshotName(snapshot) }),
+      );
   }
   return report;
 }

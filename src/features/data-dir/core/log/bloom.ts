@@ -18,7 +18,8 @@ const SLASH = 0x2f;
 export const BloomKeyRole = { value: 1, node: 2, below: 3, acted: 4, introduced: 5 } as const;
 
 /** Returns a 30-bit key, which JavaScript engines store as an unboxed small integer. */
-const mixKey = (hash: number, role: number): number => Math.imul(hash ^ (hash >>> 15) ^ (role << 24), 0x85eb_ca6b) >>> 2;
+const mixKey = (hash: number, role: number): number =>
+  Math.imul(hash ^ (hash >>> 15) ^ (role << 24), 0x85eb_ca6b) >>> 2;
 
 /**
  * Returns the key of a path.

@@ -14,7 +14,7 @@ import { throwIfCancelled } from '../../../../core/tasks/cancel.ts';
 import type { DataDirFile } from '../ports.ts';
 import { readDataFileRange } from './indexed-log.ts';
 import type { TxnLogWithRange } from './overlaps.ts';
-import { listTxnOperations } from './parts.ts';
+import { listTxnOperations } from './txn-operations.ts';
 
 /** The root's cversion just before and just after a transaction. */
 interface RootVersion {

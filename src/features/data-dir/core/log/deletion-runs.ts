@@ -4,7 +4,7 @@
  */
 
 import type { DeletionBurst } from '../../contract.ts';
-import { isInSubtree } from '../../../../core/model/zpath.ts';
+import { isInSubtree } from '../../../../core/model/znode-path.ts';
 
 /** A longer pause between two deletes starts a new run. */
 const MAX_PAUSE_MS = 5_000;

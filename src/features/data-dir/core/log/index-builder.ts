@@ -7,7 +7,7 @@ import { OpCode } from '../../../../core/wire/operations.ts';
 import { createBloomFilter, BloomKeyRole, toPathBloomKey, toSessionBloomKey } from './bloom.ts';
 import { DeletionRunCollector } from './deletion-runs.ts';
 import type { LogBlock, LogIndex } from './index-format.ts';
-import { createsEphemeral, listTxnOperations, type TxnOperation } from './parts.ts';
+import { createsEphemeral, listTxnOperations, type TxnOperation } from './txn-operations.ts';
 
 const MAX_BLOCK_TXNS = 1_024;
 const MAX_BLOCK_BYTES = 512 * 1024;
@@ -60,7 +60,11 @@ export class LogIndexBuilder {
 
   finish(damage: LogCorruption | null): LogIndex {
     this.#endBlock();
-    return { blocks: this.#blocks, deletions: this.#deletions.getRetainedRuns(), damages: damage === null ? [] : [damage] };
+    return {
+      blocks: this.#blocks,
+      deletions: this.#deletions.getRetainedRuns(),
+      damages: damage === null ? [] : [damage],
+    };
   }
 
   #addPart({ kind, path, body }: TxnOperation, { zxid, sessionId: session }: TxnHeader, atMs: number): void {

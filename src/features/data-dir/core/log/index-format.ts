@@ -5,7 +5,17 @@
 
 import { adler32 } from '../../../../core/base/checksum.ts';
 import { WireError } from '../../../../core/model/errors.ts';
-import { boolCodec, bufferCodec, intCodec, longCodec, defineRecordCodec, ustringCodec, defineVectorCodec, type JuteCodec, type InferCodecValue } from '../../../../core/wire/jute/codec.ts';
+import {
+  boolCodec,
+  bufferCodec,
+  intCodec,
+  longCodec,
+  defineRecordCodec,
+  ustringCodec,
+  defineVectorCodec,
+  type JuteCodec,
+  type InferCodecValue,
+} from '../../../../core/wire/jute/codec.ts';
 import { decodeJute, encodeJute } from '../../../../core/wire/jute/encode.ts';
 
 const VERSION = 1;
@@ -37,13 +47,21 @@ export type LogBlock = InferCodecValue<typeof LogBlock>;
 
 const LogIndex = defineRecordCodec('LogIndex', {
   blocks: defineVectorCodec(LogBlock),
-  deletions: defineVectorCodec(defineRecordCodec('DeletionRun', { ...range, session: longCodec, path: ustringCodec, nodes: intCodec })),
+  deletions: defineVectorCodec(
+    defineRecordCodec('DeletionRun', { ...range, session: longCodec, path: ustringCodec, nodes: intCodec }),
+  ),
   /** Contains at most one entry. */
-  damages: defineVectorCodec(defineRecordCodec('Damage', { offset: longAsNumber, what: ustringCodec, torn: boolCodec, entriesAfter: intCodec })),
+  damages: defineVectorCodec(
+    defineRecordCodec('Damage', { offset: longAsNumber, what: ustringCodec, torn: boolCodec, entriesAfter: intCodec }),
+  ),
 });
 export type LogIndex = InferCodecValue<typeof LogIndex>;
 
-const ChecksummedIndex = defineRecordCodec('SealedIndex', { version: intCodec, checksum: longAsNumber, index: bufferCodec });
+const ChecksummedIndex = defineRecordCodec('SealedIndex', {
+  version: intCodec,
+  checksum: longAsNumber,
+  index: bufferCodec,
+});
 
 /** Encodes an index together with its format version and a checksum. */
 export function encodeLogIndex(index: LogIndex): Uint8Array {

@@ -44,7 +44,11 @@ export class IndexedTxnLog {
 
   /** Returns a copy of this log that ignores the stored index. */
   withoutIndex(): IndexedTxnLog {
-    return new IndexedTxnLog({ ...this.file, loadCachedIndex: () => Promise.resolve(null) }, this.zxid, this.hasTransactions);
+    return new IndexedTxnLog(
+      { ...this.file, loadCachedIndex: () => Promise.resolve(null) },
+      this.zxid,
+      this.hasTransactions,
+    );
   }
 
   /**
@@ -105,7 +109,11 @@ export class IndexedTxnLog {
     return index;
   }
 
-  async #scan(builder: LogIndexBuilder, statistics: TxnLogStatistics, signal: CancelSignal): Promise<LogCorruption | null> {
+  async #scan(
+    builder: LogIndexBuilder,
+    statistics: TxnLogStatistics,
+    signal: CancelSignal,
+  ): Promise<LogCorruption | null> {
     const { file } = this;
     const storage = {
       size: () => Promise.resolve(file.bytes),

@@ -76,7 +76,11 @@ export async function getLogRangeFromIndex(log: IndexedTxnLog, signal: CancelSig
  * Like `getLogRangeFromIndex`, but usually reads only the end of the log. In that case, damage in the middle of the log
  * goes unnoticed.
  */
-export async function probeLogRange(log: IndexedTxnLog, first: TxnHeader, signal: CancelSignal): Promise<LogFileZxidRange | null> {
+export async function probeLogRange(
+  log: IndexedTxnLog,
+  first: TxnHeader,
+  signal: CancelSignal,
+): Promise<LogFileZxidRange | null> {
   const last = await readLastHeader(log.file);
   if (last === null) return getLogRangeFromIndex(log, signal);
   return { firstZxid: first.zxid, firstMs: Number(first.timeMs), lastZxid: last.zxid, lastMs: Number(last.timeMs) };

@@ -7,7 +7,7 @@ import type { TxnLogEntry } from '../../../../server/log/log-format.ts';
 import type { TxnBody } from '../../../../server/txn/transaction.ts';
 import { formatHexId } from '../../../../core/model/zxid.ts';
 import { OpCode } from '../../../../core/wire/operations.ts';
-import { listTxnOperations } from './parts.ts';
+import { listTxnOperations } from './txn-operations.ts';
 
 function countValueBytes(body: TxnBody): number {
   if (body.type === OpCode.multi) return body.parts.reduce((sum, part) => sum + countValueBytes(part), 0);

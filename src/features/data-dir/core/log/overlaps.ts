@@ -60,7 +60,9 @@ function scoreFit(own: TxnLogWithRange, logs: readonly TxnLogWithRange[], snapsh
   const best = (scores: readonly number[]): number =>
     scores.length === 0 ? 0 : scores.reduce((a, b) => Math.max(a, b));
   const rolls = [own.firstZxid - 1n, own.lastZxid].filter((end) =>
-    snapshotZxids.some((zxid) => getZxidCounter(zxid) !== 0 && zxid - end <= ROLL_DISTANCE && end - zxid <= ROLL_DISTANCE),
+    snapshotZxids.some(
+      (zxid) => getZxidCounter(zxid) !== 0 && zxid - end <= ROLL_DISTANCE && end - zxid <= ROLL_DISTANCE,
+    ),
   );
   return best(before) + best(after) + rolls.length + (own.hasOwnName ? 2 : 0);
 }
@@ -106,7 +108,11 @@ export async function resolveLogOverlaps(
     if (!(await haveSameTransactions(pair, signal))) conflicts.push(pair);
     else if (redundant !== null) skip(redundant, pair, 'duplicate');
   }
-  for (let unresolved = conflicts.filter(isUnresolved); unresolved.length > 0; unresolved = unresolved.filter(isUnresolved)) {
+  for (
+    let unresolved = conflicts.filter(isUnresolved);
+    unresolved.length > 0;
+    unresolved = unresolved.filter(isUnresolved)
+  ) {
     const remaining = logs.filter(({ log }) => !skipped.has(log));
     const ranked = [...new Set(unresolved.flat())].map((each) => {
       const pairs = unresolved.filter((pair) => pair.includes(each));

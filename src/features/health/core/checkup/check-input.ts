@@ -4,8 +4,8 @@ import type { ServerStatus } from '../../../../app/contract/cluster.ts';
 import type { HealthCheckResult, HealthFinding } from '../../contract.ts';
 import type { Quota } from '../../../quotas/contract.ts';
 import type { Acl } from '../../../../core/model/acl.ts';
-import type { EnsembleMember } from '../../../../core/model/server-names.ts';
-import type { AlertRuleInput } from '../rules/breaches.ts';
+import type { EnsembleMember } from '../../../../core/model/server-address.ts';
+import type { AlertRuleInput } from '../rules/violations.ts';
 
 /** The details of a server that is serving. A field is null if the server did not report it. */
 export interface HealthCheckServerDetails {

@@ -6,12 +6,12 @@
 import type { HealthCheckResult, HealthFinding } from '../../contract.ts';
 import { CONFIDENCE_LEVELS, weakestConfidence, type Confidence } from '../../../../core/model/confidence.ts';
 import { getSampleValue } from '../metrics.ts';
-import { findRuleViolations, tagKeeperFinding, type AlertRuleViolation } from '../rules/breaches.ts';
+import { findRuleViolations, tagKeeperFinding, type AlertRuleViolation } from '../rules/violations.ts';
 import { BUILT_IN_ALERT_RULES, type AlertRuleName, type AlertRulesConfig } from '../rules/rules.ts';
 import { getMntrMetric } from '../sampler.ts';
-import { HEALTH_CHECK_NAMES, type HealthCheckName } from '../messages/points.ts';
-import type { HealthCheckOutcome, HealthCheckInput, HealthCheckUnknownReason } from './facts.ts';
-import { toComparableVersion } from './known-faults.ts';
+import { HEALTH_CHECK_NAMES, type HealthCheckName } from '../messages/health-checks.ts';
+import type { HealthCheckOutcome, HealthCheckInput, HealthCheckUnknownReason } from './check-input.ts';
+import { toComparableVersion } from './security-advisories.ts';
 import { ENSEMBLE_SETUP_CHECKS } from './setup-checks.ts';
 
 interface Requirements {
@@ -62,21 +62,35 @@ const REQUIREMENTS: Readonly<Record<HealthCheckName, Requirements>> = {
 };
 
 const STATE_ORDER = ['wrong', 'risky', 'note', 'unknown', 'fine'] as const;
-const ENSEMBLE_ONLY_CHECKS: readonly HealthCheckName[] = ['leader', 'lag', 'consistency', 'hosts', 'settings', 'listed'];
-const isSetupCheck = (check: HealthCheckName): check is keyof typeof ENSEMBLE_SETUP_CHECKS => check in ENSEMBLE_SETUP_CHECKS;
+const ENSEMBLE_ONLY_CHECKS: readonly HealthCheckName[] = [
+  'leader',
+  'lag',
+  'consistency',
+  'hosts',
+  'settings',
+  'listed',
+];
+const isSetupCheck = (check: HealthCheckName): check is keyof typeof ENSEMBLE_SETUP_CHECKS =>
+  check in ENSEMBLE_SETUP_CHECKS;
 
 /** Returns the result of every applicable check, most severe first. The durations of alert rules are ignored. */
 export function evaluateHealthChecks(rules: AlertRulesConfig, input: HealthCheckInput): HealthCheckResult[] {
   const violations = findRuleViolations(rules, input);
   return HEALTH_CHECK_NAMES.filter((check) => appliesTo(check, rules, input))
     .map((check) => {
-      const result = isSetupCheck(check) ? ENSEMBLE_SETUP_CHECKS[check](input) : checkRule(check, violations, rules, input);
+      const result = isSetupCheck(check)
+        ? ENSEMBLE_SETUP_CHECKS[check](input)
+        : checkRule(check, violations, rules, input);
       return toCheckResult(check, result, input);
     })
     .sort((a, b) => STATE_ORDER.indexOf(a.state) - STATE_ORDER.indexOf(b.state));
 }
 
-function appliesTo(check: HealthCheckName, rules: AlertRulesConfig, { status, health, session, details }: HealthCheckInput): boolean {
+function appliesTo(
+  check: HealthCheckName,
+  rules: AlertRulesConfig,
+  { status, health, session, details }: HealthCheckInput,
+): boolean {
   if (status.isKeeper === true && REQUIREMENTS[check].keeper === 'absent') return false;
   if (status.servers.length === 1 && health.verdict === 'single' && ENSEMBLE_ONLY_CHECKS.includes(check)) return false;
   switch (check) {
@@ -120,7 +134,10 @@ function checkRule(
 }
 
 /** Determines whether a rule with no violations had enough input to count as passed. */
-function checkRuleInput(check: AlertRuleName, { details, sample, states, status }: HealthCheckInput): HealthCheckOutcome {
+function checkRuleInput(
+  check: AlertRuleName,
+  { details, sample, states, status }: HealthCheckInput,
+): HealthCheckOutcome {
   const { metric } = BUILT_IN_ALERT_RULES[check];
   const measured = details
     .map((detail) => detail.status)
@@ -163,7 +180,12 @@ function toCheckResult(check: HealthCheckName, result: HealthCheckOutcome, input
   if (state !== undefined) {
     const levels = result.filter(({ tone }) => tone === state).map(({ confidence }) => confidence);
     const confidence = CONFIDENCE_LEVELS.find((level) => levels.includes(level)) ?? 'unknown';
-    return { point: check, state, confidence, findings: result.map((finding) => tagKeeperFinding(finding, input.status)) };
+    return {
+      point: check,
+      state,
+      confidence,
+      findings: result.map((finding) => tagKeeperFinding(finding, input.status)),
+    };
   }
   if (REQUIREMENTS[check].everyServer && lacksServers(input, input.status.servers.length))
     return { ...unknown, reason: 'partial' };
@@ -207,7 +229,10 @@ function explainMissingInput(
   const release = findRequiredRelease(check, input);
   if (['acl', 'quotas', 'path'].includes(check)) return { reason: session === 'stands' ? 'nodes' : 'noSession' };
   if (status.isKeeper === true && keeper === 'unreported') return { reason: 'keeper' };
-  if (release !== undefined && details.some((detail) => toComparableVersion(detail.status.version ?? '') < toComparableVersion(release)))
+  if (
+    release !== undefined &&
+    details.some((detail) => toComparableVersion(detail.status.version ?? '') < toComparableVersion(release))
+  )
     return { reason: 'release', needs: release };
   if (['voters', 'hosts', 'listed'].includes(check)) return { reason: session === 'stands' ? 'members' : 'noSession' };
   if (details.length === 0) return { reason: 'noServer' };

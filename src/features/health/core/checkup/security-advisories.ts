@@ -86,12 +86,16 @@ export function toComparableVersion(version: string): number {
  *
  * @returns Null for a version that cannot be parsed, is older than 3.4, or is newer than the list.
  */
-export function findSecurityAdvisories(version: string): { readonly faults: readonly string[]; readonly fixedIn: string } | null {
+export function findSecurityAdvisories(
+  version: string,
+): { readonly faults: readonly string[]; readonly fixedIn: string } | null {
   const versionNumber = toComparableVersion(version);
   const fixedIn = versionNumber < toComparableVersion('3.9') ? '3.8.8' : '3.9.7';
   if (!(versionNumber >= toComparableVersion('3.4') && versionNumber <= toComparableVersion(fixedIn))) return null;
   const faults = Object.entries(ADVISORIES).filter(([, ranges]) =>
-    ranges.some(([from, before]) => versionNumber >= toComparableVersion(from) && versionNumber < toComparableVersion(before)),
+    ranges.some(
+      ([from, before]) => versionNumber >= toComparableVersion(from) && versionNumber < toComparableVersion(before),
+    ),
   );
   return { faults: faults.map(([name]) => name), fixedIn };
 }

@@ -5,15 +5,15 @@
 import type { HealthFinding } from '../../contract.ts';
 import { Perms } from '../../../../core/model/acl.ts';
 import { getSampleValue } from '../metrics.ts';
-import { findDataDivergence, createHealthFinding } from '../rules/breaches.ts';
+import { findDataDivergence, createHealthFinding } from '../rules/violations.ts';
 import type { AlertRuleName } from '../rules/rules.ts';
 import { getMntrMetric } from '../sampler.ts';
 import { MS_PER_DAY, MS_PER_HOUR, MS_PER_MINUTE } from '../units.ts';
-import type { HealthCheckName } from '../messages/points.ts';
-import { KEEPER_MONITORING_COMMANDS } from '../messages/wording.ts';
+import type { HealthCheckName } from '../messages/health-checks.ts';
+import { KEEPER_MONITORING_COMMANDS } from '../messages/format-findings.ts';
 import { WHITELIST } from '../../../../app/core/cluster/whitelist.ts';
-import type { HealthCheckOutcome, HealthCheckInput, HealthCheckServerDetails } from './facts.ts';
-import { findSecurityAdvisories } from './known-faults.ts';
+import type { HealthCheckOutcome, HealthCheckInput, HealthCheckServerDetails } from './check-input.ts';
+import { findSecurityAdvisories } from './security-advisories.ts';
 
 const NEAR_LIMIT_RATIO = 0.8;
 const MAX_VOTERS = 7;
@@ -40,7 +40,10 @@ const MAX_EXPIRIES_PER_HOUR = 20;
 const MIN_NEW_CONNECTIONS = 20;
 
 /** Runs a check on each server and reports the worst finding. It passes only if every server replied. */
-function checkEachServer({ details }: HealthCheckInput, check: (detail: HealthCheckServerDetails, server: string) => HealthCheckOutcome): HealthCheckOutcome {
+function checkEachServer(
+  { details }: HealthCheckInput,
+  check: (detail: HealthCheckServerDetails, server: string) => HealthCheckOutcome,
+): HealthCheckOutcome {
   const all = details.map((detail) => check(detail, detail.status.server));
   const findings = all.flatMap((result) => (Array.isArray(result) ? result : []));
   const worst = findings.toSorted((a, b) => Number(b.facts['value']) - Number(a.facts['value']))[0];
@@ -58,7 +61,8 @@ function checkEachServer({ details }: HealthCheckInput, check: (detail: HealthCh
 
 function checkVoters({ members, details }: HealthCheckInput): HealthCheckOutcome {
   const value = members.filter(({ votes }) => votes).length;
-  if (value === 1 || details.some(({ status }) => status.role === 'standalone')) return [createHealthFinding('alone', 'risky')];
+  if (value === 1 || details.some(({ status }) => status.role === 'standalone'))
+    return [createHealthFinding('alone', 'risky')];
   if (value === 0) return null;
   if (value % 2 === 0) return [createHealthFinding('evenVoters', 'risky', [], { value, fewer: value - 1 })];
   return value > MAX_VOTERS ? [createHealthFinding('manyVoters', 'risky', [], { value })] : [];
@@ -95,7 +99,12 @@ function findDifferences(
   );
   return values.length < 2
     ? []
-    : [createHealthFinding('differs', setting === 'membership' ? 'wrong' : 'risky', [], { setting, values: listed.join('; ') })];
+    : [
+        createHealthFinding('differs', setting === 'membership' ? 'wrong' : 'risky', [], {
+          setting,
+          values: listed.join('; '),
+        }),
+      ];
 }
 
 function checkSettings({ details }: HealthCheckInput): HealthCheckOutcome {
@@ -118,7 +127,13 @@ function checkVersion({ details }: HealthCheckInput): HealthCheckOutcome {
   const findings = results.flatMap(({ release, known }) =>
     known === null || known.faults.length === 0
       ? []
-      : [createHealthFinding('knownFaults', 'risky', [], { release, faults: known.faults.join(', '), mended: known.fixedIn })],
+      : [
+          createHealthFinding('knownFaults', 'risky', [], {
+            release,
+            faults: known.faults.join(', '),
+            mended: known.fixedIn,
+          }),
+        ],
   );
   return findings.length === 0 && results.some(({ known }) => known === null) ? 'advisories' : findings;
 }
@@ -146,7 +161,9 @@ function checkQuotas({ quotas: list }: HealthCheckInput): HealthCheckOutcome {
       getUsageRatio(used.bytes, limits.bytes, limits.byteHardLimit),
     );
     const facts = { path, value: share * 100, unit: 'percent' };
-    return share < NEAR_LIMIT_RATIO ? [] : [{ ...createHealthFinding('quota', share >= 1 ? 'wrong' : 'risky', [], facts), paths: [path] }];
+    return share < NEAR_LIMIT_RATIO
+      ? []
+      : [{ ...createHealthFinding('quota', share >= 1 ? 'wrong' : 'risky', [], facts), paths: [path] }];
   });
   if (findings.length > 0) return findings;
   if (list.quotas.some(({ used }) => used.count === null || used.bytes === null)) return null;
@@ -163,7 +180,9 @@ function checkAllowedCommands({ status, details }: HealthCheckInput): HealthChec
     ...(conf === null ? ['conf'] : []),
     ...(cons === null && own.product !== 'keeper' ? ['cons'] : []),
   ];
-  const refusing = details.filter((detail) => listMissingCommands(detail).some((command) => detail.refused.includes(command)));
+  const refusing = details.filter((detail) =>
+    listMissingCommands(detail).some((command) => detail.refused.includes(command)),
+  );
   const servers = [
     ...status.servers.filter(({ refused }) => refused.includes('srvr')),
     ...refusing.map((detail) => detail.status),
@@ -190,7 +209,8 @@ function checkClientLimit(detail: HealthCheckServerDetails, server: string): Hea
 function checkSessionChurn({ status, clients: all }: HealthCheckServerDetails, server: string): HealthCheckOutcome {
   const uptimeMs = getMntrMetric(status, 'uptime');
   const expired = getMntrMetric(status, 'stale_sessions_expired');
-  const fresh = all?.filter(({ sinceMs }) => sinceMs !== null && Math.abs(status.atMs - sinceMs) < MS_PER_MINUTE).length ?? 0;
+  const fresh =
+    all?.filter(({ sinceMs }) => sinceMs !== null && Math.abs(status.atMs - sinceMs) < MS_PER_MINUTE).length ?? 0;
   if (all !== null && uptimeMs > 5 * MS_PER_MINUTE && fresh >= Math.max(MIN_NEW_CONNECTIONS, all.length / 2)) {
     return [createHealthFinding('reconnecting', 'risky', [server], { value: fresh, all: all.length })];
   }
@@ -224,7 +244,8 @@ export const ENSEMBLE_SETUP_CHECKS: Readonly<
   acl: checkAcls,
   quotas: checkQuotas,
   consistency: (facts) =>
-    findDataDivergence(facts) ?? (facts.details.length === 0 ? null : facts.details.length === 1 ? 'oneServer' : 'zxid'),
+    findDataDivergence(facts) ??
+    (facts.details.length === 0 ? null : facts.details.length === 1 ? 'oneServer' : 'zxid'),
   login: ({ session }) => [createHealthFinding(session === 'loginMissing' ? session : 'loginFailed', 'wrong')],
   clients: (facts) => checkEachServer(facts, checkClientLimit),
   sessions: (facts) => checkEachServer(facts, checkSessionChurn),

@@ -13,7 +13,9 @@ export function buildGrafanaDashboard(rules: AlertRulesConfig, target: Prometheu
   const queries = buildPrometheusQueries(target);
   const datasource = { type: 'prometheus', uid: '$datasource' };
   const panels = HEALTH_METRIC_NAMES.filter((metric) => metric in queries).map((metric, index) => {
-    const rule = ALERT_RULE_NAMES.find((name) => BUILT_IN_ALERT_RULES[name].metric === metric && rules.settings[name].on);
+    const rule = ALERT_RULE_NAMES.find(
+      (name) => BUILT_IN_ALERT_RULES[name].metric === metric && rules.settings[name].on,
+    );
     const steps = [
       { color: 'green', value: null },
       ...(rule === undefined ? [] : [{ color: 'red', value: rules.settings[rule].limit }]),

@@ -2,7 +2,7 @@
 
 import type { HealthAlert } from '../../contract.ts';
 import { getSampleValue, type HealthMetricName } from '../metrics.ts';
-import { evaluatePathRule, type AlertRuleInput } from '../rules/breaches.ts';
+import { evaluatePathRule, type AlertRuleInput } from '../rules/violations.ts';
 import type { AlertRulesConfig } from '../rules/rules.ts';
 import { MS_PER_SECOND } from '../units.ts';
 
@@ -43,9 +43,15 @@ export function formatHealthMetricsPage(
       'What the server says it is.',
       status.servers.flatMap(({ server, role }): GaugeSample[] => (role === null ? [] : [[{ server, role }, 1]])),
     ),
-    formatGauge('has_leader', 'Whether the ensemble takes writes.', [[{}, sample.leader === null ? 0 : serves ? 1 : NaN]]),
+    formatGauge('has_leader', 'Whether the ensemble takes writes.', [
+      [{}, sample.leader === null ? 0 : serves ? 1 : NaN],
+    ]),
     formatGauge('epoch', 'Rises with each new leader.', [[{}, sample.epoch ?? NaN]]),
-    formatGauge('lag_transactions', 'What the server lacks of what the ensemble had one reading ago.', perServer('lag')),
+    formatGauge(
+      'lag_transactions',
+      'What the server lacks of what the ensemble had one reading ago.',
+      perServer('lag'),
+    ),
     formatGauge('latency_seconds', 'The mean between the last two readings.', perServer('latency', MS_PER_SECOND)),
     formatGauge('disk_bytes', 'Snapshots and transaction logs.', perServer('disk')),
     formatGauge(

@@ -1,10 +1,16 @@
 /** Exports the alert rules as Prometheus alerting rules, using the metric names of a given ZooKeeper release. */
 
-import { toComparableVersion } from '../checkup/known-faults.ts';
+import { toComparableVersion } from '../checkup/security-advisories.ts';
 import type { HealthMetricName } from '../metrics.ts';
-import { ALERT_RULE_NAMES, BUILT_IN_ALERT_RULES, ALERT_RULE_WINDOW_MS, type AlertRuleName, type AlertRulesConfig } from '../rules/rules.ts';
+import {
+  ALERT_RULE_NAMES,
+  BUILT_IN_ALERT_RULES,
+  ALERT_RULE_WINDOW_MS,
+  type AlertRuleName,
+  type AlertRulesConfig,
+} from '../rules/rules.ts';
 import { MS_PER_MINUTE, MS_PER_SECOND, type MetricUnit } from '../units.ts';
-import { renderFindingTemplate, type HealthFindingCode, type HealthFindingText } from '../messages/wording.ts';
+import { renderFindingTemplate, type HealthFindingCode, type HealthFindingText } from '../messages/format-findings.ts';
 
 export interface PrometheusExportTarget {
   /** The servers' ZooKeeper release, such as `3.8`. */
@@ -20,7 +26,8 @@ export interface PrometheusExportTarget {
 const quote = (text: string): string => JSON.stringify(text);
 const buildZooscopeSelector = ({ job }: PrometheusExportTarget, name: string, extraLabels = ''): string =>
   `zooscope_${name}{job=${quote(`${job}-zooscope`)}${extraLabels}}`;
-const hasPrometheusProvider = ({ release }: PrometheusExportTarget): boolean => toComparableVersion(release) >= toComparableVersion('3.6');
+const hasPrometheusProvider = ({ release }: PrometheusExportTarget): boolean =>
+  toComparableVersion(release) >= toComparableVersion('3.6');
 /** Servers before 3.6 have no Prometheus endpoint. Their exporters use the `mntr` names, which start with `zk_`. */
 const buildServerSelector = (target: PrometheusExportTarget, name: string, extraLabels = ''): string =>
   `${hasPrometheusProvider(target) ? '' : 'zk_'}${name}{job=${quote(target.job)}${extraLabels}}`;
@@ -84,10 +91,19 @@ const VALUE_TEMPLATES: Readonly<Record<MetricUnit, string>> = {
 
 function buildAlertText(code: HealthFindingCode, unit: MetricUnit = 'count'): HealthFindingText {
   const server = '{{ or $labels.server $labels.instance $labels.job }}';
-  return renderFindingTemplate(code, { server, servers: server, client: '{{ $labels.client }}', value: VALUE_TEMPLATES[unit] });
+  return renderFindingTemplate(code, {
+    server,
+    servers: server,
+    client: '{{ $labels.client }}',
+    value: VALUE_TEMPLATES[unit],
+  });
 }
 
-function buildAlertExpressions(rule: AlertRuleName, limit: number, target: PrometheusExportTarget): (readonly [HealthFindingCode, string])[] {
+function buildAlertExpressions(
+  rule: AlertRuleName,
+  limit: number,
+  target: PrometheusExportTarget,
+): (readonly [HealthFindingCode, string])[] {
   const up = hasPrometheusProvider(target) ? buildServerSelector(target, 'up') : buildZooscopeSelector(target, 'up');
   const leaders = buildServerSelector(target, 'synced_followers');
   switch (rule) {
@@ -97,7 +113,12 @@ function buildAlertExpressions(rule: AlertRuleName, limit: number, target: Prome
       return [
         ['down', `${up} == 0 and on (job) max by (job) (${up}) == 1`],
         ...(hasPrometheusProvider(target)
-          ? [['missing', `${leaders} + 1 < ${buildServerSelector(target, 'quorum_size')} unless on (job) ${up} == 0`] as const]
+          ? [
+              [
+                'missing',
+                `${leaders} + 1 < ${buildServerSelector(target, 'quorum_size')} unless on (job) ${up} == 0`,
+              ] as const,
+            ]
           : []),
       ];
     case 'leader':
@@ -149,7 +170,13 @@ export function formatPrometheusRules(rules: AlertRulesConfig, target: Prometheu
     const alerts = buildAlertExpressions(rule, limit, target);
     if (alerts.length === 0) return [`# ${rule}: this release has no figure for it`];
     return alerts.flatMap(([code, expr]) =>
-      formatAlertLines(code, expr, forMs, BUILT_IN_ALERT_RULES[rule].tone, buildAlertText(code, BUILT_IN_ALERT_RULES[rule].limit?.[1])),
+      formatAlertLines(
+        code,
+        expr,
+        forMs,
+        BUILT_IN_ALERT_RULES[rule].tone,
+        buildAlertText(code, BUILT_IN_ALERT_RULES[rule].limit?.[1]),
+      ),
     );
   });
   const pathRuleText = {

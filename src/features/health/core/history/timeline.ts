@@ -44,7 +44,11 @@ function mergeSamples(samples: readonly HealthSample[], servers: readonly string
   }
   const values: number[] = [];
   counts.forEach((count, at) =>
-    values.push(count === 0 ? NaN : roundMetricValue((merged[at] as number) / (AGGREGATIONS[at % METRIC_COUNT] === 'mean' ? count : 1))),
+    values.push(
+      count === 0
+        ? NaN
+        : roundMetricValue((merged[at] as number) / (AGGREGATIONS[at % METRIC_COUNT] === 'mean' ? count : 1)),
+    ),
   );
   return { ...(samples.at(-1) as HealthSample), joined: samples.every(({ joined }) => joined), servers, values };
 }
@@ -71,7 +75,10 @@ export class HealthTimeline {
     const own = this.#insert(this.#raw, sample);
     const [first] = this.#currentInterval;
     const hasIntervalEnded = first !== undefined && getIntervalIndex(first) !== getIntervalIndex(own);
-    const downsampled = hasIntervalEnded && first.atMs < own.atMs ? mergeSamples(this.#currentInterval, collectServers(this.#currentInterval)) : null;
+    const downsampled =
+      hasIntervalEnded && first.atMs < own.atMs
+        ? mergeSamples(this.#currentInterval, collectServers(this.#currentInterval))
+        : null;
     if (hasIntervalEnded) {
       this.#currentInterval = [];
       dropBefore(this.#raw, getIntervalIndex(own) * DOWNSAMPLE_INTERVAL_MS - RAW_SAMPLE_RETENTION_MS);
@@ -79,7 +86,11 @@ export class HealthTimeline {
     }
     this.#currentInterval.push(own);
     // Samples that are loaded from disk have already been downsampled.
-    if (downsampled === null || this.#downsampled.findLast(({ atMs }) => atMs <= downsampled.atMs)?.atMs === downsampled.atMs) return null;
+    if (
+      downsampled === null ||
+      this.#downsampled.findLast(({ atMs }) => atMs <= downsampled.atMs)?.atMs === downsampled.atMs
+    )
+      return null;
     this.addDownsampled(downsampled);
     return downsampled;
   }
@@ -106,7 +117,9 @@ export class HealthTimeline {
   getTimeSeries(fromMs: number, toMs: number, maxPoints: number): HealthTimeSeries {
     const isInRange = ({ atMs }: { readonly atMs: number }): boolean => atMs >= fromMs && atMs <= toMs;
     const rawFromMs = this.#raw[0]?.atMs ?? Infinity;
-    const samples = this.#downsampled.filter((each) => each.atMs < rawFromMs && isInRange(each)).concat(this.#raw.filter(isInRange));
+    const samples = this.#downsampled
+      .filter((each) => each.atMs < rawFromMs && isInRange(each))
+      .concat(this.#raw.filter(isInRange));
     const servers = collectServers(samples);
     const stepMs =
       samples.length <= maxPoints ? 1 : Math.ceil((toMs - (samples[0]?.atMs ?? fromMs)) / maxPoints / 1000) * 1000;

@@ -5,11 +5,11 @@
 
 import type { HealthCheckReport, HealthCheckResult, HealthFinding } from '../../contract.ts';
 import { formatConfidenceLabel, type Confidence } from '../../../../core/model/confidence.ts';
-import { toSingleLine, escapeForDisplay } from '../../../../core/model/visible-text.ts';
+import { toSingleLine, escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { formatMetricValue, type MetricUnit } from '../units.ts';
 import { HEALTH_FINDING_TEXTS } from './findings.ts';
 import { KEEPER_FINDING_TEXT_OVERRIDES } from './keeper-findings.ts';
-import { HEALTH_CHECK_TITLES, HEALTH_CHECK_UNKNOWN_REASON_TEXTS, type HealthCheckName } from './points.ts';
+import { HEALTH_CHECK_TITLES, HEALTH_CHECK_UNKNOWN_REASON_TEXTS, type HealthCheckName } from './health-checks.ts';
 
 export type HealthFindingCode = keyof typeof HEALTH_FINDING_TEXTS;
 
@@ -50,10 +50,16 @@ export interface HealthFindingText {
 }
 
 /** Fills in the English templates of a finding code. */
-export function renderFindingTemplate(code: HealthFindingCode, params: Readonly<Record<string, string>>): HealthFindingText {
+export function renderFindingTemplate(
+  code: HealthFindingCode,
+  params: Readonly<Record<string, string>>,
+): HealthFindingText {
   const fill = (text: string): string =>
     toSingleLine(text.replace(/\{(\w+)\}/g, (_whole, name: string) => params[name] ?? ''));
-  const { title, why, next } = { ...HEALTH_FINDING_TEXTS[code], ...(params['product'] === 'keeper' && KEEPER_TEXTS[code]) };
+  const { title, why, next } = {
+    ...HEALTH_FINDING_TEXTS[code],
+    ...(params['product'] === 'keeper' && KEEPER_TEXTS[code]),
+  };
   return { title: fill(title), why: fill(why), next: fill(next) };
 }
 
@@ -99,7 +105,8 @@ const findKeyContaining = <Key extends string>(table: Record<Key, readonly strin
   (Object.keys(table) as Key[]).find((key) => table[key].includes(entry));
 
 /** Returns the view in which the user can investigate a finding. `node` means the znode at the finding's first path. */
-export const getViewForFinding = ({ code }: HealthFinding): keyof typeof FINDING_CODES_BY_VIEW | 'health' => findKeyContaining(FINDING_CODES_BY_VIEW, code) ?? 'health';
+export const getViewForFinding = ({ code }: HealthFinding): keyof typeof FINDING_CODES_BY_VIEW | 'health' =>
+  findKeyContaining(FINDING_CODES_BY_VIEW, code) ?? 'health';
 
 const ADMIN_GUIDE = 'doc/r3.9.3/zookeeperAdmin.html';
 const CHECKS_BY_DOCS_PAGE: Record<string, HealthCheckName[]> = {
@@ -168,7 +175,10 @@ const ENGLISH_FORMATTER: HealthReportFormatter = {
  * Formats a check that has no findings. A check with an unknown result is worded so that it cannot be mistaken for a
  * pass.
  */
-export function formatHealthCheckLine({ point, reason, needs = '', confidence }: HealthCheckResult, formatter: HealthReportFormatter): string {
+export function formatHealthCheckLine(
+  { point, reason, needs = '', confidence }: HealthCheckResult,
+  formatter: HealthReportFormatter,
+): string {
   const title = formatter.point(point as HealthCheckName);
   if (reason === undefined) return title + formatter.confidence(confidence);
   return formatter.notKnown(title.charAt(0).toLowerCase() + title.slice(1), reason, needs);

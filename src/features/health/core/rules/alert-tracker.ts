@@ -6,7 +6,13 @@
 
 import type { HealthAlert, AlertTransition } from '../../contract.ts';
 import { MS_PER_MINUTE, MS_PER_SECOND } from '../units.ts';
-import { findRuleViolations, mayViolationBeHidden, isViolationUnmeasured, type AlertRuleViolation, type AlertRuleInput } from './breaches.ts';
+import {
+  findRuleViolations,
+  mayViolationBeHidden,
+  isViolationUnmeasured,
+  type AlertRuleViolation,
+  type AlertRuleInput,
+} from './violations.ts';
 import { BUILT_IN_ALERT_RULES, type AlertRuleDefinition, type AlertRulesConfig } from './rules.ts';
 
 /**
@@ -36,7 +42,8 @@ export interface AlertChanges {
   readonly news: AlertTransition[];
 }
 
-const getRuleDefinition = ({ rule }: AlertRuleViolation): Partial<AlertRuleDefinition> => (rule === 'path' ? {} : BUILT_IN_ALERT_RULES[rule]);
+const getRuleDefinition = ({ rule }: AlertRuleViolation): Partial<AlertRuleDefinition> =>
+  rule === 'path' ? {} : BUILT_IN_ALERT_RULES[rule];
 
 /** Tracks the pending and firing alerts of one ensemble. */
 export class AlertTracker {
@@ -139,7 +146,11 @@ export class AlertTracker {
 }
 
 /** Returns whether an alert should be kept although its rule is not violated in this sample. */
-function shouldKeepAlert({ breach, seenMs, firing }: TrackedAlert, rules: AlertRulesConfig, input: AlertRuleInput): boolean {
+function shouldKeepAlert(
+  { breach, seenMs, firing }: TrackedAlert,
+  rules: AlertRulesConfig,
+  input: AlertRuleInput,
+): boolean {
   const {
     rule,
     key,
@@ -153,6 +164,7 @@ function shouldKeepAlert({ breach, seenMs, firing }: TrackedAlert, rules: AlertR
   if (firing && mayViolationBeHidden(breach, input)) return true;
   const unmeasuredMs = !isViolationUnmeasured(breach, input) ? 0 : firing ? UNMEASURED_MS : UNMEASURED_PENDING_MS;
   return (
-    Math.abs(input.sample.atMs - seenMs) < Math.max(getRuleDefinition(breach).lullMs ?? 0, firing ? RESOLVE_DELAY_MS : 0, unmeasuredMs)
+    Math.abs(input.sample.atMs - seenMs) <
+    Math.max(getRuleDefinition(breach).lullMs ?? 0, firing ? RESOLVE_DELAY_MS : 0, unmeasuredMs)
   );
 }

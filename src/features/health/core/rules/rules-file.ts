@@ -5,11 +5,11 @@
 
 import { decodeTextFile, findGarbledLines } from '../../../../core/base/text-file.ts';
 import { parseFilter } from '../../../../core/filter/parse-filter.ts';
-import { FILTER_EXPECTATION_MESSAGES } from '../../../../core/filter/problem.ts';
-import { describeInvalidPath } from '../../../../core/model/zpath.ts';
+import { FILTER_EXPECTATION_MESSAGES } from '../../../../core/filter/syntax-error.ts';
+import { describeInvalidPath } from '../../../../core/model/znode-path.ts';
 import { MS_PER_MINUTE, parseMetricValue, formatExactMetricValue, type MetricUnit } from '../units.ts';
 import { formatWebhook, isWebhookUrl, parseWebhook } from '../webhooks/webhook.ts';
-import { RULE_SYNTAX_EXPECTATIONS } from '../messages/problems.ts';
+import { RULE_SYNTAX_EXPECTATIONS } from '../messages/rule-syntax.ts';
 import {
   DEFAULT_ALERT_RULES,
   ALERT_RULE_NAMES,
@@ -58,7 +58,10 @@ export function formatRuleParseProblem({ line, expected }: AlertRuleParseProblem
 }
 
 /** Parses alert rules and never throws. An invalid line is reported in `problems` and otherwise ignored. */
-export function parseAlertRules(text: string): { readonly rules: AlertRulesConfig; readonly problems: readonly AlertRuleParseProblem[] } {
+export function parseAlertRules(text: string): {
+  readonly rules: AlertRulesConfig;
+  readonly problems: readonly AlertRuleParseProblem[];
+} {
   let rules = DEFAULT_ALERT_RULES;
   const problems: AlertRuleParseProblem[] = [];
   text.split(/\r\n|\r|\n/).forEach((line, index) => {
@@ -120,7 +123,8 @@ function parseLine(line: string, rules: AlertRulesConfig): Partial<AlertRulesCon
   }
 }
 
-const parseRuleValue = (text: string, unit: MetricUnit): number => parseMetricValue(text, unit) ?? throwSyntaxError(unit);
+const parseRuleValue = (text: string, unit: MetricUnit): number =>
+  parseMetricValue(text, unit) ?? throwSyntaxError(unit);
 
 function parseWebhookLine(text: string): string {
   if (!isWebhookUrl(text.split(/\s/, 1)[0] ?? '')) throwSyntaxError('webhook');
@@ -142,13 +146,18 @@ function parseSetting(name: AlertRuleName, text: string, before: AlertRuleSettin
   const [rest, forMs] = splitDuration(text, before.forMs);
   if (rest === '') return { ...before, on: true, forMs };
   const unit = BUILT_IN_ALERT_RULES[name].limit?.[1] ?? throwSyntaxError('duration');
-  return { on: true, forMs, limit: /^>[^=]/.test(rest) ? parseRuleValue(rest.slice(1), unit) : throwSyntaxError('limit') };
+  return {
+    on: true,
+    forMs,
+    limit: /^>[^=]/.test(rest) ? parseRuleValue(rest.slice(1), unit) : throwSyntaxError('limit'),
+  };
 }
 
 function parsePathRule(text: string): Omit<PathAlertRule, 'text' | 'deep'> {
   const [rest, forMs] = splitDuration(text, MS_PER_MINUTE);
   const [, path = '', plain, bound = '', count = '0', filterText = ''] =
-    /^("[^"]*"|'[^']*'|\S+)\s+(?:(only|never)|at\s+(least|most)\s+(\S+))(?:\s(.*))?$/i.exec(rest) ?? throwSyntaxError('demand');
+    /^("[^"]*"|'[^']*'|\S+)\s+(?:(only|never)|at\s+(least|most)\s+(\S+))(?:\s(.*))?$/i.exec(rest) ??
+    throwSyntaxError('demand');
   if (plain !== undefined && filterText.trim() === '') throwSyntaxError({ filter: 'condition' });
   // Users often write a noun after the count, as in "at least 3 nodes". Remove it, or the filter would treat it as a
   // znode name.

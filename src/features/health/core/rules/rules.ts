@@ -37,7 +37,13 @@ const RULE_TABLE = {
   // fsync, even with a fast disk.
   fsync: { ...NOISY_RULE_DEFAULTS, forMs: 2 * MS_PER_MINUTE, limit: [100, 'ms'], metric: 'fsync' },
   flood: { tone: 'risky', forMs: 2 * MS_PER_MINUTE, limit: [2_000, 'count'], lullMs: 40 * MS_PER_SECOND },
-  outstanding: { ...NOISY_RULE_DEFAULTS, forMs: 3 * MS_PER_MINUTE, limit: [50, 'count'], metric: 'outstanding', causes: ['fsync', 'flood'] },
+  outstanding: {
+    ...NOISY_RULE_DEFAULTS,
+    forMs: 3 * MS_PER_MINUTE,
+    limit: [50, 'count'],
+    metric: 'outstanding',
+    causes: ['fsync', 'flood'],
+  },
   latency: {
     ...NOISY_RULE_DEFAULTS,
     forMs: 3 * MS_PER_MINUTE,
@@ -47,7 +53,13 @@ const RULE_TABLE = {
   },
   lag: { ...NOISY_RULE_DEFAULTS, forMs: 2 * MS_PER_MINUTE, limit: [100, 'count'], metric: 'lag', causes: ['fsync'] },
   delivery: { tone: 'wrong', forMs: 30 * MS_PER_SECOND, limit: [MS_PER_SECOND, 'ms'], metric: 'probe' },
-  packet: { tone: 'risky', forMs: 20 * MS_PER_SECOND, limit: [75, 'percent'], metric: 'packet', lullMs: ALERT_RULE_WINDOW_MS },
+  packet: {
+    tone: 'risky',
+    forMs: 20 * MS_PER_SECOND,
+    limit: [75, 'percent'],
+    metric: 'packet',
+    lullMs: ALERT_RULE_WINDOW_MS,
+  },
   expired: { tone: 'risky', forMs: 0, limit: [50, 'count'], metric: 'expired' },
   descriptors: { tone: 'risky', forMs: MS_PER_MINUTE, limit: [85, 'percent'], metric: 'descriptors' },
   memory: { tone: 'risky', forMs: 15 * MS_PER_MINUTE, limit: [90, 'percent'], metric: 'memory' },
@@ -97,10 +109,16 @@ export interface AlertRulesConfig {
   readonly commands: readonly string[];
 }
 
-const getDefaultSetting = ({ limit, forMs }: AlertRuleDefinition): AlertRuleSetting => ({ on: true, limit: limit?.[0] ?? 0, forMs });
+const getDefaultSetting = ({ limit, forMs }: AlertRuleDefinition): AlertRuleSetting => ({
+  on: true,
+  limit: limit?.[0] ?? 0,
+  forMs,
+});
 
 export const DEFAULT_ALERT_RULES: AlertRulesConfig = {
-  settings: Object.fromEntries(ALERT_RULE_NAMES.map((name) => [name, getDefaultSetting(BUILT_IN_ALERT_RULES[name])])) as AlertRulesConfig['settings'],
+  settings: Object.fromEntries(
+    ALERT_RULE_NAMES.map((name) => [name, getDefaultSetting(BUILT_IN_ALERT_RULES[name])]),
+  ) as AlertRulesConfig['settings'],
   paths: [],
   probe: null,
   desktop: true,

@@ -3,7 +3,7 @@
 import type { ServerStatus } from '../../../../app/contract/cluster.ts';
 import { getSampleValue, type HealthMetricName } from '../metrics.ts';
 import { getMntrMetric } from '../sampler.ts';
-import type { AlertRuleInput } from './breaches.ts';
+import type { AlertRuleInput } from './violations.ts';
 import { ALERT_RULE_NAMES, type AlertRuleName, type AlertRulesConfig } from './rules.ts';
 
 /**
@@ -11,7 +11,11 @@ import { ALERT_RULE_NAMES, type AlertRuleName, type AlertRulesConfig } from './r
  *
  * @param hasResources Whether memory and disk usage, which are polled less often, have been read yet.
  */
-export function listUnmeasuredRules(rules: AlertRulesConfig, { status, sample }: AlertRuleInput, hasResources: boolean): AlertRuleName[] {
+export function listUnmeasuredRules(
+  rules: AlertRulesConfig,
+  { status, sample }: AlertRuleInput,
+  hasResources: boolean,
+): AlertRuleName[] {
   const lacks = (metric: HealthMetricName, { server }: ServerStatus): boolean =>
     Number.isNaN(getSampleValue(sample, server, metric));
   const tests: Partial<Record<AlertRuleName, (server: ServerStatus) => boolean>> = {

@@ -6,7 +6,7 @@ import { formatHexId } from '../../../../core/model/zxid.ts';
 import { isEnsembleLeaderless } from '../../../../app/core/cluster/ensemble-status.ts';
 import { HEALTH_METRICS, getSampleValue, type HealthSample } from '../metrics.ts';
 import type { HealthSamplerInput } from '../sampler.ts';
-import type { HealthFindingCode } from '../messages/wording.ts';
+import type { HealthFindingCode } from '../messages/format-findings.ts';
 import { compareNodeCounts } from '../../../../app/core/cluster/divergence.ts';
 import {
   ALERT_RULE_NAMES,
@@ -126,7 +126,8 @@ export function findRuleViolations(rules: AlertRulesConfig, input: AlertRuleInpu
   return [...builtIn, ...pathViolations];
 }
 
-const isEnsembleUnreachable = ({ health }: AlertRuleInput): boolean => ['none', 'singleDown', 'singleHangs'].includes(health.verdict);
+const isEnsembleUnreachable = ({ health }: AlertRuleInput): boolean =>
+  ['none', 'singleDown', 'singleHangs'].includes(health.verdict);
 
 /**
  * Returns whether a violation that is no longer observed may only be masked by an outage, so that its alert must not
@@ -150,7 +151,10 @@ function mayStillDiverge({ servers }: HealthFinding, { status, previous, states 
  * Returns whether the affected servers have no value for the rule's metric in this sample. For example, a server with
  * nothing to write has no fsync time.
  */
-export function isViolationUnmeasured({ rule, finding: { code, servers } }: AlertRuleViolation, { sample, probes }: AlertRuleInput): boolean {
+export function isViolationUnmeasured(
+  { rule, finding: { code, servers } }: AlertRuleViolation,
+  { sample, probes }: AlertRuleInput,
+): boolean {
   const metric = rule === 'path' || code === 'diverged' ? undefined : BUILT_IN_ALERT_RULES[rule].metric;
   if (metric === undefined || servers.length === 0 || (metric === 'probe' && probes.size === 0)) return false;
   return servers.every((server) => Number.isNaN(getSampleValue(sample, server, metric)));
@@ -188,7 +192,12 @@ function checkLeader({ health, status }: AlertRuleInput): HealthFinding[] {
   // For a single server, `health.up` counts it only if it is serving, but a leaderless server is still running.
   const running = health.verdict === 'singleLeaderless' ? 1 : health.up;
   if (isEnsembleLeaderless(health))
-    return [{ ...createHealthFinding('noLeader', 'wrong', [], { up: running, all: health.all }), confidence: health.confidence }];
+    return [
+      {
+        ...createHealthFinding('noLeader', 'wrong', [], { up: running, all: health.all }),
+        confidence: health.confidence,
+      },
+    ];
   const leaders = status.servers.filter(({ role }) => role === 'leader' || role === 'standalone');
   if (leaders.length < 2) return [];
   // A deposed leader keeps reporting its role until it notices that it has lost its quorum.
@@ -228,7 +237,8 @@ export function findDataDivergence({ status, previous }: AlertRuleInput): Health
 }
 
 function checkDownServers({ health, states }: AlertRuleInput): HealthFinding[] {
-  const getUnavailableCode = (server: string): HealthFindingCode => (states.get(server) === 'down' ? 'down' : 'noAnswer');
+  const getUnavailableCode = (server: string): HealthFindingCode =>
+    states.get(server) === 'down' ? 'down' : 'noAnswer';
   const facts = { up: health.up, all: health.all };
   const serverFindings = health.notes.flatMap(({ kind, servers }) =>
     servers.map((server) =>
@@ -250,7 +260,8 @@ function checkWriteProbe(limit: number, input: AlertRuleInput): HealthFinding[] 
   const failed = [...input.probes]
     .filter(([, { kind }]) => kind === 'failed')
     .map(([server]) => createHealthFinding('probeFailed', 'wrong', [server]));
-  if (refusal !== undefined) return [...failed, createHealthFinding('probeRefused', 'risky', [], { reason: refusal.reason })];
+  if (refusal !== undefined)
+    return [...failed, createHealthFinding('probeRefused', 'risky', [], { reason: refusal.reason })];
   return [...failed, ...checkThreshold('probeSlow', BUILT_IN_ALERT_RULES.delivery, limit, input)];
 }
 
@@ -272,9 +283,14 @@ function checkThreshold(
   // does not mask a new one.
   const getRecentErrorCounts = (server: string): number[] =>
     metric === 'errors' ? recent.map((each) => getSampleValue(each, server, metric)).filter((count) => count >= 0) : [];
-  const getValue = (server: string): number => getSampleValue(sample, server, metric) - (getRecentErrorCounts(server).sort((a, b) => a - b)[0] ?? 0);
-  const overLimit = sample.servers.filter((server) => getValue(server) > limit).sort((a, b) => getValue(b) - getValue(a));
-  return overLimit[0] === undefined ? [] : [createHealthFinding(code, tone, overLimit, { value: getValue(overLimit[0]), limit, unit })];
+  const getValue = (server: string): number =>
+    getSampleValue(sample, server, metric) - (getRecentErrorCounts(server).sort((a, b) => a - b)[0] ?? 0);
+  const overLimit = sample.servers
+    .filter((server) => getValue(server) > limit)
+    .sort((a, b) => getValue(b) - getValue(a));
+  return overLimit[0] === undefined
+    ? []
+    : [createHealthFinding(code, tone, overLimit, { value: getValue(overLimit[0]), limit, unit })];
 }
 
 /** @returns Null if the rule is satisfied or has not been evaluated. */
@@ -291,7 +307,8 @@ export function evaluatePathRule(
       ...createHealthFinding('noPath', demand === 'at least' ? 'wrong' : 'risky', [], { rule: text, path }),
       paths: [path],
     };
-  if (demand === 'at most' && found > count) return { ...createHealthFinding('tooMany', 'wrong', [], facts), paths: [path] };
+  if (demand === 'at most' && found > count)
+    return { ...createHealthFinding('tooMany', 'wrong', [], facts), paths: [path] };
   if (demand !== 'at least' && found > count)
     return { ...createHealthFinding('forbidden', 'wrong', [], facts), paths: [...paths] };
   if (unchecked !== null)

@@ -2,7 +2,7 @@
  * Determines whether a webhook accepted an alert. Several chat services respond with status 200 even if they reject it.
  */
 
-import { toSingleLine } from '../../../../core/model/visible-text.ts';
+import { toSingleLine } from '../../../../core/model/display-escape.ts';
 import { getWebhookHost, type Webhook, type WebhookFormat } from './webhook.ts';
 
 export interface WebhookResponse {

@@ -2,7 +2,7 @@
 
 import type { HEALTH_FINDING_TEXTS } from '../../core/messages/findings.ts';
 import type { KEEPER_FINDING_TEXT_OVERRIDES } from '../../core/messages/keeper-findings.ts';
-import type { TranslationOf } from '../../../../app/view/i18n/same.ts';
+import type { TranslationOf } from '../../../../app/view/i18n/message-types.ts';
 
 export const healthFindingMessages: TranslationOf<typeof HEALTH_FINDING_TEXTS> = {
   unreachable: {

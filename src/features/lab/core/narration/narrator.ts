@@ -2,7 +2,7 @@
 
 import type { OperationSummary, LabEvent, LabEventOf } from '../../../../core/model/server-events.ts';
 import { getZxidCounter, getZxidEpoch } from '../../../../core/model/zxid.ts';
-import { isEnsembleLevelEvent } from '../timeline/kept-events.ts';
+import { isEnsembleLevelEvent } from '../timeline/event-retention.ts';
 import type { TimelineMark } from '../timeline/marks.ts';
 import type { TimelineMessages } from './en.ts';
 
@@ -10,7 +10,14 @@ type Params = Readonly<Record<string, unknown>>;
 const MAX_LISTED_CHANGES = 8;
 const MAX_LABEL_CHARS = 30;
 /** These packets are too frequent to label. The legend identifies them by line style. */
-const UNLABELLED_PACKETS: ReadonlySet<string> = new Set(['NOTIFICATION', 'PROPOSAL', 'ACK', 'COMMIT', 'REQUEST', 'REVALIDATE']);
+const UNLABELLED_PACKETS: ReadonlySet<string> = new Set([
+  'NOTIFICATION',
+  'PROPOSAL',
+  'ACK',
+  'COMMIT',
+  'REQUEST',
+  'REVALIDATE',
+]);
 /** Chinese text has a space next to a Latin name, but not next to a Chinese name. This matches the spaces to remove. */
 const SPACE_BETWEEN_HAN = /(?<=\p{Script=Han}) (?=服务器|会话|其他|本窗口)|(?<=服务器|本窗口) (?=\p{Script=Han})/gu;
 
@@ -60,16 +67,19 @@ export class TimelineNarrator {
     if (event.kind === 'elected' && event.leader === event.server) return translate('elected.self');
     if (event.kind === 'elected' && !event.supporters.includes(event.server)) return translate('elected.late');
     if (event.kind === 'serving' || event.kind === 'role') return translate(`${event.kind}.${event.role}`);
-    if (event.kind === 'proposed' && !this.#committed.has(event.zxid)) return translate('proposed') + translate('unconfirmed');
+    if (event.kind === 'proposed' && !this.#committed.has(event.zxid))
+      return translate('proposed') + translate('unconfirmed');
     if (event.kind === 'quorum' && (event.acks.length - 1) * 2 > event.voters)
       return translate('quorum') + translate('enough', { needed: Math.floor(event.voters / 2) + 1 });
     if (event.kind === 'catchUp') return this.#describeCatchUp(event, translate);
     if (event.kind === 'ended')
       return translate('ended', {
         reason:
-          translate(`reason.${event.reason.replace(/\d+/, '{n}')}`, { n: /\d+/.exec(event.reason)?.[0] }) || event.reason,
+          translate(`reason.${event.reason.replace(/\d+/, '{n}')}`, { n: /\d+/.exec(event.reason)?.[0] }) ||
+          event.reason,
       });
-    if (event.kind === 'said' && event.text.endsWith(': ConnectionLoss')) return translate('said') + translate('noAnswer');
+    if (event.kind === 'said' && event.text.endsWith(': ConnectionLoss'))
+      return translate('said') + translate('noAnswer');
     if (event.kind === 'action') {
       const [a, b = translate('all')] = event.parties.map((id) => (/^\d/.test(id) ? translate('server', { id }) : id));
       return translate(a === undefined ? 'action.healAll' : `action.${event.verb}`, { a, b });
@@ -84,7 +94,12 @@ export class TimelineNarrator {
             ? 'settled'
             : event.packet;
     const description = translate(event.kind, {
-      what: [event.packet, event.zxid, event.op === 'error' ? this.#formatChange(event) : normalizeOpName(event.op), event.path]
+      what: [
+        event.packet,
+        event.zxid,
+        event.op === 'error' ? this.#formatChange(event) : normalizeOpName(event.op),
+        event.path,
+      ]
         .filter(Boolean)
         .join(' '),
       meaning: translate(`packet.${meaningKey}`),
@@ -93,13 +108,16 @@ export class TimelineNarrator {
     return (
       description +
       (event.cut === true ? translate('onCutLine') : '') +
-      (arrival === undefined ? translate('notArrived') : translate('tookMs', { ms: (arrival.at - event.at).toFixed(1) }))
+      (arrival === undefined
+        ? translate('notArrived')
+        : translate('tookMs', { ms: (arrival.at - event.at).toFixed(1) }))
     );
   }
 
   /** Returns the short label that is drawn next to a mark, or an empty string if the mark has none. */
   formatLabel({ event }: TimelineMark): string {
-    if (event.kind === 'sent' && event.cut === true && event.packet === 'PROPOSAL') return this.#translate('label.cut', {});
+    if (event.kind === 'sent' && event.cut === true && event.packet === 'PROPOSAL')
+      return this.#translate('label.cut', {});
     if (event.kind === 'sent')
       return UNLABELLED_PACKETS.has(event.packet) ? '' : this.#translate(`label.${event.packet}`, {}) || event.packet;
     const text =
@@ -109,7 +127,10 @@ export class TimelineNarrator {
     return text.length > MAX_LABEL_CHARS ? `${text.slice(0, MAX_LABEL_CHARS - 1)}…` : text;
   }
 
-  #describeCatchUp({ how, peer, from, zxid, changes, count, at }: LabEventOf<'catchUp'>, translate: (key: string) => string): string {
+  #describeCatchUp(
+    { how, peer, from, zxid, changes, count, at }: LabEventOf<'catchUp'>,
+    translate: (key: string) => string,
+  ): string {
     const peerZxid = BigInt(from);
     const targetZxid = BigInt(zxid);
     if (how === 'SNAP' && peerZxid === 0n) return translate('catchUp.empty');
@@ -123,16 +144,25 @@ export class TimelineNarrator {
         ? BigInt(each.zxid) > targetZxid
         : how === 'SNAP' && each.server === peer && !this.#replicatedZxids.has(each.zxid);
     const discarded = this.#proposed.filter(
-      (each) => each.at < at && getZxidEpoch(BigInt(each.zxid)) === getZxidEpoch(peerZxid) && BigInt(each.zxid) <= peerZxid && isDiscarded(each),
+      (each) =>
+        each.at < at &&
+        getZxidEpoch(BigInt(each.zxid)) === getZxidEpoch(peerZxid) &&
+        BigInt(each.zxid) <= peerZxid &&
+        isDiscarded(each),
     );
-    const lost = discarded.length === 0 ? '' : this.#formatChangeList('discarded', discarded, discarded.length) + this.#translate('lostForGood', {});
+    const lost =
+      discarded.length === 0
+        ? ''
+        : this.#formatChangeList('discarded', discarded, discarded.length) + this.#translate('lostForGood', {});
     // The leader cannot send TRUNC if its next transaction belongs to another epoch
     // (LearnerHandler.queueCommittedProposals).
     const hasDiverged = how === 'SNAP' && discarded.length > 0 && getZxidEpoch(targetZxid) > getZxidEpoch(peerZxid);
     return (
       translate(`catchUp.${hasDiverged ? 'astray' : how === 'DIFF' && count === 0 ? 'none' : how}`) +
       lost +
-      (how === 'SNAP' ? this.#formatChangeList('missedAmong', sinceThen, sinceThen.length) : this.#formatChangeList('missed', changes, count))
+      (how === 'SNAP'
+        ? this.#formatChangeList('missedAmong', sinceThen, sinceThen.length)
+        : this.#formatChangeList('missed', changes, count))
     );
   }
 
@@ -142,7 +172,9 @@ export class TimelineNarrator {
       .slice(0, MAX_LISTED_CHANGES)
       .map((change) => `${this.#formatChange(change)} (${change.zxid ?? ''})`)
       .join(this.#translate('list', {}));
-    return this.#translate(key, { list: count > MAX_LISTED_CHANGES ? this.#translate('more', { list, n: count - MAX_LISTED_CHANGES }) : list });
+    return this.#translate(key, {
+      list: count > MAX_LISTED_CHANGES ? this.#translate('more', { list, n: count - MAX_LISTED_CHANGES }) : list,
+    });
   }
 
   #formatClient(id = ''): string {
@@ -154,7 +186,9 @@ export class TimelineNarrator {
     if (op === 'error') return this.#translate('refusal', { client: this.#formatClient(session) });
     if (op === 'multi' && path !== '') return this.#translate('multi', { path });
     if (!op.endsWith('Session')) return `${normalizeOpName(op)} ${path}`.trimEnd();
-    return this.#translate('ofSession', { op, client: this.#formatClient(session) }) + (path === '' ? '' : ` (${path})`);
+    return (
+      this.#translate('ofSession', { op, client: this.#formatClient(session) }) + (path === '' ? '' : ` (${path})`)
+    );
   }
 
   #buildParams(event: LabEvent): Params {

@@ -1,6 +1,6 @@
 /** Reads the ensemble configuration from the header lines of a Lab script. */
 
-import type { LabScriptStep } from './forms.ts';
+import type { LabScriptStep } from './grammar.ts';
 import { createBadScriptError, type ScriptLineError } from './parse.ts';
 
 export interface ScriptEnsembleConfig {
@@ -18,7 +18,10 @@ export const getScriptServerEngine = (steps: readonly LabScriptStep[]): ScriptEn
  * @param parseErrors Errors from parsing, which are reported together with the errors found here.
  * @throws UsageError BadLabScript if a number is out of range, or if a step refers to a server that will not exist.
  */
-export function getScriptEnsembleConfig(steps: readonly LabScriptStep[], parseErrors: readonly ScriptLineError[] = []): ScriptEnsembleConfig {
+export function getScriptEnsembleConfig(
+  steps: readonly LabScriptStep[],
+  parseErrors: readonly ScriptLineError[] = [],
+): ScriptEnsembleConfig {
   const mistakes = [...parseErrors];
   const invalidLines = new Set(parseErrors.map(({ line }) => line));
   const reportError = ({ line, text }: LabScriptStep, why: string): void => {

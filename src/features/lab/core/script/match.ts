@@ -1,7 +1,13 @@
 /** Matches the words of a script line against the grammar. */
 
-import type { CommandToken } from '../../../../core/model/command-words.ts';
-import { LAB_SCRIPT_GRAMMAR, SERVER_ROLE_KEYWORDS, SERVER_OF_PREFIX, type LabStepKind, type LabScriptStep } from './forms.ts';
+import type { CommandToken } from '../../../../core/model/command-tokenizer.ts';
+import {
+  LAB_SCRIPT_GRAMMAR,
+  SERVER_ROLE_KEYWORDS,
+  SERVER_OF_PREFIX,
+  type LabStepKind,
+  type LabScriptStep,
+} from './grammar.ts';
 
 export type LabScriptToken = Pick<CommandToken, 'text' | 'plain'>;
 export type ScriptSourceLine = Pick<LabScriptStep, 'line' | 'text'>;
@@ -10,7 +16,9 @@ const MAX_TIME_MS = 24 * 3_600_000;
 const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, min: 60_000, h: 3_600_000 };
 
 /** The keywords that can start a line. */
-export const LAB_SCRIPT_VERBS = new Set(Object.values(LAB_SCRIPT_GRAMMAR).flatMap((form) => /^[a-z|]+/.exec(form)?.[0].split('|') ?? []));
+export const LAB_SCRIPT_VERBS = new Set(
+  Object.values(LAB_SCRIPT_GRAMMAR).flatMap((form) => /^[a-z|]+/.exec(form)?.[0].split('|') ?? []),
+);
 const RESERVED = new Set([...LAB_SCRIPT_VERBS, ...SERVER_ROLE_KEYWORDS, 'as', 'no']);
 
 /** Whether the text can be the name of a server, client or program in a Lab script. */
@@ -19,7 +27,9 @@ export const isValidScriptName = (text: string): boolean =>
 
 function parseTargets(key: 'who' | 'others', texts: readonly string[]): Partial<LabScriptStep> | null {
   const read = texts.map((text) => (isValidScriptName(text) ? text : text.toLowerCase()));
-  return read.every((text) => isValidScriptName(text) || SERVER_ROLE_KEYWORDS.includes(text) || /^[1-9]\d{0,2}$/.test(text))
+  return read.every(
+    (text) => isValidScriptName(text) || SERVER_ROLE_KEYWORDS.includes(text) || /^[1-9]\d{0,2}$/.test(text),
+  )
     ? { [key]: read }
     : null;
 }
@@ -55,12 +65,20 @@ export const LAB_STEP_PATTERNS = Object.entries(LAB_SCRIPT_GRAMMAR).map(([form, 
 
 function parseServerOf(part: string, [first, second, guest]: readonly LabScriptToken[]): Partial<LabScriptStep> | null {
   if (part !== 'WHO' && part !== 'OTHER') return null;
-  if (guest === undefined || !isValidScriptName(guest.text) || `${first?.text} ${second?.text} `.toLowerCase() !== SERVER_OF_PREFIX)
+  if (
+    guest === undefined ||
+    !isValidScriptName(guest.text) ||
+    `${first?.text} ${second?.text} `.toLowerCase() !== SERVER_OF_PREFIX
+  )
     return null;
   return { [part === 'WHO' ? 'who' : 'others']: [SERVER_OF_PREFIX + guest.text] };
 }
 
-function match([part, ...rest]: readonly string[], words: readonly LabScriptToken[], step: LabScriptStep): LabScriptStep | null {
+function match(
+  [part, ...rest]: readonly string[],
+  words: readonly LabScriptToken[],
+  step: LabScriptStep,
+): LabScriptStep | null {
   const [word] = words;
   if (part === undefined) return word === undefined ? step : null;
   if (part.startsWith('['))
@@ -80,7 +98,10 @@ function match([part, ...rest]: readonly string[], words: readonly LabScriptToke
 }
 
 /** Parses the words with the first syntax form that matches. Returns null if no form matches. */
-export function matchLabScriptStep(words: readonly LabScriptToken[], sourceLine: ScriptSourceLine): LabScriptStep | null {
+export function matchLabScriptStep(
+  words: readonly LabScriptToken[],
+  sourceLine: ScriptSourceLine,
+): LabScriptStep | null {
   const empty = {
     ...sourceLine,
     choice: '',

@@ -1,7 +1,7 @@
 /** Tracks the names that a script has declared so far, so that a misused name is reported before the script runs. */
 
-import { findSimilarWords } from './advice.ts';
-import { parseServerOfReference, SERVER_ROLE_KEYWORDS, type LabStepKind, type LabScriptStep } from './forms.ts';
+import { findSimilarWords } from './suggestions.ts';
+import { parseServerOfReference, SERVER_ROLE_KEYWORDS, type LabStepKind, type LabScriptStep } from './grammar.ts';
 import { isValidScriptName, type LabScriptToken } from './match.ts';
 
 /** In these steps, WHO must be a server and not a client or a program. */

@@ -4,13 +4,13 @@
  */
 
 import { decodeTextFile, findGarbledLines } from '../../../../core/base/text-file.ts';
-import { tokenizeCommands, type CommandToken } from '../../../../core/model/command-words.ts';
+import { tokenizeCommands, type CommandToken } from '../../../../core/model/command-tokenizer.ts';
 import { UsageError } from '../../../../core/model/errors.ts';
 import { isWindowsPath, toFileName } from '../../../../core/model/windows-words.ts';
-import { formatScriptUsageHint, guessIntendedStep } from './advice.ts';
-import { HEADER_STEP_KINDS, type LabScriptStep } from './forms.ts';
+import { formatScriptUsageHint, guessIntendedStep } from './suggestions.ts';
+import { HEADER_STEP_KINDS, type LabScriptStep } from './grammar.ts';
 import { matchLabScriptStep, type ScriptSourceLine } from './match.ts';
-import { LabScriptNameScope } from './names.ts';
+import { LabScriptNameScope } from './name-scope.ts';
 
 export const MAX_LAB_SCRIPT_CHARS = 1_000_000;
 /** No supported encoding needs more than 4 bytes per character. */
@@ -38,9 +38,12 @@ export function createBadScriptError(mistakes: readonly ScriptLineError[]): Usag
     .map(({ line, text, why }) => `line ${line}: “${text.slice(0, MAX_QUOTED_LINE_CHARS)}”: ${why}`);
   return new UsageError(
     'BadLabScript',
-    [...messages, ...(mistakes.length > messages.length ? [`there are more mistakes than these ${MAX_REPORTED_SCRIPT_ERRORS}`] : [])].join(
-      '\n',
-    ),
+    [
+      ...messages,
+      ...(mistakes.length > messages.length
+        ? [`there are more mistakes than these ${MAX_REPORTED_SCRIPT_ERRORS}`]
+        : []),
+    ].join('\n'),
   );
 }
 
@@ -123,9 +126,14 @@ export function parseLabScriptLeniently(
       if (mistakes.length > MAX_REPORTED_SCRIPT_ERRORS) return { steps, mistakes };
       const sourceLine = { line: index + 1, text: text.slice(words[0]?.start, words.at(-1)?.end) };
       const { step, why: syntaxError } = parseStep(words, sourceLine, platform);
-      const isMisplacedHeader = step !== null && HEADER_STEP_KINDS.includes(step.form) && !HEADER_STEP_KINDS.includes((steps.at(-1) ?? step).form);
+      const isMisplacedHeader =
+        step !== null &&
+        HEADER_STEP_KINDS.includes(step.form) &&
+        !HEADER_STEP_KINDS.includes((steps.at(-1) ?? step).form);
       const why =
-        syntaxError ?? (step === null ? null : names.validate(step)) ?? (isMisplacedHeader ? 'it has to stand before the first step' : null);
+        syntaxError ??
+        (step === null ? null : names.validate(step)) ??
+        (isMisplacedHeader ? 'it has to stand before the first step' : null);
       if (why !== null) mistakes.push({ ...sourceLine, why });
       if (step === null) names.declareFromInvalidLine(words);
       else {

@@ -2,8 +2,8 @@
  * Suggests a fix for a script line that cannot be parsed: either the corrected line, or the most similar syntax forms.
  */
 
-import type { CommandToken } from '../../../../core/model/command-words.ts';
-import { parseServerOfReference, type LabScriptStep } from './forms.ts';
+import type { CommandToken } from '../../../../core/model/command-tokenizer.ts';
+import { parseServerOfReference, type LabScriptStep } from './grammar.ts';
 import { matchLabScriptStep, LAB_STEP_PATTERNS, LAB_SCRIPT_VERBS, type ScriptSourceLine } from './match.ts';
 
 const MAX_SUGGESTED_FORMS = 3;
@@ -71,7 +71,10 @@ function usesAsKeyword({ choice, flags, who, others }: LabScriptStep, word: stri
  * Tries to parse the line after correcting one misspelled word, or after adding the keyword that an `expect` line is
  * missing. The returned step has the corrected text.
  */
-export function guessIntendedStep(words: readonly CommandToken[], { line, text }: ScriptSourceLine): LabScriptStep | null {
+export function guessIntendedStep(
+  words: readonly CommandToken[],
+  { line, text }: ScriptSourceLine,
+): LabScriptStep | null {
   const begin = words[0]?.start ?? 0;
   const verb = words[0]?.text.toLowerCase() ?? '';
   const first = [...words.slice(0, MAX_WORDS_CHECKED).entries()];
@@ -94,10 +97,13 @@ export function guessIntendedStep(words: readonly CommandToken[], { line, text }
     })),
   );
   for (const { at, gone, put: replacement, text: corrected } of [...changes, ...additions]) {
-    const step = matchLabScriptStep([...words.slice(0, at), { text: replacement, plain: true }, ...words.slice(at + gone)], {
-      line,
-      text: corrected,
-    });
+    const step = matchLabScriptStep(
+      [...words.slice(0, at), { text: replacement, plain: true }, ...words.slice(at + gone)],
+      {
+        line,
+        text: corrected,
+      },
+    );
     if (step !== null && usesAsKeyword(step, replacement)) return step;
   }
   return null;
@@ -108,7 +114,9 @@ export function formatScriptUsageHint(words: readonly CommandToken[]): string {
   const inputWords = words.slice(0, MAX_WORDS_CHECKED).map(({ text }) => text.toLowerCase());
   const has = (part: string | undefined, word = ''): boolean => part?.split('|').includes(word) === true;
   const matchingForms = LAB_STEP_PATTERNS.filter(({ parts }) =>
-    LAB_SCRIPT_VERBS.has(inputWords[0] ?? '') ? has(parts[0], inputWords[0]) : parts[0] === 'CLIENT' && has(parts[1], inputWords[1]),
+    LAB_SCRIPT_VERBS.has(inputWords[0] ?? '')
+      ? has(parts[0], inputWords[0])
+      : parts[0] === 'CLIENT' && has(parts[1], inputWords[1]),
   );
   if (matchingForms.length === 0)
     return `there is no such step; a line begins with ${[...LAB_SCRIPT_VERBS].join(', ')}, or with a client and its request, as in: A get /x`;
@@ -118,7 +126,9 @@ export function formatScriptUsageHint(words: readonly CommandToken[]): string {
       .filter((part) => !part.startsWith('['))
       .map((part) => extractKeywords([part]))
       .filter(({ length }) => length > 0);
-    const found = needed.filter((choices) => inputWords.slice(1).some((word) => findSimilarWords(word, choices).length > 0)).length;
+    const found = needed.filter((choices) =>
+      inputWords.slice(1).some((word) => findSimilarWords(word, choices).length > 0),
+    ).length;
     // If two forms match equally many keywords, prefer the one with fewer missing keywords.
     return found === 0 ? 0 : found + found / needed.length;
   });

@@ -26,7 +26,10 @@ export const isEnsembleLevelEvent = ({ kind }: LabEvent): boolean => ENSEMBLE_EV
  */
 export function trimLabEvents(events: LabEvent[]): LabEvent[] {
   if (events.length <= MAX_RECENT_LAB_EVENTS + 2 * MAX_OLDER_ENSEMBLE_EVENTS) return events;
-  return [...events.slice(0, -MAX_RECENT_LAB_EVENTS).filter(isEnsembleLevelEvent).slice(-MAX_OLDER_ENSEMBLE_EVENTS), ...events.slice(-MAX_RECENT_LAB_EVENTS)];
+  return [
+    ...events.slice(0, -MAX_RECENT_LAB_EVENTS).filter(isEnsembleLevelEvent).slice(-MAX_OLDER_ENSEMBLE_EVENTS),
+    ...events.slice(-MAX_RECENT_LAB_EVENTS),
+  ];
 }
 
 /** Sorts events by time, because the event streams of different servers arrive in any order. */

@@ -7,7 +7,7 @@ import * as v from 'valibot';
 import { decodeTextFile } from '../../../../core/base/text-file.ts';
 import { UsageError } from '../../../../core/model/errors.ts';
 import { SERVER_EVENTS_VERSION, type LabEvent } from '../../../../core/model/server-events.ts';
-import { sortLabEventsByTime } from './kept-events.ts';
+import { sortLabEventsByTime } from './event-retention.ts';
 
 export const MAX_EVENTS_FILE_BYTES = 32 * 1024 * 1024;
 
@@ -85,7 +85,8 @@ const SCHEMAS = new Map<unknown, v.GenericSchema>(
   Object.entries(FIELDS).map(([kind, fields]) => [kind, v.object({ at, server: number, kind: text, ...fields })]),
 );
 
-type EventsFileLine = LabEvent | { readonly kind: 'saved'; readonly version: number; readonly sessions: LabEventRecording['sessions'] };
+type EventsFileLine =
+  LabEvent | { readonly kind: 'saved'; readonly version: number; readonly sessions: LabEventRecording['sessions'] };
 
 function parseLine(line: string): EventsFileLine | null {
   let json: { readonly kind?: unknown } | null;

@@ -58,7 +58,8 @@ function findLatestByTopic(marks: readonly TimelineMark[]): Map<Topic, TimelineM
   return newest;
 }
 
-const sortByTopic = (newest: ReadonlyMap<Topic, TimelineMark>): TimelineMark[] => TOPICS.flatMap((topic) => newest.get(topic) ?? []);
+const sortByTopic = (newest: ReadonlyMap<Topic, TimelineMark>): TimelineMark[] =>
+  TOPICS.flatMap((topic) => newest.get(topic) ?? []);
 
 /**
  * Returns the last action and its effects, in time order. The only earlier mark that can be included is the one that

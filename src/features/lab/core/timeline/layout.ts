@@ -4,7 +4,7 @@
  * overlap.
  */
 
-import { sortLabEventsByTime } from './kept-events.ts';
+import { sortLabEventsByTime } from './event-retention.ts';
 import { OTHER_CLIENTS_LANE, type TimelineMark } from './marks.ts';
 
 const STEP_PX = 10;
@@ -47,7 +47,10 @@ export function sortTimelineLanes(marks: readonly TimelineMark[], servers: reado
 }
 
 /** Computes the position of each mark. The marks must be sorted by time. */
-export function layOutTimeline(marks: readonly TimelineMark[], labelOf: (mark: TimelineMark) => string): TimelineLayout {
+export function layOutTimeline(
+  marks: readonly TimelineMark[],
+  labelOf: (mark: TimelineMark) => string,
+): TimelineLayout {
   const labelled = marks.map((mark) => ({
     mark,
     label: labelOf(mark),

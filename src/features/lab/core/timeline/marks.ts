@@ -4,7 +4,7 @@
  */
 
 import type { LabEvent, LabEventOf } from '../../../../core/model/server-events.ts';
-import { sortLabEventsByTime } from './kept-events.ts';
+import { sortLabEventsByTime } from './event-retention.ts';
 
 /** The lane that all unnamed clients share. A server's lane is identified by the server id. */
 export const OTHER_CLIENTS_LANE = '*';
@@ -59,7 +59,10 @@ function toMark(event: LabEvent, sessions: Readonly<Record<string, string>>): Ti
  *
  * @param sessions Maps a session id to the lane of its client.
  */
-export function buildTimelineMarks(events: readonly LabEvent[], sessions: Readonly<Record<string, string>>): TimelineMark[] {
+export function buildTimelineMarks(
+  events: readonly LabEvent[],
+  sessions: Readonly<Record<string, string>>,
+): TimelineMark[] {
   const marks: TimelineMark[] = [];
   const inFlight = new Map<string, TimelineMark[]>();
   for (const event of sortLabEventsByTime(events)) {

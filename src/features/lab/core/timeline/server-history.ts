@@ -21,7 +21,10 @@ const STATE_AFTER_ACTION = new Map<string, HistoricalServerState['state']>([
   ['restart', 'starting'],
 ]);
 
-function getStateChange(event: LabEvent, previous: HistoricalServerState | undefined): Partial<HistoricalServerState> | null {
+function getStateChange(
+  event: LabEvent,
+  previous: HistoricalServerState | undefined,
+): Partial<HistoricalServerState> | null {
   if (event.kind === 'started') return { state: 'running', role: 'looking' };
   if (event.kind === 'crashed') return { state: 'failed' };
   if (event.kind === 'ended') return { role: 'looking' };

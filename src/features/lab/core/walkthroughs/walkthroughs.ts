@@ -5,13 +5,13 @@ import { configPushWalkthrough } from './configuration.ts';
 import { leaderElectionWalkthrough } from './election.ts';
 import { ephemeralNodeWalkthrough } from './ephemeral.ts';
 import { fairLockWalkthrough } from './fair-lock.ts';
-import { introductionWalkthrough } from './first-node.ts';
+import { introductionWalkthrough } from './introduction.ts';
 import { lostWriteWalkthrough } from './lost-write.ts';
 import { observersWalkthrough } from './observers.ts';
 import { queueWalkthrough } from './queue.ts';
 import { serversDownWalkthrough } from './servers-down.ts';
 import { staleReadWalkthrough } from './stale-read.ts';
-import { partitionWalkthrough } from './two-parts.ts';
+import { partitionWalkthrough } from './partition.ts';
 import { watchesWalkthrough } from './watches.ts';
 import type { Walkthrough } from './walkthrough.ts';
 

@@ -5,8 +5,8 @@ import { ZooError } from '../../../../core/model/errors.ts';
 import { formatHexId } from '../../../../core/model/zxid.ts';
 import { withTimeout } from '../../../../core/tasks/cancel.ts';
 import { formatLocalConnectString } from '../../../local-ensemble/service/first-write.ts';
-import { LabScriptClient } from '../stage-client.ts';
-import { createStepError, DEFAULT_STEP_TIMEOUT_MS, type LabActor, type LabSession } from '../stage.ts';
+import { LabScriptClient } from '../lab-client.ts';
+import { createStepError, DEFAULT_STEP_TIMEOUT_MS, type LabActor, type LabSession } from '../lab-session.ts';
 import { LabOutputTranscript } from '../transcript.ts';
 import { getLabActor, isServerId, type LabStepHandler, type LabStepContext } from './step-context.ts';
 

@@ -1,12 +1,12 @@
 /** The `expect` steps of lab scripts. Each waits for its condition, and on failure describes the actual state. */
 
 import type { ZooKeeper } from '../../../../core/client/api.ts';
-import type { LabScriptStep } from '../../core/script/forms.ts';
-import { canReachQuorum } from '../../core/standing.ts';
+import type { LabScriptStep } from '../../core/script/grammar.ts';
+import { canReachQuorum } from '../../core/cluster-state.ts';
 import { ConnectionLostError } from '../../../../core/model/errors.ts';
 import { cancellableSleep, withTimeout } from '../../../../core/tasks/cancel.ts';
-import { ignoreNoNodeError, decodeScriptValue } from '../stage-client.ts';
-import { createStepError, DEFAULT_STEP_TIMEOUT_MS, type LabActor } from '../stage.ts';
+import { ignoreNoNodeError, decodeScriptValue } from '../lab-client.ts';
+import { createStepError, DEFAULT_STEP_TIMEOUT_MS, type LabActor } from '../lab-session.ts';
 import type { LabOutputLine } from '../transcript.ts';
 import { getLabActor, isServerId, type LabStepHandler, type LabStepContext } from './step-context.ts';
 
@@ -64,7 +64,8 @@ function waitForLine<T>(
   const checkOutput = (): T | false => {
     const found = check(actor) ?? false;
     const exit = actor.program?.exit ?? null;
-    if (found === false && exit !== null) throw createStepError(`${name} has ended with ${exit}; ${describeLastLine(actor)}`);
+    if (found === false && exit !== null)
+      throw createStepError(`${name} has ended with ${exit}; ${describeLastLine(actor)}`);
     return found;
   };
   const describeSilence = (): string =>
@@ -95,8 +96,11 @@ const expectSilence: LabStepHandler = async ({ client, others: [successor], valu
     const printed = transcript.find(text, successorLine?.atMs);
     if (printed === undefined) return clock.monotonicMs() >= endMs;
     const description = `${client} said “${truncate(printed.text)}” ${((printed.atMs - (successorLine ?? transcript.since).atMs) / 1_000).toFixed(2)}`;
-    if (successorLine !== undefined) throw createStepError(`${description} s after ${successor} said “${truncate(successorLine.text)}”`);
-    throw createStepError(transcript.since.isSwitch ? `${description} s after the last switch` : `${description} s after its start`);
+    if (successorLine !== undefined)
+      throw createStepError(`${description} s after ${successor} said “${truncate(successorLine.text)}”`);
+    throw createStepError(
+      transcript.since.isSwitch ? `${description} s after the last switch` : `${description} s after its start`,
+    );
   };
   await lab.waitUntil(wasSilent, () => '', signal, Infinity);
   return undefined;
@@ -121,7 +125,8 @@ export const LAB_EXPECT_STEPS = {
   async expectRole({ who: [who = ''], choice, ms }, { stage: lab, signal }) {
     const server = await lab.resolveServer(who, signal);
     await lab.waitUntil(
-      () => lab.observer.servers.some(({ id, state, role }) => id === server.id && state === 'running' && role === choice),
+      () =>
+        lab.observer.servers.some(({ id, state, role }) => id === server.id && state === 'running' && role === choice),
       () => `it is not so: ${lab.statusText}`,
       signal,
       ms,
@@ -133,7 +138,9 @@ export const LAB_EXPECT_STEPS = {
       const node = await session.getData(step.path).catch(ignoreNoNodeError);
       const isThere = node !== null && (step.value === null || step.value === decodeScriptValue(node.data));
       if (isThere !== step.flags.includes('no')) return null;
-      return node === null ? 'there is no such node' : `it is there, with the value ${quote(decodeScriptValue(node.data))}`;
+      return node === null
+        ? 'there is no such node'
+        : `it is there, with the value ${quote(decodeScriptValue(node.data))}`;
     }),
   expectChildren: (step, context) =>
     expectInTree(step, context, async (session) => {

@@ -3,10 +3,10 @@
  * membership.
  */
 
-import type { LabScriptStep } from '../../core/script/forms.ts';
-import { NO_LINK_FAULT } from '../lines.ts';
-import type { LinkFault } from '../stage-ports.ts';
-import { createStepError, type LabSession } from '../stage.ts';
+import type { LabScriptStep } from '../../core/script/grammar.ts';
+import { NO_LINK_FAULT } from '../link-faults.ts';
+import type { LinkFault } from '../lab-ports.ts';
+import { createStepError, type LabSession } from '../lab-session.ts';
 import { getLabActor, isServerId, type LabStepHandler, type LabStepContext } from './step-context.ts';
 
 type ProcessVerb = 'kill' | 'stop' | 'start' | 'restart' | 'pause' | 'resume';
@@ -19,7 +19,9 @@ async function resolveEndpoints(
 ): Promise<string[]> {
   const parties: string[] = [];
   for (const who of references)
-    parties.push(lab.actors.has(who) ? who : String((await lab.resolveServer(who, signal, [...except, ...parties])).id));
+    parties.push(
+      lab.actors.has(who) ? who : String((await lab.resolveServer(who, signal, [...except, ...parties])).id),
+    );
   return parties;
 }
 
@@ -28,7 +30,11 @@ async function resolveEndpoints(
  *
  * @param ends The two ends of a link, or a single target.
  */
-function describeTargets(lab: LabSession, { who, others }: LabScriptStep, ...ends: (readonly string[])[]): string | undefined {
+function describeTargets(
+  lab: LabSession,
+  { who, others }: LabScriptStep,
+  ...ends: (readonly string[])[]
+): string | undefined {
   if ([...who, ...others].every(isServerId)) return undefined;
   const describeEndpoint = (party: string): string =>
     `${isServerId(party) ? 'server' : getLabActor(lab, party).client === undefined ? 'program' : 'client'} ${party}`;
@@ -39,7 +45,13 @@ function describeTargets(lab: LabSession, { who, others }: LabScriptStep, ...end
 }
 
 /** Records the action that is about to run, and starts a new section in every transcript. */
-function recordAction(lab: LabSession, { name }: LabScriptStep, verb: string, parties: readonly string[], amount?: number): void {
+function recordAction(
+  lab: LabSession,
+  { name }: LabScriptStep,
+  verb: string,
+  parties: readonly string[],
+  amount?: number,
+): void {
   const server = Number(parties[0]) || 0;
   if (name !== '' && server > 0) lab.names.set(name, server);
   for (const { transcript } of lab.actors.values()) transcript.startSection();
@@ -55,7 +67,9 @@ function checkProcessStep(lab: LabSession, party: string, verb: ProcessVerb): vo
   const state = lab.observer.servers.find(({ id }) => String(id) === party)?.state ?? 'running';
   if (verb === 'start' || verb === 'restart') {
     if (actor === undefined) return;
-    throw createStepError(`${party} is no server: begin it anew with ${actor.client === undefined ? 'spawn' : 'client'}`);
+    throw createStepError(
+      `${party} is no server: begin it anew with ${actor.client === undefined ? 'spawn' : 'client'}`,
+    );
   }
   if (state !== 'running' && state !== 'paused' && state !== 'starting')
     throw createStepError(`server ${party} does not run`);
@@ -64,7 +78,8 @@ function checkProcessStep(lab: LabSession, party: string, verb: ProcessVerb): vo
     throw createStepError(`a client of the lab has no process of its own: use cut ${party} and heal ${party}`);
   if (!lab.parts.machine.canPause)
     throw createStepError(`Windows cannot pause a process: use cut ${party} and heal ${party}`);
-  if (verb === 'pause' && state === 'starting') throw createStepError(`server ${party} is still starting: pause it later`);
+  if (verb === 'pause' && state === 'starting')
+    throw createStepError(`server ${party} is still starting: pause it later`);
 }
 
 async function signalActor(name: string, verb: ProcessVerb, { stage: lab, signal }: LabStepContext): Promise<void> {
@@ -111,7 +126,9 @@ const createLinkFaultStep =
 async function requireHealthyEnsemble({ stage: lab, signal }: LabStepContext, except = 0): Promise<void> {
   const down = lab.observer.servers.some(({ id, state }) => id !== except && state !== 'running');
   if (down || lab.links.faulty.some(({ cut }) => cut))
-    throw createStepError('the members can change only while the others run and no line is cut: start them and heal first');
+    throw createStepError(
+      'the members can change only while the others run and no line is cut: start them and heal first',
+    );
   await lab.waitUntilStable(signal);
 }
 
@@ -146,9 +163,7 @@ export const LAB_FAULT_STEPS = {
     checkProcessStep(lab, party, verb);
     const note = describeTargets(lab, step, [party]);
     recordAction(lab, step, verb, [party]);
-    await (lab.actors.has(party)
-      ? signalActor(party, verb, context)
-      : lab.parts.run[`${verb}Server`](Number(party)));
+    await (lab.actors.has(party) ? signalActor(party, verb, context) : lab.parts.run[`${verb}Server`](Number(party)));
     return note;
   },
   async name({ who: [who = ''], name }, { stage: lab, signal }) {

@@ -1,8 +1,8 @@
 /** The context that is passed to every step of a lab script. */
 
 import type { CancelSignal } from '../../../../core/base/signal.ts';
-import type { LabScriptStep } from '../../core/script/forms.ts';
-import { createStepError, type LabActor, type LabSession } from '../stage.ts';
+import type { LabScriptStep } from '../../core/script/grammar.ts';
+import { createStepError, type LabActor, type LabSession } from '../lab-session.ts';
 
 export interface LabStepContext {
   readonly stage: LabSession;
@@ -17,7 +17,10 @@ export interface LabStepContext {
  * @returns An optional note that the report shows next to the step.
  * @throws ZooError if the step fails.
  */
-export type LabStepHandler = (step: LabScriptStep, context: LabStepContext) => Promise<string | undefined> | string | undefined;
+export type LabStepHandler = (
+  step: LabScriptStep,
+  context: LabStepContext,
+) => Promise<string | undefined> | string | undefined;
 
 /** Returns whether a script refers to a server by its numeric id, and not by a name or role. */
 export const isServerId = (who: string): boolean => /^\d+$/.test(who);

@@ -3,7 +3,7 @@
  * entry is used.
  */
 
-import type { ErrorCauseTranslations } from '../../../../app/view/i18n/same.ts';
+import type { ErrorCauseTranslations } from '../../../../app/view/i18n/message-types.ts';
 
 const script: ErrorCauseTranslations = {
   'line {n}: “{text}”: {cause}': '第 {n} 行：“{text}”：{cause}',
@@ -109,4 +109,10 @@ const servers: ErrorCauseTranslations = {
   'server {id} has crashed': '服务器 {id} 已崩溃',
 };
 
-export const labErrorTranslations: ErrorCauseTranslations = { ...script, ...steps, ...expectations, ...files, ...servers };
+export const labErrorTranslations: ErrorCauseTranslations = {
+  ...script,
+  ...steps,
+  ...expectations,
+  ...files,
+  ...servers,
+};

@@ -31,7 +31,8 @@ export async function readClickHouseDdlTasks(tree: LensTree): Promise<ClickHouse
       ? await expandPathPattern(tree, '*/task_queue/ddl', MAX_TASKS_READ)
       : [{ path: tree.path('task_queue/ddl') }];
   for (const { path } of queues) {
-    const names = (await tree.listChildren(path))?.filter((name) => name.startsWith('query-')).slice(-MAX_TASKS_READ) ?? [];
+    const names =
+      (await tree.listChildren(path))?.filter((name) => name.startsWith('query-')).slice(-MAX_TASKS_READ) ?? [];
     tasks.push(
       ...(await tree.mapConcurrently(names, (name) =>
         readTask(tree.subtree(`${path}/${name}`), names.slice(-MAX_TASKS_WITH_RESULTS).includes(name)),

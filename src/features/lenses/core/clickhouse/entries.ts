@@ -3,7 +3,7 @@
  * ReplicatedMergeTreeAddress and DDLLogEntry.
  */
 
-import { decodeUrlEncodedName } from '../../../../core/model/zpath.ts';
+import { decodeUrlEncodedName } from '../../../../core/model/znode-path.ts';
 import { SECRET_MASK } from '../../../../core/values/secrets.ts';
 import { truncateForDisplay } from '../kit/fields.ts';
 
@@ -17,7 +17,8 @@ export function getClickHouseField(text: string | undefined, name: string): stri
 }
 
 /** Masks every string literal, because SQL passes passwords as unnamed arguments. */
-export const maskSqlStrings = (sql: string): string => truncateForDisplay(sql).replace(/'(?:[^'\\]|\\.|'')*'?/gs, `'${SECRET_MASK}'`);
+export const maskSqlStrings = (sql: string): string =>
+  truncateForDisplay(sql).replace(/'(?:[^'\\]|\\.|'')*'?/gs, `'${SECRET_MASK}'`);
 
 /** Returns the action of a replication log or queue entry, such as `get all_2_2_0` or `merge a b into c`. */
 export function describeReplicationLogEntry(text: string): string {

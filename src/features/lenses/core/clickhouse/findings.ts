@@ -1,12 +1,19 @@
 /** Finds the problems of ClickHouse's replicated tables and ON CLUSTER queries. */
 
 import type { LensFinding } from '../../contract.ts';
-import { DAY_MS, MINUTE_MS, renderBilingual, formatNameList, formatLocalizedDuration, type LensTemplateParams } from '../kit/phrases.ts';
+import {
+  DAY_MS,
+  MINUTE_MS,
+  renderBilingual,
+  formatNameList,
+  formatLocalizedDuration,
+  type LensTemplateParams,
+} from '../kit/phrases.ts';
 import { createLensFindingFactory } from '../kit/report.ts';
 import { RESTART_GRACE_MS } from '../kit/restarts.ts';
 import { keepDestructiveStepsIf } from '../kit/steps.ts';
 import type { LensTree } from '../kit/tree.ts';
-import type { ClickHouseDdlTask } from './ddl.ts';
+import type { ClickHouseDdlTask } from './ddl-queue.ts';
 import { describeReplicationLogEntry, getClickHouseField } from './entries.ts';
 import { CLICKHOUSE_FINDING_TEXTS } from './finding-texts.ts';
 import { countReplicationBacklog, isReplicaBehind, type ClickHouseReplica } from './replica.ts';
@@ -56,17 +63,29 @@ function describeReplica(copy: QualifiedReplica): LensTemplateParams {
     parts,
     backlog: countReplicationBacklog(copy),
     age: formatLocalizedDuration(missedMs),
-    oldest: oldest ? renderBilingual(CLICKHOUSE_LABELS.oldest, { action: describeReplicationLogEntry(oldest.text), age: formatLocalizedDuration(oldest.ageMs) }) : '',
+    oldest: oldest
+      ? renderBilingual(CLICKHOUSE_LABELS.oldest, {
+          action: describeReplicationLogEntry(oldest.text),
+          age: formatLocalizedDuration(oldest.ageMs),
+        })
+      : '',
     peer: peer?.name ?? '',
     peerDatabase: onPeer.database,
     peerTable: onPeer.table,
   };
 }
 
-export function findClickHouseProblems(tree: LensTree, tables: readonly ClickHouseTable[], tasks: readonly ClickHouseDdlTask[]): LensFinding[] {
+export function findClickHouseProblems(
+  tree: LensTree,
+  tables: readonly ClickHouseTable[],
+  tasks: readonly ClickHouseDdlTask[],
+): LensFinding[] {
   const copies = listClickHouseReplicas(tables).map(qualifyReplicaName);
   return [
-    ...createFindings('noTables', tables.length === 0 && tree.reader.hasReadEverything ? [{ name: '', path: tree.root }] : []),
+    ...createFindings(
+      'noTables',
+      tables.length === 0 && tree.reader.hasReadEverything ? [{ name: '', path: tree.root }] : [],
+    ),
     ...findMissingMetadata(tables, copies),
     ...findUnavailableReplicas(tables, copies),
     ...findBacklogs(tables, copies),
@@ -88,14 +107,20 @@ function findMissingMetadata(tables: readonly ClickHouseTable[], copies: readonl
   }));
 }
 
-function findUnavailableReplicas(tables: readonly ClickHouseTable[], copies: readonly QualifiedReplica[]): LensFinding[] {
+function findUnavailableReplicas(
+  tables: readonly ClickHouseTable[],
+  copies: readonly QualifiedReplica[],
+): LensFinding[] {
   // A restart does not help if metadata is missing, and that case has its own finding.
   const intact = copies.filter(({ of, lacks, isNew }) => of.lacks.length + lacks.length === 0 && !isNew);
   const inactive = intact.filter(({ active, isLost, of }) => active === null && !isLost && !of.isOffline);
   const hasLasted = ({ missedMs = 0 }: ClickHouseReplica): boolean => missedMs > RESTART_GRACE_MS;
   const offline = tables.filter((table) => table.isOffline && intact.some(({ of }) => of === table));
   // SYSTEM DROP REPLICA on the last usable replica would remove the table's metadata.
-  const reportReplicas = (code: keyof typeof CLICKHOUSE_FINDING_TEXTS, subjects: readonly QualifiedReplica[]): LensFinding[] =>
+  const reportReplicas = (
+    code: keyof typeof CLICKHOUSE_FINDING_TEXTS,
+    subjects: readonly QualifiedReplica[],
+  ): LensFinding[] =>
     keepDestructiveStepsIf(subjects.slice(0, 1).some(findHealthyPeer), createFindings(code, subjects, describeReplica));
   return [
     ...createFindings('abandoned', offline, (table) => {
@@ -121,8 +146,11 @@ function findUnavailableReplicas(tables: readonly ClickHouseTable[], copies: rea
 function findBacklogs(tables: readonly ClickHouseTable[], copies: readonly QualifiedReplica[]): LensFinding[] {
   const running = copies.filter(({ active }) => active !== null);
   // A server that has just started needs a moment to copy the entries that it missed.
-  const isLate = (copy: ClickHouseReplica): boolean => isReplicaBehind(copy) && (copy.active?.ageMs ?? Infinity) > MINUTE_MS;
-  const catchingUp = running.filter((copy) => !isLate(copy) && (isReplicaBehind(copy) || countReplicationBacklog(copy) >= LARGE_BACKLOG));
+  const isLate = (copy: ClickHouseReplica): boolean =>
+    isReplicaBehind(copy) && (copy.active?.ageMs ?? Infinity) > MINUTE_MS;
+  const catchingUp = running.filter(
+    (copy) => !isLate(copy) && (isReplicaBehind(copy) || countReplicationBacklog(copy) >= LARGE_BACKLOG),
+  );
   return [
     ...createFindings('behind', running.filter(isLate), describeReplica),
     ...createFindings('catchingUp', catchingUp, describeReplica),
@@ -156,7 +184,11 @@ function findQueryProblems(tables: readonly ClickHouseTable[], tasks: readonly C
     ...createFindings(
       'oldMutation',
       mutations.filter(({ ageMs }) => (ageMs ?? 0) > DAY_MS),
-      ({ of, ageMs, waitsFor }) => ({ ...describeTable(of, undefined), age: formatLocalizedDuration(ageMs), waits: formatNameList(waitsFor) }),
+      ({ of, ageMs, waitsFor }) => ({
+        ...describeTable(of, undefined),
+        age: formatLocalizedDuration(ageMs),
+        waits: formatNameList(waitsFor),
+      }),
     ),
     ...createFindings(
       'ddlWaits',

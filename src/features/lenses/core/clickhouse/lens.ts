@@ -1,14 +1,19 @@
 /** Defines the lens for ClickHouse's replicated tables: replicas, replication lag, mutations and ON CLUSTER queries. */
 
 import type { LensCell, ReplicaSyncState, LensTable } from '../../contract.ts';
-import { nodeName } from '../../../../core/model/zpath.ts';
+import { nodeName } from '../../../../core/model/znode-path.ts';
 import { countPresentNames, type Lens } from '../kit/lens.ts';
 import { renderBilingual } from '../kit/phrases.ts';
 import { createLensAnswer, formatNamesOrNone, buildLensTable, createHighlightedCell } from '../kit/report.ts';
 import type { LensTree } from '../kit/tree.ts';
-import { readClickHouseDdlTasks, type ClickHouseDdlTask } from './ddl.ts';
+import { readClickHouseDdlTasks, type ClickHouseDdlTask } from './ddl-queue.ts';
 import { describeReplicationLogEntry, getClickHouseField, maskSqlStrings } from './entries.ts';
-import { findClickHouseProblems, listClickHouseReplicas, qualifyReplicaName, type ClickHouseTableReplica } from './findings.ts';
+import {
+  findClickHouseProblems,
+  listClickHouseReplicas,
+  qualifyReplicaName,
+  type ClickHouseTableReplica,
+} from './findings.ts';
 import { CLICKHOUSE_NODE_DESCRIPTIONS } from './nodes.ts';
 import { countReplicationBacklog, isReplicaBehind, type ClickHouseReplica } from './replica.ts';
 import { isClickHouseTable, readClickHouseTables, listTableCandidatePaths, type ClickHouseTable } from './tables.ts';
@@ -39,7 +44,9 @@ export const clickHouseLens: Lens = {
     if (!names.includes('task_queue') || (await tree.stat('task_queue/ddl')) === null) return null;
     const [first] = (await tree.listChildren('task_queue/ddl')) ?? [];
     const task = first === undefined ? undefined : await tree.read(`task_queue/ddl/${first}`);
-    return task && getClickHouseField(task.text, 'query') === '' ? null : { certain: task != null, brief: renderBilingual(CLICKHOUSE_LABELS.hasQueue) };
+    return task && getClickHouseField(task.text, 'query') === ''
+      ? null
+      : { certain: task != null, brief: renderBilingual(CLICKHOUSE_LABELS.hasQueue) };
   },
 
   async read(tree) {
@@ -48,7 +55,9 @@ export const clickHouseLens: Lens = {
     const copies = listClickHouseReplicas(tables);
     const known = copies.filter(({ active }) => active !== undefined);
     const inactive = copies.filter(({ active }) => active === null);
-    const [last] = copies.filter((copy) => countReplicationBacklog(copy) > 0).sort((a, b) => countReplicationBacklog(b) - countReplicationBacklog(a));
+    const [last] = copies
+      .filter((copy) => countReplicationBacklog(copy) > 0)
+      .sort((a, b) => countReplicationBacklog(b) - countReplicationBacklog(a));
     const [largest] = tables.toSorted((a, b) => countTableNodes(b) - countTableNodes(a));
     const { hasReadEverything } = tree.reader;
     return {
@@ -61,15 +70,25 @@ export const clickHouseLens: Lens = {
             }),
       findings: findClickHouseProblems(tree, tables, tasks),
       answers: [
-        createLensAnswer(CLICKHOUSE_QUESTIONS.readOnly, formatNamesOrNone(inactive.map(qualifyReplicaName), hasReadEverything)),
+        createLensAnswer(
+          CLICKHOUSE_QUESTIONS.readOnly,
+          formatNamesOrNone(inactive.map(qualifyReplicaName), hasReadEverything),
+        ),
         createLensAnswer(
           CLICKHOUSE_QUESTIONS.behind,
-          last ? renderBilingual(CLICKHOUSE_LABELS.behindBy, { name: qualifyReplicaName(last).name, n: countReplicationBacklog(last) }) : formatNamesOrNone([], hasReadEverything),
+          last
+            ? renderBilingual(CLICKHOUSE_LABELS.behindBy, {
+                name: qualifyReplicaName(last).name,
+                n: countReplicationBacklog(last),
+              })
+            : formatNamesOrNone([], hasReadEverything),
           last?.path,
         ),
         createLensAnswer(
           CLICKHOUSE_QUESTIONS.largest,
-          largest ? renderBilingual(CLICKHOUSE_LABELS.nodes, { name: largest.name, n: countTableNodes(largest) }) : formatNamesOrNone([], hasReadEverything),
+          largest
+            ? renderBilingual(CLICKHOUSE_LABELS.nodes, { name: largest.name, n: countTableNodes(largest) })
+            : formatNamesOrNone([], hasReadEverything),
           largest?.path,
         ),
         createLensAnswer(
@@ -96,7 +115,11 @@ async function hasTable(tree: LensTree): Promise<boolean> {
     const subtree = tree.subtree(path);
     const names = (await subtree.listChildren('')) ?? [];
     if (!isClickHouseTable(names))
-      pendingPaths.push(...(names.includes('tables') ? [subtree.path('tables')] : listTableCandidatePaths(path, names).slice(-MAX_PROBES)));
+      pendingPaths.push(
+        ...(names.includes('tables')
+          ? [subtree.path('tables')]
+          : listTableCandidatePaths(path, names).slice(-MAX_PROBES)),
+      );
     else if (
       /^(metadata|columns) format version: /.test(
         (await subtree.read(names.includes('metadata') ? 'metadata' : 'columns'))?.text ?? '',
@@ -115,11 +138,18 @@ function getReplicaSyncState(replica: ClickHouseReplica): ReplicaSyncState {
 function formatReplicaState(replica: ClickHouseReplica): LensCell {
   if (replica.isCloning) return renderBilingual(CLICKHOUSE_LABELS.cloning);
   if (replica.isLost) return createHighlightedCell('wrong', CLICKHOUSE_LABELS.lost);
-  if (replica.active == null) return replica.active === null ? createHighlightedCell('wrong', CLICKHOUSE_LABELS.inactive) : null;
-  return isReplicaBehind(replica) ? createHighlightedCell('risky', CLICKHOUSE_LABELS.behind) : renderBilingual(CLICKHOUSE_LABELS.active);
+  if (replica.active == null)
+    return replica.active === null ? createHighlightedCell('wrong', CLICKHOUSE_LABELS.inactive) : null;
+  return isReplicaBehind(replica)
+    ? createHighlightedCell('risky', CLICKHOUSE_LABELS.behind)
+    : renderBilingual(CLICKHOUSE_LABELS.active);
 }
 
-function buildTables(tables: readonly ClickHouseTable[], copies: readonly ClickHouseTableReplica[], tasks: readonly ClickHouseDdlTask[]): LensTable[] {
+function buildTables(
+  tables: readonly ClickHouseTable[],
+  copies: readonly ClickHouseTableReplica[],
+  tasks: readonly ClickHouseDdlTask[],
+): LensTable[] {
   return [
     buildLensTable(CLICKHOUSE_TABLE_TEXTS.tables, tables, (table) => ({
       path: table.path,
@@ -163,10 +193,14 @@ function buildTables(tables: readonly ClickHouseTable[], copies: readonly ClickH
         },
       }),
     ),
-    buildLensTable(CLICKHOUSE_TABLE_TEXTS.ddl, tasks.toReversed(), ({ path, query, hosts, waitsFor, failedOn, ageMs }) => ({
-      path,
-      is: { waiting: waitsFor.length > 0, failed: failedOn.length > 0 },
-      cells: { query, hosts, waitsFor: waitsFor.join(', '), failedOn: failedOn.join(', '), ageMs },
-    })),
+    buildLensTable(
+      CLICKHOUSE_TABLE_TEXTS.ddl,
+      tasks.toReversed(),
+      ({ path, query, hosts, waitsFor, failedOn, ageMs }) => ({
+        path,
+        is: { waiting: waitsFor.length > 0, failed: failedOn.length > 0 },
+        cells: { query, hosts, waitsFor: waitsFor.join(', '), failedOn: failedOn.join(', '), ageMs },
+      }),
+    ),
   ];
 }

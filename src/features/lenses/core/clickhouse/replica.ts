@@ -1,6 +1,6 @@
 /** Reads one replica of a table, and measures how far behind it is. */
 
-import { nodeName } from '../../../../core/model/zpath.ts';
+import { nodeName } from '../../../../core/model/znode-path.ts';
 import { asInteger } from '../kit/fields.ts';
 import { DAY_MS, MINUTE_MS } from '../kit/phrases.ts';
 import type { NullableOrUnknown } from '../kit/reader.ts';
@@ -60,7 +60,10 @@ export const isReplicaBehind = ({ insertDelayMs, missedMs = 0, oldest }: ClickHo
   Math.max(insertDelayMs, missedMs) > MAX_DELAY_MS || (oldest?.ageMs ?? 0) > DAY_MS;
 
 /** @returns The replica, or null if it was dropped after its name was listed. */
-export async function readClickHouseReplica(tree: LensTree, hasMutations: boolean): Promise<ClickHouseReplicaZnodes | null> {
+export async function readClickHouseReplica(
+  tree: LensTree,
+  hasMutations: boolean,
+): Promise<ClickHouseReplicaZnodes | null> {
   const node = await tree.stat('');
   if (node === null) return null;
   const names = await tree.listChildren('');
@@ -99,7 +102,11 @@ async function measureInsertDelay(tree: LensTree, oldest: NullableOrUnknown<Lens
 }
 
 /** @param next The sequence number of the table's next log entry. */
-export async function measureReplicationBacklog(table: LensTree, replica: ClickHouseReplicaZnodes, next: number | undefined): Promise<ClickHouseReplica> {
+export async function measureReplicationBacklog(
+  table: LensTree,
+  replica: ClickHouseReplicaZnodes,
+  next: number | undefined,
+): Promise<ClickHouseReplica> {
   const { pointer, isNew, isCloning } = replica;
   // A cloning replica will adopt its source's log pointer, so its own pointer is not meaningful yet.
   if (next === undefined || pointer === undefined || isNew || isCloning)

@@ -3,11 +3,17 @@
  * its children.
  */
 
-import { joinPath, splitSequenceSuffix } from '../../../../core/model/zpath.ts';
+import { joinPath, splitSequenceSuffix } from '../../../../core/model/znode-path.ts';
 import { countPresentNames } from '../kit/lens.ts';
 import type { LensTree, LensNode } from '../kit/tree.ts';
 import { getClickHouseField } from './entries.ts';
-import { MAX_LISTED_REPLICATION_ENTRIES, measureReplicationBacklog, readClickHouseReplica, type ClickHouseReplica, type ClickHouseReplicaZnodes } from './replica.ts';
+import {
+  MAX_LISTED_REPLICATION_ENTRIES,
+  measureReplicationBacklog,
+  readClickHouseReplica,
+  type ClickHouseReplica,
+  type ClickHouseReplicaZnodes,
+} from './replica.ts';
 
 const TABLE_CHILDREN = ['metadata', 'columns', 'log', 'blocks', 'block_numbers', 'replicas'];
 /** These subtrees can be large and never contain a table. */
@@ -78,7 +84,9 @@ async function readTable(tree: LensTree, names: readonly string[]): Promise<Clic
   const listPendingReplicas = (mutation: string): string[] =>
     replicas.filter(({ mutated }) => mutated !== undefined && mutated < mutation).map(({ name }) => name);
   const mutations = [];
-  for (const name of mutationNames.filter((each) => listPendingReplicas(each).length > 0).slice(0, MAX_MUTATIONS_READ)) {
+  for (const name of mutationNames
+    .filter((each) => listPendingReplicas(each).length > 0)
+    .slice(0, MAX_MUTATIONS_READ)) {
     const node = await tree.read(`mutations/${name}`);
     if (node) mutations.push({ ...node, waitsFor: listPendingReplicas(name) });
   }
@@ -105,7 +113,10 @@ async function readTable(tree: LensTree, names: readonly string[]): Promise<Clic
  * The sequence number of the next log entry. For a log that is too long to list, the furthest log pointer is a lower
  * bound. cversion cannot be used instead, because ClickHouse Keeper also raises it when a child's data changes.
  */
-async function findNextEntry(tree: LensTree, replicas: readonly ClickHouseReplicaZnodes[]): Promise<number | undefined> {
+async function findNextEntry(
+  tree: LensTree,
+  replicas: readonly ClickHouseReplicaZnodes[],
+): Promise<number | undefined> {
   const count = await tree.countChildren('log');
   if (count === undefined) return undefined;
   if (count > MAX_LISTED_REPLICATION_ENTRIES) return Math.max(0, ...replicas.map(({ pointer = 0 }) => pointer));

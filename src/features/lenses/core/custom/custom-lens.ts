@@ -3,14 +3,20 @@
 import type { LensAnswer, LensColumn, LensFinding, LensTable } from '../../contract.ts';
 import { selectJsonFields, getJsonFieldText, parseJsonTree, parseJsonPath } from '../../../../core/filter/json-path.ts';
 import { evaluateFilter } from '../../../../core/filter/matcher.ts';
-import { joinPath } from '../../../../core/model/zpath.ts';
-import { MAX_BULK_DECODED_VALUE_BYTES } from '../../../../core/values/open-value.ts';
+import { joinPath } from '../../../../core/model/znode-path.ts';
+import { MAX_BULK_DECODED_VALUE_BYTES } from '../../../../core/values/decode-value.ts';
 import { SECRET_MASK } from '../../../../core/values/secrets.ts';
 import { decodeValueAsText } from '../../../../core/values/value-text.ts';
 import { maskAndTruncateValue } from '../kit/fields.ts';
 import { countPresentNames, type Lens, type LensNodeDescription } from '../kit/lens.ts';
 import { expandPathPattern, matchPathPattern, splitPathSegments, type PathPatternCaptures } from '../kit/patterns.ts';
-import { formatInLanguage, renderBilingual, formatDecimalBytes, formatNameList, formatLocalizedDuration } from '../kit/phrases.ts';
+import {
+  formatInLanguage,
+  renderBilingual,
+  formatDecimalBytes,
+  formatNameList,
+  formatLocalizedDuration,
+} from '../kit/phrases.ts';
 import type { NullableOrUnknown } from '../kit/reader.ts';
 import { createLensAnswer, createLensFindingFactory, formatNamesOrNone, buildLensTable } from '../kit/report.ts';
 import type { LensNodeInfo, LensTree } from '../kit/tree.ts';
@@ -39,17 +45,22 @@ export function createCustomLens(id: string, file: CustomLensDefinition): Lens {
     name,
     defaultPaths: at,
     markerNames: [],
-    nodes: file.nodes.map(({ path, is, secret }): LensNodeDescription => (secret === true ? [path, is, 'secret'] : [path, is])),
+    nodes: file.nodes.map(({ path, is, secret }): LensNodeDescription =>
+      secret === true ? [path, is, 'secret'] : [path, is],
+    ),
 
     async recognise(tree, names) {
       if (countPresentNames(names, children) < children.length) return null;
       const certain =
-        confirm === undefined || (await new CustomLensEvaluator(file, tree).select(confirm, MAX_CONFIRMATION_NODES)).length > 0;
+        confirm === undefined ||
+        (await new CustomLensEvaluator(file, tree).select(confirm, MAX_CONFIRMATION_NODES)).length > 0;
       // If the confirming znodes are missing, the product may only be down. If they exist but do not match, this is
       // another product.
       if (
         !certain &&
-        (await expandPathPattern(tree, confirm.path, MAX_CONFIRMATION_NODES)).some(({ path }) => !tree.reader.denied.has(path))
+        (await expandPathPattern(tree, confirm.path, MAX_CONFIRMATION_NODES)).some(
+          ({ path }) => !tree.reader.denied.has(path),
+        )
       )
         return null;
       return { certain, brief: renderBilingual(['by your lens {id}', '由自定义透镜 {id} 识别'], { id }) };
@@ -66,7 +77,9 @@ export function createCustomLens(id: string, file: CustomLensDefinition): Lens {
       for (const question of file.questions) answers.push(await evaluator.answerQuestion(question));
       const keys = toJsonKeys(file.tables.map(({ title }) => title[0]));
       const headline =
-        findings.length === 0 ? null : renderBilingual(['{n} finding | {n} findings', '发现 {n} 个问题'], { n: findings.length });
+        findings.length === 0
+          ? null
+          : renderBilingual(['{n} finding | {n} findings', '发现 {n} 个问题'], { n: findings.length });
       return {
         headline,
         findings,
@@ -111,8 +124,11 @@ class CustomLensEvaluator {
       if (node == null) return null;
       if (
         where !== undefined &&
-        evaluateFilter(where, { ...node, kind: node.session === null ? 'persistent' : 'ephemeral', acl: null }, filterContext) !==
-          true
+        evaluateFilter(
+          where,
+          { ...node, kind: node.session === null ? 'persistent' : 'ephemeral', acl: null },
+          filterContext,
+        ) !== true
       )
         return null;
       return lacks === undefined || (await tree.stat(joinPath(node.path, lacks))) === null
@@ -172,7 +188,11 @@ class CustomLensEvaluator {
         if (typeof cell === 'string' || show === 'children') return formatInLanguage(cell, 'en');
         return show === 'size' ? formatDecimalBytes(cell) : formatLocalizedDuration(cell);
       });
-    return createLensAnswer(ask, texts.length > 0 ? formatNameList(texts) : formatNamesOrNone([], this.#tree.reader.hasReadEverything), nodes[0]?.path);
+    return createLensAnswer(
+      ask,
+      texts.length > 0 ? formatNameList(texts) : formatNamesOrNone([], this.#tree.reader.hasReadEverything),
+      nodes[0]?.path,
+    );
   }
 
   async #readNode(path: string): Promise<NullableOrUnknown<NodeWithText>> {
@@ -195,16 +215,24 @@ class CustomLensEvaluator {
       Object.entries({ name, children: stat.numChildren, size: stat.dataLength, age: ageMs, changed: unchangedMs }),
     ).get(show);
     if (builtInValue !== undefined) return builtInValue;
-    if (show !== 'value' && !show.startsWith('$')) return formatInLanguage(renderBilingual([show, show], captures), 'en');
+    if (show !== 'value' && !show.startsWith('$'))
+      return formatInLanguage(renderBilingual([show, show], captures), 'en');
     const relativePath = path.slice(this.#tree.root.length);
-    if (this.#file.nodes.some((kind) => kind.secret === true && matchPathPattern(kind.path, splitPathSegments(relativePath)) !== null))
+    if (
+      this.#file.nodes.some(
+        (kind) => kind.secret === true && matchPathPattern(kind.path, splitPathSegments(relativePath)) !== null,
+      )
+    )
       return SECRET_MASK;
     if (show === 'value') return maskAndTruncateValue(relativePath, text);
     const json = parseJsonTree(text);
     const fields = json === null ? [] : selectJsonFields(json, parseJsonPath(show) ?? []);
     // A path such as `$.*` does not name its fields, so each field's own name is checked for secrets.
     const values = fields.map((field) =>
-      maskAndTruncateValue(field.parent?.type === 'property' ? String(field.parent.children?.[0]?.value) : '', getJsonFieldText(text, field)),
+      maskAndTruncateValue(
+        field.parent?.type === 'property' ? String(field.parent.children?.[0]?.value) : '',
+        getJsonFieldText(text, field),
+      ),
     );
     return values.length === 0 ? null : maskAndTruncateValue(`${relativePath}/${show}`, values.join(', '));
   }

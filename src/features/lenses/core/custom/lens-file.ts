@@ -21,32 +21,51 @@ const objectSchema = <Entries extends v.ObjectEntries>(entries: Entries) =>
   });
 const listSchema = <Item extends v.GenericSchema>(item: Item) =>
   v.pipe(v.array(item, 'must be a list'), v.maxLength(200, 'may have 200 entries at most'));
-const nonEmptyListSchema = <Item extends v.GenericSchema>(item: Item) => v.pipe(listSchema(item), v.minLength(1, 'must not be empty'));
+const nonEmptyListSchema = <Item extends v.GenericSchema>(item: Item) =>
+  v.pipe(listSchema(item), v.minLength(1, 'must not be empty'));
 
-const PlainTextSchema = v.pipe(v.string('must be a text'), v.trim(), v.maxLength(1_000, 'may have 1,000 characters at most'));
+const PlainTextSchema = v.pipe(
+  v.string('must be a text'),
+  v.trim(),
+  v.maxLength(1_000, 'may have 1,000 characters at most'),
+);
 const BilingualTextSchema = v.pipe(
-  v.union([PlainTextSchema, objectSchema({ en: PlainTextSchema, zh: v.optional(PlainTextSchema) })], 'must be a text, or { "en": …, "zh": … }'),
+  v.union(
+    [PlainTextSchema, objectSchema({ en: PlainTextSchema, zh: v.optional(PlainTextSchema) })],
+    'must be a text, or { "en": …, "zh": … }',
+  ),
   v.transform((text): BilingualTemplate => (typeof text === 'string' ? [text, text] : [text.en, text.zh ?? text.en])),
 );
 const AnyPatternSchema = v.pipe(
   PlainTextSchema,
   v.check(
-    (text) => splitPathSegments(text).every((part) => isLiteralPatternSegment(part) || createGlobPattern(part, false, false) !== null),
+    (text) =>
+      splitPathSegments(text).every(
+        (part) => isLiteralPatternSegment(part) || createGlobPattern(part, false, false) !== null,
+      ),
     'has a bracket that is not closed',
   ),
 );
-const noRecursiveWildcard = v.check((text: string) => !splitPathSegments(text).includes('**'), 'may have ** only in "nodes"');
+const noRecursiveWildcard = v.check(
+  (text: string) => !splitPathSegments(text).includes('**'),
+  'may have ** only in "nodes"',
+);
 const RelativePatternSchema = v.pipe(
   AnyPatternSchema,
   v.check((text) => !text.startsWith('/'), 'lies below the root: leave out the first slash'),
 );
 const PatternSchema = v.pipe(RelativePatternSchema, noRecursiveWildcard);
-const ChildPathSchema = v.pipe(RelativePatternSchema, v.check(isLiteralPatternSegment, 'must be a plain path, without * or {name}'));
+const ChildPathSchema = v.pipe(
+  RelativePatternSchema,
+  v.check(isLiteralPatternSegment, 'must be a plain path, without * or {name}'),
+);
 const ShowSchema = v.pipe(
   PlainTextSchema,
   v.check(
     (text) =>
-      text.startsWith('$') ? parseJsonPath(text) !== null : text.includes('{') || LENS_FILE_DISPLAY_KEYWORDS.some((keyword) => keyword === text),
+      text.startsWith('$')
+        ? parseJsonPath(text) !== null
+        : text.includes('{') || LENS_FILE_DISPLAY_KEYWORDS.some((keyword) => keyword === text),
     `must be one of ${LENS_FILE_DISPLAY_KEYWORDS.join(', ')}, a JSON path such as $.host, or a {name} of the path`,
   ),
 );
@@ -54,7 +73,8 @@ const WhereSchema = v.pipe(
   PlainTextSchema,
   v.rawTransform(({ dataset, addIssue, NEVER }) => {
     const { filter, problem } = parseFilter(dataset.value);
-    if (filter !== null && listFilterConditions(filter).every(({ on }) => on !== 'acl' && on !== 'machine')) return filter;
+    if (filter !== null && listFilterConditions(filter).every(({ on }) => on !== 'acl' && on !== 'machine'))
+      return filter;
     addIssue({
       message:
         problem === null
@@ -82,7 +102,13 @@ const CustomLensDefinition = objectSchema({
     confirm: v.optional(objectSchema(selectorFields)),
   }),
   nodes: v.optional(
-    listSchema(objectSchema({ path: RelativePatternSchema, is: BilingualTextSchema, secret: v.optional(v.boolean('must be true or false')) })),
+    listSchema(
+      objectSchema({
+        path: RelativePatternSchema,
+        is: BilingualTextSchema,
+        secret: v.optional(v.boolean('must be true or false')),
+      }),
+    ),
     [],
   ),
   tables: v.optional(
@@ -90,12 +116,17 @@ const CustomLensDefinition = objectSchema({
       objectSchema({
         title: BilingualTextSchema,
         ...selectorFields,
-        columns: nonEmptyListSchema(objectSchema({ label: BilingualTextSchema, child: v.optional(ChildPathSchema), show: ShowSchema })),
+        columns: nonEmptyListSchema(
+          objectSchema({ label: BilingualTextSchema, child: v.optional(ChildPathSchema), show: ShowSchema }),
+        ),
       }),
     ),
     [],
   ),
-  questions: v.optional(listSchema(objectSchema({ ask: BilingualTextSchema, ...selectorFields, show: ShowSchema })), []),
+  questions: v.optional(
+    listSchema(objectSchema({ ask: BilingualTextSchema, ...selectorFields, show: ShowSchema })),
+    [],
+  ),
   findings: v.optional(
     listSchema(
       objectSchema({
@@ -103,7 +134,10 @@ const CustomLensDefinition = objectSchema({
         tone: v.picklist(['wrong', 'risky', 'note'], 'must be wrong, risky or note'),
         title: BilingualTextSchema,
         text: v.optional(BilingualTextSchema, ''),
-        steps: v.optional(listSchema(objectSchema({ text: BilingualTextSchema, command: v.optional(PlainTextSchema) })), []),
+        steps: v.optional(
+          listSchema(objectSchema({ text: BilingualTextSchema, command: v.optional(PlainTextSchema) })),
+          [],
+        ),
       }),
     ),
     [],
@@ -143,7 +177,12 @@ export function parseCustomLensFile(text: string): CustomLensDefinition | string
 
 /** Returns an error message for the first `{name}` in a text that the corresponding path pattern does not capture. */
 function findUnknownPlaceholder({ nodes, tables, questions, findings }: CustomLensDefinition): string | undefined {
-  const check = (location: string, path: string, texts: readonly string[], builtInNames: readonly string[] = []): string[] => {
+  const check = (
+    location: string,
+    path: string,
+    texts: readonly string[],
+    builtInNames: readonly string[] = [],
+  ): string[] => {
     const known = [...splitPathSegments(path).map(getPatternCaptureName), ...builtInNames];
     return [...texts.join(' ').matchAll(/\{(\w+)\}/g)]
       .filter(([, name]) => !known.includes(name))

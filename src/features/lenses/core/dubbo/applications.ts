@@ -1,7 +1,15 @@
 /** Reads Dubbo 3's application-level registration: mappings, instances, and the metadata that says what they export. */
 
-import { nodeName, parentPath } from '../../../../core/model/zpath.ts';
-import { asArrayOrEmpty, asObjectOrEmpty, asStringOrEmpty, splitCommaList, tryParseJson, tryParseJsonObject, type UntypedJsonObject } from '../kit/fields.ts';
+import { nodeName, parentPath } from '../../../../core/model/znode-path.ts';
+import {
+  asArrayOrEmpty,
+  asObjectOrEmpty,
+  asStringOrEmpty,
+  splitCommaList,
+  tryParseJson,
+  tryParseJsonObject,
+  type UntypedJsonObject,
+} from '../kit/fields.ts';
 import type { LensTree } from '../kit/tree.ts';
 import { getDubboUrlParam, type DubboServiceOffer, type DubboUrl } from './url.ts';
 
@@ -76,13 +84,18 @@ export class DubboApplicationReader {
   }
 
   async inspect({ application, path, isInspectable }: DubboInstance): Promise<DubboInstanceDetails> {
-    const metadata = asObjectOrEmpty(asObjectOrEmpty((isInspectable ? await this.#readJson(path) : null)?.['payload'])['metadata']);
+    const metadata = asObjectOrEmpty(
+      asObjectOrEmpty((isInspectable ? await this.#readJson(path) : null)?.['payload'])['metadata'],
+    );
     const endpoints = asArrayOrEmpty(tryParseJson(asStringOrEmpty(metadata['dubbo.endpoints'])));
     const revision = asStringOrEmpty(metadata['dubbo.metadata.revision']);
     const published = revision === '' ? null : await this.#readJson(`metadata/${application}/${revision}`);
     const exports = Object.values(asObjectOrEmpty(published?.['services'])).map(asObjectOrEmpty);
     return {
-      protocols: endpoints.length === 0 ? undefined : endpoints.map((each) => asStringOrEmpty(asObjectOrEmpty(each)['protocol'])),
+      protocols:
+        endpoints.length === 0
+          ? undefined
+          : endpoints.map((each) => asStringOrEmpty(asObjectOrEmpty(each)['protocol'])),
       exports: exports.length === 0 ? undefined : exports,
     };
   }
@@ -91,7 +104,11 @@ export class DubboApplicationReader {
    * Reads the service definitions to find the versions and groups in which an application has ever exported an
    * interface. Returns undefined if there are none, or if some could not be read.
    */
-  async readDefinitions(name: string, application: string, consumers: readonly DubboUrl[]): Promise<DubboServiceOffer[] | undefined> {
+  async readDefinitions(
+    name: string,
+    application: string,
+    consumers: readonly DubboUrl[],
+  ): Promise<DubboServiceOffer[] | undefined> {
     // Usually a definition exists for every consumer's version. Checking that takes only one request per consumer, so
     // it is tried before a scan.
     const offersByPath = new Map<string, DubboServiceOffer>();

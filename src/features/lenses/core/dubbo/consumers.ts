@@ -28,7 +28,10 @@ export interface DubboConsumerMatchResult<Consumer extends DubboUrl> {
 const acceptsAny = (consumer: DubboUrl, offers: readonly DubboServiceOffer[]): boolean =>
   offers.some((offer) => consumerAcceptsOffer(consumer, offer));
 
-export const hasMatchingDubboProvider = (consumer: DubboUrl, { byInterface, byInstance }: Omit<DubboOfferSets, 'possible'>): boolean =>
+export const hasMatchingDubboProvider = (
+  consumer: DubboUrl,
+  { byInterface, byInstance }: Omit<DubboOfferSets, 'possible'>,
+): boolean =>
   acceptsAny(consumer, byInterface) || (usesInstanceDiscovery(consumer) && acceptsAny(consumer, byInstance));
 
 /** @param mayMissInstances Whether instances may exist that `offers` does not include. */

@@ -2,12 +2,20 @@
 
 import type { LensCell, LensFinding, LensTable, LocalizedText } from '../../contract.ts';
 import { weakestConfidence } from '../../../../core/model/confidence.ts';
-import { decodeUrlEncodedName, nodeName } from '../../../../core/model/zpath.ts';
+import { decodeUrlEncodedName, nodeName } from '../../../../core/model/znode-path.ts';
 import { flattenToDisplayFields } from '../kit/fields.ts';
 import type { Lens } from '../kit/lens.ts';
 import { formatLocalizedCounts, renderBilingual, formatNameList, formatLocalizedDuration } from '../kit/phrases.ts';
 import type { NullableOrUnknown } from '../kit/reader.ts';
-import { createLensAnswer, createLensFindingFactory, groupByKeys, formatNamesOrNone, LOCALIZED_NONE, buildLensTable, createHighlightedCell } from '../kit/report.ts';
+import {
+  createLensAnswer,
+  createLensFindingFactory,
+  groupByKeys,
+  formatNamesOrNone,
+  LOCALIZED_NONE,
+  buildLensTable,
+  createHighlightedCell,
+} from '../kit/report.ts';
 import type { LensNodeInfo, LensTree } from '../kit/tree.ts';
 import { DubboApplicationReader } from './applications.ts';
 import { DUBBO_NODE_DESCRIPTIONS } from './nodes.ts';
@@ -28,7 +36,8 @@ interface Registry {
 }
 
 const isInterface = (name: string): boolean => /^[a-z][\w.]*\.[A-Z][\w$%]*$/.test(name);
-const getApplicationName = (entry: DubboRegistryEntry): string => getDubboUrlParam(entry, 'application') || entry.address;
+const getApplicationName = (entry: DubboRegistryEntry): string =>
+  getDubboUrlParam(entry, 'application') || entry.address;
 const formatVariant = ({ group = '', version = '' }: DubboServiceOffer): string =>
   [group, version].filter((part) => part !== '').join('/');
 
@@ -56,7 +65,9 @@ export const dubboLens: Lens = {
       ...providers.map(getApplicationName),
       ...services.flatMap(({ instances }) => instances.map(({ application }) => application)),
     ];
-    const unserved = services.flatMap((service) => service.unserved.map(({ consumer }) => getApplicationName(consumer)));
+    const unserved = services.flatMap((service) =>
+      service.unserved.map(({ consumer }) => getApplicationName(consumer)),
+    );
     const { hasReadEverything } = tree.reader;
     const toNames = (names: readonly string[]) => names.map((name) => ({ name }));
     return {
@@ -67,9 +78,15 @@ export const dubboLens: Lens = {
         createLensAnswer(DUBBO_QUESTIONS.registered, formatNamesOrNone(toNames(applications), hasReadEverything)),
         createLensAnswer(
           DUBBO_QUESTIONS.unserved,
-          formatNamesOrNone(toNames(unserved), hasReadEverything && services.every(({ unverified }) => unverified.length === 0)),
+          formatNamesOrNone(
+            toNames(unserved),
+            hasReadEverything && services.every(({ unverified }) => unverified.length === 0),
+          ),
         ),
-        createLensAnswer(DUBBO_QUESTIONS.rules, formatNamesOrNone([...services.flatMap(({ rules }) => rules), ...ruleFiles], hasReadEverything)),
+        createLensAnswer(
+          DUBBO_QUESTIONS.rules,
+          formatNamesOrNone([...services.flatMap(({ rules }) => rules), ...ruleFiles], hasReadEverything),
+        ),
       ],
     };
   },
@@ -157,7 +174,10 @@ function checkConsumers(services: readonly LocatedService[]): LensFinding[] {
       createFindings(code, same, ({ consumers, offers }) => ({
         consumers: formatNameList(consumers.map(getApplicationName)),
         wanted: describeOffers(
-          consumers.map((each) => ({ ...toDubboServiceOffer(each), protocol: getDubboUrlParam(each, 'protocol') || undefined })),
+          consumers.map((each) => ({
+            ...toDubboServiceOffer(each),
+            protocol: getDubboUrlParam(each, 'protocol') || undefined,
+          })),
         ),
         offered: describeOffers([...offers.byInterface, ...offers.byInstance, ...offers.possible]),
       })),
@@ -185,7 +205,10 @@ function checkProviders({ services, providers }: Registry): LensFinding[] {
   const partlyDisabled = providers.filter(({ state }) => state === 'partlyDisabled');
   const local = providers.filter(({ address }) => /^(127\.|localhost:|169\.254\.|172\.17\.0\.)/.test(address));
   return [
-    ...createFindings('static', persistent, ({ address, node }) => ({ address, age: formatLocalizedDuration(node?.ageMs) })),
+    ...createFindings('static', persistent, ({ address, node }) => ({
+      address,
+      age: formatLocalizedDuration(node?.ageMs),
+    })),
     ...createFindings('twice', listOlder(false), describe),
     ...createFindings('restarted', listOlder(true), describe),
     ...createFindings('disabled', disabled, describe),
@@ -196,7 +219,9 @@ function checkProviders({ services, providers }: Registry): LensFinding[] {
 
 function describeState({ state, node }: ProviderZnode): LensCell {
   if (state !== 'enabled') return createHighlightedCell('risky', DUBBO_LABELS[state]);
-  return node?.session === null ? createHighlightedCell('risky', DUBBO_LABELS.static) : renderBilingual(DUBBO_LABELS.registered);
+  return node?.session === null
+    ? createHighlightedCell('risky', DUBBO_LABELS.static)
+    : renderBilingual(DUBBO_LABELS.registered);
 }
 
 /** Formats a rule's parameters, except those that every rule has. */
@@ -226,7 +251,9 @@ function buildTables({ services, providers, ruleFiles }: Registry): LensTable[] 
       cells: {
         interface: name,
         application: [...new Set([...service.providers.map(getApplicationName), ...service.applications])].join(', '),
-        version: [...new Set([...service.providers.map(toDubboServiceOffer), ...offers.byInstance].map(formatVariant))].join(', '),
+        version: [
+          ...new Set([...service.providers.map(toDubboServiceOffer), ...offers.byInstance].map(formatVariant)),
+        ].join(', '),
         providers: isComplete ? service.providerCount : null,
         instances: isComplete ? service.instances.length : null,
         consumers: isComplete ? service.consumers.length : null,

@@ -6,8 +6,20 @@ import { MINUTE_MS } from '../kit/phrases.ts';
 import { groupByKeys } from '../kit/report.ts';
 import type { LensTree } from '../kit/tree.ts';
 import { DubboApplicationReader, type DubboInstance } from './applications.ts';
-import { hasMatchingDubboProvider, matchDubboConsumers, type DubboConsumerMatchResult, type DubboOfferSets } from './consumers.ts';
-import { overrideDisablesProvider, getDubboUrlParam, parseDubboRegistryUrl, toDubboServiceOffer, type DubboServiceOffer, type DubboUrl } from './url.ts';
+import {
+  hasMatchingDubboProvider,
+  matchDubboConsumers,
+  type DubboConsumerMatchResult,
+  type DubboOfferSets,
+} from './consumers.ts';
+import {
+  overrideDisablesProvider,
+  getDubboUrlParam,
+  parseDubboRegistryUrl,
+  toDubboServiceOffer,
+  type DubboServiceOffer,
+  type DubboUrl,
+} from './url.ts';
 
 /** The children of the registry's root that are not interfaces. */
 export const DUBBO_RESERVED_NAMES = ['config', 'mapping', 'metadata'];
@@ -70,7 +82,8 @@ const deduplicateOffers = (offers: readonly DubboServiceOffer[]): DubboServiceOf
 ];
 
 function determineState(provider: DubboUrl, rules: readonly DubboUrl[], hasInstance: boolean): DubboProvider['state'] {
-  if (rules.some((rule) => overrideDisablesProvider(rule, provider))) return hasInstance ? 'partlyDisabled' : 'disabled';
+  if (rules.some((rule) => overrideDisablesProvider(rule, provider)))
+    return hasInstance ? 'partlyDisabled' : 'disabled';
   return provider.params['disabled'] === 'true' || provider.params['enabled'] === 'false' ? 'disabled' : 'enabled';
 }
 
@@ -105,7 +118,10 @@ export class DubboRegistryReader {
 
   /** Returns the paths of the YAML rule files, which exist since Dubbo 2.7. */
   async listRuleFiles(): Promise<string[]> {
-    this.#ruleFiles ??= expandPathPattern(this.#tree, 'config/*/*.{configurators,condition-router,tag-router,script-router}');
+    this.#ruleFiles ??= expandPathPattern(
+      this.#tree,
+      'config/*/*.{configurators,condition-router,tag-router,script-router}',
+    );
     return (await this.#ruleFiles).map(({ path }) => path);
   }
 
@@ -161,7 +177,9 @@ export class DubboRegistryReader {
     running: readonly DubboInstance[],
     consumers: readonly DubboRegistryEntry[],
   ): Promise<Pick<DubboService, 'instances' | 'offers' | 'providerCount'>> {
-    const byInterface = deduplicateOffers(providers.filter(({ state }) => state === 'enabled').map(toDubboServiceOffer));
+    const byInterface = deduplicateOffers(
+      providers.filter(({ state }) => state === 'enabled').map(toDubboServiceOffer),
+    );
     const byInstance = providers.filter(({ state }) => state === 'partlyDisabled').map(toDubboServiceOffer);
     // With dual registration, an instance's URLs already say what it exports.
     const withUrl = new Set(providers.map(({ address }) => address));
@@ -174,7 +192,11 @@ export class DubboRegistryReader {
       if (exported?.length !== 0) instances.push(instance);
       if (exported !== undefined && exported.length > 0) count++;
       for (const { version, group, protocol } of exported ?? [])
-        byInstance.push({ version: asStringOrEmpty(version), group: asStringOrEmpty(group), protocol: asStringOrEmpty(protocol) || undefined });
+        byInstance.push({
+          version: asStringOrEmpty(version),
+          group: asStringOrEmpty(group),
+          protocol: asStringOrEmpty(protocol) || undefined,
+        });
       if (exported === undefined)
         unpublished.set(
           instance.application,
@@ -200,7 +222,9 @@ export class DubboRegistryReader {
   async #findDuplicates(providers: readonly DubboProvider[]): Promise<DuplicateDubboProviders[]> {
     const enabled = providers.filter(({ state }) => state === 'enabled');
     const duplicates: DuplicateDubboProviders[] = [];
-    for (const same of groupByKeys(enabled, (each) => JSON.stringify([each.address, toDubboServiceOffer(each)])).values()) {
+    for (const same of groupByKeys(enabled, (each) =>
+      JSON.stringify([each.address, toDubboServiceOffer(each)]),
+    ).values()) {
       if (same.length === 1) continue;
       same.sort((a, b) => Number(getDubboUrlParam(a, 'timestamp')) - Number(getDubboUrlParam(b, 'timestamp')));
       const nodes = [];

@@ -1,6 +1,6 @@
 /** The URLs that Dubbo stores as znode names, and the rules by which a consumer accepts a provider. */
 
-import { decodeUrlEncodedName } from '../../../../core/model/zpath.ts';
+import { decodeUrlEncodedName } from '../../../../core/model/znode-path.ts';
 import { splitCommaList } from '../kit/fields.ts';
 
 export interface DubboUrl {
@@ -36,7 +36,8 @@ export function parseDubboRegistryUrl(name: string): DubboUrl | null {
  * Returns a URL parameter. It falls back to `default.<name>`, which Dubbo 2.6 and earlier use for application-wide
  * settings.
  */
-export const getDubboUrlParam = ({ params }: DubboUrl, name: string): string => params[name] ?? params[`default.${name}`] ?? '';
+export const getDubboUrlParam = ({ params }: DubboUrl, name: string): string =>
+  params[name] ?? params[`default.${name}`] ?? '';
 
 export const toDubboServiceOffer = (provider: DubboUrl): DubboServiceOffer => ({
   version: getDubboUrlParam(provider, 'version'),
@@ -60,7 +61,8 @@ export function consumerAcceptsOffer(consumer: DubboUrl, offer: DubboServiceOffe
 
 /** Whether a consumer also looks for application instances, as Dubbo 3 does by default (MigrationInvoker). */
 export const usesInstanceDiscovery = (consumer: DubboUrl): boolean =>
-  !getDubboUrlParam(consumer, 'release').startsWith('2.') && getDubboUrlParam(consumer, 'migration.step') !== 'FORCE_INTERFACE';
+  !getDubboUrlParam(consumer, 'release').startsWith('2.') &&
+  getDubboUrlParam(consumer, 'migration.step') !== 'FORCE_INTERFACE';
 
 /** Whether a rule in `configurators` disables a provider (AbstractConfigurator). */
 export const overrideDisablesProvider = (rule: DubboUrl, provider: DubboUrl): boolean =>

@@ -1,7 +1,7 @@
 /** Reads elections of Hadoop's ActiveStandbyElector, which HDFS and YARN share. */
 
 import type { LensFinding, LocalizedText } from '../../contract.ts';
-import { sortBySequenceNumber } from '../../../../core/model/zpath.ts';
+import { sortBySequenceNumber } from '../../../../core/model/znode-path.ts';
 import { tryDecodePlainText } from '../../../../core/values/charsets/unicode.ts';
 import { parseProtobufFields } from '../../../../core/values/readers/protobuf.ts';
 import type { DisplayFields } from '../kit/fields.ts';
@@ -57,7 +57,11 @@ export function decodeElectorFields({ data }: LensNode, { fields }: HadoopElecti
   ]);
 }
 
-function parseClaim(tree: LensTree, node: NullableOrUnknown<LensNode>, role: HadoopElectionRole): NullableOrUnknown<Claim> {
+function parseClaim(
+  tree: LensTree,
+  node: NullableOrUnknown<LensNode>,
+  role: HadoopElectionRole,
+): NullableOrUnknown<Claim> {
   if (node == null) return node;
   const fields = decodeElectorFields(node, role);
   const valuesByName = new Map(fields);
@@ -77,7 +81,11 @@ async function readLock(election: LensTree): Promise<NullableOrUnknown<LensNode>
 }
 
 /** Reads the elections with the given names, which are children of the tree's root. */
-export function readHadoopElections(tree: LensTree, names: readonly string[] | undefined, role: HadoopElectionRole): Promise<HadoopElection[]> {
+export function readHadoopElections(
+  tree: LensTree,
+  names: readonly string[] | undefined,
+  role: HadoopElectionRole,
+): Promise<HadoopElection[]> {
   return tree.mapConcurrently(names, async (name) => {
     // The winner writes the lock before the breadcrumb. Reading them in the same order ensures that a finished takeover
     // is not reported as in progress.
@@ -108,7 +116,11 @@ async function readLatchLeader(tree: LensTree): Promise<NullableOrUnknown<Claim>
  * Returns true if one of the first three elections holds a Hadoop value, false if they are all empty or unreadable, and
  * null if one holds other data or there are none.
  */
-export async function confirmHadoopElections(tree: LensTree, names: readonly string[], role: HadoopElectionRole): Promise<boolean | null> {
+export async function confirmHadoopElections(
+  tree: LensTree,
+  names: readonly string[],
+  role: HadoopElectionRole,
+): Promise<boolean | null> {
   const elections = await readHadoopElections(tree, names.slice(0, 3), role);
   if (elections.some(({ lock, crumb }) => lock ?? crumb)) return true;
   for (const { path } of elections) {
@@ -124,7 +136,10 @@ function formatClaim({ id, address }: Claim): string {
 
 /** Returns the template parameters for a finding about this election. */
 export function getElectionTemplateParams({ lock, crumb }: HadoopElection): LensTemplateParams {
-  return { winner: lock ? formatClaim(lock) : '', last: crumb ? formatClaim(crumb) : renderBilingual(HADOOP_LABELS.unknown) };
+  return {
+    winner: lock ? formatClaim(lock) : '',
+    last: crumb ? formatClaim(crumb) : renderBilingual(HADOOP_LABELS.unknown),
+  };
 }
 
 export function findPersistentElectionLocks(elections: readonly HadoopElection[]): LensFinding[] {
@@ -137,20 +152,28 @@ export function findPersistentElectionLocks(elections: readonly HadoopElection[]
 /** An election without a lock does not show who is active: a NameNode stays active when its ZKFC stops. */
 function describeActive({ lock, isFencing, isPersistent }: HadoopElection): LocalizedText | undefined {
   if (lock == null || isPersistent) return undefined;
-  return renderBilingual(isFencing ? HADOOP_LABELS.takingOver : HADOOP_LABELS.since, { who: formatClaim(lock), age: formatLocalizedDuration(lock.ageMs) });
+  return renderBilingual(isFencing ? HADOOP_LABELS.takingOver : HADOOP_LABELS.since, {
+    who: formatClaim(lock),
+    age: formatLocalizedDuration(lock.ageMs),
+  });
 }
 
 function describeElections(elections: readonly HadoopElection[], { role }: HadoopElectionRole): LocalizedText | null {
   const vacant = elections.filter(({ lock, isPersistent }) => lock === null || isPersistent);
-  if (vacant.length > 0) return renderBilingual(HADOOP_LABELS.vacant, { names: formatNameList(vacant.map(({ name }) => name)) });
+  if (vacant.length > 0)
+    return renderBilingual(HADOOP_LABELS.vacant, { names: formatNameList(vacant.map(({ name }) => name)) });
   const changing = elections.filter(({ isFencing }) => isFencing);
-  if (changing.length > 0) return renderBilingual(HADOOP_LABELS.failingOver, { names: formatNameList(changing.map(({ name }) => name)) });
+  if (changing.length > 0)
+    return renderBilingual(HADOOP_LABELS.failingOver, { names: formatNameList(changing.map(({ name }) => name)) });
   const held = elections.flatMap(({ lock }) => lock ?? []);
   return held[0] === undefined ? null : renderBilingual(HADOOP_LABELS.active, { role, n: held.length, id: held[0].id });
 }
 
 /** Builds the headline, answers and table that the HDFS and YARN lenses share. */
-export function summarizeHadoopElections(elections: readonly HadoopElection[], role: HadoopElectionRole): Omit<LensReadResult, 'findings'> {
+export function summarizeHadoopElections(
+  elections: readonly HadoopElection[],
+  role: HadoopElectionRole,
+): Omit<LensReadResult, 'findings'> {
   return {
     headline: describeElections(elections, role),
     answers: elections.slice(0, MAX_ANSWERS).map((election) => ({
@@ -158,21 +181,25 @@ export function summarizeHadoopElections(elections: readonly HadoopElection[], r
       question: renderBilingual(HADOOP_QUESTIONS.active, { name: election.name }),
     })),
     tables: [
-      buildLensTable(HADOOP_ELECTION_TABLE_TEXTS, elections, ({ name, path, lock, crumb, isFencing, isPersistent }) => ({
-        path: lock?.path ?? path,
-        session: lock?.session,
-        fields: (lock ?? crumb)?.fields ?? [],
-        cells: {
-          name,
-          holder:
-            lock === null || isPersistent
-              ? createHighlightedCell('wrong', HADOOP_LABELS.none)
-              : lock && createHighlightedCell(isFencing ? 'risky' : 'leads', lock.id),
-          address: lock?.address,
-          lastActive: crumb?.id,
-          ageMs: lock?.ageMs,
-        },
-      })),
+      buildLensTable(
+        HADOOP_ELECTION_TABLE_TEXTS,
+        elections,
+        ({ name, path, lock, crumb, isFencing, isPersistent }) => ({
+          path: lock?.path ?? path,
+          session: lock?.session,
+          fields: (lock ?? crumb)?.fields ?? [],
+          cells: {
+            name,
+            holder:
+              lock === null || isPersistent
+                ? createHighlightedCell('wrong', HADOOP_LABELS.none)
+                : lock && createHighlightedCell(isFencing ? 'risky' : 'leads', lock.id),
+            address: lock?.address,
+            lastActive: crumb?.id,
+            ageMs: lock?.ageMs,
+          },
+        }),
+      ),
     ],
   };
 }

@@ -3,7 +3,7 @@
  * (ZKFailoverController, HAZKInfo.proto).
  */
 
-import { nodeName } from '../../../../core/model/zpath.ts';
+import { nodeName } from '../../../../core/model/znode-path.ts';
 import type { Lens } from '../kit/lens.ts';
 import { formatLocalizedCounts } from '../kit/phrases.ts';
 import {
@@ -19,7 +19,10 @@ import {
 } from './elector.ts';
 import { HADOOP_NODE_TEXTS, HADOOP_LABELS } from './texts.ts';
 
-const NAME_NODE: HadoopElectionRole = { role: 'NameNode', fields: ['nameserviceId', 'namenodeId', 'hostname', 'port', 'zkfcPort'] };
+const NAME_NODE: HadoopElectionRole = {
+  role: 'NameNode',
+  fields: ['nameserviceId', 'namenodeId', 'hostname', 'port', 'zkfcPort'],
+};
 
 export const hdfsLens: Lens = {
   id: 'hdfs',

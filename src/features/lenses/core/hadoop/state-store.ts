@@ -27,7 +27,10 @@ export interface YarnRecoveryState {
  * this, because the winner writes the lock and the breadcrumb first. It then increments EpochNode, loads the store, and
  * stores a new master key only after that (ResourceManager.RMActiveServices.serviceStart).
  */
-export async function readYarnRecoveryState(store: LensTree, elections: readonly HadoopElection[]): Promise<YarnRecoveryState | null> {
+export async function readYarnRecoveryState(
+  store: LensTree,
+  elections: readonly HadoopElection[],
+): Promise<YarnRecoveryState | null> {
   // The epoch is read first, so that a recovery that ends during these reads counts as finished.
   const epoch = await store.stat('EpochNode');
   const keyName = (await store.listChildren(MASTER_KEYS))?.at(-1);
@@ -41,7 +44,8 @@ export async function readYarnRecoveryState(store: LensTree, elections: readonly
   const hasManyTakeovers = crumb != null && crumb.stat.version >= MIN_FAILED_TAKEOVERS;
   if (key.stat.ctime >= epoch.stat.mtime) {
     // The winner reloads its configuration before it touches the store, and gives up if that fails.
-    const isLooping = hasManyTakeovers && crumb.stat.mtime > key.stat.ctime && isWithinGracePeriod(crumb.unchangedMs, MINUTE_MS);
+    const isLooping =
+      hasManyTakeovers && crumb.stat.mtime > key.stat.ctime && isWithinGracePeriod(crumb.unchangedMs, MINUTE_MS);
     return isLooping ? { code: 'activationFails', confidence: 'inferred' } : null;
   }
   const isAbandoned = epoch.unchangedMs > (lock?.ageMs ?? 0) + SLOW_RECOVERY_MS;
@@ -70,7 +74,9 @@ export interface YarnStoredApplications {
 }
 
 /** With a split index, the last digits of an application ID are the name of a child znode. */
-async function listSplitApplications(tree: LensTree): Promise<{ applications: ApplicationPath[]; isComplete: boolean }> {
+async function listSplitApplications(
+  tree: LensTree,
+): Promise<{ applications: ApplicationPath[]; isComplete: boolean }> {
   let isComplete = true;
   let paths = [HIERARCHIES];
   // The levels are the split index, the start of the ID, and its last digits.

@@ -34,8 +34,16 @@ export const yarnLens: Lens = {
   defaultPaths: [],
   markerNames: [ELECTION_PATH, 'ZKRMStateRoot'],
   nodes: [
-    [`${ELECTION_PATH}/{name}/ActiveStandbyElectorLock`, HADOOP_NODE_TEXTS.lock, (node) => decodeElectorFields(node, RESOURCE_MANAGER)],
-    [`${ELECTION_PATH}/{name}/ActiveBreadCrumb`, HADOOP_NODE_TEXTS.lastManager, (node) => decodeElectorFields(node, RESOURCE_MANAGER)],
+    [
+      `${ELECTION_PATH}/{name}/ActiveStandbyElectorLock`,
+      HADOOP_NODE_TEXTS.lock,
+      (node) => decodeElectorFields(node, RESOURCE_MANAGER),
+    ],
+    [
+      `${ELECTION_PATH}/{name}/ActiveBreadCrumb`,
+      HADOOP_NODE_TEXTS.lastManager,
+      (node) => decodeElectorFields(node, RESOURCE_MANAGER),
+    ],
     [`${ELECTION_PATH}/**`, HADOOP_NODE_TEXTS.managers],
     [`${STORE_PATH}/{*SecretManagerRoot,ProxyCARoot}/**`, HADOOP_NODE_TEXTS.keys, 'secret'],
     [APPS_PATH, HADOOP_NODE_TEXTS.applications],
@@ -46,7 +54,8 @@ export const yarnLens: Lens = {
 
   async recognise(tree, names) {
     const hasStore =
-      names.includes('rmstore') && countPresentNames((await tree.listChildren(STORE_PATH)) ?? [], ['RMAppRoot', 'RMVersionNode']) === 2;
+      names.includes('rmstore') &&
+      countPresentNames((await tree.listChildren(STORE_PATH)) ?? [], ['RMAppRoot', 'RMVersionNode']) === 2;
     const clusters = names.includes(ELECTION_PATH) ? ((await tree.listChildren(ELECTION_PATH)) ?? []) : [];
     const certain = hasStore || (await confirmHadoopElections(tree.subtree(ELECTION_PATH), clusters, RESOURCE_MANAGER));
     return certain === null
@@ -94,13 +103,19 @@ export const yarnLens: Lens = {
           newest.filter(({ stat }) => stat.dataLength > LARGE_APPLICATION_BYTES),
           ({ stat }) => ({ size: formatDecimalBytes(stat.dataLength) }),
         ),
-        ...createHadoopFindings('manyApplications', isCrowded ? [{ name: '', path: tree.path(APPS_PATH) }] : [], () => ({
-          count: flatCount ?? 0,
-        })),
+        ...createHadoopFindings(
+          'manyApplications',
+          isCrowded ? [{ name: '', path: tree.path(APPS_PATH) }] : [],
+          () => ({
+            count: flatCount ?? 0,
+          }),
+        ),
       ],
       answers: [
         // The lock holder is not active until it has loaded the store.
-        ...summary.answers.map((each) => (recovery === null ? each : { ...each, answer: renderBilingual(HADOOP_LABELS[recovery.code]) })),
+        ...summary.answers.map((each) =>
+          recovery === null ? each : { ...each, answer: renderBilingual(HADOOP_LABELS[recovery.code]) },
+        ),
         createLensAnswer(
           HADOOP_QUESTIONS.stored,
           count === undefined ? undefined : formatLocalizedCounts([HADOOP_LABELS.applications, count]),

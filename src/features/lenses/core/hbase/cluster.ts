@@ -17,7 +17,13 @@ export const HBASE_META_NODE_NAME = 'meta-region-server';
  * HBase 2.6 moves these switches into the master's own store and deletes the znodes, so a missing znode does not mean
  * "on".
  */
-export const HBASE_SWITCH_PATHS = ['balancer', 'normalizer', 'switch/split', 'switch/merge', 'snapshot-cleanup'] as const;
+export const HBASE_SWITCH_PATHS = [
+  'balancer',
+  'normalizer',
+  'switch/split',
+  'switch/merge',
+  'snapshot-cleanup',
+] as const;
 
 type Decoded<Decode> = Decode extends HBaseValueDecoder<infer Value> ? LensNodeInfo & Value : never;
 export type HBaseMaster = Decoded<typeof decodeHBaseMaster>;
@@ -55,7 +61,11 @@ export interface HBaseClusterState {
 /**
  * Reads and decodes a znode. If the value cannot be decoded, it is recorded as malformed and the result is undefined.
  */
-async function readValue<Value>(tree: LensTree, path: string, decode: HBaseValueDecoder<Value>): Promise<NullableOrUnknown<LensNodeInfo & Value>> {
+async function readValue<Value>(
+  tree: LensTree,
+  path: string,
+  decode: HBaseValueDecoder<Value>,
+): Promise<NullableOrUnknown<LensNodeInfo & Value>> {
   const znode = await tree.read(path);
   if (znode == null) return znode;
   // HBase creates some znodes empty and writes their values in a second request.

@@ -1,7 +1,7 @@
 /** Derives the findings of the HBase lens. Nothing is concluded from a znode that could not be read. */
 
 import type { LensFinding } from '../../contract.ts';
-import { joinPath } from '../../../../core/model/zpath.ts';
+import { joinPath } from '../../../../core/model/znode-path.ts';
 import { MINUTE_MS, formatLocalizedDuration } from '../kit/phrases.ts';
 import { createLensFindingFactory, type LensFindingSubject } from '../kit/report.ts';
 import { isWithinGracePeriod } from '../kit/restarts.ts';
@@ -43,7 +43,11 @@ function checkMeta(cluster: HBaseClusterState): LensFinding[] {
   const facts = () => ({ server: meta.server, state: meta.state, duration: formatLocalizedDuration(meta.unchangedMs) });
   if (meta.state === 'OPEN')
     return createFindings('metaOnDeadServer', isRegionServerUnregistered(cluster, meta.server) ? [meta] : [], facts);
-  return createFindings(isWithinGracePeriod(meta.unchangedMs, META_TRANSITION_MS) ? 'metaInTransition' : 'metaNotOpen', [meta], facts);
+  return createFindings(
+    isWithinGracePeriod(meta.unchangedMs, META_TRANSITION_MS) ? 'metaInTransition' : 'metaNotOpen',
+    [meta],
+    facts,
+  );
 }
 
 function checkReplication(cluster: HBaseClusterState): LensFinding[] {
@@ -52,7 +56,9 @@ function checkReplication(cluster: HBaseClusterState): LensFinding[] {
     .filter(({ peer, wals = 0 }) => wals >= MIN_WALS_FOR_BACKLOG && !disabled.some(({ name }) => name === peer))
     .sort((a, b) => (b.wals ?? 0) - (a.wals ?? 0));
   // A cluster that is shut down keeps its queues, and claims them when it starts again.
-  const unclaimed = cluster.queues.filter(({ server }) => cluster.isRunning && isRegionServerUnregistered(cluster, server));
+  const unclaimed = cluster.queues.filter(
+    ({ server }) => cluster.isRunning && isRegionServerUnregistered(cluster, server),
+  );
   return [
     ...createFindings('peerDisabled', disabled),
     ...createFindings(

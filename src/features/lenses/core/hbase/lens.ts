@@ -6,7 +6,12 @@ import { countPresentNames, type Lens } from '../kit/lens.ts';
 import { formatLocalizedCounts, renderBilingual } from '../kit/phrases.ts';
 import { createLensAnswer, LOCALIZED_NONE } from '../kit/report.ts';
 import type { LensNode } from '../kit/tree.ts';
-import { isRegionServerUnregistered, HBASE_META_NODE_NAME, readHBaseCluster, type HBaseClusterState } from './cluster.ts';
+import {
+  isRegionServerUnregistered,
+  HBASE_META_NODE_NAME,
+  readHBaseCluster,
+  type HBaseClusterState,
+} from './cluster.ts';
 import { findHBaseProblems } from './findings.ts';
 import { buildHBaseLensTables } from './tables.ts';
 import { HBASE_NODE_TEXTS, HBASE_QUESTIONS, HBASE_LABELS } from './texts.ts';
@@ -25,7 +30,9 @@ import {
 type Scalar = string | number | bigint | boolean | undefined;
 
 /** Returns a function that decodes a znode's value into fields for display. */
-function createFieldFormatter(decode: HBaseValueDecoder<Readonly<Record<string, Scalar>>>): (znode: LensNode) => DisplayFields {
+function createFieldFormatter(
+  decode: HBaseValueDecoder<Readonly<Record<string, Scalar>>>,
+): (znode: LensNode) => DisplayFields {
   return ({ data }) =>
     Object.entries(decode(data) ?? {}).flatMap(([name, value]): DisplayFields =>
       value === undefined ? [] : [[name, String(value)]],
@@ -37,7 +44,8 @@ function describeCluster(cluster: HBaseClusterState): LocalizedText | null {
   if (isRunning === false) return renderBilingual(master === null ? HBASE_LABELS.shutDown : HBASE_LABELS.notRunning);
   if (isRunning === undefined || master === undefined || regionServers === undefined) return null;
   if (master === null) return renderBilingual(HBASE_LABELS.noMaster);
-  if (meta && (meta.state !== 'OPEN' || isRegionServerUnregistered(cluster, meta.server))) return renderBilingual(HBASE_LABELS.metaUnavailable);
+  if (meta && (meta.state !== 'OPEN' || isRegionServerUnregistered(cluster, meta.server)))
+    return renderBilingual(HBASE_LABELS.metaUnavailable);
   return renderBilingual(HBASE_LABELS.running, { n: regionServers.length });
 }
 
@@ -46,16 +54,21 @@ function answerQuestions(cluster: HBaseClusterState): LensAnswer[] {
   const balancer = switches.get('balancer');
   const location =
     meta &&
-    renderBilingual(isRegionServerUnregistered(cluster, meta.server) ? HBASE_LABELS.lastLocation : HBASE_LABELS.location, {
-      server: meta.server,
-      state: meta.state,
-    });
+    renderBilingual(
+      isRegionServerUnregistered(cluster, meta.server) ? HBASE_LABELS.lastLocation : HBASE_LABELS.location,
+      {
+        server: meta.server,
+        state: meta.state,
+      },
+    );
   return [
     createLensAnswer(HBASE_QUESTIONS.master, master === null ? LOCALIZED_NONE : master?.server, master?.path),
     createLensAnswer(HBASE_QUESTIONS.meta, location ?? undefined, meta?.path),
     createLensAnswer(
       HBASE_QUESTIONS.balancer,
-      balancer === null ? renderBilingual(HBASE_LABELS.notStored) : balancer && renderBilingual(balancer.enabled ? HBASE_LABELS.enabled : HBASE_LABELS.disabled),
+      balancer === null
+        ? renderBilingual(HBASE_LABELS.notStored)
+        : balancer && renderBilingual(balancer.enabled ? HBASE_LABELS.enabled : HBASE_LABELS.disabled),
       balancer?.path,
     ),
   ];

@@ -5,14 +5,27 @@ import { renderBilingual } from '../kit/phrases.ts';
 import { buildLensTable, createHighlightedCell } from '../kit/report.ts';
 import { isRegionServerUnregistered, HBASE_META_NODE_NAME, type HBaseClusterState } from './cluster.ts';
 import { MIN_WALS_FOR_BACKLOG } from './findings.ts';
-import { HBASE_MASTER_TABLE_TEXTS, HBASE_META_TABLE_TEXTS, HBASE_PEER_TABLE_TEXTS, HBASE_QUEUE_TABLE_TEXTS, HBASE_REGION_SERVER_TABLE_TEXTS, HBASE_SWITCH_TABLE_TEXTS, HBASE_LABELS } from './texts.ts';
+import {
+  HBASE_MASTER_TABLE_TEXTS,
+  HBASE_META_TABLE_TEXTS,
+  HBASE_PEER_TABLE_TEXTS,
+  HBASE_QUEUE_TABLE_TEXTS,
+  HBASE_REGION_SERVER_TABLE_TEXTS,
+  HBASE_SWITCH_TABLE_TEXTS,
+  HBASE_LABELS,
+} from './texts.ts';
 
 function formatEnabled(enabled: boolean | undefined): LensCell | undefined {
   if (enabled === undefined) return undefined;
   return enabled ? renderBilingual(HBASE_LABELS.enabled) : createHighlightedCell('risky', HBASE_LABELS.disabled);
 }
 
-function buildServerTables({ master, backupMasters = [], regionServers = [], draining }: HBaseClusterState): LensTable[] {
+function buildServerTables({
+  master,
+  backupMasters = [],
+  regionServers = [],
+  draining,
+}: HBaseClusterState): LensTable[] {
   const masters = [
     ...(master ? [{ ...master, name: master.server, role: createHighlightedCell('leads', HBASE_LABELS.active) }] : []),
     ...backupMasters.map((backup) => ({ ...backup, role: renderBilingual(HBASE_LABELS.backup) })),
@@ -23,12 +36,16 @@ function buildServerTables({ master, backupMasters = [], regionServers = [], dra
       session,
       cells: { server: name, role, infoPort: infoPort?.toString(), ageMs },
     })),
-    buildLensTable(HBASE_REGION_SERVER_TABLE_TEXTS, regionServers, ({ name, path, session, version, infoPort, ageMs }) => ({
-      path,
-      session,
-      cells: { server: name, version, infoPort: infoPort?.toString(), ageMs },
-      is: { draining: draining?.includes(name) ?? false },
-    })),
+    buildLensTable(
+      HBASE_REGION_SERVER_TABLE_TEXTS,
+      regionServers,
+      ({ name, path, session, version, infoPort, ageMs }) => ({
+        path,
+        session,
+        cells: { server: name, version, infoPort: infoPort?.toString(), ageMs },
+        is: { draining: draining?.includes(name) ?? false },
+      }),
+    ),
   ];
 }
 
@@ -59,16 +76,20 @@ export function buildHBaseLensTables(cluster: HBaseClusterState): LensTable[] {
   ];
   return [
     ...buildServerTables(cluster),
-    buildLensTable(HBASE_META_TABLE_TEXTS, [...(meta ? [meta] : []), ...metaReplicas], ({ name, path, server, state, unchangedMs }) => ({
-      path,
-      cells: {
-        replica: name.slice(HBASE_META_NODE_NAME.length + 1) || '0',
-        server: isRegionServerUnregistered(cluster, server) ? createHighlightedCell('risky', server) : server,
-        state: state === 'OPEN' ? state : createHighlightedCell('risky', state),
-        // No znode records when the server left.
-        unchangedMs: isRegionServerUnregistered(cluster, server) ? null : unchangedMs,
-      },
-    })),
+    buildLensTable(
+      HBASE_META_TABLE_TEXTS,
+      [...(meta ? [meta] : []), ...metaReplicas],
+      ({ name, path, server, state, unchangedMs }) => ({
+        path,
+        cells: {
+          replica: name.slice(HBASE_META_NODE_NAME.length + 1) || '0',
+          server: isRegionServerUnregistered(cluster, server) ? createHighlightedCell('risky', server) : server,
+          state: state === 'OPEN' ? state : createHighlightedCell('risky', state),
+          // No znode records when the server left.
+          unchangedMs: isRegionServerUnregistered(cluster, server) ? null : unchangedMs,
+        },
+      }),
+    ),
     ...optional.filter(({ rows }) => rows.length > 0),
   ];
 }

@@ -4,7 +4,11 @@
  */
 
 import { tryDecodePlainText } from '../../../../core/values/charsets/unicode.ts';
-import { stripHbasePbufPrefix, parseProtobufFields, type ProtobufField } from '../../../../core/values/readers/protobuf.ts';
+import {
+  stripHbasePbufPrefix,
+  parseProtobufFields,
+  type ProtobufField,
+} from '../../../../core/values/readers/protobuf.ts';
 import { maskAndTruncateValue } from '../kit/fields.ts';
 
 type Message = readonly ProtobufField[];

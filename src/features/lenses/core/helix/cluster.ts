@@ -65,7 +65,11 @@ export async function readHelixCluster(tree: LensTree): Promise<HelixClusterStat
   return { name, leader: leader ?? (await readLeader()), pause, maintenance, liveNames, instances, resources };
 }
 
-async function readInstance(tree: LensTree, name: string, liveNames: HelixClusterState['liveNames']): Promise<HelixInstance> {
+async function readInstance(
+  tree: LensTree,
+  name: string,
+  liveNames: HelixClusterState['liveNames'],
+): Promise<HelixInstance> {
   const path = tree.path(`CONFIGS/PARTICIPANT/${name}`);
   const config = await readHelixRecord(tree, path);
   const live = liveNames && (liveNames.has(name) ? await readHelixRecord(tree, `LIVEINSTANCES/${name}`) : null);

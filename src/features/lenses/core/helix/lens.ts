@@ -1,11 +1,24 @@
 /** The lens for Apache Helix, on which Pinot runs: the controller, the instances, and the state of each partition. */
 
 import type { LensCell, LensFinding, LensTable, LocalizedText } from '../../contract.ts';
-import { parentPath } from '../../../../core/model/zpath.ts';
+import { parentPath } from '../../../../core/model/znode-path.ts';
 import { flattenToDisplayFields, tryParseJsonObject, maskAndTruncateValue } from '../kit/fields.ts';
 import { countPresentNames, type Lens } from '../kit/lens.ts';
-import { formatLocalizedCounts, renderBilingual, formatLocalizedDuration, type LensTemplateParams } from '../kit/phrases.ts';
-import { createLensAnswer, createLensFindingFactory, formatNamesOrNone, LOCALIZED_NONE, buildLensTable, createHighlightedCell, type LensFindingSubject } from '../kit/report.ts';
+import {
+  formatLocalizedCounts,
+  renderBilingual,
+  formatLocalizedDuration,
+  type LensTemplateParams,
+} from '../kit/phrases.ts';
+import {
+  createLensAnswer,
+  createLensFindingFactory,
+  formatNamesOrNone,
+  LOCALIZED_NONE,
+  buildLensTable,
+  createHighlightedCell,
+  type LensFindingSubject,
+} from '../kit/report.ts';
 import type { LensTree } from '../kit/tree.ts';
 import { readHelixCluster, type HelixClusterState, type HelixInstance, type HelixResource } from './cluster.ts';
 import { HELIX_NODE_DESCRIPTIONS } from './nodes.ts';
@@ -63,7 +76,10 @@ export const helixLens: Lens = {
       answers: [
         createLensAnswer(HELIX_QUESTIONS.leader, leader === null ? LOCALIZED_NONE : leader?.id, leader?.path),
         createLensAnswer(HELIX_QUESTIONS.offline, formatNamesOrNone(offline, hasReadEverything)),
-        createLensAnswer(HELIX_QUESTIONS.unavailable, formatNamesOrNone(unavailable, hasReadEverything && isSettled && leader != null && !cluster.pause)),
+        createLensAnswer(
+          HELIX_QUESTIONS.unavailable,
+          formatNamesOrNone(unavailable, hasReadEverything && isSettled && leader != null && !cluster.pause),
+        ),
       ],
     };
   },
@@ -72,10 +88,17 @@ export const helixLens: Lens = {
 function summarize({ leader, instances }: HelixClusterState, unavailable: number): LocalizedText {
   if (unavailable > 0) return renderBilingual(HELIX_LABELS.unavailable, { n: unavailable });
   if (leader === null) return renderBilingual(HELIX_LABELS.noController);
-  return renderBilingual(HELIX_LABELS.liveInstances, { live: instances.filter(({ live }) => live != null).length, n: instances.length });
+  return renderBilingual(HELIX_LABELS.liveInstances, {
+    live: instances.filter(({ live }) => live != null).length,
+    n: instances.length,
+  });
 }
 
-function findProblems(tree: LensTree, cluster: HelixClusterState, partitions: readonly HelixPartition[]): LensFinding[] {
+function findProblems(
+  tree: LensTree,
+  cluster: HelixClusterState,
+  partitions: readonly HelixPartition[],
+): LensFinding[] {
   const { leader, pause, maintenance, instances, resources } = cluster;
   // Helix's tools take the cluster's parent as the chroot of the connect string.
   const common = { cluster: cluster.name, zk: `HOST:2181${parentPath(tree.root) ?? ''}`.replace(/\/$/, '') };
@@ -117,7 +140,9 @@ function findProblems(tree: LensTree, cluster: HelixClusterState, partitions: re
     ...createFindings('paused', pause == null ? [] : [pause], describeSignal),
     ...createFindings('maintenance', maintenance == null ? [] : [maintenance], describeSignal),
     ...createFindings('errorState', failed, describePartition),
-    ...createFindings('instanceDown', offline.filter(isLongOffline), ({ offlineMs }) => ({ age: formatLocalizedDuration(offlineMs) })),
+    ...createFindings('instanceDown', offline.filter(isLongOffline), ({ offlineMs }) => ({
+      age: formatLocalizedDuration(offlineMs),
+    })),
     ...checkPartitions('underReplicated'),
     ...createFindings('stuckMessage', stuck, ({ ageMs, simple }) => ({
       age: formatLocalizedDuration(ageMs),

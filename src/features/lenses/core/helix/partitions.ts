@@ -29,7 +29,8 @@ interface Target {
   readonly candidates: readonly string[] | null;
 }
 
-export const isHelixResourceDisabled = ({ ideal }: HelixResource): boolean => ideal.simple.get('HELIX_ENABLED') === 'false';
+export const isHelixResourceDisabled = ({ ideal }: HelixResource): boolean =>
+  ideal.simple.get('HELIX_ENABLED') === 'false';
 
 /** Older releases write only IDEAL_STATE_MODE, in which AUTO means SEMI_AUTO. */
 export function getHelixRebalanceMode({ ideal }: HelixResource): string {
@@ -62,7 +63,10 @@ function listTargets(resource: HelixResource, { activeStates, maxReplicas }: Hel
 }
 
 /** Returns undefined if the resource is disabled, or if a znode that the comparison needs is unknown. */
-export function compareHelixPartitions(resource: HelixResource, cluster: HelixClusterState): HelixPartition[] | undefined {
+export function compareHelixPartitions(
+  resource: HelixResource,
+  cluster: HelixClusterState,
+): HelixPartition[] | undefined {
   const { ideal, view, model } = resource;
   const { liveNames, instances } = cluster;
   if (view === undefined || model === undefined || liveNames === undefined || isHelixResourceDisabled(resource))

@@ -37,6 +37,8 @@ export async function readHelixRecord(tree: LensTree, path: string): Promise<Nul
     id: asStringOrEmpty(json['id']),
     simple: toMap(json['simpleFields'], asStringOrEmpty),
     lists: new Map(documents.flatMap((document) => [...toMap(document['listFields'], asStringArray)])),
-    maps: new Map(documents.flatMap((document) => [...toMap(document['mapFields'], (map) => toMap(map, asStringOrEmpty))])),
+    maps: new Map(
+      documents.flatMap((document) => [...toMap(document['mapFields'], (map) => toMap(map, asStringOrEmpty))]),
+    ),
   };
 }

@@ -1,11 +1,23 @@
 /** Reads a Kafka cluster from the znode layout of `kafka.zk.ZkData`, which Kafka uses up to 3.9. */
 
-import { asArrayOrEmpty, asInteger, asObjectOrEmpty, asStringOrEmpty, asStringArray, type UntypedJsonObject } from '../kit/fields.ts';
+import {
+  asArrayOrEmpty,
+  asInteger,
+  asObjectOrEmpty,
+  asStringOrEmpty,
+  asStringArray,
+  type UntypedJsonObject,
+} from '../kit/fields.ts';
 import { expandPathPattern } from '../kit/patterns.ts';
 import { compareNamesNaturally, type SessionOwnerInfo, type NullableOrUnknown } from '../kit/reader.ts';
 import { groupByKeys } from '../kit/report.ts';
 import type { LensJsonNode, LensNodeInfo, LensTree } from '../kit/tree.ts';
-import { toKafkaPartition, type KafkaPartition, type KafkaPartitionContext, type KafkaPartitionZnodes } from './partitions.ts';
+import {
+  toKafkaPartition,
+  type KafkaPartition,
+  type KafkaPartitionContext,
+  type KafkaPartitionZnodes,
+} from './partitions.ts';
 
 export interface KafkaBroker {
   readonly name: string;
@@ -75,18 +87,20 @@ export async function readKafkaCluster(tree: LensTree): Promise<KafkaClusterStat
   const partitions = states.map((each) => toKafkaPartition(each, { isGone, deletedTopics, plan, findMinIsr }));
   const partitionsByBroker = groupByKeys(partitions, ({ replicas }) => replicas);
   const nodes = new Map([...registrations, ...started].map((node) => [node.name, node]));
-  const brokers = [...new Set([...alive, ...partitionsByBroker.keys()])].sort(compareNamesNaturally).map((name): KafkaBroker => {
-    const node = isGone(name) ? null : nodes.get(name);
-    return {
-      name,
-      path: node?.path ?? tree.path('brokers/ids'),
-      node,
-      session: node?.session,
-      owner: owners.get(node?.session ?? 0n),
-      addresses: getBrokerAddresses(node?.json ?? {}),
-      holds: partitionsByBroker.get(name) ?? [],
-    };
-  });
+  const brokers = [...new Set([...alive, ...partitionsByBroker.keys()])]
+    .sort(compareNamesNaturally)
+    .map((name): KafkaBroker => {
+      const node = isGone(name) ? null : nodes.get(name);
+      return {
+        name,
+        path: node?.path ?? tree.path('brokers/ids'),
+        node,
+        session: node?.session,
+        owner: owners.get(node?.session ?? 0n),
+        addresses: getBrokerAddresses(node?.json ?? {}),
+        holds: partitionsByBroker.get(name) ?? [],
+      };
+    });
   // A migration cannot be finalized while a broker still runs in ZooKeeper mode.
   const mayBeOutdated = mayBeMigrated && alive.size === 0;
   const flags = { isMigrated, mayBeOutdated, knowsAssignments };
@@ -103,9 +117,14 @@ async function readController(tree: LensTree) {
 }
 
 async function readReassignmentPlan(tree: LensTree): Promise<KafkaPartitionContext['plan']> {
-  const entries = asArrayOrEmpty((await tree.readJson('admin/reassign_partitions'))?.json['partitions']).map(asObjectOrEmpty);
+  const entries = asArrayOrEmpty((await tree.readJson('admin/reassign_partitions'))?.json['partitions']).map(
+    asObjectOrEmpty,
+  );
   return new Map(
-    entries.map(({ topic, partition, replicas }) => [`${asStringOrEmpty(topic)}-${asStringOrEmpty(partition)}`, asStringArray(replicas)]),
+    entries.map(({ topic, partition, replicas }) => [
+      `${asStringOrEmpty(topic)}-${asStringOrEmpty(partition)}`,
+      asStringArray(replicas),
+    ]),
   );
 }
 
@@ -113,7 +132,11 @@ const listReplicas = ({ topic, index }: Omit<KafkaPartitionZnodes, 'state'>): st
   asStringArray(asObjectOrEmpty(topic.json['partitions'])[index]);
 
 /** Reads the partitions' states, starting with those that have lost the largest share of their brokers. */
-function readStates(tree: LensTree, topics: readonly LensJsonNode[], isGone: KafkaClusterState['isGone']): Promise<KafkaPartitionZnodes[]> {
+function readStates(
+  tree: LensTree,
+  topics: readonly LensJsonNode[],
+  isGone: KafkaClusterState['isGone'],
+): Promise<KafkaPartitionZnodes[]> {
   const partitions = topics.flatMap((topic) =>
     Object.keys(asObjectOrEmpty(topic.json['partitions'])).map((index) => {
       const replicas = listReplicas({ topic, index });
@@ -139,7 +162,9 @@ async function findDeletedTopics(
   states: readonly KafkaPartitionZnodes[],
   deletions: readonly LensNodeInfo[],
 ): Promise<Set<string>> {
-  const leaderless = states.filter(({ state }) => state === null || asStringOrEmpty(state?.json['leader']).startsWith('-'));
+  const leaderless = states.filter(
+    ({ state }) => state === null || asStringOrEmpty(state?.json['leader']).startsWith('-'),
+  );
   const deleted = await tree.mapConcurrently([...new Set(leaderless.map(({ topic }) => topic))], async (topic) => {
     const isMarked = (await tree.stat(`admin/delete_topics/${topic.name}`)) != null;
     return isMarked || (await tree.stat(topic.path)) === null ? topic : null;
@@ -166,7 +191,10 @@ async function readOverrides(tree: LensTree): Promise<KafkaConfigOverride[]> {
  * Creates a lookup for min.insync.replicas. It tries the topic's setting, then the leader's, then the cluster default.
  * The result is undefined if a setting with higher priority is unreadable.
  */
-function createMinIsrLookup(overrides: readonly KafkaConfigOverride[], isComplete: boolean): KafkaPartitionContext['findMinIsr'] {
+function createMinIsrLookup(
+  overrides: readonly KafkaConfigOverride[],
+  isComplete: boolean,
+): KafkaPartitionContext['findMinIsr'] {
   const configs = new Map(overrides.map(({ entity, config }) => [entity, config]));
   return (topic, leader) => {
     if (!isComplete && !configs.has(`topics/${topic}`)) return undefined;

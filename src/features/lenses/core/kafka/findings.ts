@@ -1,7 +1,13 @@
 /** Finds the problems of a Kafka cluster, and distinguishes them from the side effects of a rolling restart. */
 
 import type { LensFinding } from '../../contract.ts';
-import { MINUTE_MS, renderBilingual, formatNameList, formatLocalizedDuration, type LensTemplateParams } from '../kit/phrases.ts';
+import {
+  MINUTE_MS,
+  renderBilingual,
+  formatNameList,
+  formatLocalizedDuration,
+  type LensTemplateParams,
+} from '../kit/phrases.ts';
 import { createLensFindingFactory, groupByKeys, capFindingConfidence, LOCALIZED_NONE } from '../kit/report.ts';
 import { ELECTION_GRACE_MS, isWithinGracePeriod, RESTART_GRACE_MS } from '../kit/restarts.ts';
 import { keepDestructiveStepsIf } from '../kit/steps.ts';
@@ -97,7 +103,9 @@ function findBrokerProblems({ brokers, restarting, down, controller, isMigrated,
         when:
           owner?.expiresAtMs == null
             ? renderBilingual(KAFKA_LABELS.atTimeout)
-            : renderBilingual(KAFKA_LABELS.within, { time: formatLocalizedDuration(owner.expiresAtMs - tree.reader.source.atMs) }),
+            : renderBilingual(KAFKA_LABELS.within, {
+                time: formatLocalizedDuration(owner.expiresAtMs - tree.reader.source.atMs),
+              }),
       }),
     ),
     ...createFindings(
@@ -167,7 +175,11 @@ function findDeletionProblems(analysis: Analysis): LensFinding[] {
     ...mark,
     gone: (byTopic.get(mark.name) ?? []).flatMap(({ replicas }) => replicas.filter(isGone)),
   }));
-  const describe = ({ ageMs, gone }: (typeof marks)[number]): LensTemplateParams => ({ server, age: formatLocalizedDuration(ageMs), gone: formatNameList(gone) });
+  const describe = ({ ageMs, gone }: (typeof marks)[number]): LensTemplateParams => ({
+    server,
+    age: formatLocalizedDuration(ageMs),
+    gone: formatNameList(gone),
+  });
   const unexplained = marks.filter(({ gone }) => gone.length === 0);
   return [
     ...createFindings(

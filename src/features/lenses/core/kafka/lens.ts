@@ -5,7 +5,14 @@ import { SECRET_MASK } from '../../../../core/values/secrets.ts';
 import { asInteger, asStringOrEmpty, flattenToDisplayFields, maskAndTruncateValue } from '../kit/fields.ts';
 import { countPresentNames, type Lens } from '../kit/lens.ts';
 import { formatLocalizedCounts, renderBilingual, formatLocalizedDuration } from '../kit/phrases.ts';
-import { createLensAnswer, groupByKeys, formatNamesOrNone, LOCALIZED_NONE, buildLensTable, createHighlightedCell } from '../kit/report.ts';
+import {
+  createLensAnswer,
+  groupByKeys,
+  formatNamesOrNone,
+  LOCALIZED_NONE,
+  buildLensTable,
+  createHighlightedCell,
+} from '../kit/report.ts';
 import type { LensTree } from '../kit/tree.ts';
 import { readKafkaCluster, type KafkaBroker, type KafkaClusterState } from './cluster.ts';
 import { findKafkaProblems } from './findings.ts';
@@ -26,10 +33,18 @@ export const kafkaLens: Lens = {
   async recognise(tree, names) {
     if (
       !names.includes('brokers') ||
-      countPresentNames(names, ['controller', 'controller_epoch', 'cluster', 'config', 'admin', 'isr_change_notification']) < 2
+      countPresentNames(names, [
+        'controller',
+        'controller_epoch',
+        'cluster',
+        'config',
+        'admin',
+        'isr_change_notification',
+      ]) < 2
     )
       return null;
-    if (countPresentNames((await tree.listChildren('brokers')) ?? ['ids', 'topics'], ['ids', 'topics']) < 2) return null;
+    if (countPresentNames((await tree.listChildren('brokers')) ?? ['ids', 'topics'], ['ids', 'topics']) < 2)
+      return null;
     const [id, epoch, brokers, topics] = await Promise.all([
       tree.readJson('cluster/id', 'id'),
       tree.read('controller_epoch'),
@@ -58,15 +73,39 @@ function buildHeadline({ partitions, mayBeOutdated }: KafkaClusterState, tree: L
   const withLeader = partitions.filter(({ leader }) => leader != null).length;
   if (offline > 0) return renderBilingual(KAFKA_LABELS.offline, { n: offline, total: partitions.length });
   if (withLeader === 0) return null;
-  return renderBilingual(tree.reader.hasReadEverything && withLeader === partitions.length ? KAFKA_LABELS.allLed : KAFKA_LABELS.someLed, { n: withLeader });
+  return renderBilingual(
+    tree.reader.hasReadEverything && withLeader === partitions.length ? KAFKA_LABELS.allLed : KAFKA_LABELS.someLed,
+    { n: withLeader },
+  );
 }
 
-function buildAnswers({ id, controller, isMigrated, brokers, partitions, knowsAssignments }: KafkaClusterState): LensAnswer[] {
+function buildAnswers({
+  id,
+  controller,
+  isMigrated,
+  brokers,
+  partitions,
+  knowsAssignments,
+}: KafkaClusterState): LensAnswer[] {
   const template = isMigrated ? KAFKA_LABELS.kraftController : KAFKA_LABELS.controls;
-  const controllerText = controller && renderBilingual(template, { id: asStringOrEmpty(controller.json['brokerid']), age: formatLocalizedDuration(controller.ageMs) });
-  const clusterIdText = id && renderBilingual(KAFKA_LABELS.clusterId, { id: asStringOrEmpty(id.json['id']), age: formatLocalizedDuration(id.ageMs) });
+  const controllerText =
+    controller &&
+    renderBilingual(template, {
+      id: asStringOrEmpty(controller.json['brokerid']),
+      age: formatLocalizedDuration(controller.ageMs),
+    });
+  const clusterIdText =
+    id &&
+    renderBilingual(KAFKA_LABELS.clusterId, {
+      id: asStringOrEmpty(id.json['id']),
+      age: formatLocalizedDuration(id.ageMs),
+    });
   return [
-    createLensAnswer(KAFKA_QUESTIONS.controller, controllerText === null ? LOCALIZED_NONE : controllerText, controller?.path),
+    createLensAnswer(
+      KAFKA_QUESTIONS.controller,
+      controllerText === null ? LOCALIZED_NONE : controllerText,
+      controller?.path,
+    ),
     createLensAnswer(
       KAFKA_QUESTIONS.missing,
       formatNamesOrNone(
@@ -88,10 +127,16 @@ function buildAnswers({ id, controller, isMigrated, brokers, partitions, knowsAs
 function formatBrokerState({ name, node, owner }: KafkaBroker, { controller }: KafkaClusterState): LensCell {
   if (node == null) return node === null ? createHighlightedCell('wrong', KAFKA_LABELS.gone) : null;
   if (owner?.connected === false) return createHighlightedCell('wrong', KAFKA_LABELS.silent);
-  return asStringOrEmpty(controller?.json['brokerid']) === name ? createHighlightedCell('leads', KAFKA_LABELS.controller) : renderBilingual(KAFKA_LABELS.registered);
+  return asStringOrEmpty(controller?.json['brokerid']) === name
+    ? createHighlightedCell('leads', KAFKA_LABELS.controller)
+    : renderBilingual(KAFKA_LABELS.registered);
 }
 
-function getReplicaSyncState(broker: string, { leader, isr }: KafkaPartition, { isGone }: KafkaClusterState): ReplicaSyncState {
+function getReplicaSyncState(
+  broker: string,
+  { leader, isr }: KafkaPartition,
+  { isGone }: KafkaClusterState,
+): ReplicaSyncState {
   if (isGone(broker)) return 'gone';
   if (leader === undefined) return 'unknown';
   if (leader === broker) return 'leader';
@@ -152,7 +197,11 @@ function buildTables(cluster: KafkaClusterState): LensTable[] {
     }),
     buildLensTable(KAFKA_TABLE_TEXTS.settings, settings, ({ entity, path, name, value }) => ({
       path,
-      cells: { entity, setting: name, value: CREDENTIAL_SETTINGS.test(name) ? SECRET_MASK : maskAndTruncateValue(name, value) },
+      cells: {
+        entity,
+        setting: name,
+        value: CREDENTIAL_SETTINGS.test(name) ? SECRET_MASK : maskAndTruncateValue(name, value),
+      },
     })),
   ];
 }

@@ -51,7 +51,10 @@ export interface KafkaPartitionContext {
   readonly findMinIsr: (topic: string, leader: string) => number | undefined;
 }
 
-function readLeader({ topic, state }: KafkaPartitionZnodes, { isGone }: KafkaPartitionContext): NullableOrUnknown<string> {
+function readLeader(
+  { topic, state }: KafkaPartitionZnodes,
+  { isGone }: KafkaPartitionContext,
+): NullableOrUnknown<string> {
   // The controller creates the state znode shortly after a topic or partition is added.
   if (state === null && isWithinGracePeriod(topic.unchangedMs, ELECTION_GRACE_MS)) return undefined;
   const leader = asStringOrEmpty(state?.json['leader']);
@@ -91,7 +94,8 @@ export function toKafkaPartition(znodes: KafkaPartitionZnodes, context: KafkaPar
     minIsr,
     unchangedMs: state?.unchangedMs,
     // The controller leaves the last replica in the ISR when it records that there is no leader.
-    isStateOutdated: !asStringOrEmpty(state?.json['leader']).startsWith('-') && (leader === null || isr.length < lastIsr.length),
+    isStateOutdated:
+      !asStringOrEmpty(state?.json['leader']).startsWith('-') && (leader === null || isr.length < lastIsr.length),
     is: {
       offline: !isDeleted && leader === null,
       // Since 3.7, Kafka caps min.insync.replicas at the number of replicas (Partition.effectiveMinIsr).

@@ -58,15 +58,25 @@ export const truncateForDisplay = (text: string): string =>
   text.length > MAX_CHARACTERS ? `${text.slice(0, MAX_CHARACTERS)}…` : text;
 
 /** Flattens an object into masked name and value pairs. A nested field is named by its dotted path. */
-export function flattenToDisplayFields(json: UntypedJsonObject | undefined, parentKeys: readonly string[] = []): DisplayFields {
+export function flattenToDisplayFields(
+  json: UntypedJsonObject | undefined,
+  parentKeys: readonly string[] = [],
+): DisplayFields {
   return Object.entries(json ?? {})
     .slice(0, MAX_FIELDS)
     .flatMap(([key, value]): DisplayFields => {
       const path = [...parentKeys, key];
       const isNested = isObject(value) || asArrayOrEmpty(value).some((item) => typeof item === 'object');
-      if (isNested) return path.length < MAX_DEPTH ? flattenToDisplayFields({ ...(value as UntypedJsonObject) }, path) : [];
+      if (isNested)
+        return path.length < MAX_DEPTH ? flattenToDisplayFields({ ...(value as UntypedJsonObject) }, path) : [];
       return [
-        [path.join('.'), maskAndTruncateValue(path.join('/'), Array.isArray(value) ? asStringArray(value).join(', ') : asStringOrEmpty(value))],
+        [
+          path.join('.'),
+          maskAndTruncateValue(
+            path.join('/'),
+            Array.isArray(value) ? asStringArray(value).join(', ') : asStringOrEmpty(value),
+          ),
+        ],
       ];
     })
     .slice(0, MAX_FIELDS);

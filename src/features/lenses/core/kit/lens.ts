@@ -27,7 +27,11 @@ export interface LensReadResult {
  * Describes the znodes that match a path pattern, relative to the product's root. The optional third element marks the
  * value as secret, or decodes it into fields.
  */
-export type LensNodeDescription = readonly [pattern: string, words: BilingualTemplate, value?: 'secret' | ((node: LensNode) => DisplayFields)];
+export type LensNodeDescription = readonly [
+  pattern: string,
+  words: BilingualTemplate,
+  value?: 'secret' | ((node: LensNode) => DisplayFields),
+];
 
 export interface Lens {
   readonly id: string;

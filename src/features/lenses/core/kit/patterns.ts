@@ -4,7 +4,7 @@
  */
 
 import { createGlobPattern } from '../../../../core/filter/text-pattern.ts';
-import { joinPath } from '../../../../core/model/zpath.ts';
+import { joinPath } from '../../../../core/model/znode-path.ts';
 import type { LensTree } from './tree.ts';
 
 export type PathPatternCaptures = Readonly<Record<string, string>>;
@@ -37,7 +37,10 @@ export function matchPathPattern(pattern: string, names: readonly string[]): Pat
   const wildcardIndex = segments.indexOf('**');
   if (wildcardIndex >= 0) segments.splice(wildcardIndex, 1, ...names.slice(segments.length - 1).map(() => '*'));
   if (segments.length !== names.length) return null;
-  return segments.reduce<PathPatternCaptures | null>((captures, segment, index) => captures && matchSegment(segment, names[index] ?? '', captures), {});
+  return segments.reduce<PathPatternCaptures | null>(
+    (captures, segment, index) => captures && matchSegment(segment, names[index] ?? '', captures),
+    {},
+  );
 }
 
 /**
@@ -45,13 +48,19 @@ export function matchPathPattern(pattern: string, names: readonly string[]): Pat
  *
  * @param maxPerLevel The maximum number of matches that are kept at each depth.
  */
-export async function expandPathPattern(tree: LensTree, pattern: string, maxPerLevel = Infinity): Promise<PathPatternMatch[]> {
+export async function expandPathPattern(
+  tree: LensTree,
+  pattern: string,
+  maxPerLevel = Infinity,
+): Promise<PathPatternMatch[]> {
   let level: PathPatternMatch[] = [{ path: tree.root, captures: {} }];
   for (const segment of splitPathSegments(pattern)) {
     const childMatches = await tree.mapConcurrently(level, async (parent) => {
       const listed = await tree.listChildren(parent.path);
       // A child can be readable even if its parent is unreadable or has too many children to list.
-      const names = listed ?? (isLiteralPatternSegment(segment) && (await tree.stat(joinPath(parent.path, segment))) ? [segment] : []);
+      const names =
+        listed ??
+        (isLiteralPatternSegment(segment) && (await tree.stat(joinPath(parent.path, segment))) ? [segment] : []);
       return names.flatMap((name) => {
         const captures = matchSegment(segment, name, parent.captures);
         return captures === null ? [] : [{ path: joinPath(parent.path, name), captures }];

@@ -35,7 +35,10 @@ export const renderBilingual = ([en, zh]: BilingualTemplate, params: LensTemplat
 });
 
 /** Joins texts with each language's separator. */
-export const joinLocalizedTexts = (parts: readonly LocalizedText[], [en, zh]: BilingualTemplate = [', ', '，']): LocalizedText => ({
+export const joinLocalizedTexts = (
+  parts: readonly LocalizedText[],
+  [en, zh]: BilingualTemplate = [', ', '，'],
+): LocalizedText => ({
   en: parts.map((part) => formatInLanguage(part, 'en')).join(en),
   zh: parts.map((part) => formatInLanguage(part, 'zh')).join(zh),
 });
@@ -46,12 +49,19 @@ export function formatNameList(names: readonly LocalizedText[]): LocalizedText {
   const first = joinLocalizedTexts(all.slice(0, MAX_LISTED_NAMES), [', ', '、']);
   return all.length <= MAX_LISTED_NAMES
     ? first
-    : renderBilingual(['{first} and {more} more', '{first} 及另外 {more} 个'], { first, more: all.length - MAX_LISTED_NAMES });
+    : renderBilingual(['{first} and {more} more', '{first} 及另外 {more} 个'], {
+        first,
+        more: all.length - MAX_LISTED_NAMES,
+      });
 }
 
 /** Formats counts as `3 brokers, 48 topics`, and omits those that are undefined. */
-export const formatLocalizedCounts = (...counts: readonly (readonly [BilingualTemplate, number | undefined])[]): LocalizedText =>
-  joinLocalizedTexts(counts.flatMap(([unitTemplate, n]) => (n === undefined ? [] : [renderBilingual(unitTemplate, { n })])));
+export const formatLocalizedCounts = (
+  ...counts: readonly (readonly [BilingualTemplate, number | undefined])[]
+): LocalizedText =>
+  joinLocalizedTexts(
+    counts.flatMap(([unitTemplate, n]) => (n === undefined ? [] : [renderBilingual(unitTemplate, { n })])),
+  );
 
 export const MINUTE_MS = 60_000;
 export const HOUR_MS = 60 * MINUTE_MS;

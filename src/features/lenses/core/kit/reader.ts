@@ -4,13 +4,13 @@
  */
 
 import type { CancelSignal } from '../../../../core/base/signal.ts';
-import { decodeUtf8 } from '../../../../core/base/text.ts';
+import { decodeUtf8 } from '../../../../core/base/utf8.ts';
 import { isKeeperError } from '../../../../core/model/errors.ts';
 import type { Stat } from '../../../../core/model/stat.ts';
-import { findPathViolation } from '../../../../core/model/zpath.ts';
+import { findPathViolation } from '../../../../core/model/znode-path.ts';
 import { throwIfCancelled } from '../../../../core/tasks/cancel.ts';
 import { tryDecodePlainText } from '../../../../core/values/charsets/unicode.ts';
-import { decodeValueLayers } from '../../../../core/values/open-value.ts';
+import { decodeValueLayers } from '../../../../core/values/decode-value.ts';
 
 /**
  * A result that is null if the znode does not exist. It is undefined if the znode is unreadable, beyond the request
@@ -131,7 +131,9 @@ export class LensReader {
   }
 
   /** Reads a znode. `text` is the decompressed value, because Solr compresses a large state.json. */
-  async read(path: string): Promise<NullableOrUnknown<{ readonly stat: Stat; readonly data: Uint8Array; readonly text: string }>> {
+  async read(
+    path: string,
+  ): Promise<NullableOrUnknown<{ readonly stat: Stat; readonly data: Uint8Array; readonly text: string }>> {
     const node = await this.#request(path, () => this.source.read(path));
     if (node == null) return node;
     const data = node.data ?? new Uint8Array();

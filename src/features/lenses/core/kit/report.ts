@@ -3,7 +3,13 @@
 import type { LensCell, LensAnswer, LensColumn, LensFinding, LensTable, LocalizedText } from '../../contract.ts';
 import { allowsDestructiveAdvice, weakestConfidence, type Confidence } from '../../../../core/model/confidence.ts';
 import type { DisplayFields } from './fields.ts';
-import { renderCommandTemplate, renderBilingual, formatNameList, type LensTemplateParams, type BilingualTemplate } from './phrases.ts';
+import {
+  renderCommandTemplate,
+  renderBilingual,
+  formatNameList,
+  type LensTemplateParams,
+  type BilingualTemplate,
+} from './phrases.ts';
 
 export const MAX_PATHS_PER_FINDING = 100;
 
@@ -11,7 +17,12 @@ export const MAX_PATHS_PER_FINDING = 100;
  * A step that fixes a problem. Mark it as destructive if it deletes data or can lose writes. It is then shown only for
  * a confirmed finding.
  */
-export type RemediationStepTexts = readonly [en: string, zh: string, command?: string | undefined, risk?: 'destructive'];
+export type RemediationStepTexts = readonly [
+  en: string,
+  zh: string,
+  command?: string | undefined,
+  risk?: 'destructive',
+];
 
 export interface LensFindingTexts {
   readonly tone: LensFinding['tone'];
@@ -48,7 +59,11 @@ export function capFindingConfidence(finding: LensFinding, limit: Confidence): L
  * `getParams`.
  */
 export function createLensFindingFactory<Code extends string>(texts: Readonly<Record<Code, LensFindingTexts>>) {
-  return <S extends LensFindingSubject>(code: Code, subjects: readonly S[], getParams?: (first: S) => LensTemplateParams): LensFinding[] => {
+  return <S extends LensFindingSubject>(
+    code: Code,
+    subjects: readonly S[],
+    getParams?: (first: S) => LensTemplateParams,
+  ): LensFinding[] => {
     const [first] = subjects;
     if (first === undefined) return [];
     const { tone, confidence = 'inferred', title, text, steps = [] } = texts[code];
@@ -73,7 +88,9 @@ export function createLensFindingFactory<Code extends string>(texts: Readonly<Re
         destructive: risk === 'destructive',
       })),
     };
-    return [capFindingConfidence(finding, weakestConfidence(subjects.map((subject) => subject.confidence ?? 'confirmed')))];
+    return [
+      capFindingConfidence(finding, weakestConfidence(subjects.map((subject) => subject.confidence ?? 'confirmed'))),
+    ];
   };
 }
 
@@ -129,7 +146,11 @@ export function buildLensTable<Item, Column extends string, Subset extends strin
 }
 
 /** Creates a cell that is coloured as an error (`wrong`), a warning (`risky`) or a leader (`leads`). */
-export const createHighlightedCell = (tone: 'wrong' | 'risky' | 'leads', template: BilingualTemplate | string, params?: LensTemplateParams): LensCell => ({
+export const createHighlightedCell = (
+  tone: 'wrong' | 'risky' | 'leads',
+  template: BilingualTemplate | string,
+  params?: LensTemplateParams,
+): LensCell => ({
   tone,
   text: typeof template === 'string' ? template : renderBilingual(template, params),
 });
@@ -137,7 +158,11 @@ export const createHighlightedCell = (tone: 'wrong' | 'risky' | 'leads', templat
 export const LOCALIZED_NONE = renderBilingual(['none', '无']);
 
 /** @param answer The answer, or undefined if it is unknown. */
-export const createLensAnswer = (question: BilingualTemplate, answer: LocalizedText | undefined, path: string | null = null): LensAnswer => ({
+export const createLensAnswer = (
+  question: BilingualTemplate,
+  answer: LocalizedText | undefined,
+  path: string | null = null,
+): LensAnswer => ({
   question: renderBilingual(question),
   answer: answer ?? renderBilingual(['not known', '未知']),
   path,
@@ -147,7 +172,10 @@ export const createLensAnswer = (question: BilingualTemplate, answer: LocalizedT
  * Formats the subjects' names. If there are no subjects, returns "none" when `isComplete` is true and undefined
  * otherwise.
  */
-export function formatNamesOrNone(subjects: readonly { readonly name: string }[], isComplete: boolean): LocalizedText | undefined {
+export function formatNamesOrNone(
+  subjects: readonly { readonly name: string }[],
+  isComplete: boolean,
+): LocalizedText | undefined {
   if (subjects.length > 0) return formatNameList(subjects.map(({ name }) => name));
   return isComplete ? LOCALIZED_NONE : undefined;
 }

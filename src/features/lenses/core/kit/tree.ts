@@ -4,7 +4,7 @@
  */
 
 import type { Stat } from '../../../../core/model/stat.ts';
-import { joinPath, nodeName } from '../../../../core/model/zpath.ts';
+import { joinPath, nodeName } from '../../../../core/model/znode-path.ts';
 import { mapWithConcurrency } from '../../../../core/tasks/pool.ts';
 import { tryParseJsonObject, type UntypedJsonObject } from './fields.ts';
 import type { LensReader, NullableOrUnknown } from './reader.ts';
@@ -88,7 +88,10 @@ export class LensTree {
    * Reads a leader's znode. If it is missing, waits and reads it again, so that a brief handover is not reported as an
    * outage.
    */
-  async readLeader<T>(path: string, read: (path: string) => Promise<NullableOrUnknown<T>>): Promise<NullableOrUnknown<T>> {
+  async readLeader<T>(
+    path: string,
+    read: (path: string) => Promise<NullableOrUnknown<T>>,
+  ): Promise<NullableOrUnknown<T>> {
     const leader = await read(path);
     if (leader !== null) return leader;
     await this.reader.waitForHandover(this.path(path));
@@ -103,7 +106,8 @@ export class LensTree {
     const node = await this.read(path);
     if (node == null) return node;
     const json = node.text.trim() === '' ? {} : tryParseJsonObject(node.text);
-    if (json !== null && (requiredField === undefined || json[requiredField] != null)) return { ...this.#createNodeInfo(path, node.stat), json };
+    if (json !== null && (requiredField === undefined || json[requiredField] != null))
+      return { ...this.#createNodeInfo(path, node.stat), json };
     this.reader.malformed.add(node.path);
     return undefined;
   }

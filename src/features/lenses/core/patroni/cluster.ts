@@ -1,7 +1,15 @@
 /** Reads the znodes of a Patroni cluster (`patroni/dcs/__init__.py`). */
 
-import { joinPath, nodeName, parentPath } from '../../../../core/model/zpath.ts';
-import { asArrayOrEmpty, asInteger, asObjectOrEmpty, asStringOrEmpty, splitCommaList, tryParseJson, type UntypedJsonObject } from '../kit/fields.ts';
+import { joinPath, nodeName, parentPath } from '../../../../core/model/znode-path.ts';
+import {
+  asArrayOrEmpty,
+  asInteger,
+  asObjectOrEmpty,
+  asStringOrEmpty,
+  splitCommaList,
+  tryParseJson,
+  type UntypedJsonObject,
+} from '../kit/fields.ts';
 import type { NullableOrUnknown } from '../kit/reader.ts';
 import type { LensJsonNode, LensTree, LensNode } from '../kit/tree.ts';
 import { toPatroniMember, type PatroniLeaderStatus, type PatroniMember } from './member.ts';
@@ -71,7 +79,8 @@ export async function readPatroniCluster(tree: LensTree): Promise<PatroniCluster
   const maxLagBytes =
     config === undefined ? Infinity : (asInteger(settings['maximum_lag_on_failover']) ?? DEFAULT_MAX_LAG_BYTES);
   const nodes = await tree.mapConcurrently(names, (name) => tree.readJson(`members/${name}`));
-  const history = historyNode === undefined ? undefined : asArrayOrEmpty(tryParseJson(historyNode?.text ?? '')).map(asArrayOrEmpty);
+  const history =
+    historyNode === undefined ? undefined : asArrayOrEmpty(tryParseJson(historyNode?.text ?? '')).map(asArrayOrEmpty);
   const checksTimeline = isOn(settings['check_timeline']) && !isStandbyCluster;
   return {
     ...(await readIdentity(tree)),

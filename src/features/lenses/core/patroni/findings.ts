@@ -4,7 +4,13 @@
 
 import type { LensFinding } from '../../contract.ts';
 import { asStringOrEmpty } from '../kit/fields.ts';
-import { joinLocalizedTexts, renderBilingual, formatDecimalBytes, formatLocalizedDuration, type LensTemplateParams } from '../kit/phrases.ts';
+import {
+  joinLocalizedTexts,
+  renderBilingual,
+  formatDecimalBytes,
+  formatLocalizedDuration,
+  type LensTemplateParams,
+} from '../kit/phrases.ts';
 import { createLensFindingFactory, type LensFindingSubject } from '../kit/report.ts';
 import { keepDestructiveStepsIf } from '../kit/steps.ts';
 import type { LensTree } from '../kit/tree.ts';
@@ -21,8 +27,12 @@ export function findPatroniProblems(cluster: PatroniClusterState, tree: LensTree
   const { leader, failover, isPaused } = cluster;
   const at = asStringOrEmpty(failover?.json['scheduled_at']);
   const to = asStringOrEmpty(failover?.json['member']) || renderBilingual(PATRONI_LABELS.anyReplica);
-  const reportIf = (applies: boolean, code: PatroniFindingCode, path: string, facts?: LensTemplateParams): LensFinding[] =>
-    report(cluster, code, applies ? [{ name: '', path: tree.path(path) }] : [], facts);
+  const reportIf = (
+    applies: boolean,
+    code: PatroniFindingCode,
+    path: string,
+    facts?: LensTemplateParams,
+  ): LensFinding[] => report(cluster, code, applies ? [{ name: '', path: tree.path(path) }] : [], facts);
   return [
     ...(leader === null ? explainMissingLeader(cluster, tree) : []),
     ...reportIf(leader?.session === null, 'persistentLeader', 'leader', { leader: leader?.text ?? '' }),
@@ -34,10 +44,20 @@ export function findPatroniProblems(cluster: PatroniClusterState, tree: LensTree
   ];
 }
 
-function report(cluster: PatroniClusterState, code: PatroniFindingCode, subjects: readonly LensFindingSubject[], facts?: LensTemplateParams): LensFinding[] {
+function report(
+  cluster: PatroniClusterState,
+  code: PatroniFindingCode,
+  subjects: readonly LensFindingSubject[],
+  facts?: LensTemplateParams,
+): LensFinding[] {
   const { scope, group, ttlMs } = cluster;
   const createFindings = group === null ? createPlainFindings : createCitusFindings;
-  return createFindings(code, subjects, () => ({ scope, group: group ?? '', ttl: formatLocalizedDuration(ttlMs), ...facts }));
+  return createFindings(code, subjects, () => ({
+    scope,
+    group: group ?? '',
+    ttl: formatLocalizedDuration(ttlMs),
+    ...facts,
+  }));
 }
 
 const isEveryReplicaBlocked = (cluster: PatroniClusterState): boolean =>
@@ -47,7 +67,10 @@ const isEveryReplicaBlocked = (cluster: PatroniClusterState): boolean =>
 function listObstacles(cluster: PatroniClusterState): LensTemplateParams {
   const replicas = listPatroniReplicas(cluster);
   const reasons = replicas.flatMap((member) => findPromotionObstacle(cluster, member)?.reason ?? []);
-  return { reasons: replicas.length === 0 ? renderBilingual(PATRONI_LABELS.noReplica) : joinLocalizedTexts(reasons, ['; ', '；']) };
+  return {
+    reasons:
+      replicas.length === 0 ? renderBilingual(PATRONI_LABELS.noReplica) : joinLocalizedTexts(reasons, ['; ', '；']),
+  };
 }
 
 function classifyMissingLeader(cluster: PatroniClusterState): PatroniFindingCode {
@@ -57,7 +80,8 @@ function classifyMissingLeader(cluster: PatroniClusterState): PatroniFindingCode
   const isIdle = hasAllMembers && members.every(({ state }) => state === 'stopped') && members.some(isEmpty);
   if (initialize?.text === '')
     return isIdle && hasLastedAtLeast(initialize.ageMs, ttlMs) ? 'waitsForBootstrap' : 'bootstrapping';
-  if (initialize === null && isIdle && members.some(({ ageMs }) => !hasLastedAtLeast(ageMs, ttlMs))) return 'bootstrapping';
+  if (initialize === null && isIdle && members.some(({ ageMs }) => !hasLastedAtLeast(ageMs, ttlMs)))
+    return 'bootstrapping';
   if (initialize && isIdle) return 'waitsForBootstrap';
   const hasRunningMember = members.some(({ phase }) => phase === 'running');
   const isRequested =
@@ -103,7 +127,8 @@ function findMissingSyncStandby(cluster: PatroniClusterState, tree: LensTree): L
 }
 
 const isCatchingUpAfterPromotion = (cluster: PatroniClusterState): boolean =>
-  !hasLastedAtLeast(cluster.leader?.ageMs, cluster.ttlMs) && listPatroniReplicas(cluster).some(({ phase }) => phase === 'running');
+  !hasLastedAtLeast(cluster.leader?.ageMs, cluster.ttlMs) &&
+  listPatroniReplicas(cluster).some(({ phase }) => phase === 'running');
 
 function findMemberProblems(cluster: PatroniClusterState): LensFinding[] {
   const { leader, members, ttlMs } = cluster;
@@ -119,7 +144,8 @@ function findMemberProblems(cluster: PatroniClusterState): LensFinding[] {
   const settled = replicas.filter((member) => !isPatroniReplicaCatchingUp(cluster, member));
   const lagging = settled.filter(({ isLagging }) => isLagging === true);
   // Just after a promotion, the previous leader's znode can still say that it is a primary.
-  const isCurrent = ({ unchangedMs }: PatroniMember): boolean => hasLastedAtLeast(leader?.ageMs, Math.min(ttlMs, unchangedMs ?? 0));
+  const isCurrent = ({ unchangedMs }: PatroniMember): boolean =>
+    hasLastedAtLeast(leader?.ageMs, Math.min(ttlMs, unchangedMs ?? 0));
   const subjects: readonly (readonly [PatroniFindingCode, readonly PatroniMember[]])[] = [
     ['secondPrimary', listPatroniReplicas(cluster).filter((member) => member.isPrimary && isCurrent(member))],
     ['notRunning', members.filter(({ phase }) => phase === 'down')],

@@ -4,9 +4,21 @@ import type { LensAnswer, LensTable } from '../../contract.ts';
 import { asInteger, asStringOrEmpty, flattenToDisplayFields } from '../kit/fields.ts';
 import { countPresentNames, type Lens } from '../kit/lens.ts';
 import { formatLocalizedCounts, renderBilingual, formatLocalizedDuration } from '../kit/phrases.ts';
-import { createLensAnswer, formatNamesOrNone, LOCALIZED_NONE, buildLensTable, createHighlightedCell } from '../kit/report.ts';
+import {
+  createLensAnswer,
+  formatNamesOrNone,
+  LOCALIZED_NONE,
+  buildLensTable,
+  createHighlightedCell,
+} from '../kit/report.ts';
 import type { LensTree } from '../kit/tree.ts';
-import { findPatroniLeader, isPatroniSyncStandby, listPatroniReplicas, readPatroniCluster, type PatroniClusterState } from './cluster.ts';
+import {
+  findPatroniLeader,
+  isPatroniSyncStandby,
+  listPatroniReplicas,
+  readPatroniCluster,
+  type PatroniClusterState,
+} from './cluster.ts';
 import { findPatroniProblems } from './findings.ts';
 import type { PatroniMember } from './member.ts';
 import { findPromotionObstacle } from './promotion.ts';
@@ -27,7 +39,10 @@ export const patroniLens: Lens = {
   nodes: PATRONI_NODE_DESCRIPTIONS,
 
   async recognise(tree, names) {
-    if (!names.includes('members') || countPresentNames(names, ['initialize', 'config', 'leader', 'status', 'optime']) === 0)
+    if (
+      !names.includes('members') ||
+      countPresentNames(names, ['initialize', 'config', 'leader', 'status', 'optime']) === 0
+    )
       return null;
     const members = await tree.live?.listChildren('members');
     const member = members?.[0] === undefined ? undefined : await tree.readJson(`members/${members[0]}`);
@@ -35,7 +50,10 @@ export const patroniLens: Lens = {
       asStringOrEmpty(member?.json['conn_url']).startsWith('postgres') ||
       (/^\d{18,20}$/.test((await tree.read('initialize'))?.text ?? '') && (await tree.readJson('config')) != null);
     return certain
-      ? { certain, brief: members === undefined ? 'PostgreSQL' : formatLocalizedCounts([PATRONI_LABELS.members, members.length]) }
+      ? {
+          certain,
+          brief: members === undefined ? 'PostgreSQL' : formatLocalizedCounts([PATRONI_LABELS.members, members.length]),
+        }
       : null;
   },
 
@@ -44,7 +62,11 @@ export const patroniLens: Lens = {
     const { leader } = cluster;
     return {
       headline:
-        leader === undefined ? null : renderBilingual(leader === null ? PATRONI_LABELS.noLeader : PATRONI_LABELS.leads, { name: leader?.text ?? '' }),
+        leader === undefined
+          ? null
+          : renderBilingual(leader === null ? PATRONI_LABELS.noLeader : PATRONI_LABELS.leads, {
+              name: leader?.text ?? '',
+            }),
       findings: findPatroniProblems(cluster, tree),
       answers: buildAnswers(cluster, tree),
       tables: buildTables(cluster, tree),
@@ -57,7 +79,11 @@ function buildAnswers(cluster: PatroniClusterState, tree: LensTree): LensAnswer[
   const last = history?.at(-1);
   const leads =
     leader &&
-    renderBilingual(PATRONI_LABELS.leader, { name: leader.text, address: getMemberAddress(findPatroniLeader(cluster)) || '?', age: formatLocalizedDuration(leader.ageMs) });
+    renderBilingual(PATRONI_LABELS.leader, {
+      name: leader.text,
+      address: getMemberAddress(findPatroniLeader(cluster)) || '?',
+      age: formatLocalizedDuration(leader.ageMs),
+    });
   return [
     createLensAnswer(PATRONI_QUESTIONS.leader, leads === null ? LOCALIZED_NONE : leads, leader?.path),
     createLensAnswer(
@@ -90,7 +116,10 @@ function buildTables(cluster: PatroniClusterState, tree: LensTree): LensTable[] 
       const { name, path, session, json, state, phase, timeline, lag } = member;
       const leads = name === leader?.text;
       const role = leads
-        ? createHighlightedCell('leads', json['role'] === 'standby_leader' ? PATRONI_LABELS.standbyLeader : PATRONI_LABELS.roleLeader)
+        ? createHighlightedCell(
+            'leads',
+            json['role'] === 'standby_leader' ? PATRONI_LABELS.standbyLeader : PATRONI_LABELS.roleLeader,
+          )
         : renderBilingual(isPatroniSyncStandby(cluster, member) ? standby : PATRONI_LABELS.replica);
       return {
         path,
@@ -99,7 +128,10 @@ function buildTables(cluster: PatroniClusterState, tree: LensTree): LensTable[] 
         cells: {
           member: name,
           role: leader === undefined ? null : role,
-          state: phase === 'down' ? createHighlightedCell('wrong', state) : asStringOrEmpty(json['replication_state']) || state,
+          state:
+            phase === 'down'
+              ? createHighlightedCell('wrong', state)
+              : asStringOrEmpty(json['replication_state']) || state,
           address: getMemberAddress(member),
           timeline,
           lagBytes: leads ? null : lag,
@@ -108,7 +140,12 @@ function buildTables(cluster: PatroniClusterState, tree: LensTree): LensTable[] 
     }),
     buildLensTable(PATRONI_TABLE_TEXTS.history, history.toReversed(), ([timeline, , reason, time, next]) => ({
       path: tree.path('history'),
-      cells: { time: formatTime(time), leader: asStringOrEmpty(next), reason: asStringOrEmpty(reason), timeline: asInteger(timeline) },
+      cells: {
+        time: formatTime(time),
+        leader: asStringOrEmpty(next),
+        reason: asStringOrEmpty(reason),
+        timeline: asInteger(timeline),
+      },
     })),
     buildLensTable(PATRONI_TABLE_TEXTS.settings, flattenToDisplayFields(config?.json), ([setting, value]) => ({
       path: tree.path('config'),

@@ -21,14 +21,34 @@ export function findPromotionObstacle(cluster: PatroniClusterState, member: Patr
   const checks: readonly (readonly [applies: boolean, words: BilingualTemplate, isTransient: boolean])[] = [
     [member.isNoFailover, PROMOTION_OBSTACLE_TEXTS.tag, false],
     [phase !== 'running', PROMOTION_OBSTACLE_TEXTS.state, phase === 'changing'],
-    [!satisfiesSyncMode(cluster, member), sync?.quorum == null ? PROMOTION_OBSTACLE_TEXTS.notSync : PROMOTION_OBSTACLE_TEXTS.quorum, isSyncChanging],
-    [member.isLagging === true, PROMOTION_OBSTACLE_TEXTS.lag, leader != null && isPatroniReplicaCatchingUp(cluster, member)],
-    [timeline < minTimeline, PROMOTION_OBSTACLE_TEXTS.timeline, leader != null && !hasLastedAtLeast(leader.ageMs, ttlMs)],
+    [
+      !satisfiesSyncMode(cluster, member),
+      sync?.quorum == null ? PROMOTION_OBSTACLE_TEXTS.notSync : PROMOTION_OBSTACLE_TEXTS.quorum,
+      isSyncChanging,
+    ],
+    [
+      member.isLagging === true,
+      PROMOTION_OBSTACLE_TEXTS.lag,
+      leader != null && isPatroniReplicaCatchingUp(cluster, member),
+    ],
+    [
+      timeline < minTimeline,
+      PROMOTION_OBSTACLE_TEXTS.timeline,
+      leader != null && !hasLastedAtLeast(leader.ageMs, ttlMs),
+    ],
   ];
   const check = checks.find(([applies]) => applies);
   if (check === undefined) return null;
   const [, template, isTransient] = check;
-  return { reason: renderBilingual(template, { name, state, lag: formatDecimalBytes(lag), maxLag: formatDecimalBytes(maxLagBytes) }), isTransient };
+  return {
+    reason: renderBilingual(template, {
+      name,
+      state,
+      lag: formatDecimalBytes(lag),
+      maxLag: formatDecimalBytes(maxLagBytes),
+    }),
+    isTransient,
+  };
 }
 
 /** Whether a replica has not yet had the time to catch up after its own start or after a change of leader. */
@@ -56,9 +76,12 @@ function satisfiesSyncMode(cluster: PatroniClusterState, candidate: PatroniMembe
  * comparing it with the others. Positions on different timelines are not comparable, so the timeline comes first.
  */
 export function findBestPromotionCandidate(cluster: PatroniClusterState): PatroniMember | undefined {
-  const candidates = listPatroniReplicas(cluster).filter(({ phase, isNoFailover }) => phase === 'running' && !isNoFailover);
+  const candidates = listPatroniReplicas(cluster).filter(
+    ({ phase, isNoFailover }) => phase === 'running' && !isNoFailover,
+  );
   if (candidates.some(({ position }) => position === undefined)) return undefined;
   const hasTimelines = candidates.every(({ timeline }) => timeline !== undefined);
-  const compareTimelines = (a: PatroniMember, b: PatroniMember): number => (hasTimelines ? (b.timeline ?? 0) - (a.timeline ?? 0) : 0);
+  const compareTimelines = (a: PatroniMember, b: PatroniMember): number =>
+    hasTimelines ? (b.timeline ?? 0) - (a.timeline ?? 0) : 0;
   return candidates.sort((a, b) => compareTimelines(a, b) || (b.position ?? 0) - (a.position ?? 0))[0];
 }

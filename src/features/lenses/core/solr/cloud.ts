@@ -3,7 +3,13 @@
 import { asInteger, asObjectOrEmpty, asStringOrEmpty, splitCommaList } from '../kit/fields.ts';
 import type { NullableOrUnknown } from '../kit/reader.ts';
 import type { LensJsonNode, LensNodeInfo, LensTree } from '../kit/tree.ts';
-import { readSolrCollection, toSolrCollection, type SolrCollection, type SolrReplica, type SolrShard } from './collections.ts';
+import {
+  readSolrCollection,
+  toSolrCollection,
+  type SolrCollection,
+  type SolrReplica,
+  type SolrShard,
+} from './collections.ts';
 
 /** A longer queue is only counted, because listing it would burden an ensemble that is already in trouble. */
 const MAX_LISTED_MESSAGES = 1_000;
@@ -45,13 +51,19 @@ export async function readSolrCloudState(tree: LensTree): Promise<SolrCloudState
     tree.readJson('clusterstate.json'),
   ]);
   const live =
-    nodes && new Map(await tree.mapConcurrently(nodes, async (name) => [name, await tree.stat(`live_nodes/${name}`)] as const));
+    nodes &&
+    new Map(await tree.mapConcurrently(nodes, async (name) => [name, await tree.stat(`live_nodes/${name}`)] as const));
   const overseer = await tree.live?.readJson('overseer_elect/leader', 'id');
   const candidates = ((await tree.live?.listChildren('overseer_elect/election')) ?? []).map(parseSolrElectionNodeName);
-  const queues = await tree.mapConcurrently(['queue', 'collection-queue-work'], (name) => readQueue(tree.subtree(`overseer/${name}`)));
+  const queues = await tree.mapConcurrently(['queue', 'collection-queue-work'], (name) =>
+    readQueue(tree.subtree(`overseer/${name}`)),
+  );
   const names = await tree.listChildren('collections');
   const znodes =
-    names && (await tree.mapConcurrently(names, (name) => readSolrCollection(tree.subtree(`collections/${name}`), name, shared)));
+    names &&
+    (await tree.mapConcurrently(names, (name) =>
+      readSolrCollection(tree.subtree(`collections/${name}`), name, shared),
+    ));
   const toCollections = () => znodes?.map((each) => toSolrCollection(each, (node) => live?.has(node) === false));
 
   // A node that started while the collections were being read may already have active replicas.
@@ -73,7 +85,10 @@ export async function readSolrCloudState(tree: LensTree): Promise<SolrCloudState
     outdated: new Set((await tree.mapConcurrently(leaderless, (shard) => findOutdatedReplicas(tree, shard))).flat()),
     scheme: properties?.json['urlScheme'] === 'https' ? 'https' : 'http',
     aliases: new Map(
-      Object.entries(asObjectOrEmpty(aliases?.json['collection'])).map(([name, targets]) => [name, splitCommaList(targets)]),
+      Object.entries(asObjectOrEmpty(aliases?.json['collection'])).map(([name, targets]) => [
+        name,
+        splitCommaList(targets),
+      ]),
     ),
   };
 }
@@ -82,7 +97,10 @@ export async function readSolrCloudState(tree: LensTree): Promise<SolrCloudState
  * Finds the replicas that have an old term or are recovering. They cannot win an election without a timeout
  * (ShardTerms).
  */
-async function findOutdatedReplicas(tree: LensTree, { collection, shard, replicas }: SolrShard): Promise<SolrReplica[]> {
+async function findOutdatedReplicas(
+  tree: LensTree,
+  { collection, shard, replicas }: SolrShard,
+): Promise<SolrReplica[]> {
   const terms = (await tree.readJson(`collections/${collection}/terms/${shard}`))?.json ?? {};
   const highest = replicas.reduce((max, { id }) => Math.max(max, asInteger(terms[id]) ?? 0), 0);
   return replicas.filter(({ id }) => (asInteger(terms[id]) ?? highest) < highest || `${id}_recovering` in terms);

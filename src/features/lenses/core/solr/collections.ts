@@ -62,17 +62,25 @@ export interface SolrCollectionZnodes {
   readonly perReplica: NullableOrUnknown<ReadonlyMap<string, PublishedState>>;
 }
 
-export const isSolrReplicaDown = ({ isGone, state }: SolrReplica): boolean => isGone || (state ?? 'active') !== 'active';
+export const isSolrReplicaDown = ({ isGone, state }: SolrReplica): boolean =>
+  isGone || (state ?? 'active') !== 'active';
 
 /** @param shared The clusterstate.json znode, which held all collections before Solr 5. */
-export async function readSolrCollection(tree: LensTree, name: string, shared: NullableOrUnknown<LensJsonNode>): Promise<SolrCollectionZnodes> {
+export async function readSolrCollection(
+  tree: LensTree,
+  name: string,
+  shared: NullableOrUnknown<LensJsonNode>,
+): Promise<SolrCollectionZnodes> {
   const znode = (await tree.readJson('state.json', name)) ?? shared;
   const json = asObjectOrEmpty(znode?.json[name]);
   return {
     name,
     path: tree.root,
     znode,
-    perReplica: asStringOrEmpty(json['perReplicaState']) === 'true' ? await readPerReplicaStates(tree.subtree('state.json')) : null,
+    perReplica:
+      asStringOrEmpty(json['perReplicaState']) === 'true'
+        ? await readPerReplicaStates(tree.subtree('state.json'))
+        : null,
     config: asStringOrEmpty(json['configName'] ?? (await tree.readJson(''))?.json['configName']),
   };
 }
@@ -81,7 +89,9 @@ export async function readSolrCollection(tree: LensTree, name: string, shared: N
 async function readPerReplicaStates(tree: LensTree): Promise<SolrCollectionZnodes['perReplica']> {
   const names = await tree.listChildren('');
   if (names === undefined) return undefined;
-  const entries = names.map((name) => name.split(':')).sort(([, a], [, b]) => (asInteger(a) ?? 0) - (asInteger(b) ?? 0));
+  const entries = names
+    .map((name) => name.split(':'))
+    .sort(([, a], [, b]) => (asInteger(a) ?? 0) - (asInteger(b) ?? 0));
   const states = new Map<string, PublishedState>();
   for (const [id = '', parts] of new Map(entries.map((entry) => [entry[0], entry]))) {
     const [, , letter = '', leader] = parts;
@@ -95,11 +105,19 @@ async function readPerReplicaStates(tree: LensTree): Promise<SolrCollectionZnode
 }
 
 /** With per-replica states, Solr ignores the JSON, and a replica without a child znode is down (Replica.getState). */
-function findPublishedState({ znode, perReplica }: SolrCollectionZnodes, id: string, json: UntypedJsonObject): PublishedState {
+function findPublishedState(
+  { znode, perReplica }: SolrCollectionZnodes,
+  id: string,
+  json: UntypedJsonObject,
+): PublishedState {
   const unchangedMs = znode?.unchangedMs;
   if (perReplica === undefined) return { state: undefined, leads: false, unchangedMs };
   if (perReplica !== null) return perReplica.get(id) ?? { state: 'down', leads: false, unchangedMs };
-  return { state: asStringOrEmpty(json['state'] ?? 'active'), leads: asStringOrEmpty(json['leader']) === 'true', unchangedMs };
+  return {
+    state: asStringOrEmpty(json['state'] ?? 'active'),
+    leads: asStringOrEmpty(json['leader']) === 'true',
+    unchangedMs,
+  };
 }
 
 export function toSolrCollection(znodes: SolrCollectionZnodes, isGone: (node: string) => boolean): SolrCollection {
@@ -108,15 +126,19 @@ export function toSolrCollection(znodes: SolrCollectionZnodes, isGone: (node: st
   const shards = Object.entries(asObjectOrEmpty(asObjectOrEmpty(znode?.json[collection])['shards']))
     .filter(([, slice]) => (asObjectOrEmpty(slice)['state'] ?? 'active') === 'active')
     .map(([shard, slice]): SolrShard => {
-      const replicas = Object.entries(asObjectOrEmpty(asObjectOrEmpty(slice)['replicas'])).map(([id, value]): SolrReplica => {
-        const json = asObjectOrEmpty(value);
-        const node = asStringOrEmpty(json['node_name']);
-        const identity = { name: asStringOrEmpty(json['core']) || id, id, path, collection, shard, node };
-        const type = asStringOrEmpty(json['type']) || 'NRT';
-        return { ...identity, ...findPublishedState(znodes, id, json), type, isGone: isGone(node), json };
-      });
+      const replicas = Object.entries(asObjectOrEmpty(asObjectOrEmpty(slice)['replicas'])).map(
+        ([id, value]): SolrReplica => {
+          const json = asObjectOrEmpty(value);
+          const node = asStringOrEmpty(json['node_name']);
+          const identity = { name: asStringOrEmpty(json['core']) || id, id, path, collection, shard, node };
+          const type = asStringOrEmpty(json['type']) || 'NRT';
+          return { ...identity, ...findPublishedState(znodes, id, json), type, isGone: isGone(node), json };
+        },
+      );
       const leader =
-        perReplica === undefined ? undefined : (replicas.find((replica) => replica.leads && !isSolrReplicaDown(replica)) ?? null);
+        perReplica === undefined
+          ? undefined
+          : (replicas.find((replica) => replica.leads && !isSolrReplicaDown(replica)) ?? null);
       const name = `${collection}/${shard}`;
       return { name, path, collection, shard, replicas, leader, collectionAgeMs: znode?.ageMs };
     });

@@ -82,7 +82,9 @@ function findShardProblems({ shards, outdated, isElectingLeader, isStarting, for
   const failed = leaderless
     .filter((shard) => !isElectingLeader(shard))
     .sort((a, b) => Number(canForceLeader(b)) - Number(canForceLeader(a)));
-  const inactive = shards.flatMap(({ replicas }) => replicas.filter((replica) => !replica.isGone && isSolrReplicaDown(replica)));
+  const inactive = shards.flatMap(({ replicas }) =>
+    replicas.filter((replica) => !replica.isGone && isSolrReplicaDown(replica)),
+  );
   const describeReplica = ({ state = '', node }: SolrReplica): LensTemplateParams => ({ state, node, grace });
   const colocated = shards.flatMap(({ name, replicas }) => {
     const extra = replicas.find(({ node }, index) => replicas.findIndex((other) => other.node === node) < index);
@@ -114,7 +116,10 @@ function findOverseerProblems({ overseer, queues, isElectingOverseer, tree }: An
     ...createFindings(isElectingOverseer ? 'overseerElection' : 'noOverseer', missing),
     ...createFindings(
       'longQueue',
-      queues.filter(({ stat, oldestMs }) => stat.numChildren > MAX_HEALTHY_OVERSEER_QUEUE_LENGTH && !isWithinGracePeriod(oldestMs, ELECTION_GRACE_MS)),
+      queues.filter(
+        ({ stat, oldestMs }) =>
+          stat.numChildren > MAX_HEALTHY_OVERSEER_QUEUE_LENGTH && !isWithinGracePeriod(oldestMs, ELECTION_GRACE_MS),
+      ),
       ({ stat }) => ({ count: stat.numChildren }),
     ),
   ];
@@ -132,7 +137,9 @@ function findConfigurationProblems({ configs, aliases, collections, tree, format
     path: tree.path('aliases.json'),
     missing: names.filter((target) => known?.has(target) === false && !aliases.has(target)),
   }));
-  const unused = tree.reader.hasReadEverything ? (configs ?? []).filter((name) => name !== '_default' && !used.has(name)) : [];
+  const unused = tree.reader.hasReadEverything
+    ? (configs ?? []).filter((name) => name !== '_default' && !used.has(name))
+    : [];
   return [
     ...createFindings(
       'noConfig',

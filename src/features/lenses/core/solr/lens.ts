@@ -5,7 +5,14 @@ import { asObjectOrEmpty, flattenToDisplayFields } from '../kit/fields.ts';
 import { countPresentNames, type Lens } from '../kit/lens.ts';
 import { formatLocalizedCounts, renderBilingual } from '../kit/phrases.ts';
 import { compareNamesNaturally } from '../kit/reader.ts';
-import { createLensAnswer, groupByKeys, formatNamesOrNone, LOCALIZED_NONE, buildLensTable, createHighlightedCell } from '../kit/report.ts';
+import {
+  createLensAnswer,
+  groupByKeys,
+  formatNamesOrNone,
+  LOCALIZED_NONE,
+  buildLensTable,
+  createHighlightedCell,
+} from '../kit/report.ts';
 import { parseSolrElectionNodeName, readSolrCloudState, type SolrCloudState } from './cloud.ts';
 import { isSolrReplicaDown, type SolrReplica, type SolrShard } from './collections.ts';
 import { findSolrProblems } from './findings.ts';
@@ -26,14 +33,23 @@ export const solrLens: Lens = {
       countPresentNames(names, ['overseer', 'overseer_elect', 'configs', 'aliases.json', 'clusterstate.json']) === 0
     )
       return null;
-    const [nodes, collections] = await Promise.all([tree.live?.listChildren('live_nodes'), tree.listChildren('collections')]);
+    const [nodes, collections] = await Promise.all([
+      tree.live?.listChildren('live_nodes'),
+      tree.listChildren('collections'),
+    ]);
     const first = collections?.[0];
     const state = first === undefined ? undefined : await tree.readJson(`collections/${first}/state.json`);
     const certain =
       nodes?.some((name) => /:\d+_/.test(name)) === true || 'shards' in asObjectOrEmpty(state?.json[first ?? '']);
-    if (!certain && (state != null || (nodes?.length ?? 0) > 0 || countPresentNames(names, ['overseer', 'overseer_elect']) < 2))
+    if (
+      !certain &&
+      (state != null || (nodes?.length ?? 0) > 0 || countPresentNames(names, ['overseer', 'overseer_elect']) < 2)
+    )
       return null;
-    return { certain, brief: formatLocalizedCounts([SOLR_LABELS.nodes, nodes?.length], [SOLR_LABELS.collections, collections?.length]) };
+    return {
+      certain,
+      brief: formatLocalizedCounts([SOLR_LABELS.nodes, nodes?.length], [SOLR_LABELS.collections, collections?.length]),
+    };
   },
 
   async read(tree) {
@@ -48,11 +64,18 @@ export const solrLens: Lens = {
       headline:
         n === 0 || cloud.live === undefined
           ? null
-          : renderBilingual(leaderless.length > 0 ? SOLR_LABELS.leaderless : SOLR_LABELS.led, { n, total: shards.length }),
+          : renderBilingual(leaderless.length > 0 ? SOLR_LABELS.leaderless : SOLR_LABELS.led, {
+              n,
+              total: shards.length,
+            }),
       findings: findSolrProblems(cloud, shards, tree),
       tables: buildTables(cloud, shards),
       answers: [
-        createLensAnswer(SOLR_QUESTIONS.overseer, overseer === null ? LOCALIZED_NONE : overseer && getOverseerName(cloud), overseer?.path),
+        createLensAnswer(
+          SOLR_QUESTIONS.overseer,
+          overseer === null ? LOCALIZED_NONE : overseer && getOverseerName(cloud),
+          overseer?.path,
+        ),
         createLensAnswer(
           SOLR_QUESTIONS.waiting,
           queues.length === 0 ? undefined : renderBilingual(SOLR_LABELS.messages, { n: waiting }),
@@ -84,23 +107,30 @@ function buildTables(cloud: SolrCloudState, shards: readonly SolrShard[]): LensT
   const replicasByNode = groupByKeys(allReplicas, ({ node }) => node);
   const aliasesByCollection = groupByKeys([...aliases.keys()], (alias) => aliases.get(alias) ?? []);
   return [
-    buildLensTable(SOLR_TABLE_TEXTS.nodes, [...new Set([...(live?.keys() ?? []), ...replicasByNode.keys()])].sort(compareNamesNaturally), (name) => {
-      const node = live?.get(name);
-      const nodeReplicas = replicasByNode.get(name) ?? [];
-      const role = name === getOverseerName(cloud) ? createHighlightedCell('leads', SOLR_LABELS.overseer) : renderBilingual(SOLR_LABELS.live);
-      const state = live && (live.has(name) ? role : createHighlightedCell('wrong', SOLR_LABELS.gone));
-      return {
-        path: node?.path ?? null,
-        session: node?.session,
-        cells: {
-          name,
-          state,
-          ageMs: node?.ageMs,
-          leads: nodeReplicas.filter((each) => each.leads && !isSolrReplicaDown(each)).length,
-          holds: nodeReplicas.length,
-        },
-      };
-    }),
+    buildLensTable(
+      SOLR_TABLE_TEXTS.nodes,
+      [...new Set([...(live?.keys() ?? []), ...replicasByNode.keys()])].sort(compareNamesNaturally),
+      (name) => {
+        const node = live?.get(name);
+        const nodeReplicas = replicasByNode.get(name) ?? [];
+        const role =
+          name === getOverseerName(cloud)
+            ? createHighlightedCell('leads', SOLR_LABELS.overseer)
+            : renderBilingual(SOLR_LABELS.live);
+        const state = live && (live.has(name) ? role : createHighlightedCell('wrong', SOLR_LABELS.gone));
+        return {
+          path: node?.path ?? null,
+          session: node?.session,
+          cells: {
+            name,
+            state,
+            ageMs: node?.ageMs,
+            leads: nodeReplicas.filter((each) => each.leads && !isSolrReplicaDown(each)).length,
+            holds: nodeReplicas.length,
+          },
+        };
+      },
+    ),
     buildLensTable(SOLR_TABLE_TEXTS.shards, shards, ({ path, collection, shard, replicas, leader }) => ({
       path,
       is: { leaderless: leader === null, degraded: replicas.some(isSolrReplicaDown) },
@@ -133,7 +163,12 @@ function buildTables(cloud: SolrCloudState, shards: readonly SolrShard[]): LensT
     }),
     buildLensTable(SOLR_TABLE_TEXTS.collections, collections, ({ name, path, config, shards: collectionShards }) => ({
       path,
-      cells: { collection: name, config, aliases: aliasesByCollection.get(name)?.join(', '), shards: collectionShards.length || null },
+      cells: {
+        collection: name,
+        config,
+        aliases: aliasesByCollection.get(name)?.join(', '),
+        shards: collectionShards.length || null,
+      },
     })),
   ];
 }

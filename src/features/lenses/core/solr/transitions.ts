@@ -17,10 +17,14 @@ export interface SolrTransientStates {
   readonly isStarting: (replica: SolrReplica) => boolean;
 }
 
-export function findSolrTransientStates({ live, candidates, queues, outdated }: SolrCloudState, shards: readonly SolrShard[]): SolrTransientStates {
+export function findSolrTransientStates(
+  { live, candidates, queues, outdated }: SolrCloudState,
+  shards: readonly SolrShard[],
+): SolrTransientStates {
   const updates = queues.find(({ name }) => name === 'queue');
   const updateCount = updates?.stat.numChildren ?? 0;
-  const hasFreshUpdates = updateCount <= MAX_HEALTHY_OVERSEER_QUEUE_LENGTH && isWithinGracePeriod(updates?.oldestMs, ELECTION_GRACE_MS);
+  const hasFreshUpdates =
+    updateCount <= MAX_HEALTHY_OVERSEER_QUEUE_LENGTH && isWithinGracePeriod(updates?.oldestMs, ELECTION_GRACE_MS);
   const hasStaleUpdates = updateCount > 0 && !hasFreshUpdates;
   // Between leaving live_nodes and the overseer's update, the replicas of a stopping node are still marked as active.
   const mayBeStopping = (node: string): boolean => !hasStaleUpdates && (hasFreshUpdates || candidates.includes(node));
@@ -52,6 +56,7 @@ export function findSolrTransientStates({ live, candidates, queues, outdated }: 
     },
     isStarting: ({ state, node, unchangedMs }) =>
       state !== 'recovery_failed' &&
-      (isWithinGracePeriod(unchangedMs, RESTART_GRACE_MS) || isWithinGracePeriod(live?.get(node)?.ageMs, RESTART_GRACE_MS)),
+      (isWithinGracePeriod(unchangedMs, RESTART_GRACE_MS) ||
+        isWithinGracePeriod(live?.get(node)?.ageMs, RESTART_GRACE_MS)),
   };
 }

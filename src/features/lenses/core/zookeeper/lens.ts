@@ -2,13 +2,19 @@
 
 import type { LensFinding, LocalizedText } from '../../contract.ts';
 import { parseQuotaLimitsPath, parseQuota, QUOTA_ROOT, getQuotaStatsPath } from '../../../../core/model/quota-nodes.ts';
-import { WILDCARD_HOSTS, parseMemberConfigLine, type EnsembleMember } from '../../../../core/model/server-names.ts';
-import { CONFIG_NODE_PATH, joinPath } from '../../../../core/model/zpath.ts';
+import { WILDCARD_HOSTS, parseMemberConfigLine, type EnsembleMember } from '../../../../core/model/server-address.ts';
+import { CONFIG_NODE_PATH, joinPath } from '../../../../core/model/znode-path.ts';
 import type { Lens } from '../kit/lens.ts';
 import { formatLocalizedCounts, renderBilingual, formatDecimalBytes } from '../kit/phrases.ts';
 import { createLensAnswer, createLensFindingFactory, formatNamesOrNone, buildLensTable } from '../kit/report.ts';
 import type { LensTree } from '../kit/tree.ts';
-import { ZOOKEEPER_LENS_FINDING_TEXTS, ZOOKEEPER_NODE_DESCRIPTIONS, ZOOKEEPER_LENS_QUESTIONS, ZOOKEEPER_LENS_TABLE_TEXTS, ZOOKEEPER_LENS_LABELS } from './texts.ts';
+import {
+  ZOOKEEPER_LENS_FINDING_TEXTS,
+  ZOOKEEPER_NODE_DESCRIPTIONS,
+  ZOOKEEPER_LENS_QUESTIONS,
+  ZOOKEEPER_LENS_TABLE_TEXTS,
+  ZOOKEEPER_LENS_LABELS,
+} from './texts.ts';
 
 const NEARLY_FULL_RATIO = 0.8;
 const MEASURES = [
@@ -34,7 +40,10 @@ const formatUsage = ({ measure, used = 0, most }: QuotaLimit) => ({
   use:
     measure === 'count'
       ? renderBilingual(ZOOKEEPER_LENS_LABELS.ofNodes, { used, most })
-      : renderBilingual(ZOOKEEPER_LENS_LABELS.ofBytes, { used: formatDecimalBytes(used), most: formatDecimalBytes(most) }),
+      : renderBilingual(ZOOKEEPER_LENS_LABELS.ofBytes, {
+          used: formatDecimalBytes(used),
+          most: formatDecimalBytes(most),
+        }),
 });
 
 export const zooKeeperLens: Lens = {
@@ -56,7 +65,8 @@ export const zooKeeperLens: Lens = {
     const members = readMembers(tree, config?.text ?? '');
     const voters = members.filter(({ votes }) => votes).length;
     // With groups and weights, a quorum is not a simple majority.
-    const toleratedFailures = voters === 0 || /^group\./m.test(config?.text ?? '') ? undefined : Math.floor((voters - 1) / 2);
+    const toleratedFailures =
+      voters === 0 || /^group\./m.test(config?.text ?? '') ? undefined : Math.floor((voters - 1) / 2);
     const limits = (await readLimits(tree)).sort((a, b) => b.share - a.share);
     return {
       headline: tree.reader.hasReadEverything
@@ -65,10 +75,21 @@ export const zooKeeperLens: Lens = {
             [ZOOKEEPER_LENS_LABELS.quotas, new Set(limits.map(({ name }) => name)).size],
           )
         : null,
-      findings: [...findQuotaProblems(limits), ...findMembershipProblems(members, toleratedFailures === undefined ? 0 : voters)],
+      findings: [
+        ...findQuotaProblems(limits),
+        ...findMembershipProblems(members, toleratedFailures === undefined ? 0 : voters),
+      ],
       answers: [
-        createLensAnswer(ZOOKEEPER_LENS_QUESTIONS.spare, config?.text === '' ? renderBilingual(ZOOKEEPER_LENS_LABELS.alone) : toleratedFailures?.toString(), config?.path),
-        createLensAnswer(ZOOKEEPER_LENS_QUESTIONS.fullest, describeFullest(limits, tree.reader.hasReadEverything), limits[0]?.path),
+        createLensAnswer(
+          ZOOKEEPER_LENS_QUESTIONS.spare,
+          config?.text === '' ? renderBilingual(ZOOKEEPER_LENS_LABELS.alone) : toleratedFailures?.toString(),
+          config?.path,
+        ),
+        createLensAnswer(
+          ZOOKEEPER_LENS_QUESTIONS.fullest,
+          describeFullest(limits, tree.reader.hasReadEverything),
+          limits[0]?.path,
+        ),
       ],
       tables: [
         buildLensTable(ZOOKEEPER_LENS_TABLE_TEXTS.members, members, ({ id, votes, hosts, client }) => ({
@@ -80,17 +101,21 @@ export const zooKeeperLens: Lens = {
             clientPort: client?.port.toString(),
           },
         })),
-        buildLensTable(ZOOKEEPER_LENS_TABLE_TEXTS.quotas, limits, ({ name, path, measure, isHard, most, used, share }) => ({
-          path,
-          cells: {
-            of: name,
-            measure: renderBilingual(ZOOKEEPER_LENS_LABELS[measure]),
-            kind: renderBilingual(isHard ? ZOOKEEPER_LENS_LABELS.hard : ZOOKEEPER_LENS_LABELS.soft),
-            used,
-            limit: most,
-            percent: used === undefined ? null : Math.round(100 * share),
-          },
-        })),
+        buildLensTable(
+          ZOOKEEPER_LENS_TABLE_TEXTS.quotas,
+          limits,
+          ({ name, path, measure, isHard, most, used, share }) => ({
+            path,
+            cells: {
+              of: name,
+              measure: renderBilingual(ZOOKEEPER_LENS_LABELS[measure]),
+              kind: renderBilingual(isHard ? ZOOKEEPER_LENS_LABELS.hard : ZOOKEEPER_LENS_LABELS.soft),
+              used,
+              limit: most,
+              percent: used === undefined ? null : Math.round(100 * share),
+            },
+          }),
+        ),
       ],
     };
   },

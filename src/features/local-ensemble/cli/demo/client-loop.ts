@@ -9,7 +9,7 @@ import type { CancelSignal } from '../../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../../core/client/api.ts';
 import { ConnectionLostError, KeeperError, ZooError } from '../../../../core/model/errors.ts';
 import { createCancelSource, cancellableSleep, throwIfCancelled } from '../../../../core/tasks/cancel.ts';
-import type { DemoClientContext } from './hand.ts';
+import type { DemoClientContext } from './context.ts';
 
 export interface DemoClientDeps {
   readonly openClient: () => ZooKeeper;
@@ -27,7 +27,10 @@ const TERMINAL_STATES: ReadonlySet<string> = new Set(['expired', 'authFailed', '
  * Repeats `task` until the signal is aborted, and resolves when the last session is closed. ZooErrors are retried. Any
  * other error is rethrown.
  */
-export async function runDemoClient(deps: DemoClientDeps, task: (context: DemoClientContext) => Promise<void>): Promise<void> {
+export async function runDemoClient(
+  deps: DemoClientDeps,
+  task: (context: DemoClientContext) => Promise<void>,
+): Promise<void> {
   const { clock, signal } = deps;
   while (!signal.aborted) {
     await runSession(deps, task);

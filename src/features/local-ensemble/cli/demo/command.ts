@@ -2,7 +2,7 @@
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { tryParseConnectString } from '../../../../core/model/connect-string.ts';
-import { isLoopback } from '../../../../core/model/server-names.ts';
+import { isLoopback } from '../../../../core/model/server-address.ts';
 import { parseConnectArgument } from '../../../../app/cli/arguments.ts';
 
 export interface DemoCommand {

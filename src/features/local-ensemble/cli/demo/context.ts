@@ -6,10 +6,10 @@ import type { CancelSignal } from '../../../../core/base/signal.ts';
 import type { ZooKeeper } from '../../../../core/client/api.ts';
 import { isKeeperError } from '../../../../core/model/errors.ts';
 import { inheritAcl } from '../../../../core/model/inherited-acl.ts';
-import { listPathsFromRoot } from '../../../../core/model/zpath.ts';
+import { listPathsFromRoot } from '../../../../core/model/znode-path.ts';
 import { createUnknownAclError } from '../../../../app/service/nodes/ancestors.ts';
 import { createCancelSource, cancellableSleep, throwIfCancelled } from '../../../../core/tasks/cancel.ts';
-import type { NumberRange } from './cast.ts';
+import type { NumberRange } from './fixtures.ts';
 
 export interface DemoClientContext {
   readonly client: ZooKeeper;
@@ -20,7 +20,8 @@ export interface DemoClientContext {
 }
 
 /** Returns a random integer in the range. */
-export const randomInRange = (random: Random, [min, end]: NumberRange): number => min + randomIntBelow(random, end - min);
+export const randomInRange = (random: Random, [min, end]: NumberRange): number =>
+  min + randomIntBelow(random, end - min);
 
 /**
  * Sleeps for a random number of milliseconds in the range.
@@ -35,7 +36,11 @@ export const sleepRandomTime = ({ clock, random, signal }: DemoClientContext, ra
  *
  * @throws ZooError if a request fails.
  */
-export async function waitForNodeDeletion({ client, clock, signal }: DemoClientContext, path: string, timeoutMs: number): Promise<void> {
+export async function waitForNodeDeletion(
+  { client, clock, signal }: DemoClientContext,
+  path: string,
+  timeoutMs: number,
+): Promise<void> {
   const deadlineMs = clock.monotonicMs() + timeoutMs;
   for (;;) {
     const event = createCancelSource(signal);
@@ -60,7 +65,11 @@ export async function waitForNodeDeletion({ client, clock, signal }: DemoClientC
  *
  * @throws ZooError if a request fails.
  */
-export async function retryWithParentCreated<T>(context: DemoClientContext, folder: string, work: () => Promise<T>): Promise<T> {
+export async function retryWithParentCreated<T>(
+  context: DemoClientContext,
+  folder: string,
+  work: () => Promise<T>,
+): Promise<T> {
   try {
     return await work();
   } catch (error) {

@@ -5,12 +5,18 @@
  */
 
 import { isKeeperError } from '../../../../core/model/errors.ts';
-import { decodeUtf8, encodeUtf8 } from '../../../../core/base/text.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../../core/base/utf8.ts';
 import type { ZooKeeper } from '../../../../core/client/api.ts';
 import { CreateMode } from '../../../../core/model/create-mode.ts';
-import { sortBySequenceNumber, joinPath, nodeName } from '../../../../core/model/zpath.ts';
-import type { DemoParticipant } from './cast.ts';
-import { retryWithParentCreated, sleepRandomTime, waitForNodeDeletion, randomInRange, type DemoClientContext } from './hand.ts';
+import { sortBySequenceNumber, joinPath, nodeName } from '../../../../core/model/znode-path.ts';
+import type { DemoParticipant } from './fixtures.ts';
+import {
+  retryWithParentCreated,
+  sleepRandomTime,
+  waitForNodeDeletion,
+  randomInRange,
+  type DemoClientContext,
+} from './context.ts';
 
 /** A waiting client checks the queue again after this time, even if no watch has fired. */
 const RECHECK_INTERVAL_MS = 60_000;
@@ -35,7 +41,11 @@ export async function runDemoParticipantCycle(context: DemoClientContext, partic
   await sleepRandomTime(context, participant.absenceMs);
 }
 
-async function findOwnZnode({ client, signal }: DemoClientContext, folder: string, prefix: string): Promise<string | undefined> {
+async function findOwnZnode(
+  { client, signal }: DemoClientContext,
+  folder: string,
+  prefix: string,
+): Promise<string | undefined> {
   if ((await client.identifyServer()).features.getEphemerals === 'yes') {
     return (await client.getEphemerals(joinPath(folder, prefix), { signal }))[0];
   }
@@ -48,7 +58,10 @@ async function findOwnZnode({ client, signal }: DemoClientContext, folder: strin
 }
 
 /** Creates the participant's ephemeral sequential znode and returns its path. */
-async function createParticipantZnode(context: DemoClientContext, { folder, prefix, text }: DemoParticipant): Promise<string> {
+async function createParticipantZnode(
+  context: DemoClientContext,
+  { folder, prefix, text }: DemoParticipant,
+): Promise<string> {
   const { client, signal } = context;
   const start = joinPath(folder, prefix);
   // An earlier create may have succeeded although its reply was lost. A second znode would then wait forever behind the
@@ -56,7 +69,8 @@ async function createParticipantZnode(context: DemoClientContext, { folder, pref
   const existing = await findOwnZnode(context, folder, prefix);
   if (existing !== undefined) return existing;
   const mode = CreateMode.EPHEMERAL_SEQUENTIAL;
-  return (await retryWithParentCreated(context, folder, () => client.create(start, encodeUtf8(text), { mode, signal }))).path;
+  return (await retryWithParentCreated(context, folder, () => client.create(start, encodeUtf8(text), { mode, signal })))
+    .path;
 }
 
 /**
@@ -79,7 +93,10 @@ async function waitUntilFirst(context: DemoClientContext, folder: string, path: 
  *
  * @throws ZooError if a request fails.
  */
-export async function removeSamplePlaceholders(client: ZooKeeper, participants: readonly DemoParticipant[]): Promise<void> {
+export async function removeSamplePlaceholders(
+  client: ZooKeeper,
+  participants: readonly DemoParticipant[],
+): Promise<void> {
   for (const folder of new Set(participants.map((participant) => participant.folder))) {
     const texts = participants.filter((participant) => participant.folder === folder).map(({ text }) => text);
     for (const name of (await listChildrenOrEmpty(client, folder)).slice(0, MAX_PLACEHOLDERS)) {

@@ -3,20 +3,20 @@
 import { silentLogger } from '../../../../core/base/logger.ts';
 import { onCancel } from '../../../../core/base/signal.ts';
 import { connectZooKeeper } from '../../../../core/client/connect-zookeeper.ts';
-import { znodeExists } from '../../../../core/client/presence.ts';
+import { znodeExists } from '../../../../core/client/znode-existence.ts';
 import { createDirectAccess } from '../../../../app/contract/access.ts';
 import { CancelledError, UsageError } from '../../../../core/model/errors.ts';
 import { nodeClock } from '../../../../platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../../../platform/runtime/node-random.ts';
 import { installNodeTextRoutines } from '../../../../platform/runtime/node-text.ts';
-import { createNodeRouteFactory } from '../../../../platform/routes/node-way.ts';
+import { createNodeRouteFactory } from '../../../../platform/routes/node-route.ts';
 import { createCancelSource } from '../../../../core/tasks/cancel.ts';
-import { startWaitReporter } from '../../../../app/cli/access/waiting.ts';
-import { DEMO_QUEUE, DEMO_SETTING, DEMO_PARTICIPANTS } from './cast.ts';
+import { startWaitReporter } from '../../../../app/cli/access/wait-reporter.ts';
+import { DEMO_QUEUE, DEMO_SETTING, DEMO_PARTICIPANTS } from './fixtures.ts';
 import type { DemoCommand } from './command.ts';
-import { dequeueDemoJob, enqueueDemoJob, updateDemoSetting } from './errands.ts';
-import { runDemoClient, type DemoClientDeps } from './live.ts';
-import { runDemoParticipantCycle, removeSamplePlaceholders } from './standing.ts';
+import { dequeueDemoJob, enqueueDemoJob, updateDemoSetting } from './tasks.ts';
+import { runDemoClient, type DemoClientDeps } from './client-loop.ts';
+import { runDemoParticipantCycle, removeSamplePlaceholders } from './participant.ts';
 
 export interface RunDemoOptions {
   readonly command: DemoCommand;
@@ -34,12 +34,20 @@ const CLOSE_TIMEOUT_MS = 2_000;
  *
  * @throws UsageError with code BadConnectString if the chroot does not exist.
  */
-export async function runDemoCommand({ command: { connect, exitWithParent }, stderr, signal }: RunDemoOptions): Promise<number> {
+export async function runDemoCommand({
+  command: { connect, exitWithParent },
+  stderr,
+  signal,
+}: RunDemoOptions): Promise<number> {
   installNodeTextRoutines();
   const end = createCancelSource(signal);
   const stop = (): void => end.cancel();
   if (exitWithParent) process.stdin.on('end', stop).on('close', stop).on('error', stop).resume();
-  const { transport } = createNodeRouteFactory({ random: nodeRandom })({ name: connect, access: createDirectAccess(), secrets: {} });
+  const { transport } = createNodeRouteFactory({ random: nodeRandom })({
+    name: connect,
+    access: createDirectAccess(),
+    secrets: {},
+  });
   const deps: DemoClientDeps = {
     openClient: () =>
       connectZooKeeper({
@@ -64,10 +72,14 @@ export async function runDemoCommand({ command: { connect, exitWithParent }, std
     `Small clients live at ${connect} until this ends: look at ${[...new Set(DEMO_PARTICIPANTS.map(({ folder }) => folder)), DEMO_QUEUE.folder, DEMO_SETTING.path].join(', ')}.\n`,
   );
   const clientRuns = [
-    ...DEMO_PARTICIPANTS.map((participant) => runDemoClient(deps, (context) => runDemoParticipantCycle(context, participant))),
+    ...DEMO_PARTICIPANTS.map((participant) =>
+      runDemoClient(deps, (context) => runDemoParticipantCycle(context, participant)),
+    ),
     ...[updateDemoSetting, enqueueDemoJob, dequeueDemoJob].map((task) => runDemoClient(deps, task)),
   ];
-  const closeTimeout = new Promise<void>((resolve) => onCancel(end.signal, () => setTimeout(resolve, CLOSE_TIMEOUT_MS)));
+  const closeTimeout = new Promise<void>((resolve) =>
+    onCancel(end.signal, () => setTimeout(resolve, CLOSE_TIMEOUT_MS)),
+  );
   await Promise.race([Promise.all(clientRuns), closeTimeout]);
   return 0;
 }

@@ -4,11 +4,11 @@
 
 import { isKeeperError } from '../../../../core/model/errors.ts';
 import { randomIntBelow } from '../../../../core/base/random.ts';
-import { decodeUtf8, encodeUtf8 } from '../../../../core/base/text.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../../core/base/utf8.ts';
 import { CreateMode } from '../../../../core/model/create-mode.ts';
-import { sortBySequenceNumber, joinPath, parentPath } from '../../../../core/model/zpath.ts';
-import { DEMO_QUEUE, DEMO_SETTING } from './cast.ts';
-import { retryWithParentCreated, sleepRandomTime, randomInRange, type DemoClientContext } from './hand.ts';
+import { sortBySequenceNumber, joinPath, parentPath } from '../../../../core/model/znode-path.ts';
+import { DEMO_QUEUE, DEMO_SETTING } from './fixtures.ts';
+import { retryWithParentCreated, sleepRandomTime, randomInRange, type DemoClientContext } from './context.ts';
 
 /**
  * The number of jobs that the consumer reads while searching for a demo job. Other clients may add their own jobs to
@@ -28,7 +28,8 @@ export async function updateDemoSetting(context: DemoClientContext): Promise<voi
   const next = encodeUtf8(`${randomInRange(random, [lowest, highest])} requests per second`);
   try {
     const { data, stat } = await client.getData(path, { signal });
-    if (data !== null && valuePattern.test(decodeUtf8(data))) await client.setData(path, next, stat.version, { signal });
+    if (data !== null && valuePattern.test(decodeUtf8(data)))
+      await client.setData(path, next, stat.version, { signal });
   } catch (error) {
     if (!isKeeperError(error, 'NoNode')) throw error;
     await retryWithParentCreated(context, parentPath(path) as string, () => client.create(path, next, { signal }));

@@ -40,7 +40,8 @@ export async function findJava(hostEnv: HostEnvironment): Promise<InstallationSe
       continue;
     }
     const versionOutput = await runJavaVersion(file);
-    if (versionOutput !== null) return { found: { file, version: /version "([^"]{1,60})"/.exec(versionOutput)?.[1] ?? null }, looked };
+    if (versionOutput !== null)
+      return { found: { file, version: /version "([^"]{1,60})"/.exec(versionOutput)?.[1] ?? null }, looked };
     looked.push(`${file} does not run`);
   }
   return { found: null, looked };

@@ -26,7 +26,10 @@ const VERSIONED_JAR_PATTERN = /^zookeeper-(\d+\.\d+\.\d+.*)\.jar$/;
  *
  * @param userFolder A folder selected by the user. If it is set, no other location is searched.
  */
-export function findZooKeeperJars(hostEnv: HostEnvironment, userFolder: string | null): InstallationSearchResult<ZooKeeperJars> {
+export function findZooKeeperJars(
+  hostEnv: HostEnvironment,
+  userFolder: string | null,
+): InstallationSearchResult<ZooKeeperJars> {
   if (userFolder !== null) return findFirstInstallation([userFolder], []);
   const looked: string[] = [];
   const home = readEnvVariable(hostEnv, 'ZOOKEEPER_HOME');
@@ -34,11 +37,15 @@ export function findZooKeeperJars(hostEnv: HostEnvironment, userFolder: string |
   const scripts = findFilesOnPath(hostEnv, hostEnv.platform === 'win32' ? 'zkServer.cmd' : 'zkServer.sh');
   if (scripts.length === 0) looked.push('there is no zkServer.sh on PATH');
   const homes = [...(home === null ? [] : [home]), ...scripts.map((script) => dirname(dirname(script)))];
-  const defaultFolders = hostEnv.platform === 'darwin' ? HOMEBREW_FOLDERS : hostEnv.platform === 'linux' ? [DEBIAN_JARS] : [];
+  const defaultFolders =
+    hostEnv.platform === 'darwin' ? HOMEBREW_FOLDERS : hostEnv.platform === 'linux' ? [DEBIAN_JARS] : [];
   return findFirstInstallation([...homes, ...defaultFolders], looked);
 }
 
-function findFirstInstallation(folders: readonly string[], earlierFailures: readonly string[]): InstallationSearchResult<ZooKeeperJars> {
+function findFirstInstallation(
+  folders: readonly string[],
+  earlierFailures: readonly string[],
+): InstallationSearchResult<ZooKeeperJars> {
   const looked = [...earlierFailures];
   for (const folder of folders) {
     // The classpath must be absolute, because each server runs in its own working directory.

@@ -1,7 +1,7 @@
 /** What fills the tree. */
 
 import type * as en from './space-en.ts';
-import type { TranslationOf } from '../../../../app/view/i18n/same.ts';
+import type { TranslationOf } from '../../../../app/view/i18n/message-types.ts';
 
 export const spaceUsageMessages: TranslationOf<typeof en.spaceUsageMessages> = {
   question: '空间被什么占用？',

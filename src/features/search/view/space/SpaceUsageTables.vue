@@ -2,13 +2,13 @@
 /** Shows tables of the largest subtrees, values and child lists below a path. */
 import { computed, ref } from 'vue';
 import type { NodeReplySize, SpaceUsageReport, SubtreeSize } from '../../contract.ts';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
-import { isInSubtree } from '../../../../core/model/zpath.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { isInSubtree } from '../../../../core/model/znode-path.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
-import SegmentedSwitch from '../../../../app/view/components/base/Switch.vue';
+import SegmentedSwitch from '../../../../app/view/components/base/SegmentedSwitch.vue';
 import DataTable from '../../../../app/view/components/patterns/DataTable.vue';
-import ProportionBar from '../../../../app/view/components/patterns/ShareBar.vue';
+import ProportionBar from '../../../../app/view/components/patterns/ProportionBar.vue';
 import type { TableColumn } from '../../../../app/view/components/patterns/table-rows.ts';
 import { getSizeLimitSeverity, type SubtreeSizeMetric } from './space-rows.ts';
 
@@ -28,7 +28,9 @@ const { bytes, number } = useFormat();
 const table = ref<(typeof TABLES)[number]>('subtrees');
 
 const pathOf = ({ path }: { path: string }): string => path;
-const createNumericColumn = <Key extends 'bytes' | 'nodes' | 'ephemerals' | 'children'>(key: Key): TableColumn<Record<Key, number>> => ({
+const createNumericColumn = <Key extends 'bytes' | 'nodes' | 'ephemerals' | 'children'>(
+  key: Key,
+): TableColumn<Record<Key, number>> => ({
   key,
   label: t(`search.space.${key}`),
   width: '84px',

@@ -5,12 +5,12 @@
  */
 import { computed, onBeforeUnmount, onMounted, ref, useTemplateRef } from 'vue';
 import type { SubtreeSize } from '../../contract.ts';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
-import { isInSubtree } from '../../../../core/model/zpath.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { isInSubtree } from '../../../../core/model/znode-path.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
 import type { SubtreeSizeMetric, NodeNearSizeLimit } from './space-rows.ts';
-import { layOutTreemap } from './tiles.ts';
+import { layOutTreemap } from './treemap-layout.ts';
 
 const HEIGHT_PX = 260;
 /** Smaller tiles would be too small to click, so they are merged into one tile. */

@@ -4,27 +4,33 @@
  * connection, no scan starts until the user requests it.
  */
 import { computed, ref, watch } from 'vue';
-import { escapeForDisplay } from '../../../../core/model/visible-text.ts';
-import { isInSubtree, nodeName, listPathsFromRoot } from '../../../../core/model/zpath.ts';
+import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
+import { isInSubtree, nodeName, listPathsFromRoot } from '../../../../core/model/znode-path.ts';
 import { useFormat } from '../../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';
 import { useSearchStore } from '../store.ts';
 import { useTreeStore } from '../../../../app/view/stores/tree.ts';
-import { THROTTLED_SCAN_NODES_PER_SECOND } from '../walk.ts';
+import { THROTTLED_SCAN_NODES_PER_SECOND } from '../scan-controller.ts';
 import Button from '../../../../app/view/components/base/Button.vue';
 import EmptyState from '../../../../app/view/components/base/EmptyState.vue';
 import ErrorNote from '../../../../app/view/components/base/ErrorNote.vue';
-import SegmentedSwitch from '../../../../app/view/components/base/Switch.vue';
+import SegmentedSwitch from '../../../../app/view/components/base/SegmentedSwitch.vue';
 import { useNodeAccess } from '../../../../app/view/components/node/use-node-access.ts';
 import QuotaTable from '../../../quotas/view/QuotaTable.vue';
-import SkippedNodeNotes from '../UnreadableNodes.vue';
-import { formatScanProgress } from '../walk-text.ts';
-import ScanControls from '../WalkTools.vue';
+import SkippedNodeNotes from '../SkippedNodeNotes.vue';
+import { formatScanProgress } from '../scan-progress-text.ts';
+import ScanControls from '../ScanControls.vue';
 import FindingRow from '../../../../app/view/components/patterns/FindingRow.vue';
 import ViewPage from '../../../../app/view/components/patterns/ViewPage.vue';
-import { getChildSubtreesBySize, findNodesNearSizeLimit, findLargestSubtrees, type SubtreeSizeMetric, type NodeNearSizeLimit } from './space-rows.ts';
-import SpaceUsageTables from './SpaceTables.vue';
-import SpaceUsageTreemap from './TreeMap.vue';
+import {
+  getChildSubtreesBySize,
+  findNodesNearSizeLimit,
+  findLargestSubtrees,
+  type SubtreeSizeMetric,
+  type NodeNearSizeLimit,
+} from './space-rows.ts';
+import SpaceUsageTables from './SpaceUsageTables.vue';
+import SpaceUsageTreemap from './SpaceUsageTreemap.vue';
 
 /** Up to this size, a full scan costs about the same as sampling. */
 const MAX_NODES_FOR_FULL_SCAN = 20_000;
@@ -46,7 +52,9 @@ const selected = ref<string | null>(null);
 /** The number of znodes in the subtree according to the server, or null if it is unknown. */
 const nodeCount = ref<number | null>(null);
 
-const children = computed(() => (space.report === null ? [] : getChildSubtreesBySize(space.report, space.path, metric.value)));
+const children = computed(() =>
+  space.report === null ? [] : getChildSubtreesBySize(space.report, space.path, metric.value),
+);
 /** The size of the current subtree. It is undefined if the report has no details about that subtree's contents. */
 const rootSubtree = computed(() => {
   if (space.report?.total.path === space.path) return space.report.total;
@@ -55,18 +63,26 @@ const rootSubtree = computed(() => {
   );
 });
 const report = computed(() => (rootSubtree.value === undefined ? null : space.report));
-const largestSubtrees = computed(() => (report.value && rootSubtree.value ? findLargestSubtrees(report.value, rootSubtree.value, metric.value) : []));
+const largestSubtrees = computed(() =>
+  report.value && rootSubtree.value ? findLargestSubtrees(report.value, rootSubtree.value, metric.value) : [],
+);
 const nearLimitNodes = computed(() =>
   report.value === null
     ? []
-    : findNodesNearSizeLimit(report.value, access.value.juteMaxBuffer).filter(({ path }) => isInSubtree(path, space.path)),
+    : findNodesNearSizeLimit(report.value, access.value.juteMaxBuffer).filter(({ path }) =>
+        isInSubtree(path, space.path),
+      ),
 );
 const isLarge = computed(() => access.value.can.servers && (nodeCount.value ?? Infinity) > MAX_NODES_FOR_FULL_SCAN);
 const title = computed(() => {
   if (rootSubtree.value === undefined) return t(walk.isActive ? 'search.space.measuring' : 'search.space.question');
-  return count(report.value?.estimated === true ? 'search.space.about' : 'search.space.total', rootSubtree.value.nodes, {
-    size: bytes(rootSubtree.value.bytes),
-  });
+  return count(
+    report.value?.estimated === true ? 'search.space.about' : 'search.space.total',
+    rootSubtree.value.nodes,
+    {
+      size: bytes(rootSubtree.value.bytes),
+    },
+  );
 });
 const fullScanLabel = computed(() => {
   const nodes = rootSubtree.value?.nodes ?? nodeCount.value;
@@ -165,7 +181,9 @@ watch(
         v-else-if="!walk.isActive"
         compact
         drawing="whole"
-        :title="nodeCount === null ? t('search.space.notYet') : count('search.cost.nodes', nodeCount, { path: space.path })"
+        :title="
+          nodeCount === null ? t('search.space.notYet') : count('search.cost.nodes', nodeCount, { path: space.path })
+        "
         :text="t('search.space.costText')"
       >
         <Button v-if="isLarge" variant="primary" @click="measure(true)">{{ t('search.space.sample') }}</Button>

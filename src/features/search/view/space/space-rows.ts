@@ -1,24 +1,33 @@
 /** Derives the rows for one subtree from a size analysis report. */
 
 import type { NodeReplySize, SpaceUsageReport, SubtreeSize } from '../../contract.ts';
-import { parentPath } from '../../../../core/model/zpath.ts';
+import { parentPath } from '../../../../core/model/znode-path.ts';
 
 export type SubtreeSizeMetric = 'bytes' | 'nodes';
 export type SizeLimitSeverity = 'wrong' | 'risky';
 
 /** Returns the children of `path` that the report contains, largest first. */
-export const getChildSubtreesBySize = ({ subtrees }: SpaceUsageReport, path: string, metric: SubtreeSizeMetric): SubtreeSize[] =>
-  subtrees.filter((each) => parentPath(each.path) === path).sort((a, b) => b[metric] - a[metric]);
+export const getChildSubtreesBySize = (
+  { subtrees }: SpaceUsageReport,
+  path: string,
+  metric: SubtreeSizeMetric,
+): SubtreeSize[] => subtrees.filter((each) => parentPath(each.path) === path).sort((a, b) => b[metric] - a[metric]);
 
 /**
  * Breaks a subtree down to show where most of its size is. A part that takes more than half of the total is replaced by
  * its children, unless its size comes from single values or is spread over many children.
  */
-export function findLargestSubtrees(report: SpaceUsageReport, root: SubtreeSize, metric: SubtreeSizeMetric): SubtreeSize[] {
+export function findLargestSubtrees(
+  report: SpaceUsageReport,
+  root: SubtreeSize,
+  metric: SubtreeSizeMetric,
+): SubtreeSize[] {
   const expand = (part: SubtreeSize): SubtreeSize[] => {
     const children = part[metric] > root[metric] / 2 ? getChildSubtreesBySize(report, part.path, metric) : [];
     const [largest] = children;
-    return largest !== undefined && largest.nodes > 1 && largest[metric] > part[metric] / 5 ? children.flatMap(expand) : [part];
+    return largest !== undefined && largest.nodes > 1 && largest[metric] > part[metric] / 5
+      ? children.flatMap(expand)
+      : [part];
   };
   return getChildSubtreesBySize(report, root.path, metric)
     .flatMap(expand)
@@ -30,7 +39,8 @@ export function findLargestSubtrees(report: SpaceUsageReport, root: SubtreeSize,
  *
  * @param share The size as a fraction of the limit.
  */
-export const getSizeLimitSeverity = (share: number): SizeLimitSeverity | null => (share >= 1 ? 'wrong' : share > 0.5 ? 'risky' : null);
+export const getSizeLimitSeverity = (share: number): SizeLimitSeverity | null =>
+  share >= 1 ? 'wrong' : share > 0.5 ? 'risky' : null;
 
 export interface NodeNearSizeLimit extends NodeReplySize {
   readonly what: 'values' | 'lists';

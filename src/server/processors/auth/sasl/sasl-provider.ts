@@ -3,7 +3,7 @@
  * `authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider`.
  */
 
-import type { AuthProvider } from '../provider.ts';
+import type { AuthProvider } from '../auth-provider.ts';
 
 /** @param anyUserId An ACL id that matches every SASL user (zookeeper.letAnySaslUserDoX), or null. */
 export function createSaslAuthProvider(anyUserId: string | null): AuthProvider {

@@ -3,7 +3,11 @@
 import type { Id } from '../../../../core/model/acl.ts';
 import { mergeIdentities } from '../access-control.ts';
 import { SUPER_USER_ID } from '../digest-provider.ts';
-import { DigestMd5ServerExchange, type DigestMd5ServerStep, type DigestMd5ServerOptions } from '../../../../core/wire/sasl/digest-md5-server.ts';
+import {
+  DigestMd5ServerExchange,
+  type DigestMd5ServerStep,
+  type DigestMd5ServerOptions,
+} from '../../../../core/wire/sasl/digest-md5-server.ts';
 
 /** The connection state that the SASL exchange reads and updates. */
 export interface SaslConnection {

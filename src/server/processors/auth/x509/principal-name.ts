@@ -6,7 +6,7 @@
 
 import { toHex } from '../../../../core/base/bytes.ts';
 import { DerTag, readDerElement, readDerElements, decodeDerOid, type DerElement } from '../../../../core/base/der.ts';
-import { decodeUtf8 } from '../../../../core/base/text.ts';
+import { decodeUtf8 } from '../../../../core/base/utf8.ts';
 
 /** The attributes for which RFC 2253 defines a keyword. */
 const KEYWORDS_BY_OID: ReadonlyMap<string, string> = new Map([

@@ -4,7 +4,7 @@
  */
 
 import type { Id } from '../../../../core/model/acl.ts';
-import type { AuthProvider } from '../provider.ts';
+import type { AuthProvider } from '../auth-provider.ts';
 import { isDistinguishedName } from './distinguished-name.ts';
 
 /**

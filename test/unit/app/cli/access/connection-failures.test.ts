@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import type { Connection, ConnectionEvents, Transport } from '../../../../../src/core/client/transport.ts';
-import { createTransportDiagnostics } from '../../../../../src/app/cli/access/help.ts';
-import { combineEnsembleFailures } from '../../../../../src/app/cli/access/trouble.ts';
+import { createTransportDiagnostics } from '../../../../../src/app/cli/access/transport-diagnostics.ts';
+import { combineEnsembleFailures } from '../../../../../src/app/cli/access/connection-failures.ts';
 
 /** Creates diagnostics on a fake transport whose connections the test closes. */
 function createFixture() {
@@ -26,7 +26,7 @@ function createFixture() {
 const BASTION = 'SSH to bastion: the connection was refused';
 const DATA = new Uint8Array(1);
 
-test('the failure text has each server\'s last reason, and groups servers with the same reason', () => {
+test("the failure text has each server's last reason, and groups servers with the same reason", () => {
   const { news: diagnostics, begin } = createFixture();
   expect(diagnostics.describeFailure()).toBeNull();
   begin('a').events.onClose('refused');
@@ -58,7 +58,9 @@ test('the failure text is cleared when a server responds, and returns when that 
 test('with two ensembles, the failure text says which one failed', () => {
   expect(combineEnsembleFailures(null, BASTION, false)).toBe(BASTION);
   expect(combineEnsembleFailures(null, BASTION, true)).toBe(`second ensemble: ${BASTION}`);
-  expect(combineEnsembleFailures('a:1: refused', BASTION, true)).toBe(`first ensemble: a:1: refused; second ensemble: ${BASTION}`);
+  expect(combineEnsembleFailures('a:1: refused', BASTION, true)).toBe(
+    `first ensemble: a:1: refused; second ensemble: ${BASTION}`,
+  );
   expect(combineEnsembleFailures(BASTION, BASTION, true)).toBe(`both ensembles: ${BASTION}`);
   expect(combineEnsembleFailures(null, null, true)).toBeNull();
 });

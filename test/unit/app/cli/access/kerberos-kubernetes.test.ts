@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { parseCliArguments } from '../../../../../src/hosts/cli/command-line.ts';
 import { openTransferJobFolder } from '../../../../../src/features/transfer/cli/job-folder.ts';
-import type { TransferCommand } from '../../../../../src/features/transfer/cli/typed-command.ts';
+import type { TransferCommand } from '../../../../../src/features/transfer/cli/parsed-command.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../../support/process-guard.ts';
 
 const parseCopyCommand = (...options: readonly string[]) =>
@@ -35,8 +35,14 @@ test.each([
 
 test('the same command in another Kubernetes cluster uses another job folder', async () => {
   const home = createTemporaryDirectory();
-  const first = await openTransferJobFolder(home, { ...(parseCopyCommand() as TransferCommand), networks: [undefined, 'staging'] });
-  const second = await openTransferJobFolder(home, { ...(parseCopyCommand() as TransferCommand), networks: [undefined, 'production'] });
+  const first = await openTransferJobFolder(home, {
+    ...(parseCopyCommand() as TransferCommand),
+    networks: [undefined, 'staging'],
+  });
+  const second = await openTransferJobFolder(home, {
+    ...(parseCopyCommand() as TransferCommand),
+    networks: [undefined, 'production'],
+  });
   expect(second.folder).not.toBe(first.folder);
   await Promise.all([first.release(false), second.release(false)]);
   removeTemporaryDirectory(home);

@@ -4,8 +4,12 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { PROFILE_DEFAULTS } from '../../../../../src/app/contract/connections.ts';
-import { resolveEnsembleAccess } from '../../../../../src/app/cli/access/open-access.ts';
-import { readPasswordsFromEnv, createPasswordProviders, extractPasswordsFromEnv } from '../../../../../src/app/cli/access/passwords.ts';
+import { resolveEnsembleAccess } from '../../../../../src/app/cli/access/resolve-access.ts';
+import {
+  readPasswordsFromEnv,
+  createPasswordProviders,
+  extractPasswordsFromEnv,
+} from '../../../../../src/app/cli/access/passwords.ts';
 import type { Terminal } from '../../../../../src/app/cli/terminal.ts';
 import { readAuthFromEnv } from '../../../../../src/app/cli/arguments.ts';
 import { createMemorySecretStore } from '../../../../../src/platform/secrets/memory-secrets.ts';
@@ -47,15 +51,21 @@ test.each([
   ['as PowerShell writes it', Buffer.from('\ufeffpass word \r\n', 'utf16le')],
   ['without an end of line', 'pass word '],
 ])('a password file is read correctly %s', (name, bytes) => {
-  expect(createPasswordProviders({ ZOOSCOPE_CA_PASSWORD_FILE: writeTempFile(name, bytes) }, nonInteractiveTerminal)('TO').readFromEnv('trustFile')).toBe(
-    'pass word ',
-  );
+  expect(
+    createPasswordProviders(
+      { ZOOSCOPE_CA_PASSWORD_FILE: writeTempFile(name, bytes) },
+      nonInteractiveTerminal,
+    )('TO').readFromEnv('trustFile'),
+  ).toBe('pass word ');
 });
 
 test('the error for a missing or empty password file names the variable', () => {
-  const given = (name: string) => () => createPasswordProviders({ ZOOSCOPE_SSH_PASSWORD_FILE: name }, nonInteractiveTerminal)('TO').readFromEnv('ssh');
+  const given = (name: string) => () =>
+    createPasswordProviders({ ZOOSCOPE_SSH_PASSWORD_FILE: name }, nonInteractiveTerminal)('TO').readFromEnv('ssh');
   expect(given(join(folder, 'none'))).toThrow(/^ZOOSCOPE_SSH_PASSWORD_FILE: .*none/);
-  expect(given(writeTempFile('empty', '\npassword'))).toThrow(/^ZOOSCOPE_SSH_PASSWORD_FILE: the first line of .*empty is empty/);
+  expect(given(writeTempFile('empty', '\npassword'))).toThrow(
+    /^ZOOSCOPE_SSH_PASSWORD_FILE: the first line of .*empty is empty/,
+  );
 });
 
 test('ZOOSCOPE_AUTH_FILE supplies credentials from a file', () => {
@@ -80,9 +90,9 @@ test('the user is prompted once for both sides, and without a terminal the error
     await getProvider('TO').ask('sasl', 'the password of ann'),
   ]).toStrictEqual(['typed', 'typed']);
   expect(prompts).toStrictEqual(['the password of ann: ']);
-  await expect(createPasswordProviders({}, nonInteractiveTerminal)('TO').ask('sasl', 'the password of ann')).rejects.toThrow(
-    'the password of ann is needed: set ZOOSCOPE_SASL_PASSWORD, or ZOOSCOPE_SASL_PASSWORD_FILE',
-  );
+  await expect(
+    createPasswordProviders({}, nonInteractiveTerminal)('TO').ask('sasl', 'the password of ann'),
+  ).rejects.toThrow('the password of ann is needed: set ZOOSCOPE_SASL_PASSWORD, or ZOOSCOPE_SASL_PASSWORD_FILE');
 });
 
 test('without a terminal, one error lists all missing passwords, for typed and saved connections', async () => {

@@ -6,13 +6,13 @@ import { expect, onTestFinished, test } from 'vitest';
 import { Emitter } from '../../../../../src/core/base/emitter.ts';
 import { silentLogger } from '../../../../../src/core/base/logger.ts';
 import type { ClientState, RequestRecord } from '../../../../../src/core/client/api.ts';
-import { startWaitReporter } from '../../../../../src/app/cli/access/waiting.ts';
+import { startWaitReporter } from '../../../../../src/app/cli/access/wait-reporter.ts';
 import { parseCliArguments } from '../../../../../src/hosts/cli/command-line.ts';
 import { runDemoCommand } from '../../../../../src/features/local-ensemble/cli/demo/run-demo.ts';
-import { runEnsembleQueryCommand } from '../../../../../src/features/sessions/cli/run-look.ts';
+import { runEnsembleQueryCommand } from '../../../../../src/features/sessions/cli/run-query.ts';
 import { ErrorCode } from '../../../../../src/core/model/error-code.ts';
 import { createTemporaryDirectory } from '../../../../support/process-guard.ts';
-import { createFakeClock } from '../../../services/fake-clock.ts';
+import { createFakeClock } from '../../service/fake-clock.ts';
 import { runLocks } from '../../../../../src/features/coordination/cli/locks.ts';
 import type { QueryDeps } from '../../../../../src/app/cli/run-query.ts';
 
@@ -71,7 +71,9 @@ async function runQuery(
     stdout: print,
     stderr: print,
   };
-  const exitCode = await (command.kind === 'look' ? runEnsembleQueryCommand({ ...deps, command }) : runLocks({ ...deps, command }));
+  const exitCode = await (command.kind === 'look'
+    ? runEnsembleQueryCommand({ ...deps, command })
+    : runLocks({ ...deps, command }));
   return { exitCode, said };
 }
 
@@ -134,7 +136,11 @@ test.each([['locks'], ['sessions'], ['who', '/a']])(
 
 test('the demo clients start even if the root is not readable', async () => {
   const controller = new AbortController();
-  const command = { kind: 'demo', connect: await startReplyingServer(() => ErrorCode.NoAuth), exitWithParent: false } as const;
+  const command = {
+    kind: 'demo',
+    connect: await startReplyingServer(() => ErrorCode.NoAuth),
+    exitWithParent: false,
+  } as const;
   expect(await runDemoCommand({ command, stderr: () => controller.abort(), signal: controller.signal })).toBe(0);
 });
 

@@ -1,13 +1,17 @@
 /** Tests the journal on in-memory logs: recovery from a crash at any write, eviction order, and undo state. */
 
 import { expect, test, vi } from 'vitest';
-import { createSeededRandom } from '../../../../src/core/base/random.ts';
-import { silentLogger } from '../../../../src/core/base/logger.ts';
-import type { HistoryOperation } from '../../../../src/app/contract/history.ts';
-import { UsageError } from '../../../../src/core/model/errors.ts';
-import { nodeTransferTools } from '../../../../src/platform/transfer/tools.ts';
-import { formatJournalEntry, parseJournalEntry, type JournalEntry } from '../../../../src/app/service/history/entry.ts';
-import { UndoJournal } from '../../../../src/app/service/history/journal.ts';
+import { createSeededRandom } from '../../../../../src/core/base/random.ts';
+import { silentLogger } from '../../../../../src/core/base/logger.ts';
+import type { HistoryOperation } from '../../../../../src/app/contract/history.ts';
+import { UsageError } from '../../../../../src/core/model/errors.ts';
+import { nodeTransferTools } from '../../../../../src/platform/transfer/tools.ts';
+import {
+  formatJournalEntry,
+  parseJournalEntry,
+  type JournalEntry,
+} from '../../../../../src/app/service/history/journal-entry.ts';
+import { UndoJournal } from '../../../../../src/app/service/history/journal.ts';
 import { createFakeClock } from '../fake-clock.ts';
 import { createMemoryLogFolder, type MemoryLogFolder } from '../memory-logs.ts';
 
@@ -45,7 +49,10 @@ interface JournalEvents {
   readonly forgotten: (readonly string[] | null)[];
 }
 
-function openJournal(folder: MemoryLogFolder, bytesMax?: number): { readonly journal: UndoJournal; readonly told: JournalEvents } {
+function openJournal(
+  folder: MemoryLogFolder,
+  bytesMax?: number,
+): { readonly journal: UndoJournal; readonly told: JournalEvents } {
   const events: JournalEvents = { changed: [], forgotten: [] };
   const journal = new UndoJournal({
     folder,
@@ -71,7 +78,13 @@ test('an entry round-trips with every byte and all 64 bits of its ids, and an in
     const image = createImage('/a "b"\u2028/c', data);
     expect(parseJournalEntry(formatJournalEntry(image, base64), base64)).toEqual(image);
   }
-  for (const text of ['', '{', '[]', '{"path":"/a"}', formatJournalEntry(createImage('/a'), base64).replace('"AP8K"', '"?"')]) {
+  for (const text of [
+    '',
+    '{',
+    '[]',
+    '{"path":"/a"}',
+    formatJournalEntry(createImage('/a'), base64).replace('"AP8K"', '"?"'),
+  ]) {
     expect(() => parseJournalEntry(text, base64)).toThrow(/cannot be read/);
   }
 });
@@ -119,7 +132,8 @@ test('acknowledged entries survive a crash at any later write, and the operation
     folder.failFrom = Number.POSITIVE_INFINITY;
     const restarted = openJournal(folder).journal;
     const found = (await restarted.operations()).find(({ operationId }) => operationId === operation.operationId);
-    const paths = found === undefined ? [] : (await readEntries(restarted, operation.operationId)).map(({ path }) => path);
+    const paths =
+      found === undefined ? [] : (await readEntries(restarted, operation.operationId)).map(({ path }) => path);
     expect(paths).toEqual(recordedPaths);
     if (found !== undefined) expect(found.nodes).toBe(recordedPaths.length);
     if (found !== undefined && failingWrite <= 4) expect(found.state).toBe('kept');

@@ -1,19 +1,27 @@
 /** The work of an undo grows linearly with the depth and the width of the operation. */
 
 import { expect, test } from 'vitest';
-import { silentLogger } from '../../../../src/core/base/logger.ts';
-import { nodeClock } from '../../../../src/platform/runtime/node-clock.ts';
-import { nodeTransferTools as tools } from '../../../../src/platform/transfer/tools.ts';
-import { UndoJournal } from '../../../../src/app/service/history/journal.ts';
-import { createUndoJob } from '../../../../src/app/service/history/undo-job.ts';
-import { loadUndoImages, planUndo } from '../../../../src/app/service/history/undo-plan.ts';
-import type { LogFolder } from '../../../../src/app/service/ports.ts';
-import { FakeTransferEnsemble, createLiveSide, runJob, createSeededRandom } from '../../transfer/engine-support.ts';
+import { silentLogger } from '../../../../../src/core/base/logger.ts';
+import { nodeClock } from '../../../../../src/platform/runtime/node-clock.ts';
+import { nodeTransferTools as tools } from '../../../../../src/platform/transfer/tools.ts';
+import { UndoJournal } from '../../../../../src/app/service/history/journal.ts';
+import { createUndoJob } from '../../../../../src/app/service/history/undo-job.ts';
+import { loadUndoImages, planUndo } from '../../../../../src/app/service/history/undo-plan.ts';
+import type { LogFolder } from '../../../../../src/app/service/ports.ts';
+import {
+  FakeTransferEnsemble,
+  createLiveSide,
+  runJob,
+  createSeededRandom,
+} from '../../../core/transfer/engine-helpers.ts';
 import { createFakeClock } from '../fake-clock.ts';
 import { createMemoryLogFolder } from '../memory-logs.ts';
 
 const deepPaths = (depth: number): string[] => Array.from({ length: depth }, (_, level) => '/a'.repeat(level + 1));
-const widePaths = (width: number): string[] => ['/a', ...Array.from({ length: width - 1 }, (_, index) => `/a/${index}`)];
+const widePaths = (width: number): string[] => [
+  '/a',
+  ...Array.from({ length: width - 1 }, (_, index) => `/a/${index}`),
+];
 
 /** Deletes these znodes with a journaled job. Returns the journal, and an undo function that counts its own work. */
 async function deleteRecorded(paths: readonly string[]) {

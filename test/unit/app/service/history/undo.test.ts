@@ -4,19 +4,25 @@
  */
 
 import { expect, test } from 'vitest';
-import { silentLogger } from '../../../../src/core/base/logger.ts';
-import { decodeUtf8, encodeUtf8 } from '../../../../src/core/base/text.ts';
-import type { Acl } from '../../../../src/core/model/acl.ts';
-import { CreateMode } from '../../../../src/core/model/create-mode.ts';
-import { nodeClock } from '../../../../src/platform/runtime/node-clock.ts';
-import { nodeTransferTools as tools } from '../../../../src/platform/transfer/tools.ts';
-import { UndoJournal } from '../../../../src/app/service/history/journal.ts';
-import { createUndoJob } from '../../../../src/app/service/history/undo-job.ts';
-import type { BeforeImage, JobNodeResult, JobSpec } from '../../../../src/core/transfer/api.ts';
-import { hashAcl, hashNodeData } from '../../../../src/core/transfer/prints.ts';
+import { silentLogger } from '../../../../../src/core/base/logger.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../../../src/core/base/utf8.ts';
+import type { Acl } from '../../../../../src/core/model/acl.ts';
+import { CreateMode } from '../../../../../src/core/model/create-mode.ts';
+import { nodeClock } from '../../../../../src/platform/runtime/node-clock.ts';
+import { nodeTransferTools as tools } from '../../../../../src/platform/transfer/tools.ts';
+import { UndoJournal } from '../../../../../src/app/service/history/journal.ts';
+import { createUndoJob } from '../../../../../src/app/service/history/undo-job.ts';
+import type { BeforeImage, JobNodeResult, JobSpec } from '../../../../../src/core/transfer/api.ts';
+import { hashAcl, hashNodeData } from '../../../../../src/core/transfer/hashes.ts';
 import { createFakeClock } from '../fake-clock.ts';
 import { createMemoryLogFolder } from '../memory-logs.ts';
-import { FakeTransferEnsemble, listOutcomesAt, createLiveSide, runJob, createSeededRandom } from '../../transfer/engine-support.ts';
+import {
+  FakeTransferEnsemble,
+  listOutcomesAt,
+  createLiveSide,
+  runJob,
+  createSeededRandom,
+} from '../../../core/transfer/engine-helpers.ts';
 
 const READ_ADMIN_ACL: readonly Acl[] = [{ perms: 1 | 16, id: { scheme: 'world', id: 'anyone' } }];
 const FULL_ACL: readonly Acl[] = [
@@ -71,7 +77,8 @@ function setUp() {
   };
   return { keeper, folder, journal, run, keep: recordWithoutWriting, undo };
 }
-const readText = (keeper: FakeTransferEnsemble, path: string): string => decodeUtf8(keeper.node(path).data ?? new Uint8Array(0));
+const readText = (keeper: FakeTransferEnsemble, path: string): string =>
+  decodeUtf8(keeper.node(path).data ?? new Uint8Array(0));
 const createImage = (keeper: FakeTransferEnsemble, path: string, overrides: Partial<BeforeImage>): BeforeImage => {
   const { data, acl } = keeper.node(path);
   return {
@@ -148,7 +155,7 @@ test('undo restores overwritten data, unless another client has written since', 
 
 // The app was closed, or the server rejected the write, after the journal entry was stored. So the next version of the
 // znode is not the app's write.
-test('undo preserves another client\'s write that happened instead of the app\'s', async () => {
+test("undo preserves another client's write that happened instead of the app's", async () => {
   const { keeper, keep: recordWithoutWriting, undo } = setUp();
   keeper.put('/a', 'old', FULL_ACL);
   const operationId = await recordWithoutWriting([
@@ -163,7 +170,7 @@ test('undo preserves another client\'s write that happened instead of the app\'s
   expect(keeper.node('/a').acl).toEqual(READ_ADMIN_ACL);
 });
 
-test('undo restores the other client\'s value if it wrote between two before-images of a znode', async () => {
+test("undo restores the other client's value if it wrote between two before-images of a znode", async () => {
   const { keeper, run, undo } = setUp();
   keeper.put('/a', 'old');
   keeper.put('/b', 'ours');
@@ -195,7 +202,12 @@ test.each([
   const before = keeper.dump('/a/b');
   const operation = await journal.begin({ ensemble: 'e', profileId: 'p', kind: 'transfer', path: '/a' });
   await runJob(
-    { ...job, from: createLiveSide(keeper.source(), from), to: createLiveSide(keeper.source(), to), policy: 'overwrite' },
+    {
+      ...job,
+      from: createLiveSide(keeper.source(), from),
+      to: createLiveSide(keeper.source(), to),
+      policy: 'overwrite',
+    },
     { acl: false },
     { before: operation },
   );

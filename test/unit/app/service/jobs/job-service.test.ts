@@ -1,15 +1,15 @@
 /** Tests the job service: a job starts once, resumes once, and is never started for a rejected request. */
 
 import { expect, test } from 'vitest';
-import { silentLogger } from '../../../../src/core/base/logger.ts';
-import { createSeededRandom } from '../../../../src/core/base/random.ts';
-import { createDirectAccess } from '../../../../src/app/contract/access.ts';
-import type { TransferJobSpec } from '../../../../src/app/contract/jobs.ts';
-import { UsageError } from '../../../../src/core/model/errors.ts';
-import { nodeClock } from '../../../../src/platform/runtime/node-clock.ts';
-import { UndoJournal } from '../../../../src/app/service/history/journal.ts';
-import type { JobFactory, JobResult } from '../../../../src/core/transfer/api.ts';
-import { JobService, type JobServiceDeps } from '../../../../src/app/service/jobs/transfer-service.ts';
+import { silentLogger } from '../../../../../src/core/base/logger.ts';
+import { createSeededRandom } from '../../../../../src/core/base/random.ts';
+import { createDirectAccess } from '../../../../../src/app/contract/access.ts';
+import type { TransferJobSpec } from '../../../../../src/app/contract/jobs.ts';
+import { UsageError } from '../../../../../src/core/model/errors.ts';
+import { nodeClock } from '../../../../../src/platform/runtime/node-clock.ts';
+import { UndoJournal } from '../../../../../src/app/service/history/journal.ts';
+import type { JobFactory, JobResult } from '../../../../../src/core/transfer/api.ts';
+import { JobService, type JobServiceDeps } from '../../../../../src/app/service/jobs/job-service.ts';
 import { createMemoryLogFolder, createMemoryTransferPorts } from '../memory-logs.ts';
 
 const work: TransferJobSpec = { kind: 'delete', connectionId: 'c', path: '/a', ephemerals: false, acl: true };

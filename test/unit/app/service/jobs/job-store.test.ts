@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { silentLogger } from '../../../../src/core/base/logger.ts';
-import { JobStore } from '../../../../src/app/service/jobs/job-store.ts';
+import { silentLogger } from '../../../../../src/core/base/logger.ts';
+import { JobStore } from '../../../../../src/app/service/jobs/job-store.ts';
 import { createMemoryLogFolder } from '../memory-logs.ts';
 
 test('closeEngineLog closes the same log that the engine writes to', async () => {

@@ -1,11 +1,11 @@
 /** Tests an opened export file. It serves the tree and znode calls like an ensemble, but is read-only. */
 
 import { expect, test } from 'vitest';
-import { encodeUtf8 } from '../../../../src/core/base/text.ts';
-import type { NodeRecord } from '../../../../src/core/transfer/record.ts';
-import { buildExport, createNodeRecord } from '../../transfer/memory-export.ts';
+import { encodeUtf8 } from '../../../../../src/core/base/utf8.ts';
+import type { NodeRecord } from '../../../../../src/core/transfer/record.ts';
+import { buildExport, createNodeRecord } from '../../../core/transfer/memory-export.ts';
 import { flushAsyncWork } from '../fake-clock.ts';
-import { createServiceHarness, toBytes, type ServiceHarness } from '../harness.ts';
+import { createServiceHarness, toBytes, type ServiceHarness } from '../service-harness.ts';
 
 const STAT = {
   czxid: 0x1_0000_0001n,

@@ -1,12 +1,12 @@
 /** The extension point through which a feature opens its own kind of file. */
 
 import { expect, test, vi } from 'vitest';
-import type { FileSourceInfo } from '../../../../src/app/contract/sources.ts';
-import { MAX_OPEN_FILES, OpenFileRegistry } from '../../../../src/app/service/sources/opened-files.ts';
-import type { HistoricalTree } from '../../../../src/app/service/sources/source-provider.ts';
-import type { NodeSource } from '../../../../src/app/service/sources/source.ts';
-import { createCancelSource } from '../../../../src/core/tasks/cancel.ts';
-import { createServiceHarness } from '../harness.ts';
+import type { FileSourceInfo } from '../../../../../src/app/contract/sources.ts';
+import { MAX_OPEN_FILES, OpenFileRegistry } from '../../../../../src/app/service/sources/opened-files.ts';
+import type { HistoricalTree } from '../../../../../src/app/service/sources/source-provider.ts';
+import type { NodeSource } from '../../../../../src/app/service/sources/node-source.ts';
+import { createCancelSource } from '../../../../../src/core/tasks/cancel.ts';
+import { createServiceHarness } from '../service-harness.ts';
 
 const { signal } = createCancelSource();
 const TREE = {} as HistoricalTree;

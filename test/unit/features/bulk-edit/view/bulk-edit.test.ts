@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest';
-import { randomIntBelow, createSeededRandom } from '../../../src/core/base/random.ts';
-import { parseFilter } from '../../../src/core/filter/parse-filter.ts';
-import type { Stat } from '../../../src/core/model/stat.ts';
-import { fuzzyMatchPaths } from '../../../src/app/view/base/fuzzy-paths.ts';
-import { isNodeChangePreview, previewValueEdit } from '../../../src/features/bulk-edit/view/preview-rows.ts';
-import { toSearchResultSelection, formatSearchHitsAsCsv } from '../../../src/features/search/view/hit-rows.ts';
-import { layOutTreemap } from '../../../src/features/search/view/space/tiles.ts';
-import { formatSnippetForDisplay } from '../../../src/app/view/components/patterns/marked-text.ts';
+import { randomIntBelow, createSeededRandom } from '../../../../../src/core/base/random.ts';
+import { parseFilter } from '../../../../../src/core/filter/parse-filter.ts';
+import type { Stat } from '../../../../../src/core/model/stat.ts';
+import { fuzzyMatchPaths } from '../../../../../src/app/view/base/fuzzy-paths.ts';
+import { isNodeChangePreview, previewValueEdit } from '../../../../../src/features/bulk-edit/view/preview-rows.ts';
+import { toSearchResultSelection, formatSearchHitsAsCsv } from '../../../../../src/features/search/view/hit-rows.ts';
+import { layOutTreemap } from '../../../../../src/features/search/view/space/treemap-layout.ts';
+import { formatSnippetForDisplay } from '../../../../../src/app/view/components/patterns/highlighted-snippet.ts';
 import {
   createTextReplaceEdit,
   createRegexReplaceEdit,
   createSetJsonFieldEdit,
   createSetPropertyEdit,
   type ValueEditFn,
-} from '../../../src/app/view/editor/value/value-edits.ts';
+} from '../../../../../src/app/view/editor/value/value-edits.ts';
 
 /** Returns the edited value, or the reason why the value is skipped. */
 function applyEdit(value: string | Uint8Array, edit: ValueEditFn | null): string | null {
@@ -34,7 +34,11 @@ describe('a bulk edit', () => {
     ['a\r\nb\r\n', createRegexReplaceEdit('(a\\nb)(x)?', '<$1$2>'), '<a\r\nb>\r\n'],
     ['a\r\nb\r\n', createRegexReplaceEdit('\\r', ''), 'a\nb\n'],
     ['old', createRegexReplaceEdit('.*', 'new'), 'new'],
-    ['# host=a\r\nhost : a\r\nhosts=a\r\n', createSetPropertyEdit('host', 'b', false), '# host=a\r\nhost : b\r\nhosts=a\r\n'],
+    [
+      '# host=a\r\nhost : a\r\nhosts=a\r\n',
+      createSetPropertyEdit('host', 'b', false),
+      '# host=a\r\nhost : b\r\nhosts=a\r\n',
+    ],
     [
       'x=1,\\\n  host=2\nhost=a,\\\n b\ny=1',
       createSetPropertyEdit('host', 'C:\\d', false),
@@ -98,14 +102,17 @@ test('fuzzy matching ranks names above paths, and consecutive letters above scat
 test('treemap tiles have areas proportional to their sizes, stay in bounds and do not overlap', () => {
   const random = createSeededRandom(3);
   for (let round = 0; round < 100; round++) {
-    const sizes = Array.from({ length: 1 + randomIntBelow(random, 20) }, () => 1 + randomIntBelow(random, 100) ** 2).sort(
-      (a, b) => b - a,
-    );
+    const sizes = Array.from(
+      { length: 1 + randomIntBelow(random, 20) },
+      () => 1 + randomIntBelow(random, 100) ** 2,
+    ).sort((a, b) => b - a);
     const boxes = layOutTreemap(sizes, { x: 0, y: 0, width: 800, height: 250 });
     boxes.forEach(({ x, y, width, height }, index) => {
       expect((width * height) / 200_000).toBeCloseTo(sizes[index]! / sizes.reduce((a, b) => a + b), 6);
       expect(Math.max(x + width - 800, y + height - 250)).toBeLessThan(1e-6);
-      expect(boxes.slice(index + 1).every((next) => next.x > x + width - 1e-6 || next.y > y + height - 1e-6)).toBe(true);
+      expect(boxes.slice(index + 1).every((next) => next.x > x + width - 1e-6 || next.y > y + height - 1e-6)).toBe(
+        true,
+      );
     });
   }
 });

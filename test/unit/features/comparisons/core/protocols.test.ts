@@ -1,11 +1,20 @@
 /** Runs the four protocols with each fault injected at every step, and checks the outcomes that the textbooks prove. */
 
 import { expect, test } from 'vitest';
-import type { ProtocolLeaderFault, CommitProtocolName, ProtocolSimulationResult } from '../../../src/features/comparisons/contract.ts';
-import { simulateProtocolUnderFault } from '../../../src/features/comparisons/core/run-protocol.ts';
+import type {
+  ProtocolLeaderFault,
+  CommitProtocolName,
+  ProtocolSimulationResult,
+} from '../../../../../src/features/comparisons/contract.ts';
+import { simulateProtocolUnderFault } from '../../../../../src/features/comparisons/core/run-protocol.ts';
 
-const runWithFaultAtEveryStep = (protocol: CommitProtocolName, fault: ProtocolLeaderFault): ProtocolSimulationResult[] =>
-  Array.from({ length: simulateProtocolUnderFault(protocol, fault, null).moments }, (_, index) => simulateProtocolUnderFault(protocol, fault, index + 1));
+const runWithFaultAtEveryStep = (
+  protocol: CommitProtocolName,
+  fault: ProtocolLeaderFault,
+): ProtocolSimulationResult[] =>
+  Array.from({ length: simulateProtocolUnderFault(protocol, fault, null).moments }, (_, index) =>
+    simulateProtocolUnderFault(protocol, fault, index + 1),
+  );
 const formatSteps = ({ steps }: ProtocolSimulationResult): string[] =>
   steps.map((step) =>
     step.kind === 'message' ? `${step.from}>${step.to} ${step.label}` : `${step.machine} ${step.what}`,
@@ -44,7 +53,10 @@ test.each([
       touched.filter((id) => run.finally[id - 1] === null),
       formatSteps(run).join('\n'),
     ).toEqual([]);
-    const stepsWhileAway = formatSteps(run).slice(formatSteps(run).indexOf(`3 ${fault}`) + 1, formatSteps(run).indexOf('3 back'));
+    const stepsWhileAway = formatSteps(run).slice(
+      formatSteps(run).indexOf(`3 ${fault}`) + 1,
+      formatSteps(run).indexOf('3 back'),
+    );
     if (fault === 'killed') expect(stepsWhileAway.filter((step) => step.startsWith('3'))).toEqual([]);
   }
 });
@@ -58,5 +70,7 @@ test('ZAB truncates a proposal that only the old leader has, and commits one tha
 });
 
 test('Paxos adopts a value that one other acceptor has accepted', () => {
-  expect(formatSteps(runWithFaultAtEveryStep('paxos', 'killed').find(({ verdict }) => verdict === 'kept')!)).toContain('2>1 ACCEPT 2 x=1');
+  expect(formatSteps(runWithFaultAtEveryStep('paxos', 'killed').find(({ verdict }) => verdict === 'kept')!)).toContain(
+    '2>1 ACCEPT 2 x=1',
+  );
 });

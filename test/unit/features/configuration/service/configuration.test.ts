@@ -4,10 +4,10 @@
  */
 
 import { expect, test } from 'vitest';
-import { decodeUtf8, encodeUtf8 } from '../../../src/core/base/text.ts';
-import type { CommandParams, CommandResult } from '../../../src/app/contract/contract.ts';
-import type { Acl } from '../../../src/core/model/acl.ts';
-import { createServiceHarness, type ServiceHarness } from './harness.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../../../src/core/base/utf8.ts';
+import type { CommandParams, CommandResult } from '../../../../../src/app/contract/contract.ts';
+import type { Acl } from '../../../../../src/core/model/acl.ts';
+import { createServiceHarness, type ServiceHarness } from '../../../app/service/service-harness.ts';
 
 const inaccessibleAcl: Acl[] = [{ perms: 31, id: { scheme: 'digest', id: 'bob:x' } }];
 
@@ -22,7 +22,8 @@ async function setUpSettings(): Promise<{ h: ServiceHarness; connectionId: strin
     h.ensemble.put(path, value);
   return { h, connectionId };
 }
-const readText = (h: ServiceHarness, path: string): string => decodeUtf8(h.ensemble.node(path).data ?? new Uint8Array(0));
+const readText = (h: ServiceHarness, path: string): string =>
+  decodeUtf8(h.ensemble.node(path).data ?? new Uint8Array(0));
 const read = (
   h: ServiceHarness,
   connectionId: string,

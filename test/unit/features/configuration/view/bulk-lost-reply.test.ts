@@ -2,17 +2,20 @@
 
 import { describe, expect, test } from 'vitest';
 import { effectScope } from 'vue';
-import { ConnectionLostError } from '../../../src/core/model/errors.ts';
-import { ApiError, type Api } from '../../../src/app/view/api/api-client.ts';
-import { isNodeChangePreview, previewValueEdit } from '../../../src/features/bulk-edit/view/preview-rows.ts';
-import { createTextReplaceEdit } from '../../../src/app/view/editor/value/value-edits.ts';
-import { provideBackend } from '../../../src/app/view/stores/backend.ts';
-import { createConfigViewStateRegistry } from '../../../src/features/configuration/view/configuration-state.ts';
-import { useBulkEdit } from '../../../src/features/bulk-edit/view/store.ts';
-import { createConfigLoader, createUnloadedConfigSubtree } from '../../../src/features/configuration/view/setting-reading.ts';
-import { createConfigWriter } from '../../../src/features/configuration/view/setting-writing.ts';
-import { flushAsyncWork } from '../services/fake-clock.ts';
-import { createServiceHarness, toBytes } from '../services/harness.ts';
+import { ConnectionLostError } from '../../../../../src/core/model/errors.ts';
+import { ApiError, type Api } from '../../../../../src/app/view/api/api-client.ts';
+import { isNodeChangePreview, previewValueEdit } from '../../../../../src/features/bulk-edit/view/preview-rows.ts';
+import { createTextReplaceEdit } from '../../../../../src/app/view/editor/value/value-edits.ts';
+import { provideBackend } from '../../../../../src/app/view/stores/backend.ts';
+import { createConfigViewStateRegistry } from '../../../../../src/features/configuration/view/configuration-state.ts';
+import { useBulkEdit } from '../../../../../src/features/bulk-edit/view/store.ts';
+import {
+  createConfigLoader,
+  createUnloadedConfigSubtree,
+} from '../../../../../src/features/configuration/view/config-loader.ts';
+import { createConfigWriter } from '../../../../../src/features/configuration/view/config-writer.ts';
+import { flushAsyncWork } from '../../../app/service/fake-clock.ts';
+import { createServiceHarness, toBytes } from '../../../app/service/service-harness.ts';
 
 const PATHS = ['/app/a', '/app/b'];
 const lost = () => new ConnectionLostError('the connection was lost', true);

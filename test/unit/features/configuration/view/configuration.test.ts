@@ -1,18 +1,22 @@
 /** Tests the Configuration table and its pending edits: masked secrets, differences between subtrees, and conflicts. */
 
 import { expect, test } from 'vitest';
-import type { ConfigEntry } from '../../../src/features/configuration/contract.ts';
-import { isSecretName, maskSecretsInText } from '../../../src/core/values/secrets.ts';
-import { summarizeConfigValue, filterConfigRows, buildConfigRows } from '../../../src/features/configuration/view/setting-rows.ts';
-import { translatePathBetweenChroots } from '../../../src/features/configuration/view/same-path.ts';
+import type { ConfigEntry } from '../../../../../src/features/configuration/contract.ts';
+import { isSecretName, maskSecretsInText } from '../../../../../src/core/values/secrets.ts';
+import {
+  summarizeConfigValue,
+  filterConfigRows,
+  buildConfigRows,
+} from '../../../../../src/features/configuration/view/config-rows.ts';
+import { translatePathBetweenChroots } from '../../../../../src/features/configuration/view/translate-chroot-path.ts';
 import {
   reconcileConfigEdits,
   addConfigEdit,
   resolveConflictWithOwnEdit,
   type PendingConfigEdits,
   type ConfigEntrySnapshot,
-} from '../../../src/features/configuration/view/setting-edits.ts';
-import { createNodeValue } from './fake-api.ts';
+} from '../../../../../src/features/configuration/view/config-edits.ts';
+import { createNodeValue } from '../../../app/view/fake-api.ts';
 
 const bytes = (text: string): Uint8Array<ArrayBuffer> => new TextEncoder().encode(text);
 const currentValue = (text: string, version: number): ConfigEntrySnapshot => createNodeValue(text, version);
@@ -37,11 +41,11 @@ test('only the secrets inside a value are masked', () => {
 
 test('a value is shown on one line, and the filter does not search masked values', () => {
   expect(summarizeConfigValue(bytes('a\r\n\tb'), false)).toEqual({ kind: 'text', text: 'a b' });
-  expect([summarizeConfigValue(null, true).kind, summarizeConfigValue(Uint8Array.of(0, 1), false).kind, summarizeConfigValue(bytes('x'), true).kind]).toEqual([
-    'none',
-    'binary',
-    'hidden',
-  ]);
+  expect([
+    summarizeConfigValue(null, true).kind,
+    summarizeConfigValue(Uint8Array.of(0, 1), false).kind,
+    summarizeConfigValue(bytes('x'), true).kind,
+  ]).toEqual(['none', 'binary', 'hidden']);
   const rows = buildConfigRows(
     { root: '/c', settings: [setting('/c/password', 'needle'), setting('/c/url', 'the needle')] },
     null,

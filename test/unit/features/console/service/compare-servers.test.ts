@@ -3,10 +3,13 @@ import {
   areServersCloseToLeader,
   haveServersDiverged,
   type ServerSrvrReport,
-} from '../../../src/features/console/service/commands/compare-servers.ts';
+} from '../../../../../src/features/console/service/commands/compare-servers.ts';
 
 /** Builds one report per server. The first server is the leader. */
-const reports = (product: 'zookeeper' | 'keeper', ...servers: [zxid: bigint, nodeCount: number][]): ServerSrvrReport[] =>
+const reports = (
+  product: 'zookeeper' | 'keeper',
+  ...servers: [zxid: bigint, nodeCount: number][]
+): ServerSrvrReport[] =>
   servers.map(([zxid, nodeCount], index) => ({
     server: `zk${index}`,
     product,

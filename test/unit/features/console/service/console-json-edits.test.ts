@@ -1,10 +1,11 @@
 /** Tests the shared JSON path parser, and JSON edits that preserve all other bytes. */
 
 import { expect, test } from 'vitest';
-import { selectJsonFields, parseJsonTree, parseJsonPath } from '../../../src/core/filter/json-path.ts';
-import { setJsonField, removeJsonItems } from '../../../src/features/console/service/json-edits.ts';
+import { selectJsonFields, parseJsonTree, parseJsonPath } from '../../../../../src/core/filter/json-path.ts';
+import { setJsonField, removeJsonItems } from '../../../../../src/features/console/service/json-edits.ts';
 
-const setField = (text: string, path: string): string | null => setJsonField(text, parseJsonTree(text)!, parseJsonPath(path)!, '7');
+const setField = (text: string, path: string): string | null =>
+  setJsonField(text, parseJsonTree(text)!, parseJsonPath(path)!, '7');
 
 test.each([
   ['$.config["retention.ms"]', ['config', 'retention.ms']],
@@ -39,11 +40,9 @@ test.each([
 
 test('an array index finds the same item in dot and bracket notation', () => {
   const root = parseJsonTree('{"a":[5,6]}')!;
-  expect(['a.1', '$.a[1]', 'a.x'].map((path) => selectJsonFields(root, parseJsonPath(path)!)[0]?.value as unknown)).toEqual([
-    6,
-    6,
-    undefined,
-  ]);
+  expect(
+    ['a.1', '$.a[1]', 'a.x'].map((path) => selectJsonFields(root, parseJsonPath(path)!)[0]?.value as unknown),
+  ).toEqual([6, 6, undefined]);
 });
 
 test.each([

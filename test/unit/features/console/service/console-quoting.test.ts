@@ -4,8 +4,8 @@
  */
 
 import { expect, test } from 'vitest';
-import { splitZkCliLine } from '../../../src/features/console/core/zkcli-words.ts';
-import { findZkCliDifferences } from '../../../src/features/console/service/zkcli-differences.ts';
+import { splitZkCliLine } from '../../../../../src/features/console/core/zkcli-tokenizer.ts';
+import { findZkCliDifferences } from '../../../../../src/features/console/service/zkcli-differences.ts';
 
 const findKeys = (text: string, isScript: boolean): string[] =>
   findZkCliDifferences(text, isScript).map(({ key, line }) => `${line} ${key}`);

@@ -2,25 +2,28 @@
 
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { randomIntBelow, createSeededRandom } from '../../../src/core/base/random.ts';
-import { encodeUtf8 } from '../../../src/core/base/text.ts';
-import { createGlobPattern, unescapeDisplayedGlob } from '../../../src/core/filter/text-pattern.ts';
-import { quoteFileName } from '../../../src/app/cli/shell-quoting.ts';
-import { WORLD_ANYONE_ID, OPEN_ACL, type Acl } from '../../../src/core/model/acl.ts';
-import { consoleCommandFormatters } from '../../../src/core/model/as-command.ts';
-import { tokenizeCommands } from '../../../src/core/model/command-words.ts';
-import { CreateMode } from '../../../src/core/model/create-mode.ts';
-import { escapeForDisplay } from '../../../src/core/model/visible-text.ts';
-import { describeInvalidPath } from '../../../src/core/model/zpath.ts';
-import { nodeClock } from '../../../src/platform/runtime/node-clock.ts';
-import { nodeTransferTools } from '../../../src/platform/transfer/tools.ts';
-import { parseAclArgument } from '../../../src/features/console/service/commands/acls.ts';
-import { parseCreateArguments, readValueArgument } from '../../../src/features/console/service/commands/writing.ts';
-import type { CommandInvocation } from '../../../src/features/console/service/invocation.ts';
-import type { ConsoleHost, ConsoleOutput } from '../../../src/features/console/service/ports.ts';
-import { splitByQuotingMode } from '../../../src/features/console/service/quoting.ts';
-import { ConsoleShell } from '../../../src/features/console/service/shell.ts';
-import { jobToConsoleCommand } from '../../../src/app/view/components/base/job-command.ts';
+import { randomIntBelow, createSeededRandom } from '../../../../../src/core/base/random.ts';
+import { encodeUtf8 } from '../../../../../src/core/base/utf8.ts';
+import { createGlobPattern, unescapeDisplayedGlob } from '../../../../../src/core/filter/text-pattern.ts';
+import { quoteFileName } from '../../../../../src/app/cli/shell-quoting.ts';
+import { WORLD_ANYONE_ID, OPEN_ACL, type Acl } from '../../../../../src/core/model/acl.ts';
+import { consoleCommandFormatters } from '../../../../../src/core/model/console-equivalent.ts';
+import { tokenizeCommands } from '../../../../../src/core/model/command-tokenizer.ts';
+import { CreateMode } from '../../../../../src/core/model/create-mode.ts';
+import { escapeForDisplay } from '../../../../../src/core/model/display-escape.ts';
+import { describeInvalidPath } from '../../../../../src/core/model/znode-path.ts';
+import { nodeClock } from '../../../../../src/platform/runtime/node-clock.ts';
+import { nodeTransferTools } from '../../../../../src/platform/transfer/tools.ts';
+import { parseAclArgument } from '../../../../../src/features/console/service/commands/acls.ts';
+import {
+  parseCreateArguments,
+  readValueArgument,
+} from '../../../../../src/features/console/service/commands/writing.ts';
+import type { CommandInvocation } from '../../../../../src/features/console/service/invocation.ts';
+import type { ConsoleHost, ConsoleOutput } from '../../../../../src/features/console/service/ports.ts';
+import { splitByQuotingMode } from '../../../../../src/features/console/service/quoting.ts';
+import { ConsoleShell } from '../../../../../src/features/console/service/shell.ts';
+import { jobToConsoleCommand } from '../../../../../src/app/view/components/base/job-command.ts';
 
 const PIECES = [
   ...'au0 \'"\\$;#{}[]@-|>=*,:.\n\r\t\0\u00a0\u3000\u202e中😀\ufeff',
@@ -51,7 +54,8 @@ function createGenerator(seed: number) {
     name,
     path: () => `/${name()}/${name()}`,
     acl: () => Array.from({ length: 1 + randomIntBelow(random, 3) }, entry),
-    value: () => (randomIntBelow(random, 3) === 0 ? Uint8Array.of(0xfb, randomIntBelow(random, 256)) : encodeUtf8(text())),
+    value: () =>
+      randomIntBelow(random, 3) === 0 ? Uint8Array.of(0xfb, randomIntBelow(random, 256)) : encodeUtf8(text()),
     below: (limit: number) => randomIntBelow(random, limit),
   };
 }
@@ -109,7 +113,9 @@ test('an ordinary ACL keeps the form that zkCli reads', () => {
 });
 
 test.each(['/', '/-'])('a long value of %s names a real file', (path) => {
-  expect(tokenizeCommands(consoleCommandFormatters.set(path, new Uint8Array(5_000))).commands[0]?.[2]?.text).toBe('@value');
+  expect(tokenizeCommands(consoleCommandFormatters.set(path, new Uint8Array(5_000))).commands[0]?.[2]?.text).toBe(
+    '@value',
+  );
 });
 
 test('completion offers a random name, in a spelling that addresses it', async () => {

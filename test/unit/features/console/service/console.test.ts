@@ -5,19 +5,23 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { expect, onTestFinished, test } from 'vitest';
-import { randomIntBelow, createSeededRandom } from '../../../src/core/base/random.ts';
-import { parseCliArguments } from '../../../src/hosts/cli/command-line.ts';
-import { readScriptCommands } from '../../../src/features/console/cli/input.ts';
-import { quoteCommandArgument, tokenizeCommands } from '../../../src/core/model/command-words.ts';
-import { createMultiProcessLogFolder } from '../../../src/features/console/node/shared-log.ts';
-import { CommandArguments, parseUsage } from '../../../src/features/console/service/arguments.ts';
-import { ALL_CONSOLE_COMMANDS, getConsoleCommand } from '../../../src/features/console/service/commands/table.ts';
-import { CONSOLE_TEXTS_EN } from '../../../src/features/console/service/texts/en.ts';
-import { CONSOLE_TEXTS_ZH_CN } from '../../../src/features/console/service/texts/zh-cn.ts';
-import { CommandHistory } from '../../../src/features/console/service/typed-history.ts';
-import { jobToConsoleCommand } from '../../../src/app/view/components/base/job-command.ts';
+import { randomIntBelow, createSeededRandom } from '../../../../../src/core/base/random.ts';
+import { parseCliArguments } from '../../../../../src/hosts/cli/command-line.ts';
+import { readScriptCommands } from '../../../../../src/features/console/cli/input.ts';
+import { quoteCommandArgument, tokenizeCommands } from '../../../../../src/core/model/command-tokenizer.ts';
+import { createMultiProcessLogFolder } from '../../../../../src/features/console/node/shared-log.ts';
+import { CommandArguments, parseUsage } from '../../../../../src/features/console/service/arguments.ts';
+import {
+  ALL_CONSOLE_COMMANDS,
+  getConsoleCommand,
+} from '../../../../../src/features/console/service/commands/registry.ts';
+import { CONSOLE_TEXTS_EN } from '../../../../../src/features/console/service/texts/en.ts';
+import { CONSOLE_TEXTS_ZH_CN } from '../../../../../src/features/console/service/texts/zh-cn.ts';
+import { CommandHistory } from '../../../../../src/features/console/service/command-history.ts';
+import { jobToConsoleCommand } from '../../../../../src/app/view/components/base/job-command.ts';
 
-const split = (text: string): string[][] => tokenizeCommands(text).commands.map((words) => words.map((word) => word.text));
+const split = (text: string): string[][] =>
+  tokenizeCommands(text).commands.map((words) => words.map((word) => word.text));
 
 async function collect<T>(items: AsyncIterable<T>): Promise<T[]> {
   const list: T[] = [];
@@ -50,7 +54,10 @@ test('any quoted text parses as one argument on one line, and never as a flag or
   const random = createSeededRandom(19);
   const letters = [...'a0 \'"\\$;#{}[]@-|>=\n\r\t\0u\u00a0\u3000\u202e\ufeff中😀'];
   for (let round = 0; round < 5_000; round++) {
-    const text = Array.from({ length: randomIntBelow(random, 8) }, () => letters[randomIntBelow(random, letters.length)]).join('');
+    const text = Array.from(
+      { length: randomIntBelow(random, 8) },
+      () => letters[randomIntBelow(random, letters.length)],
+    ).join('');
     const {
       commands: [words = [], ...otherCommands],
       open,
@@ -80,7 +87,7 @@ test('both languages use the same placeholders, and the manual names every comma
   const listPlaceholders = (texts: Record<string, string>) =>
     Object.entries(texts).map(([key, text]) => [key, text.match(/\{\w+/g)?.sort()]);
   expect(listPlaceholders(CONSOLE_TEXTS_ZH_CN)).toEqual(listPlaceholders(CONSOLE_TEXTS_EN));
-  const manual = readFileSync(join(import.meta.dirname, '../../../docs/console.md'), 'utf8');
+  const manual = readFileSync(join(import.meta.dirname, '../../../../../docs/console.md'), 'utf8');
   expect(ALL_CONSOLE_COMMANDS.map(({ name }) => name).filter((name) => !manual.includes(`\`${name}\``))).toEqual([]);
 });
 
@@ -117,7 +124,7 @@ test('a command on the command line keeps its flags, and the options of other Zo
   });
 });
 
-test('a shared log keeps another writer\'s lines after a partial line and during a compaction', async () => {
+test("a shared log keeps another writer's lines after a partial line and during a compaction", async () => {
   const folder = createFolder();
   const one = createMultiProcessLogFolder(folder).log('a.log');
   const two = createMultiProcessLogFolder(folder).log('a.log');
@@ -133,7 +140,7 @@ test('a shared log keeps another writer\'s lines after a partial line and during
 
 test('the command history restores stored lines and never stores sensitive ones', async () => {
   const folder = createFolder();
-  cpSync(join(import.meta.dirname, '../../vectors/stored/e8ca802/typed'), folder, { recursive: true });
+  cpSync(join(import.meta.dirname, '../../../../vectors/stored/e8ca802/typed'), folder, { recursive: true });
   const first = new CommandHistory();
   const second = new CommandHistory();
   await first.open(createMultiProcessLogFolder(folder), 'sample');

@@ -1,16 +1,16 @@
 /** Tests `zooscope locks` and `zooscope sessions` against the fake ClickHouse Keeper servers. */
 
 import { afterAll, expect, test } from 'vitest';
-import { silentLogger } from '../../../../src/core/base/logger.ts';
-import { parseCliArguments } from '../../../../src/hosts/cli/command-line.ts';
-import { runEnsembleQueryCommand } from '../../../../src/features/sessions/cli/run-look.ts';
-import { connect, takeLock } from '../../../../src/hosts/library/client.ts';
-import { formatHexId } from '../../../../src/core/model/zxid.ts';
-import { startFakeKeeper } from '../../../support/keeper.ts';
-import { DEFAULT_KEEPER_COMMANDS } from '../../../support/keeper/four-letter.ts';
-import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../support/process-guard.ts';
-import { runLocks } from '../../../../src/features/coordination/cli/locks.ts';
-import type { QueryDeps } from '../../../../src/app/cli/run-query.ts';
+import { silentLogger } from '../../../../../src/core/base/logger.ts';
+import { parseCliArguments } from '../../../../../src/hosts/cli/command-line.ts';
+import { runEnsembleQueryCommand } from '../../../../../src/features/sessions/cli/run-query.ts';
+import { connect, takeLock } from '../../../../../src/hosts/library/client.ts';
+import { formatHexId } from '../../../../../src/core/model/zxid.ts';
+import { startFakeKeeper } from '../../../../support/keeper.ts';
+import { DEFAULT_KEEPER_COMMANDS } from '../../../../support/keeper/four-letter.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../../support/process-guard.ts';
+import { runLocks } from '../../../../../src/features/coordination/cli/locks.ts';
+import type { QueryDeps } from '../../../../../src/app/cli/run-query.ts';
 
 const dataDirectory = createTemporaryDirectory();
 afterAll(() => removeTemporaryDirectory(dataDirectory));
@@ -29,7 +29,9 @@ async function runJson(...argv: string[]): Promise<unknown[]> {
     stdout: (line) => void lines.push(JSON.parse(line)),
     stderr: () => undefined,
   };
-  const exitCode = await (command.kind === 'look' ? runEnsembleQueryCommand({ ...deps, command }) : runLocks({ ...deps, command }));
+  const exitCode = await (command.kind === 'look'
+    ? runEnsembleQueryCommand({ ...deps, command })
+    : runLocks({ ...deps, command }));
   expect(exitCode).toBe(0);
   return lines;
 }

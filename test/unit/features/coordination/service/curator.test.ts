@@ -1,10 +1,10 @@
 /** Replays the trees that the product tests recorded from Curator's own recipes. */
 
 import { expect, test } from 'vitest';
-import { findAllRecipesInMemory } from '../../../../src/features/coordination/service/finder.ts';
-import type { SessionLocator } from '../../../../src/features/coordination/service/report.ts';
-import { loadRecording } from '../../../support/products/scene.ts';
-import { FINDER_CONTEXT, listFindings, listRecipes, findRecipesInTree, sceneToMemoryTree } from './report.ts';
+import { findAllRecipesInMemory } from '../../../../../src/features/coordination/service/recipe-finder.ts';
+import type { SessionLocator } from '../../../../../src/features/coordination/service/report.ts';
+import { loadRecording } from '../../../../support/products/tree-fixture.ts';
+import { FINDER_CONTEXT, listFindings, listRecipes, findRecipesInTree, sceneToMemoryTree } from './finder-helpers.ts';
 
 test('the healthy recipes have the holders that Curator reported, and no finding', async () => {
   const { scene, says } = loadRecording<unknown>('curator-healthy');
@@ -35,6 +35,8 @@ test.each(['leftover', 'deadlock', 'mixed', 'claims', 'piled', 'stuck', 'killed'
       });
       return Promise.resolve({ at: new Map(sessions.map((session) => [session, locate(session)])), setting: null });
     };
-    expect(listFindings(await findAllRecipesInMemory(sceneToMemoryTree(scene), '/', { ...FINDER_CONTEXT, findPlaces }))).toEqual(says);
+    expect(
+      listFindings(await findAllRecipesInMemory(sceneToMemoryTree(scene), '/', { ...FINDER_CONTEXT, findPlaces })),
+    ).toEqual(says);
   },
 );

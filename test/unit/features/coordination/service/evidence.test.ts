@@ -2,17 +2,24 @@
 
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { toLockJson, formatLocksNotes, formatLocksTable } from '../../../../src/features/coordination/cli/locks-text.ts';
-import { BUILT_IN_LENSES } from '../../../../src/features/lenses/core/built-in.ts';
-import type { Lens } from '../../../../src/features/lenses/core/kit/lens.ts';
-import { SERVER_TRAITS } from '../../../../src/core/model/capabilities.ts';
-import { findAllRecipesInMemory, readRecipeAtPath } from '../../../../src/features/coordination/service/finder.ts';
-import type { SessionLocator } from '../../../../src/features/coordination/service/report.ts';
-import { isLockBreakable } from '../../../../src/features/coordination/view/locks/lock-rows.ts';
-import { FIXTURE_NOW_MS, loadRecording, RECORDINGS_FOLDER } from '../../../support/products/scene.ts';
-import { toProtectedName, createKazooPrefix } from '../../recipes/nodes.ts';
-import { FINDER_CONTEXT, listFindings, listRecipes, findRecipesInTree, sceneToMemoryTree } from './report.ts';
-import { MemoryTree } from './tree.ts';
+import {
+  toLockJson,
+  formatLocksNotes,
+  formatLocksTable,
+} from '../../../../../src/features/coordination/cli/format-locks.ts';
+import { BUILT_IN_LENSES } from '../../../../../src/features/lenses/core/built-in.ts';
+import type { Lens } from '../../../../../src/features/lenses/core/kit/lens.ts';
+import { SERVER_TRAITS } from '../../../../../src/core/model/capabilities.ts';
+import {
+  findAllRecipesInMemory,
+  readRecipeAtPath,
+} from '../../../../../src/features/coordination/service/recipe-finder.ts';
+import type { SessionLocator } from '../../../../../src/features/coordination/service/report.ts';
+import { isLockBreakable } from '../../../../../src/features/coordination/view/locks/lock-rows.ts';
+import { FIXTURE_NOW_MS, loadRecording, RECORDINGS_FOLDER } from '../../../../support/products/tree-fixture.ts';
+import { toProtectedName, createKazooPrefix } from '../../../core/recipes/recipe-fixtures.ts';
+import { FINDER_CONTEXT, listFindings, listRecipes, findRecipesInTree, sceneToMemoryTree } from './finder-helpers.ts';
+import { MemoryTree } from './memory-tree.ts';
 
 const ephemerals = (parent: string, ...names: string[]): Record<string, bigint> =>
   Object.fromEntries(names.map((name, index) => [`${parent}/${name}`, BigInt(index + 1)]));
@@ -47,7 +54,9 @@ describe('recognition', () => {
   });
 
   test('a lock that only its path suggests is labelled in the table and in JSON', async () => {
-    const report = await findRecipesInTree(new MemoryTree({ '/locks/a/job-0000000001': {}, '/locks/a/job-0000000002': 2n }));
+    const report = await findRecipesInTree(
+      new MemoryTree({ '/locks/a/job-0000000001': {}, '/locks/a/job-0000000002': 2n }),
+    );
     expect(formatLocksTable(report)).toMatch(/^\/locks\/a +lock \[inferred\] /m);
     expect(formatLocksNotes(report)).toMatch(/^\/locks\/a\/job-0000000001 is persistent.* \[inferred\]\n$/);
     expect(toLockJson(report.found[0]!, report.findings)).toMatchObject({
@@ -88,7 +97,9 @@ describe('findings', () => {
 
   test('a persistent holder is only inferred if an unreadable ancestor might be a product’s root', async () => {
     const tree = new MemoryTree({ '/app': { locked: true }, [`/app/a/${toProtectedName(1, 'lock-0000000001')}`]: {} });
-    expect(listFindings((await readRecipeAtPath(tree, '/app/a', false, FINDER_CONTEXT))!)).toEqual(['lastingNode risky inferred open']);
+    expect(listFindings((await readRecipeAtPath(tree, '/app/a', false, FINDER_CONTEXT))!)).toEqual([
+      'lastingNode risky inferred open',
+    ]);
   });
 
   test.each([
@@ -133,7 +144,9 @@ describe('findings', () => {
   });
 
   test('empty znodes that have nothing to do with locks are not reported', async () => {
-    const empty = Object.fromEntries(Array.from({ length: 30 }, (_, index) => [`/orders/${index}`, { createdChildren: 1 }]));
+    const empty = Object.fromEntries(
+      Array.from({ length: 30 }, (_, index) => [`/orders/${index}`, { createdChildren: 1 }]),
+    );
     expect((await findAllRecipesInMemory(new MemoryTree(empty), '/', FINDER_CONTEXT)).findings).toEqual([]);
   });
 });
@@ -177,7 +190,11 @@ describe('a product’s lens', () => {
     .map((file) => file.replace(/\.jsonl$/, ''));
 
   test.each(products)('prevents lock findings and breakable locks in the recording %s', async (name) => {
-    const { found, findings } = await findAllRecipesInMemory(sceneToMemoryTree(loadRecording(name).scene), '/', FINDER_CONTEXT);
+    const { found, findings } = await findAllRecipesInMemory(
+      sceneToMemoryTree(loadRecording(name).scene),
+      '/',
+      FINDER_CONTEXT,
+    );
     const services = found.filter(({ kind }) => kind === 'service').map(({ path }) => path);
     expect(found.filter(isLockBreakable).map(({ path }) => path)).toEqual([]);
     expect(findings.filter(({ facts }) => !services.includes(String(facts['path'])))).toEqual([]);
@@ -187,10 +204,15 @@ describe('a product’s lens', () => {
 describe('coverage', () => {
   const holder = `/app/nightly/${toProtectedName(1, 'lock-0000000001')}`;
   const createTree = (size: number): MemoryTree =>
-    new MemoryTree({ [holder]: 1n, ...Object.fromEntries(Array.from({ length: size }, (_, index) => [`/data/${index}`, 'a:1'])) });
+    new MemoryTree({
+      [holder]: 1n,
+      ...Object.fromEntries(Array.from({ length: size }, (_, index) => [`/data/${index}`, 'a:1'])),
+    });
 
   test.each([20, 500])('a tree of %i znodes is scanned completely, without dump', async (size) => {
-    const report = await findRecipesInTree(createTree(size), { listEphemerals: () => Promise.reject(new Error('unneeded')) });
+    const report = await findRecipesInTree(createTree(size), {
+      listEphemerals: () => Promise.reject(new Error('unneeded')),
+    });
     expect(listRecipes(report)).toEqual(['/app/nightly lock confirmed']);
     expect([report.coverage, formatLocksNotes(report)]).toEqual(['tree', '']);
   });

@@ -1,9 +1,13 @@
 /** Runs the search behind `zooscope locks` on an in-memory tree. */
 
-import type { RecipeReport } from '../../../../src/features/coordination/contract.ts';
-import { findRecipesWithinBudget, type RecipeSearchContext, type RecipeSearchHints } from '../../../../src/features/coordination/service/finder.ts';
-import { FIXTURE_NOW_MS, type TreeFixture } from '../../../support/products/scene.ts';
-import { MemoryTree } from './tree.ts';
+import type { RecipeReport } from '../../../../../src/features/coordination/contract.ts';
+import {
+  findRecipesWithinBudget,
+  type RecipeSearchContext,
+  type RecipeSearchHints,
+} from '../../../../../src/features/coordination/service/recipe-finder.ts';
+import { FIXTURE_NOW_MS, type TreeFixture } from '../../../../support/products/tree-fixture.ts';
+import { MemoryTree } from './memory-tree.ts';
 
 export const FINDER_CONTEXT: RecipeSearchContext = {
   findPlaces: () => Promise.resolve({ at: new Map(), setting: null }),
@@ -11,14 +15,22 @@ export const FINDER_CONTEXT: RecipeSearchContext = {
   signal: new AbortController().signal,
 };
 
-export const findRecipesInTree = (tree: MemoryTree, hints: RecipeSearchHints = {}, context: Partial<RecipeSearchContext> = {}): Promise<RecipeReport> =>
-  findRecipesWithinBudget(tree, null, { ...FINDER_CONTEXT, ...context }, hints);
+export const findRecipesInTree = (
+  tree: MemoryTree,
+  hints: RecipeSearchHints = {},
+  context: Partial<RecipeSearchContext> = {},
+): Promise<RecipeReport> => findRecipesWithinBudget(tree, null, { ...FINDER_CONTEXT, ...context }, hints);
 
 /** Builds an in-memory tree from a product's recorded or synthetic znodes. */
 export function sceneToMemoryTree(scene: TreeFixture): MemoryTree {
   const tree = new MemoryTree({ '/': {} });
   for (const [path, { data, session = 0n, ageMs = 60_000, cversion }] of Object.entries(scene))
-    tree.add(path, { value: data, session, ctimeMs: FIXTURE_NOW_MS - ageMs, ...(cversion === undefined ? {} : { cversion }) });
+    tree.add(path, {
+      value: data,
+      session,
+      ctimeMs: FIXTURE_NOW_MS - ageMs,
+      ...(cversion === undefined ? {} : { cversion }),
+    });
   return tree;
 }
 

@@ -1,12 +1,12 @@
 /** An in-memory tree with the reader interface of the coordination service. It records every request. */
 
-import { encodeUtf8 } from '../../../../src/core/base/text.ts';
-import { ErrorCode } from '../../../../src/core/model/error-code.ts';
-import { KeeperError } from '../../../../src/core/model/errors.ts';
-import { nodeName, parentPath } from '../../../../src/core/model/zpath.ts';
-import type { NodeReadOperations } from '../../../../src/app/service/scan/nodes.ts';
-import { RawChildNameList } from '../../../../src/core/transfer/walk/name-list.ts';
-import { createStat } from '../../recipes/nodes.ts';
+import { encodeUtf8 } from '../../../../../src/core/base/utf8.ts';
+import { ErrorCode } from '../../../../../src/core/model/error-code.ts';
+import { KeeperError } from '../../../../../src/core/model/errors.ts';
+import { nodeName, parentPath } from '../../../../../src/core/model/znode-path.ts';
+import type { NodeReadOperations } from '../../../../../src/app/service/scan/budgeted-reader.ts';
+import { RawChildNameList } from '../../../../../src/core/transfer/walk/name-list.ts';
+import { createStat } from '../../../core/recipes/recipe-fixtures.ts';
 
 export interface MemoryTreeNode {
   readonly value?: string | Uint8Array;
@@ -72,7 +72,13 @@ export class MemoryTree implements NodeReadOperations {
   async names(path: string) {
     this.#get(path);
     const encodedNames = (this.#children.get(path) ?? []).map((name) => encodeUtf8(name));
-    const bytes = encodedNames.flatMap((encodedName) => [0, 0, encodedName.length >> 8, encodedName.length & 255, ...encodedName]);
+    const bytes = encodedNames.flatMap((encodedName) => [
+      0,
+      0,
+      encodedName.length >> 8,
+      encodedName.length & 255,
+      ...encodedName,
+    ]);
     return new RawChildNameList(Uint8Array.from([0, 0, 0, 0, ...bytes]), encodedNames.length);
   }
 

@@ -1,11 +1,14 @@
 /** Tests which recipes and problems are found below the well-known paths, and how many requests that takes. */
 
 import { expect, test } from 'vitest';
-import type { RecipeReport } from '../../../../src/features/coordination/contract.ts';
-import { MAX_RECIPE_FIND_REQUESTS, findRecipesWithinBudget } from '../../../../src/features/coordination/service/finder.ts';
-import type { SessionLocation } from '../../../../src/features/sessions/service/find-sessions.ts';
-import { toProtectedName, createKazooPrefix } from '../../recipes/nodes.ts';
-import { MemoryTree, type MemoryTreeNode } from './tree.ts';
+import type { RecipeReport } from '../../../../../src/features/coordination/contract.ts';
+import {
+  MAX_RECIPE_FIND_REQUESTS,
+  findRecipesWithinBudget,
+} from '../../../../../src/features/coordination/service/recipe-finder.ts';
+import type { SessionLocation } from '../../../../../src/features/sessions/service/find-sessions.ts';
+import { toProtectedName, createKazooPrefix } from '../../../core/recipes/recipe-fixtures.ts';
+import { MemoryTree, type MemoryTreeNode } from './memory-tree.ts';
 
 const NOW_MS = 10_000_000;
 const { signal } = new AbortController();
@@ -38,7 +41,9 @@ const summarizeFindings = ({ findings }: RecipeReport): unknown =>
   findings.map(({ code, tone, facts }) => ({ code, tone, facts }));
 
 test.each(['mutex', 'semaphores', 'latch'])('/shop/%s is searched as a well-known path', async (name) => {
-  const { found } = await find({ [`/shop/${name}/invoices/${createKazooPrefix(2)}__lock__0000000001`]: { session: 1n, value: 'a' } });
+  const { found } = await find({
+    [`/shop/${name}/invoices/${createKazooPrefix(2)}__lock__0000000001`]: { session: 1n, value: 'a' },
+  });
   expect(found.map(({ path }) => path)).toEqual([`/shop/${name}/invoices`]);
 });
 
@@ -77,8 +82,14 @@ test('finds locks below an application’s own znode, and lists unreadable paths
 });
 
 test('stops at the request limit, reports that there is more, and lists unreadable paths', async () => {
-  const manyLocks = Object.fromEntries(Array.from({ length: 3_000 }, (_, index) => [`/locks/l${index}/x-0000000001`, 5n]));
-  const report = await find({ ...manyLocks, '/hadoop-ha/ns/ActiveStandbyElectorLock': 6n, '/election': { locked: true } });
+  const manyLocks = Object.fromEntries(
+    Array.from({ length: 3_000 }, (_, index) => [`/locks/l${index}/x-0000000001`, 5n]),
+  );
+  const report = await find({
+    ...manyLocks,
+    '/hadoop-ha/ns/ActiveStandbyElectorLock': 6n,
+    '/election': { locked: true },
+  });
   expect(report).toMatchObject({ more: true, unreadable: ['/election'], unreadableTotal: 1 });
   expect(report.requests).toBeLessThanOrEqual(MAX_RECIPE_FIND_REQUESTS);
   expect(report.found.length).toBeGreaterThan(50);
@@ -146,9 +157,15 @@ test('reports a lock that is held far longer than usual only while others wait',
 });
 
 test('reports accumulated empty lock parents, and a service without an instance', async () => {
-  const empty = Object.fromEntries(Array.from({ length: 41 }, (_, index) => [`/locks/carts/${index}`, { createdChildren: 1 }]));
+  const empty = Object.fromEntries(
+    Array.from({ length: 41 }, (_, index) => [`/locks/carts/${index}`, { createdChildren: 1 }]),
+  );
   const instance = { session: 6n, value: '{"name":"pay","id":"9f","address":"10.0.0.1","port":1}' };
-  expect(summarizeFindings(await find({ ...empty, '/services/pay/9f': instance, '/services/stock': { createdChildren: 2 } }))).toStrictEqual([
+  expect(
+    summarizeFindings(
+      await find({ ...empty, '/services/pay/9f': instance, '/services/stock': { createdChildren: 2 } }),
+    ),
+  ).toStrictEqual([
     { code: 'noInstance', tone: 'wrong', facts: { path: '/services/stock' } },
     { code: 'emptyFolders', tone: 'note', facts: { path: '/locks/carts', count: 41 } },
   ]);
@@ -179,7 +196,7 @@ test('groups Dubbo consumers under their interface, and reports those with no pr
   ]);
 });
 
-test('reports duplicate registrations, two leaders and a service without instances, but not Kafka\'s empty znodes', async () => {
+test("reports duplicate registrations, two leaders and a service without instances, but not Kafka's empty znodes", async () => {
   const instance = (port: number, ctimeMs: number): MemoryTreeNode => ({
     session: 6n,
     ctimeMs,

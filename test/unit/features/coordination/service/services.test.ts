@@ -5,16 +5,30 @@
 
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import type { DetectedRecipe } from '../../../../src/features/coordination/contract.ts';
-import { toLockJson, formatLocksTable } from '../../../../src/features/coordination/cli/locks-text.ts';
-import { dubboLens } from '../../../../src/features/lenses/core/dubbo/lens.ts';
-import { LENS_READ_BUDGETS, LensReader } from '../../../../src/features/lenses/core/kit/reader.ts';
-import { readLensReport } from '../../../../src/features/lenses/core/read.ts';
-import { MAX_RECIPE_FIND_REQUESTS, findAllRecipesInMemory } from '../../../../src/features/coordination/service/finder.ts';
-import { estimateInstanceCallShare, getServiceInstanceState, getServiceInstanceVersion } from '../../../../src/features/coordination/view/services/service-rows.ts';
-import { ephemeralZnode, persistentZnode, loadRecording, RECORDINGS_FOLDER, createFixtureLensSource, type TreeFixture } from '../../../support/products/scene.ts';
-import { buildDubboUrlPath } from '../../../support/products/trees.ts';
-import { FINDER_CONTEXT, listFindings, findRecipesInTree, sceneToMemoryTree } from './report.ts';
+import type { DetectedRecipe } from '../../../../../src/features/coordination/contract.ts';
+import { toLockJson, formatLocksTable } from '../../../../../src/features/coordination/cli/format-locks.ts';
+import { dubboLens } from '../../../../../src/features/lenses/core/dubbo/lens.ts';
+import { LENS_READ_BUDGETS, LensReader } from '../../../../../src/features/lenses/core/kit/reader.ts';
+import { readLensReport } from '../../../../../src/features/lenses/core/read-report.ts';
+import {
+  MAX_RECIPE_FIND_REQUESTS,
+  findAllRecipesInMemory,
+} from '../../../../../src/features/coordination/service/recipe-finder.ts';
+import {
+  estimateInstanceCallShare,
+  getServiceInstanceState,
+  getServiceInstanceVersion,
+} from '../../../../../src/features/coordination/view/services/service-rows.ts';
+import {
+  ephemeralZnode,
+  persistentZnode,
+  loadRecording,
+  RECORDINGS_FOLDER,
+  createFixtureLensSource,
+  type TreeFixture,
+} from '../../../../support/products/tree-fixture.ts';
+import { buildDubboUrlPath } from '../../../../support/products/trees.ts';
+import { FINDER_CONTEXT, listFindings, findRecipesInTree, sceneToMemoryTree } from './finder-helpers.ts';
 
 type Counts = Readonly<Record<string, number>>;
 interface DubboOutcome {
@@ -44,7 +58,11 @@ describe.each(listRecordings('dubbo-'))('the recording %s', (name) => {
   });
 
   test('Services and the lens report the same problems with the same confidence', async () => {
-    const lens = await readLensReport(new LensReader(createFixtureLensSource(scene), LENS_READ_BUDGETS.first), dubboLens, expected!.root);
+    const lens = await readLensReport(
+      new LensReader(createFixtureLensSource(scene), LENS_READ_BUDGETS.first),
+      dubboLens,
+      expected!.root,
+    );
     const lensCodes: Readonly<Record<string, string>> = {
       lastingInstance: 'static',
       registeredTwice: 'twice',
@@ -78,12 +96,16 @@ describe('Dubbo', () => {
     ['dubbo-interface-disabled', ['off', 'unknown']],
     ['dubbo-all-disabled', ['unknown', 'unknown']],
   ])('in %s, a provider is out of service only if no consumer calls it', async (name, states) => {
-    expect((await findService(loadRecording(name).scene, ORDERS)).holders.map(getServiceInstanceState).sort()).toEqual(states);
+    expect((await findService(loadRecording(name).scene, ORDERS)).holders.map(getServiceInstanceState).sort()).toEqual(
+      states,
+    );
   });
 
   test('a routing rule and an application instance have no expected share', async () => {
     const { scene, atMs } = loadRecording('dubbo-all-healthy');
-    const rule = { '/dubbo/config/dubbo/com.shop.OrderService:1.0.0:.condition-router': persistentZnode('force: true') };
+    const rule = {
+      '/dubbo/config/dubbo/com.shop.OrderService:1.0.0:.condition-router': persistentZnode('force: true'),
+    };
     for (const service of [
       await findService({ ...scene, ...rule }, ORDERS),
       await findService(scene, '/services/orders'),
@@ -104,7 +126,9 @@ describe('Dubbo', () => {
   });
 
   test('in a registry that exceeds the request budget, a missing provider is still reported', async () => {
-    const scene: Record<string, TreeFixture[string]> = { [buildDubboUrlPath('Lost', 'consumers', 'c', 'version=1')]: ephemeralZnode() };
+    const scene: Record<string, TreeFixture[string]> = {
+      [buildDubboUrlPath('Lost', 'consumers', 'c', 'version=1')]: ephemeralZnode(),
+    };
     for (let index = 0; index < 300; index++) {
       scene[buildDubboUrlPath(`S${index}`, 'providers', 'p:1', 'version=1')] = ephemeralZnode();
       scene[buildDubboUrlPath(`S${index}`, 'consumers', 'c', 'version=1')] = ephemeralZnode();
@@ -133,7 +157,10 @@ describe('Spring Cloud', () => {
       expect(service.holders.map(getServiceInstanceVersion)).toEqual(['2.1', '2.1']);
       for (const holder of service.holders) {
         const timesChosen = says[holder.instance?.address ?? ''] ?? 0;
-        expect([estimateInstanceCallShare(service, holder, atMs), getServiceInstanceState(holder) === 'off']).toEqual([timesChosen / 12, timesChosen === 0]);
+        expect([estimateInstanceCallShare(service, holder, atMs), getServiceInstanceState(holder) === 'off']).toEqual([
+          timesChosen / 12,
+          timesChosen === 0,
+        ]);
       }
     },
   );

@@ -1,11 +1,19 @@
 /** Tests how the Locks and Services views name, sort and filter the entries of a report. */
 
 import { expect, test } from 'vitest';
-import type { DetectedRecipe, RecipeParticipantInfo } from '../../../src/features/coordination/contract.ts';
-import { sortRecipesByUrgency, isLockBreakable, getLockDisplayName, filterRecipes } from '../../../src/features/coordination/view/locks/lock-rows.ts';
-import { buildServiceInstanceNode } from '../../../src/features/coordination/view/services/new-instance.ts';
-import { isSecretName } from '../../../src/core/values/secrets.ts';
-import { getUniqueServiceNames, estimateInstanceCallShare } from '../../../src/features/coordination/view/services/service-rows.ts';
+import type { DetectedRecipe, RecipeParticipantInfo } from '../../../../../src/features/coordination/contract.ts';
+import {
+  sortRecipesByUrgency,
+  isLockBreakable,
+  getLockDisplayName,
+  filterRecipes,
+} from '../../../../../src/features/coordination/view/locks/lock-rows.ts';
+import { buildServiceInstanceNode } from '../../../../../src/features/coordination/view/services/service-instance-node.ts';
+import { isSecretName } from '../../../../../src/core/values/secrets.ts';
+import {
+  getUniqueServiceNames,
+  estimateInstanceCallShare,
+} from '../../../../../src/features/coordination/view/services/service-rows.ts';
 
 const createParticipant = (who: string, sinceMs: number): RecipeParticipantInfo => ({
   node: '/x',
@@ -94,7 +102,12 @@ test('names of secrets are recognized, and similar names are not', () => {
 test('traffic shares are equal for Curator, weighted per version for Dubbo, and unknown if not all instances were read', () => {
   const createProvider = (metadata: Record<string, string>, enabled = true): RecipeParticipantInfo => ({
     ...createParticipant('a', 0),
-    instance: { id: '', address: 'h:1', enabled, says: Object.entries(metadata).map(([name, value]) => ({ name, value })) },
+    instance: {
+      id: '',
+      address: 'h:1',
+      enabled,
+      says: Object.entries(metadata).map(([name, value]) => ({ name, value })),
+    },
   });
   const holders = [
     createProvider({}),
@@ -105,7 +118,13 @@ test('traffic shares are equal for Curator, weighted per version for Dubbo, and 
   ];
   const dubbo = { applications: [], instances: 0, exportConfidence: 'confirmed' as const, hasPlainRouting: true };
   const shares = (madeBy: string, holdersTotal = 5): unknown[] =>
-    holders.map((holder) => estimateInstanceCallShare({ ...createRecipe('/s', 'service', null), madeBy, holders, holdersTotal, dubbo }, holder, 0));
+    holders.map((holder) =>
+      estimateInstanceCallShare(
+        { ...createRecipe('/s', 'service', null), madeBy, holders, holdersTotal, dubbo },
+        holder,
+        0,
+      ),
+    );
   expect(shares('Curator')).toStrictEqual([0.25, 0.25, 0, 0.25, 0.25]);
   expect(shares('Dubbo')).toStrictEqual([0.25, 0.75, 0, 1, null]);
   expect(shares('Curator', 60)[0]).toBeNull();
@@ -113,12 +132,15 @@ test('traffic shares are equal for Curator, weighted per version for Dubbo, and 
 
 test('two services with the same name are shown by their full paths', () => {
   expect([
-    ...getUniqueServiceNames(['/a/pay', '/b/pay', '/brokers/ids'].map((path) => createRecipe(path, 'service', null))).values(),
+    ...getUniqueServiceNames(
+      ['/a/pay', '/b/pay', '/brokers/ids'].map((path) => createRecipe(path, 'service', null)),
+    ).values(),
   ]).toStrictEqual(['/a/pay', '/b/pay', 'brokers']);
 });
 
 test('a manually added instance needs a host and a port, and a URL creates a Dubbo provider', () => {
-  const pathOf = (address: string): unknown => buildServiceInstanceNode({ folder: '/d/a.Tax', address, lasting: true }, 0)?.path;
+  const pathOf = (address: string): unknown =>
+    buildServiceInstanceNode({ folder: '/d/a.Tax', address, lasting: true }, 0)?.path;
   for (const bad of ['', 'h', 'h:0', 'h:65536', 'h:1/x', 'a b:1', '../h:1']) expect(pathOf(bad), bad).toBeUndefined();
   expect(pathOf('[fd00::3]:80')).toBe('/d/a.Tax/[fd00::3]:80');
   expect(pathOf('dubbo://h:1?dynamic=true&version=2')).toBe(

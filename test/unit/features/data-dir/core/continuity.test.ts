@@ -8,17 +8,17 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Writable } from 'node:stream';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { silentLogger } from '../../../src/core/base/logger.ts';
-import { serializeSnapshotFile } from '../../../src/server/log/snapshot-writer.ts';
-import { ZkDatabase } from '../../../src/server/tree/zk-database.ts';
-import type { Transaction, TxnBody } from '../../../src/server/txn/transaction.ts';
-import { readTreeFromDataDir } from '../../../src/features/data-dir/cli/open-files.ts';
-import { runDataDirCommand } from '../../../src/features/data-dir/cli/run-data-dir.ts';
-import { OPEN_ACL } from '../../../src/core/model/acl.ts';
-import { parentPath } from '../../../src/core/model/zpath.ts';
-import { inspectDataDir } from '../../../src/features/data-dir/core/inspect.ts';
-import { encodeTxnLog } from '../../support/data-dir-files.ts';
-import { openTestDataDir, summarizeVerdict, NEVER_CANCELLED } from '../../support/inspect-data-dir.ts';
+import { silentLogger } from '../../../../../src/core/base/logger.ts';
+import { serializeSnapshotFile } from '../../../../../src/server/log/snapshot-writer.ts';
+import { ZkDatabase } from '../../../../../src/server/tree/zk-database.ts';
+import type { Transaction, TxnBody } from '../../../../../src/server/txn/transaction.ts';
+import { readTreeFromDataDir } from '../../../../../src/features/data-dir/cli/open-data-dir.ts';
+import { runDataDirCommand } from '../../../../../src/features/data-dir/cli/run-data-dir.ts';
+import { OPEN_ACL } from '../../../../../src/core/model/acl.ts';
+import { parentPath } from '../../../../../src/core/model/znode-path.ts';
+import { inspectDataDir } from '../../../../../src/features/data-dir/core/inspect.ts';
+import { encodeTxnLog } from '../../../../support/data-dir-files.ts';
+import { openTestDataDir, summarizeVerdict, NEVER_CANCELLED } from '../../../../support/inspect-data-dir.ts';
 
 const EPOCH_1 = 0x1_0000_0001n;
 const EPOCH_2 = 0x2_0000_0001n;
@@ -96,7 +96,7 @@ async function listDeletions(json: boolean, path?: string) {
   return { ...output, exitCode };
 }
 
-test('inspect flags a standalone server\'s log among an ensemble\'s logs, and keeps its verdict', async () => {
+test("inspect flags a standalone server's log among an ensemble's logs, and keeps its verdict", async () => {
   writeMixedDirectory();
   expect((await openTestDataDir(home, folder)).suspectLogs).toEqual([
     { name: 'log.1', other: 'log.100000001', firstZxid: 1n, lastZxid: 4n, confidence: 'inferred' },
@@ -128,7 +128,11 @@ test.each([
 ])('the tree at %s stays readable, and is labelled if it includes a suspect log', async (zxid, isSuspect) => {
   writeMixedDirectory();
   let err = '';
-  const past = await readTreeFromDataDir(folder, { zxid }, { ...NEVER_CANCELLED, dataDirectory: home, stderr: (text) => (err += text) });
+  const past = await readTreeFromDataDir(
+    folder,
+    { zxid },
+    { ...NEVER_CANCELLED, dataDirectory: home, stderr: (text) => (err += text) },
+  );
   expect(past.tree.has('/cfg')).toBe(isSuspect);
   expect(err.includes('This tree includes transactions from log.1')).toBe(isSuspect);
 });
@@ -154,7 +158,7 @@ test('a foreign log that a server would replay makes the verdict inferred, witho
   expect(await inspect()).toBe('fails inferred epoch otherHistory');
 });
 
-test('a log with a long-committed create is flagged even if a later epoch\'s snapshot follows it', async () => {
+test("a log with a long-committed create is flagged even if a later epoch's snapshot follows it", async () => {
   new History().log(EPOCH_1, '+/cfg session', 3_600_000);
   new History()
     .snapshot(EPOCH_2 - 1n)

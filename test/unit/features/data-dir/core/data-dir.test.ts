@@ -5,30 +5,38 @@
 
 import { readFile } from 'node:fs/promises';
 import { expect, it } from 'vitest';
-import { concatBytes, EMPTY_BYTES } from '../../../src/core/base/bytes.ts';
-import { encodeUtf8 } from '../../../src/core/base/text.ts';
-import { formatLogFileName, formatSnapshotFileName } from '../../../src/server/log/file-names.ts';
-import { encodeLogEntry, encodeLogHeader } from '../../../src/server/log/log-format.ts';
-import { serializeSnapshotFile } from '../../../src/server/log/snapshot-writer.ts';
-import type { DataTree } from '../../../src/server/tree/data-tree.ts';
-import { ZkDatabase } from '../../../src/server/tree/zk-database.ts';
-import { encodeTransaction } from '../../../src/server/txn/transaction-codec.ts';
-import type { Transaction, TxnBody } from '../../../src/server/txn/transaction.ts';
-import { WORLD_ANYONE_ID, OPEN_ACL } from '../../../src/core/model/acl.ts';
-import { parentPath } from '../../../src/core/model/zpath.ts';
-import { searchTxnLogs, type MatchedTransaction } from '../../../src/features/data-dir/core/changes.ts';
-import { DataDir, MAX_ZXID } from '../../../src/features/data-dir/core/data-dir.ts';
-import { inspectDataDir } from '../../../src/features/data-dir/core/inspect.ts';
-import { searchNodeChanges, readNodeAtZxid } from '../../../src/features/data-dir/core/life.ts';
-import { BloomKeyRole, bloomMayContain, toPathBloomKey } from '../../../src/features/data-dir/core/log/bloom.ts';
-import { decodeLogIndex } from '../../../src/features/data-dir/core/log/index-format.ts';
-import { rebuildLatestTree, rebuildTreeAtZxid, findZxidAtTime } from '../../../src/features/data-dir/core/moments.ts';
-import { createDataDirFiles } from '../../../src/features/data-dir/core/new-data-dir.ts';
-import { ReplayedTree } from '../../../src/features/data-dir/core/past-tree.ts';
-import type { DataDirFile } from '../../../src/features/data-dir/core/ports.ts';
-import { listContiguousLogSpans, summarizeTxnLogs, buildActivityHistogram } from '../../../src/features/data-dir/core/summary.ts';
-import { nodeGzip } from '../../../src/platform/runtime/node-gzip.ts';
-import { computeHistogramMarkers } from '../../../src/features/data-dir/view/time-marks.ts';
+import { concatBytes, EMPTY_BYTES } from '../../../../../src/core/base/bytes.ts';
+import { encodeUtf8 } from '../../../../../src/core/base/utf8.ts';
+import { formatLogFileName, formatSnapshotFileName } from '../../../../../src/server/log/file-names.ts';
+import { encodeLogEntry, encodeLogHeader } from '../../../../../src/server/log/log-format.ts';
+import { serializeSnapshotFile } from '../../../../../src/server/log/snapshot-writer.ts';
+import type { DataTree } from '../../../../../src/server/tree/data-tree.ts';
+import { ZkDatabase } from '../../../../../src/server/tree/zk-database.ts';
+import { encodeTransaction } from '../../../../../src/server/txn/transaction-codec.ts';
+import type { Transaction, TxnBody } from '../../../../../src/server/txn/transaction.ts';
+import { WORLD_ANYONE_ID, OPEN_ACL } from '../../../../../src/core/model/acl.ts';
+import { parentPath } from '../../../../../src/core/model/znode-path.ts';
+import { searchTxnLogs, type MatchedTransaction } from '../../../../../src/features/data-dir/core/log-search.ts';
+import { DataDir, MAX_ZXID } from '../../../../../src/features/data-dir/core/data-dir.ts';
+import { inspectDataDir } from '../../../../../src/features/data-dir/core/inspect.ts';
+import { searchNodeChanges, readNodeAtZxid } from '../../../../../src/features/data-dir/core/node-history.ts';
+import { BloomKeyRole, bloomMayContain, toPathBloomKey } from '../../../../../src/features/data-dir/core/log/bloom.ts';
+import { decodeLogIndex } from '../../../../../src/features/data-dir/core/log/index-format.ts';
+import {
+  rebuildLatestTree,
+  rebuildTreeAtZxid,
+  findZxidAtTime,
+} from '../../../../../src/features/data-dir/core/point-in-time.ts';
+import { createDataDirFiles } from '../../../../../src/features/data-dir/core/new-data-dir.ts';
+import { ReplayedTree } from '../../../../../src/features/data-dir/core/replayed-tree.ts';
+import type { DataDirFile } from '../../../../../src/features/data-dir/core/ports.ts';
+import {
+  listContiguousLogSpans,
+  summarizeTxnLogs,
+  buildActivityHistogram,
+} from '../../../../../src/features/data-dir/core/summary.ts';
+import { nodeGzip } from '../../../../../src/platform/runtime/node-gzip.ts';
+import { computeHistogramMarkers } from '../../../../../src/features/data-dir/view/histogram-labels.ts';
 
 const cancelOptions = { signal: new AbortController().signal };
 let state = 7;
@@ -82,7 +90,8 @@ for (let zxid = 1n; zxid <= 0xc00n; zxid++) {
         ...txns.slice(-0x100).map((each) => encodeLogEntry(encodeTransaction(each))),
       ]),
     );
-  if (zxid === 0x400n) files.push(createMemoryFile(formatSnapshotFileName(zxid), serializeSnapshotFile(database.snapshot())));
+  if (zxid === 0x400n)
+    files.push(createMemoryFile(formatSnapshotFileName(zxid), serializeSnapshotFile(database.snapshot())));
 }
 const open = (selected: readonly DataDirFile[]): Promise<DataDir> =>
   DataDir.open(
@@ -117,7 +126,9 @@ it('an indexed search finds every match, whether the index is new, cached or cor
         'path' in body &&
         (query.exact ? body.path === query.path : body.path.startsWith(query.path)),
     );
-    expect(await collectZxids(searchTxnLogs(await openWithout(), query, cancelOptions))).toEqual(expected.map(({ header }) => header.zxid));
+    expect(await collectZxids(searchTxnLogs(await openWithout(), query, cancelOptions))).toEqual(
+      expected.map(({ header }) => header.zxid),
+    );
   }
 });
 
@@ -149,7 +160,10 @@ it('a znode at a zxid matches the replayed tree, even if older logs were purged'
 
 it('replay stops at a log gap, and a tree after the gap is partial', async () => {
   const dir = await openWithout(/log\.801/);
-  expect(await inspectDataDir(dir, cancelOptions)).toMatchObject({ starts: false, whole: { zxid: 0x800n, lost: 0x300 } });
+  expect(await inspectDataDir(dir, cancelOptions)).toMatchObject({
+    starts: false,
+    whole: { zxid: 0x800n, lost: 0x300 },
+  });
   await expect(rebuildTreeAtZxid(dir, 0x880n, cancelOptions)).rejects.toThrow('the last before it is 0x800');
   const afterGap = await rebuildTreeAtZxid(dir, 0xa00n, cancelOptions);
   expect(() => createDataDirFiles(afterGap)).toThrow('no snapshot leads to 0xa00');
@@ -161,7 +175,9 @@ it('replay stops at a log gap, and a tree after the gap is partial', async () =>
 });
 
 it('the histogram counts each transaction once, and a time maps to its zxid', async () => {
-  expect((await buildActivityHistogram(await openWithout(), 100, 200_099, cancelOptions)).map(({ count }) => count)).toEqual(Array(200).fill(10));
+  expect(
+    (await buildActivityHistogram(await openWithout(), 100, 200_099, cancelOptions)).map(({ count }) => count),
+  ).toEqual(Array(200).fill(10));
   expect(await findZxidAtTime(await openWithout(), 123_456, cancelOptions)).toBe(1_234n);
 });
 
@@ -181,7 +197,11 @@ it('the histogram marks an election and a burst of closed sessions', async () =>
   ];
   const dir = await open([createMemoryFile('log.100000001', [encodeLogHeader(), ...entries])]);
   expect(
-    computeHistogramMarkers(await summarizeTxnLogs(dir, cancelOptions), await buildActivityHistogram(dir, 0, 1_000, cancelOptions), { sinceMs: 0, untilMs: 1_000 }),
+    computeHistogramMarkers(
+      await summarizeTxnLogs(dir, cancelOptions),
+      await buildActivityHistogram(dir, 0, 1_000, cancelOptions),
+      { sinceMs: 0, untilMs: 1_000 },
+    ),
   ).toEqual([
     { kind: 'election', count: 1, place: 0.25 },
     { kind: 'closed', count: 8, place: 0.7525 },
@@ -191,7 +211,7 @@ it('the histogram marks an election and a burst of closed sessions', async () =>
 it('a log index in the first stored format is decoded, and its Bloom filter finds its keys', async () => {
   const sealBytes = 32;
   const index = decodeLogIndex(
-    (await readFile(new URL('../../vectors/stored/28382e5/log.index', import.meta.url))).subarray(sealBytes),
+    (await readFile(new URL('../../../../vectors/stored/28382e5/log.index', import.meta.url))).subarray(sealBytes),
   );
   expect(index?.deletions).toMatchObject([{ path: '/shop/catalogue' }]);
   expect(
@@ -218,7 +238,10 @@ it('the deletions omit the release of a lock that was acquired in an earlier log
 it('indexing continues for one reader when another cancels', async () => {
   const dir = (await openWithout()).withoutIndexes();
   const abortedReader = new AbortController();
-  const both = Promise.allSettled([listContiguousLogSpans(dir, abortedReader), listContiguousLogSpans(dir, cancelOptions)]);
+  const both = Promise.allSettled([
+    listContiguousLogSpans(dir, abortedReader),
+    listContiguousLogSpans(dir, cancelOptions),
+  ]);
   abortedReader.abort();
   expect(await both).toMatchObject([{ reason: { code: 'Cancelled' } }, { value: [{ count: 0xc00 }] }]);
 });

@@ -8,18 +8,25 @@ import { pipeline } from 'node:stream/promises';
 import { createGzip, gzipSync } from 'node:zlib';
 import { pack } from 'tar-stream';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { silentLogger } from '../../../src/core/base/logger.ts';
-import { compressSnappyStream } from '../../../src/server/log/snappy-stream.ts';
-import { createAppDataDirFileSystem } from '../../../src/features/data-dir/node/app-data-disk.ts';
-import { runDataDirCommand } from '../../../src/features/data-dir/cli/run-data-dir.ts';
-import { looksLikeDataDirPath } from '../../../src/app/cli/server-files/words.ts';
-import { searchTxnLogs } from '../../../src/features/data-dir/core/changes.ts';
-import type { DataDir } from '../../../src/features/data-dir/core/data-dir.ts';
-import { rebuildLatestTree } from '../../../src/features/data-dir/core/moments.ts';
-import { PastSessionResolver } from '../../../src/features/data-dir/service/past-sessions.ts';
-import type { SessionHistory } from '../../../src/features/sessions/service/remembered.ts';
-import { encodeForeignLog, encodeTxnLog, LOG_FILE_NAMES, DataDirFixture, SNAPSHOT_FILE_NAMES, toEpochOneZxid } from '../../support/data-dir-files.ts';
-import { openTestDataDir, NEVER_CANCELLED } from '../../support/inspect-data-dir.ts';
+import { silentLogger } from '../../../../../src/core/base/logger.ts';
+import { compressSnappyStream } from '../../../../../src/server/log/snappy-stream.ts';
+import { createAppDataDirFileSystem } from '../../../../../src/features/data-dir/node/app-data-dir-file-system.ts';
+import { runDataDirCommand } from '../../../../../src/features/data-dir/cli/run-data-dir.ts';
+import { looksLikeDataDirPath } from '../../../../../src/app/cli/server-files/data-dir-arguments.ts';
+import { searchTxnLogs } from '../../../../../src/features/data-dir/core/log-search.ts';
+import type { DataDir } from '../../../../../src/features/data-dir/core/data-dir.ts';
+import { rebuildLatestTree } from '../../../../../src/features/data-dir/core/point-in-time.ts';
+import { PastSessionResolver } from '../../../../../src/features/data-dir/service/past-sessions.ts';
+import type { SessionHistory } from '../../../../../src/features/sessions/service/session-history.ts';
+import {
+  encodeForeignLog,
+  encodeTxnLog,
+  LOG_FILE_NAMES,
+  DataDirFixture,
+  SNAPSHOT_FILE_NAMES,
+  toEpochOneZxid,
+} from '../../../../support/data-dir-files.ts';
+import { openTestDataDir, NEVER_CANCELLED } from '../../../../support/inspect-data-dir.ts';
 
 let home: string;
 let files: DataDirFixture;
@@ -107,7 +114,10 @@ test('a renamed snapshot without a digest is not reported as exact', async () =>
   const old = new DataDirFixture(join(home, 'old'), false);
   old.remove(SNAPSHOT_FILE_NAMES[0]);
   old.rename(SNAPSHOT_FILE_NAMES[1], 'nightly.bin');
-  expect(await rebuildLatestTree(await open(old.dataDir), NEVER_CANCELLED)).toMatchObject({ zxid: old.lastZxid, precision: 'about' });
+  expect(await rebuildLatestTree(await open(old.dataDir), NEVER_CANCELLED)).toMatchObject({
+    zxid: old.lastZxid,
+    precision: 'about',
+  });
 });
 
 test('an archive and the files in it are identified by content', async () => {

@@ -4,11 +4,25 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { formatDataDirInspection, formatInspectionRemedies } from '../../../src/features/data-dir/cli/inspection-text.ts';
-import { inspectDataDir } from '../../../src/features/data-dir/core/inspect.ts';
-import { DATA_DIR_CASES } from '../../support/data-dir-cases.ts';
-import { encodeForeignLog, encodeTxnLog, LOG_FILE_NAMES, DataDirFixture, SNAPSHOT_FILE_NAMES } from '../../support/data-dir-files.ts';
-import { openTestDataDir, summarizeVerdict, NEVER_CANCELLED, writeZooCfg } from '../../support/inspect-data-dir.ts';
+import {
+  formatDataDirInspection,
+  formatInspectionRemedies,
+} from '../../../../../src/features/data-dir/cli/format-inspection.ts';
+import { inspectDataDir } from '../../../../../src/features/data-dir/core/inspect.ts';
+import { DATA_DIR_CASES } from '../../../../support/data-dir-cases.ts';
+import {
+  encodeForeignLog,
+  encodeTxnLog,
+  LOG_FILE_NAMES,
+  DataDirFixture,
+  SNAPSHOT_FILE_NAMES,
+} from '../../../../support/data-dir-files.ts';
+import {
+  openTestDataDir,
+  summarizeVerdict,
+  NEVER_CANCELLED,
+  writeZooCfg,
+} from '../../../../support/inspect-data-dir.ts';
 
 let home: string;
 let files: DataDirFixture;
@@ -69,7 +83,9 @@ test('a foreign log of a later epoch is detected by its timestamps', async () =>
 test('a renamed snapshot needs its proper name before a server loads it', async () => {
   files.remove(SNAPSHOT_FILE_NAMES[0]);
   files.rename(SNAPSHOT_FILE_NAMES[1], 'nightly.bin');
-  expect((await inspect()).problems).toMatchObject([{ reason: 'notRead', file: 'nightly.bin', detail: SNAPSHOT_FILE_NAMES[1] }]);
+  expect((await inspect()).problems).toMatchObject([
+    { reason: 'notRead', file: 'nightly.bin', detail: SNAPSHOT_FILE_NAMES[1] },
+  ]);
 });
 
 test('no name is suggested for a renamed snapshot that no digest confirms', async () => {

@@ -1,12 +1,12 @@
 /** Tests the default alert rules on simulated servers: which alerts fire, when, and with which text. */
 
 import { expect, test } from 'vitest';
-import { getSampleValue } from '../../../src/features/health/core/metrics.ts';
-import { parseAlertRules } from '../../../src/features/health/core/rules/rules-file.ts';
-import { pickFigures } from '../../../src/app/core/cluster/figures.ts';
-import { MS_PER_HOUR, MS_PER_MINUTE } from '../../../src/features/health/core/units.ts';
-import { formatHealthFinding } from '../../../src/features/health/core/messages/wording.ts';
-import { createSimulatedMonitor, SimulatedServers } from '../../support/monitoring/simulated-servers.ts';
+import { getSampleValue } from '../../../../../src/features/health/core/metrics.ts';
+import { parseAlertRules } from '../../../../../src/features/health/core/rules/rules-file.ts';
+import { pickFigures } from '../../../../../src/app/core/cluster/figures.ts';
+import { MS_PER_HOUR, MS_PER_MINUTE } from '../../../../../src/features/health/core/units.ts';
+import { formatHealthFinding } from '../../../../../src/features/health/core/messages/format-findings.ts';
+import { createSimulatedMonitor, SimulatedServers } from '../../../../support/health/simulated-servers.ts';
 
 async function createMonitoredEnsemble(count = 3) {
   const servers = new SimulatedServers(count);
@@ -21,7 +21,12 @@ async function createMonitoredEnsemble(count = 3) {
     return lines;
   }
   expect(await reported(60)).toEqual([]);
-  return { ...simulated, servers, told: reported, set: (id: number, changes: object) => Object.assign(servers.at(id), changes) };
+  return {
+    ...simulated,
+    servers,
+    told: reported,
+    set: (id: number, changes: object) => Object.assign(servers.at(id), changes),
+  };
 }
 
 test('a killed leader gives an election event immediately, and an alert after a minute', async () => {
@@ -120,7 +125,7 @@ test('an error alert resolves after the server recovers, and the next error fire
   }
 });
 
-test('a leader\'s slow disk suppresses the latency alerts of its followers', async () => {
+test("a leader's slow disk suppresses the latency alerts of its followers", async () => {
   const { told: reported, set } = await createMonitoredEnsemble();
   set(3, { fsyncMs: 300 });
   set(1, { latencyMs: 300 });

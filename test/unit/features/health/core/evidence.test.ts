@@ -1,14 +1,14 @@
 /** Tests that a health check passes only if it examined something, and that an inferred result is labelled as such. */
 
 import { describe, expect, test } from 'vitest';
-import { WORLD_ANYONE_ID, Perms, READ_ACL } from '../../../src/core/model/acl.ts';
-import { findSecurityAdvisories } from '../../../src/features/health/core/checkup/known-faults.ts';
-import { getSampleValue } from '../../../src/features/health/core/metrics.ts';
-import { HEALTH_FINDING_TEXTS } from '../../../src/features/health/core/messages/findings.ts';
-import { StoredHealthTimeline } from '../../../src/features/health/service/stored-timeline.ts';
-import { simulateCheckup } from '../../support/monitoring/simulated-checkup.ts';
-import { createSimulatedMonitor, SimulatedServers } from '../../support/monitoring/simulated-servers.ts';
-import { createMemoryLogFolder } from '../services/memory-logs.ts';
+import { WORLD_ANYONE_ID, Perms, READ_ACL } from '../../../../../src/core/model/acl.ts';
+import { findSecurityAdvisories } from '../../../../../src/features/health/core/checkup/security-advisories.ts';
+import { getSampleValue } from '../../../../../src/features/health/core/metrics.ts';
+import { HEALTH_FINDING_TEXTS } from '../../../../../src/features/health/core/messages/findings.ts';
+import { StoredHealthTimeline } from '../../../../../src/features/health/service/stored-timeline.ts';
+import { simulateCheckup } from '../../../../support/health/simulated-checkup.ts';
+import { createSimulatedMonitor, SimulatedServers } from '../../../../support/health/simulated-servers.ts';
+import { createMemoryLogFolder } from '../../../app/service/memory-logs.ts';
 
 function createServers(change: (servers: SimulatedServers) => void = () => undefined): SimulatedServers {
   const servers = new SimulatedServers();
@@ -143,13 +143,16 @@ test('on ZooKeeper 3.4, each unavailable check names the release it needs, and d
   expect(monitor.unmeasured).toEqual(['errors', 'fsync', 'expired', 'descriptors', 'memory', 'disk']);
 });
 
-test.each(['3.4.14', '3.5.10'])('a standalone %s server that allows mntr gets no advice to allow it', async (version) => {
-  const srvr = `Zookeeper version: ${version}-x\nZxid: 0x1\nMode: standalone\nNode count: 4\n`;
-  const servers = createServers((each) => (each.at(1).answers = { srvr, mntr: 'zk_watch_count\t1\n' }));
-  const { results } = await simulateCheckup(servers, { listed: [1], config: '' });
-  expect(results).toMatchObject({ packet: 'unknown release 3.6', descriptors: 'unknown unreported mntr' });
-  expect(Object.values(results).filter((result) => /untold.*mntr/.test(result))).toEqual([]);
-});
+test.each(['3.4.14', '3.5.10'])(
+  'a standalone %s server that allows mntr gets no advice to allow it',
+  async (version) => {
+    const srvr = `Zookeeper version: ${version}-x\nZxid: 0x1\nMode: standalone\nNode count: 4\n`;
+    const servers = createServers((each) => (each.at(1).answers = { srvr, mntr: 'zk_watch_count\t1\n' }));
+    const { results } = await simulateCheckup(servers, { listed: [1], config: '' });
+    expect(results).toMatchObject({ packet: 'unknown release 3.6', descriptors: 'unknown unreported mntr' });
+    expect(Object.values(results).filter((result) => /untold.*mntr/.test(result))).toEqual([]);
+  },
+);
 
 test('the heap is read under the names of ZooKeeper 3.10', async () => {
   const envi = 'jvm.memory.free=600MB\njvm.memory.max=1000MB\njvm.memory.total=900MB\n';
@@ -159,13 +162,20 @@ test('the heap is read under the names of ZooKeeper 3.10', async () => {
 });
 
 test('advisories cover the listed releases, and say nothing about others', () => {
-  expect(findSecurityAdvisories('3.9.5')).toMatchObject({ faults: expect.arrayContaining(['CVE-2026-79993']), fixedIn: '3.9.7' });
+  expect(findSecurityAdvisories('3.9.5')).toMatchObject({
+    faults: expect.arrayContaining(['CVE-2026-79993']),
+    fixedIn: '3.9.7',
+  });
   expect(['3.8.8', '3.9.7'].map((version) => findSecurityAdvisories(version)?.faults)).toEqual([[], []]);
-  expect(['3.3.6', '3.8.9', '3.9.8', '3.10.0', 'v24.1.1.2048', ''].map(findSecurityAdvisories)).toEqual(Array(6).fill(null));
+  expect(['3.3.6', '3.8.9', '3.9.8', '3.10.0', 'v24.1.1.2048', ''].map(findSecurityAdvisories)).toEqual(
+    Array(6).fill(null),
+  );
 });
 
 test('no advice says to restart one server, resynchronise it or purge its files', () => {
-  const risky = Object.entries(HEALTH_FINDING_TEXTS).filter(([, { next }]) => /restart it|sync anew|zkCleanup|^Delete/.test(next));
+  const risky = Object.entries(HEALTH_FINDING_TEXTS).filter(([, { next }]) =>
+    /restart it|sync anew|zkCleanup|^Delete/.test(next),
+  );
   expect(risky).toEqual([]);
 });
 

@@ -1,12 +1,12 @@
 /** Tests the health service: polling rate, alert receivers and the health check. */
 
 import { expect, test } from 'vitest';
-import type { ProfileDraft } from '../../../src/app/contract/connections.ts';
-import { MS_PER_DAY, MS_PER_MINUTE } from '../../../src/features/health/core/units.ts';
-import { formatHealthFinding } from '../../../src/features/health/core/messages/wording.ts';
-import { SimulatedServers } from '../../support/monitoring/simulated-servers.ts';
-import { createServiceHarness } from '../services/harness.ts';
-import { createMemoryLogFolder } from '../services/memory-logs.ts';
+import type { ProfileDraft } from '../../../../../src/app/contract/connections.ts';
+import { MS_PER_DAY, MS_PER_MINUTE } from '../../../../../src/features/health/core/units.ts';
+import { formatHealthFinding } from '../../../../../src/features/health/core/messages/format-findings.ts';
+import { SimulatedServers } from '../../../../support/health/simulated-servers.ts';
+import { createServiceHarness } from '../../../app/service/service-harness.ts';
+import { createMemoryLogFolder } from '../../../app/service/memory-logs.ts';
 
 async function openMonitoredConnection(draft: Partial<ProfileDraft> = {}) {
   const servers = new SimulatedServers();
@@ -21,11 +21,16 @@ async function openMonitoredConnection(draft: Partial<ProfileDraft> = {}) {
   });
   for (const id of [1, 2, 3]) {
     for (const command of ['srvr', 'mntr', 'envi', 'dirs', 'conf', 'cons'])
-      harness.commandReplies.set(`zk-${id}:2181 ${command}`, async () => servers.answer(id, command, harness.clock.monotonicMs()));
+      harness.commandReplies.set(`zk-${id}:2181 ${command}`, async () =>
+        servers.answer(id, command, harness.clock.monotonicMs()),
+      );
   }
   const connectionId = await harness.open({ name: 'orders', connectString: 'zk-1:2181,zk-2:2181,zk-3:2181', ...draft });
   async function check() {
-    const [{ points }] = await Promise.all([harness.call('health.check', { connectionId }), harness.clock.advance(2_000)]);
+    const [{ points }] = await Promise.all([
+      harness.call('health.check', { connectionId }),
+      harness.clock.advance(2_000),
+    ]);
     return {
       titles: points.flatMap(({ findings }) => findings.map((each) => formatHealthFinding(each).title)),
       states: Object.fromEntries(points.map(({ point, state }) => [point, state])),
@@ -65,7 +70,10 @@ test('the service sends four commands a minute per server in the background, sha
 
 test('an alert is delivered despite a full disk and an initial webhook failure, and both are reported without the secret', async () => {
   const { h: harness, connectionId, servers, folder, webhook, state } = await openMonitoredConnection();
-  await harness.call('health.saveRules', { connectionId, rules: 'webhook https://ann:secret@chat.example/hooks/secret' });
+  await harness.call('health.saveRules', {
+    connectionId,
+    rules: 'webhook https://ann:secret@chat.example/hooks/secret',
+  });
   folder.failFrom = 0;
   webhook.fails = true;
   servers.at(1).state = 'down';
@@ -93,7 +101,9 @@ test('rules and metrics survive reopening the connection, and invalid rules chan
   const { connectionId } = await harness.call('connections.open', { profileId: open?.profileId ?? '' });
   expect((await harness.call('health.state', { connectionId })).rules).toBe('version 1\nwatches off\n');
   expect(
-    (await harness.call('health.span', { connectionId, fromMs: 0, toMs: MS_PER_DAY, pointsMax: 99 })).lines['requests']?.[0],
+    (await harness.call('health.span', { connectionId, fromMs: 0, toMs: MS_PER_DAY, pointsMax: 99 })).lines[
+      'requests'
+    ]?.[0],
   ).toEqual([null, 200, 200]);
 });
 
@@ -115,7 +125,10 @@ test('when mntr is refused, the AdminServer is used if it belongs to the same se
     [1, 2181],
     [2, 2999],
   ]) {
-    harness.commandReplies.set(`zk-${id}:8080 configuration`, JSON.stringify({ command: 'configuration', client_port: port }));
+    harness.commandReplies.set(
+      `zk-${id}:8080 configuration`,
+      JSON.stringify({ command: 'configuration', client_port: port }),
+    );
     harness.commandReplies.set(`zk-${id}:8080 monitor`, JSON.stringify({ command: 'monitor', watch_count: 7 }));
   }
   await harness.clock.advance(5 * MS_PER_MINUTE);

@@ -1,12 +1,12 @@
 /** Tests Health on simulated ClickHouse Keeper servers, whose replies follow Keeper's FourLetterCommand.cpp. */
 
 import { expect, test } from 'vitest';
-import { formatHealthFinding } from '../../../src/features/health/core/messages/wording.ts';
-import { parseEnsembleConfig } from '../../../src/app/service/cluster/parse-config.ts';
-import { startFakeKeeper } from '../../support/keeper.ts';
-import { runLiveCheckup } from '../../support/monitoring/live-checkup.ts';
-import { simulateCheckup } from '../../support/monitoring/simulated-checkup.ts';
-import { createSimulatedMonitor, SimulatedServers } from '../../support/monitoring/simulated-servers.ts';
+import { formatHealthFinding } from '../../../../../src/features/health/core/messages/format-findings.ts';
+import { parseEnsembleConfig } from '../../../../../src/app/service/cluster/parse-config.ts';
+import { startFakeKeeper } from '../../../../support/keeper.ts';
+import { runLiveCheckup } from '../../../../support/health/live-checkup.ts';
+import { simulateCheckup } from '../../../../support/health/simulated-checkup.ts';
+import { createSimulatedMonitor, SimulatedServers } from '../../../../support/health/simulated-servers.ts';
 
 const config = [1, 2, 3].map((id) => `server.${id}=zk-${id}:9234;participant;1`).join('\n');
 const keeperOptions = { product: 'keeper', config, acls: { keeper: [], clickhouse: [] } } as const;
@@ -44,7 +44,10 @@ test('a healthy Keeper gets no ZooKeeper-only check, and only read-only commands
 });
 
 test('an old Keeper without lgif has unknown lag, and a disabled mntr names Keeper’s own setting', async () => {
-  const { results, text } = await simulateCheckup(useKeeperReplies(new SimulatedServers(), { lgif: '', mntr: '' }), keeperOptions);
+  const { results, text } = await simulateCheckup(
+    useKeeperReplies(new SimulatedServers(), { lgif: '', mntr: '' }),
+    keeperOptions,
+  );
   expect(results).toMatchObject({ down: 'fine', lag: 'unknown untold lgif', words: 'note' });
   expect(text).toContain('four_letter_word_white_list');
 });

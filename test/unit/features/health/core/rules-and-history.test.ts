@@ -1,21 +1,30 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { randomIntBelow, createSeededRandom } from '../../../src/core/base/random.ts';
-import { findSecurityAdvisories } from '../../../src/features/health/core/checkup/known-faults.ts';
-import { formatTimeSeriesCsv } from '../../../src/features/health/core/exports/span-files.ts';
-import { HealthTimeline } from '../../../src/features/health/core/history/timeline.ts';
-import { HEALTH_METRIC_NAMES, type HealthSample } from '../../../src/features/health/core/metrics.ts';
-import { formatAlertRules, parseAlertRules, parseAlertRulesFile } from '../../../src/features/health/core/rules/rules-file.ts';
-import { DEFAULT_ALERT_RULES, ALERT_RULE_NAMES, BUILT_IN_ALERT_RULES, type AlertRulesConfig } from '../../../src/features/health/core/rules/rules.ts';
-import { MS_PER_DAY, MS_PER_HOUR, MS_PER_MINUTE } from '../../../src/features/health/core/units.ts';
-import { createNodeLogFolder } from '../../../src/platform/transfer/log-folder.ts';
-import { StoredHealthTimeline } from '../../../src/features/health/service/stored-timeline.ts';
-import { buildHealthChartRows } from '../../../src/features/health/view/chart-geometry.ts';
-import { toAlertRulesForm, parseAlertRulesForm } from '../../../src/features/health/view/rules-form.ts';
-import { createMemoryLogFolder } from '../services/memory-logs.ts';
+import { randomIntBelow, createSeededRandom } from '../../../../../src/core/base/random.ts';
+import { findSecurityAdvisories } from '../../../../../src/features/health/core/checkup/security-advisories.ts';
+import { formatTimeSeriesCsv } from '../../../../../src/features/health/core/exports/time-series-export.ts';
+import { HealthTimeline } from '../../../../../src/features/health/core/history/timeline.ts';
+import { HEALTH_METRIC_NAMES, type HealthSample } from '../../../../../src/features/health/core/metrics.ts';
+import {
+  formatAlertRules,
+  parseAlertRules,
+  parseAlertRulesFile,
+} from '../../../../../src/features/health/core/rules/rules-file.ts';
+import {
+  DEFAULT_ALERT_RULES,
+  ALERT_RULE_NAMES,
+  BUILT_IN_ALERT_RULES,
+  type AlertRulesConfig,
+} from '../../../../../src/features/health/core/rules/rules.ts';
+import { MS_PER_DAY, MS_PER_HOUR, MS_PER_MINUTE } from '../../../../../src/features/health/core/units.ts';
+import { createNodeLogFolder } from '../../../../../src/platform/transfer/log-folder.ts';
+import { StoredHealthTimeline } from '../../../../../src/features/health/service/stored-timeline.ts';
+import { buildHealthChartRows } from '../../../../../src/features/health/view/chart-geometry.ts';
+import { toAlertRulesForm, parseAlertRulesForm } from '../../../../../src/features/health/view/rules-form.ts';
+import { createMemoryLogFolder } from '../../../app/service/memory-logs.ts';
 
-const ROOT = join(import.meta.dirname, '../../..');
+const ROOT = join(import.meta.dirname, '../../../../..');
 
 describe('alert rules', () => {
   test('are parsed regardless of encoding, case, whitespace and comments', () => {
@@ -58,7 +67,9 @@ describe('alert rules', () => {
       const settings = ALERT_RULE_NAMES.map((name) => {
         const unit = BUILT_IN_ALERT_RULES[name].limit?.[1];
         const limit =
-          unit === undefined ? 0 : (randomIntBelow(random, 400) / 4) * (unit === 'percent' ? 1 : 10 ** randomIntBelow(random, 9));
+          unit === undefined
+            ? 0
+            : (randomIntBelow(random, 400) / 4) * (unit === 'percent' ? 1 : 10 ** randomIntBelow(random, 9));
         return [name, { on: randomIntBelow(random, 3) > 0, limit, forMs: randomIntBelow(random, 500) * 1_500 }];
       });
       const rules: AlertRulesConfig = {
@@ -82,7 +93,9 @@ describe('alert rules', () => {
 
 test('security advisories are matched by numeric version', () => {
   expect(
-    ['3.4.9', '3.4.14', '3.8.4', '3.8.6', '3.9.5', '3.10.0'].map((release) => findSecurityAdvisories(release)?.faults.length),
+    ['3.4.9', '3.4.14', '3.8.4', '3.8.6', '3.9.5', '3.10.0'].map(
+      (release) => findSecurityAdvisories(release)?.faults.length,
+    ),
   ).toEqual([4, 1, 12, 10, 10, undefined]);
 });
 
@@ -96,7 +109,8 @@ describe('the health history', () => {
     servers: [server],
     values: HEALTH_METRIC_NAMES.map(() => value),
   });
-  const readFullSpan = (timeline: HealthTimeline, pointsMax = 100_000) => timeline.getTimeSeries(START_MS, START_MS + 50 * MS_PER_DAY, pointsMax);
+  const readFullSpan = (timeline: HealthTimeline, pointsMax = 100_000) =>
+    timeline.getTimeSeries(START_MS, START_MS + 50 * MS_PER_DAY, pointsMax);
 
   test('is bounded, and downsampling keeps peaks and sums', () => {
     const timeline = new HealthTimeline();
@@ -143,7 +157,10 @@ describe('the health history', () => {
   });
 
   test('keeps the confidence of a stored alert', async () => {
-    const stored = new StoredHealthTimeline(createNodeLogFolder(join(ROOT, 'test/vectors/stored/1c41545/health')), 'c1');
+    const stored = new StoredHealthTimeline(
+      createNodeLogFolder(join(ROOT, 'test/vectors/stored/1c41545/health')),
+      'c1',
+    );
     await stored.load();
     expect(stored.timeline.getTimeSeries(0, Infinity, 10).events).toMatchObject([
       { finding: { code: 'down', confidence: 'confirmed' } },
@@ -152,7 +169,12 @@ describe('the health history', () => {
 
   test('is charted with its gaps, and highlighted above the limit', () => {
     const timeline = new HealthTimeline();
-    for (const each of [sample(0, 1), sample(MS_PER_MINUTE, 1), sample(MS_PER_HOUR, 1, false), sample(MS_PER_HOUR + MS_PER_MINUTE, 500)])
+    for (const each of [
+      sample(0, 1),
+      sample(MS_PER_MINUTE, 1),
+      sample(MS_PER_HOUR, 1, false),
+      sample(MS_PER_HOUR + MS_PER_MINUTE, 500),
+    ])
       timeline.add(each);
     const [latency] = buildHealthChartRows(readFullSpan(timeline), null, DEFAULT_ALERT_RULES, {
       fromMs: START_MS,

@@ -6,12 +6,12 @@ import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text as readText } from 'node:stream/consumers';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { formatAlertRules, parseAlertRules } from '../../../src/features/health/core/rules/rules-file.ts';
-import { findWebhookDeliveryFailure } from '../../../src/features/health/core/webhooks/response.ts';
-import { parseWebhook } from '../../../src/features/health/core/webhooks/webhook.ts';
-import { createNodeAlertSender } from '../../../src/features/health/node/node-messenger.ts';
-import { nodeClock } from '../../../src/platform/runtime/node-clock.ts';
-import { createAlertReceivers, sendTestAlerts } from '../../../src/features/health/service/outbox.ts';
+import { formatAlertRules, parseAlertRules } from '../../../../../src/features/health/core/rules/rules-file.ts';
+import { findWebhookDeliveryFailure } from '../../../../../src/features/health/core/webhooks/response.ts';
+import { parseWebhook } from '../../../../../src/features/health/core/webhooks/webhook.ts';
+import { createNodeAlertSender } from '../../../../../src/features/health/node/alert-sender.ts';
+import { nodeClock } from '../../../../../src/platform/runtime/node-clock.ts';
+import { createAlertReceivers, sendTestAlerts } from '../../../../../src/features/health/service/alert-outbox.ts';
 
 const NOW_MS = 1_800_000_000_500;
 const TOKEN = '0123456789abcdef';

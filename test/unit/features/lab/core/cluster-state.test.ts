@@ -9,7 +9,7 @@ import {
   findQuorumObstacle,
   canReachQuorum,
   type LabClusterState,
-} from '../../../src/features/lab/core/standing.ts';
+} from '../../../../../src/features/lab/core/cluster-state.ts';
 
 const servers = [
   { id: 1, observer: false, role: 'follower', epoch: 2, zxid: 0x2_0000_0002n },
@@ -22,14 +22,18 @@ const withCutLinks = (...ends: [string, string][]): LabClusterState => ({
   lines: ends.map(([a, b]) => ({ a, b, cut: true })),
 });
 
-test('observers and clients do not count towards a leader\'s quorum', () => {
+test("observers and clients do not count towards a leader's quorum", () => {
   const oneLinkCut = withCutLinks(['1', '3'], ['A', '3']);
   const isolated = withCutLinks(['1', '3'], ['3', '2']);
   expect([canReachQuorum(oneLinkCut, 3), isServerIsolated(oneLinkCut, 3)]).toEqual([true, false]);
-  expect([canReachQuorum(isolated, 3), isServerIsolated(isolated, 3), isServerIsolated(isolated, 1)]).toEqual([false, true, false]);
+  expect([canReachQuorum(isolated, 3), isServerIsolated(isolated, 3), isServerIsolated(isolated, 1)]).toEqual([
+    false,
+    true,
+    false,
+  ]);
 });
 
-test('a server\'s lag is counted only within the leader’s epoch', () => {
+test("a server's lag is counted only within the leader’s epoch", () => {
   expect(servers.map((server) => countTransactionsBehind(withCutLinks(), server))).toEqual([3, 0, 0, 0]);
 });
 
@@ -46,6 +50,10 @@ test('the obstacle to a quorum is identified, and the repair script removes it',
     ...withCutLinks(['1', '2']),
     servers: servers.map((server) => (ids.includes(server.id) ? { ...server, state: 'killed' } : server)),
   });
-  expect([withKilledServers(), withKilledServers(3), withKilledServers(2, 3)].map(findQuorumObstacle)).toEqual([null, 'unreached', 'tooFew']);
+  expect([withKilledServers(), withKilledServers(3), withKilledServers(2, 3)].map(findQuorumObstacle)).toEqual([
+    null,
+    'unreached',
+    'tooFew',
+  ]);
   expect([withCutLinks(), withKilledServers(3)].map(buildLabRepairScript)).toEqual(['', 'heal\nstart 3']);
 });

@@ -1,14 +1,14 @@
 /** Tests `expect … does not say` with fake programs whose output and timing the test controls. */
 
 import { expect, test } from 'vitest';
-import { parseLabScript } from '../../../src/features/lab/core/script/parse.ts';
-import { runLabScript, type LabStepResult } from '../../../src/features/lab/service/run-script.ts';
-import { LabSession, type LabSessionDeps } from '../../../src/features/lab/service/stage.ts';
-import { LabOutputTranscript } from '../../../src/features/lab/service/transcript.ts';
-import { createCancelSource } from '../../../src/core/tasks/cancel.ts';
-import { translateErrorCause } from '../../../src/app/view/i18n/causes.ts';
-import '../../../src/features/lab/view/messages.ts';
-import { createFakeClock, flushAsyncWork } from '../services/fake-clock.ts';
+import { parseLabScript } from '../../../../../src/features/lab/core/script/parse.ts';
+import { runLabScript, type LabStepResult } from '../../../../../src/features/lab/service/run-script.ts';
+import { LabSession, type LabSessionDeps } from '../../../../../src/features/lab/service/lab-session.ts';
+import { LabOutputTranscript } from '../../../../../src/features/lab/service/transcript.ts';
+import { createCancelSource } from '../../../../../src/core/tasks/cancel.ts';
+import { translateErrorCause } from '../../../../../src/app/view/i18n/causes.ts';
+import '../../../../../src/features/lab/view/messages.ts';
+import { createFakeClock, flushAsyncWork } from '../../../app/service/fake-clock.ts';
 
 /**
  * Runs a script after spawning the programs a and b, and returns the result of its last step.
@@ -39,7 +39,11 @@ async function runToLastStep(
   const results: LabStepResult[] = [];
   let ended = false;
   const run = (async () => {
-    for await (const result of runLabScript(session, parseLabScript(`spawn a a; spawn b b; ${script}`), createCancelSource().signal))
+    for await (const result of runLabScript(
+      session,
+      parseLabScript(`spawn a a; spawn b b; ${script}`),
+      createCancelSource().signal,
+    ))
       results.push(result);
   })().finally(() => (ended = true));
   await flushAsyncWork();

@@ -5,23 +5,29 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { randomIntBelow, createSeededRandom, toShuffled } from '../../../src/core/base/random.ts';
+import { randomIntBelow, createSeededRandom, toShuffled } from '../../../../../src/core/base/random.ts';
 import {
   MAX_EVENTS_FILE_BYTES,
   parseLabRecording,
   serializeLabRecording,
   type LabEventRecording,
-} from '../../../src/features/lab/core/timeline/events-file.ts';
-import { selectTimelineHighlights, selectWalkthroughStepHighlights } from '../../../src/features/lab/core/timeline/gist.ts';
-import { estimateLabelWidth, layOutTimeline } from '../../../src/features/lab/core/timeline/layout.ts';
-import { buildTimelineMarks } from '../../../src/features/lab/core/timeline/marks.ts';
-import { findLastLoggedZxid, replayServerStates } from '../../../src/features/lab/core/timeline/past.ts';
-import { timelineMessagesEn } from '../../../src/features/lab/core/narration/en.ts';
-import { TimelineNarrator } from '../../../src/features/lab/core/narration/narrator.ts';
-import { timelineMessagesZhCn } from '../../../src/features/lab/core/narration/zh-cn.ts';
-import type { LabEvent } from '../../../src/core/model/server-events.ts';
+} from '../../../../../src/features/lab/core/timeline/events-file.ts';
+import {
+  selectTimelineHighlights,
+  selectWalkthroughStepHighlights,
+} from '../../../../../src/features/lab/core/timeline/highlights.ts';
+import { estimateLabelWidth, layOutTimeline } from '../../../../../src/features/lab/core/timeline/layout.ts';
+import { buildTimelineMarks } from '../../../../../src/features/lab/core/timeline/marks.ts';
+import {
+  findLastLoggedZxid,
+  replayServerStates,
+} from '../../../../../src/features/lab/core/timeline/server-history.ts';
+import { timelineMessagesEn } from '../../../../../src/features/lab/core/narration/en.ts';
+import { TimelineNarrator } from '../../../../../src/features/lab/core/narration/narrator.ts';
+import { timelineMessagesZhCn } from '../../../../../src/features/lab/core/narration/zh-cn.ts';
+import type { LabEvent } from '../../../../../src/core/model/server-events.ts';
 
-const STORED = readFileSync(new URL('../../vectors/stored/f23f796/lab-events.ndjson', import.meta.url), 'utf8');
+const STORED = readFileSync(new URL('../../../../vectors/stored/f23f796/lab-events.ndjson', import.meta.url), 'utf8');
 const LINES = STORED.trimEnd().split('\n');
 const SEEDS = Array.from({ length: 50 }, (_, at) => at + 1);
 const parse = (text: string, encoding: BufferEncoding = 'utf8') => parseLabRecording(Buffer.from(text, encoding));
@@ -30,7 +36,10 @@ const fullRecording = parse(STORED);
 const createEvents = (...events: object[]): LabEvent[] =>
   events.map((event, seq) => ({ at: seq, server: 0, seq, ...event }) as LabEvent);
 const eventsUpTo = (verb: string): LabEvent[] =>
-  fullRecording.events.slice(0, fullRecording.events.findIndex((event) => event.kind === 'action' && event.verb === verb) + 1);
+  fullRecording.events.slice(
+    0,
+    fullRecording.events.findIndex((event) => event.kind === 'action' && event.verb === verb) + 1,
+  );
 
 function narrate({ events, sessions }: LabEventRecording, messages = timelineMessagesEn): string[] {
   const narrator = new TimelineNarrator(messages, events, sessions);
@@ -38,29 +47,34 @@ function narrate({ events, sessions }: LabEventRecording, messages = timelineMes
 }
 
 test('a stored event file is parsed with every field, and is narrated in both languages', () => {
-  expect(fullRecording.events).toEqual(LINES.slice(1).map((line, at) => ({ ...(JSON.parse(line) as object), seq: at + 1 })));
+  expect(fullRecording.events).toEqual(
+    LINES.slice(1).map((line, at) => ({ ...(JSON.parse(line) as object), seq: at + 1 })),
+  );
   expect(narrate(fullRecording).join('\n')).toMatch(
     /fires a watch of B[^]*is killed[^]*leads epoch 2[^]*It throws away: setData \/x/,
   );
-  expect(narrate(fullRecording, timelineMessagesZhCn).filter((sentence) => !/\p{Script=Han}|：/u.test(sentence))).toEqual([]);
+  expect(
+    narrate(fullRecording, timelineMessagesZhCn).filter((sentence) => !/\p{Script=Han}|：/u.test(sentence)),
+  ).toEqual([]);
   expect(parse(serializeLabRecording(fullRecording))).toEqual(fullRecording);
 });
 
-test('the highlights are the leader, the last action, the expired session and the old leader\'s resync', () => {
-  expect(selectTimelineHighlights(buildTimelineMarks(fullRecording.events, {})).map(({ event }) => event)).toMatchObject([
-    { role: 'leader', epoch: 2 },
-    { verb: 'start' },
-    { kind: 'expired' },
-    { how: 'SNAP', peer: 3 },
-  ]);
-  expect(narrate(fullRecording)).toContain('Server 3 finds the election decided without it: servers 1, 2 are for Server 2.');
+test("the highlights are the leader, the last action, the expired session and the old leader's resync", () => {
+  expect(
+    selectTimelineHighlights(buildTimelineMarks(fullRecording.events, {})).map(({ event }) => event),
+  ).toMatchObject([{ role: 'leader', epoch: 2 }, { verb: 'start' }, { kind: 'expired' }, { how: 'SNAP', peer: 3 }]);
+  expect(narrate(fullRecording)).toContain(
+    'Server 3 finds the election decided without it: servers 1, 2 are for Server 2.',
+  );
 });
 
 test('the highlights omit a leader that was killed', () => {
   const leads = fullRecording.events.filter((event) => event.kind === 'serving' && event.epoch === 1);
   const kills = fullRecording.events.filter((event) => event.kind === 'action' && event.verb === 'kill');
   expect(
-    [leads, [...leads, ...kills]].map((events) => selectTimelineHighlights(buildTimelineMarks(events, {})).map(({ event }) => event.kind)),
+    [leads, [...leads, ...kills]].map((events) =>
+      selectTimelineHighlights(buildTimelineMarks(events, {})).map(({ event }) => event.kind),
+    ),
   ).toEqual([['serving'], ['action']]);
 });
 
@@ -81,7 +95,12 @@ test('the highlights keep a write without a reply despite a later election', () 
     'serving',
     'quorum',
   ]);
-  expect(selectTimelineHighlights(buildTimelineMarks(events, {})).map(({ event }) => event.kind)).toEqual(['action', 'said', 'serving', 'expired']);
+  expect(selectTimelineHighlights(buildTimelineMarks(events, {})).map(({ event }) => event.kind)).toEqual([
+    'action',
+    'said',
+    'serving',
+    'expired',
+  ]);
 });
 
 test('the highlights of a walkthrough step include all expected client output', () => {
@@ -118,7 +137,9 @@ test('server states and last logged zxids are reconstructed for any point in tim
 });
 
 test('the narration explains a snapshot sync, and has no UUIDs or wire-level operation names', () => {
-  expect(narrate(fullRecording).join('\n')).toMatch(/which Server 2 never had, and a log is not cut back across epochs/);
+  expect(narrate(fullRecording).join('\n')).toMatch(
+    /which Server 2 never had, and a log is not cut back across epochs/,
+  );
   expect(narrate(fullRecording).join('\n')).not.toContain('create2');
   const commit = { kind: 'quorum', server: 2, zxid: '0x1', acks: [1, 2], voters: 3, session: '0xb' };
   const events = createEvents(
@@ -206,8 +227,14 @@ test('the layout draws any subset of events once, in time order, without overlap
   for (const seed of SEEDS) {
     const random = createSeededRandom(seed);
     const events = toShuffled(random, fullRecording.events).slice(randomIntBelow(random, fullRecording.events.length));
-    const narrator = new TimelineNarrator(seed % 2 === 0 ? timelineMessagesEn : timelineMessagesZhCn, events, fullRecording.sessions);
-    const { placed, width } = layOutTimeline(buildTimelineMarks(events, fullRecording.sessions), (mark) => narrator.formatLabel(mark));
+    const narrator = new TimelineNarrator(
+      seed % 2 === 0 ? timelineMessagesEn : timelineMessagesZhCn,
+      events,
+      fullRecording.sessions,
+    );
+    const { placed, width } = layOutTimeline(buildTimelineMarks(events, fullRecording.sessions), (mark) =>
+      narrator.formatLabel(mark),
+    );
     const points = placed.flatMap(({ mark: { event, arrival }, x, endX }) => [
       { seq: event.seq, x },
       ...(arrival === undefined ? [] : [{ seq: arrival.seq, x: endX ?? 0 }]),

@@ -1,11 +1,11 @@
 /** Tests how manual Lab actions are recorded as a script. */
 
 import { expect, test } from 'vitest';
-import { buildLabWriteScript } from '../../../src/features/lab/core/by-hand.ts';
-import { LabScriptRecorder } from '../../../src/features/lab/core/recorder.ts';
-import { parseLabScript } from '../../../src/features/lab/core/script/parse.ts';
-import type { LabClusterState } from '../../../src/features/lab/core/standing.ts';
-import type { LabEvent } from '../../../src/core/model/server-events.ts';
+import { buildLabWriteScript } from '../../../../../src/features/lab/core/control-scripts.ts';
+import { LabScriptRecorder } from '../../../../../src/features/lab/core/recorder.ts';
+import { parseLabScript } from '../../../../../src/features/lab/core/script/parse.ts';
+import type { LabClusterState } from '../../../../../src/features/lab/core/cluster-state.ts';
+import type { LabEvent } from '../../../../../src/core/model/server-events.ts';
 
 const createClusterState = (...roles: string[]): LabClusterState => ({
   lines: [],
@@ -60,18 +60,22 @@ test('after an election, the script expects the new roles before it uses them', 
 
 test('an added server gets a name, and a write also records its client and parent znode', () => {
   const four = createClusterState('follower', 'follower', 'leader', 'follower');
-  expect(recordScript(['add server', SERVER_3_LEADS, four], ['writer4 create -s /lab/via4- &', four]).slice(3)).toEqual([
-    'add server as addedA',
-    'client writerA on addedA &',
-    'writerA create /lab &',
-    'writerA create -s /lab/via-addedA- &',
-  ]);
+  expect(recordScript(['add server', SERVER_3_LEADS, four], ['writer4 create -s /lab/via4- &', four]).slice(3)).toEqual(
+    [
+      'add server as addedA',
+      'client writerA on addedA &',
+      'writerA create /lab &',
+      'writerA create -s /lab/via-addedA- &',
+    ],
+  );
 });
 
 test('an emptied script names its servers again', () => {
   const recorder = new LabScriptRecorder();
   recorder.add('', 'kill 1', [SERVER_3_LEADS, SERVER_3_LEADS]);
-  expect(recorder.add('', 'kill 2', [SERVER_2_LEADS, SERVER_2_LEADS])).toMatch(/name leader as leaderA\n[^]*kill leaderA\n$/);
+  expect(recorder.add('', 'kill 2', [SERVER_2_LEADS, SERVER_2_LEADS])).toMatch(
+    /name leader as leaderA\n[^]*kill leaderA\n$/,
+  );
 });
 
 test('the write script creates its parent znode until it is known to exist', () => {
@@ -83,6 +87,10 @@ test('the write script creates its parent znode until it is known to exist', () 
     ['create /lab: OK', 'create /lab/via1-: NoNode'],
   ];
   expect(
-    outputs.map((texts) => buildLabWriteScript({ ...SERVER_3_LEADS, clients: [] }, 1, createOutputEvents(...texts)).includes('create /lab &')),
+    outputs.map((texts) =>
+      buildLabWriteScript({ ...SERVER_3_LEADS, clients: [] }, 1, createOutputEvents(...texts)).includes(
+        'create /lab &',
+      ),
+    ),
   ).toEqual([true, true, false, false, true]);
 });

@@ -2,15 +2,20 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { randomIntBelow, createSeededRandom, type Random } from '../../../src/core/base/random.ts';
-import { LAB_SCRIPT_GRAMMAR } from '../../../src/features/lab/core/script/forms.ts';
-import { MAX_REPORTED_SCRIPT_ERRORS, parseLabScript, parseLabScriptLeniently, decodeLabScriptFile } from '../../../src/features/lab/core/script/parse.ts';
-import { getScriptEnsembleConfig } from '../../../src/features/lab/core/script/shape.ts';
-import { WALKTHROUGHS } from '../../../src/features/lab/core/walkthroughs/walkthroughs.ts';
-import { quoteCommandArgument } from '../../../src/core/model/command-words.ts';
-import type { UsageError } from '../../../src/core/model/errors.ts';
-import { translateErrorCause } from '../../../src/app/view/i18n/causes.ts';
-import '../../../src/features/lab/view/messages.ts';
+import { randomIntBelow, createSeededRandom, type Random } from '../../../../../src/core/base/random.ts';
+import { LAB_SCRIPT_GRAMMAR } from '../../../../../src/features/lab/core/script/grammar.ts';
+import {
+  MAX_REPORTED_SCRIPT_ERRORS,
+  parseLabScript,
+  parseLabScriptLeniently,
+  decodeLabScriptFile,
+} from '../../../../../src/features/lab/core/script/parse.ts';
+import { getScriptEnsembleConfig } from '../../../../../src/features/lab/core/script/ensemble-config.ts';
+import { WALKTHROUGHS } from '../../../../../src/features/lab/core/walkthroughs/walkthroughs.ts';
+import { quoteCommandArgument } from '../../../../../src/core/model/command-tokenizer.ts';
+import type { UsageError } from '../../../../../src/core/model/errors.ts';
+import { translateErrorCause } from '../../../../../src/app/view/i18n/causes.ts';
+import '../../../../../src/features/lab/view/messages.ts';
 
 test('the parser ignores case, whitespace, comments and line-ending style', () => {
   expect(
@@ -91,7 +96,9 @@ test('“server” and “of” can be used as names', () => {
 
 test('every walkthrough script parses without errors', () => {
   for (const { setup, steps } of WALKTHROUGHS)
-    expect(parseLabScriptLeniently([...setup, ...steps.flatMap(({ script }) => script)].join('\n')).mistakes).toEqual([]);
+    expect(parseLabScriptLeniently([...setup, ...steps.flatMap(({ script }) => script)].join('\n')).mistakes).toEqual(
+      [],
+    );
 });
 
 test('walkthroughs have the same answers and server placeholders in both languages', () => {
@@ -102,12 +109,14 @@ test('walkthroughs have the same answers and server placeholders in both languag
 });
 
 test('a stored script still parses, also in UTF-16 with CRLF', () => {
-  const text = readFileSync(new URL('../../vectors/stored/f23f796/lost-write.lab', import.meta.url), 'utf8');
+  const text = readFileSync(new URL('../../../../vectors/stored/f23f796/lost-write.lab', import.meta.url), 'utf8');
   const steps = parseLabScript(text);
   expect(steps.map(({ form }) => form).join(' ')).toBe(
     'tick client client create read set cut set wait process expectLeader heal process expectRole expectNode',
   );
-  expect(parseLabScript(decodeLabScriptFile(Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le')))).toEqual(steps);
+  expect(parseLabScript(decodeLabScriptFile(Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le')))).toEqual(
+    steps,
+  );
 });
 
 const pick = (random: Random, items: readonly string[]): string => items[randomIntBelow(random, items.length)] ?? '';
@@ -130,7 +139,9 @@ const SAMPLES: Readonly<Record<string, string>> = {
 function generateLine(random: Random, usage: string, value: string): string[] {
   const tokens = usage.replace(/ \[([^\]]+)\]/g, (_whole, part: string) => pick(random, ['', ` ${part}`])).split(' ');
   return tokens.map((token) =>
-    token === 'VALUE' || token === 'TEXT' ? quoteCommandArgument(value) : pick(random, (SAMPLES[token] ?? token).split('|')),
+    token === 'VALUE' || token === 'TEXT'
+      ? quoteCommandArgument(value)
+      : pick(random, (SAMPLES[token] ?? token).split('|')),
   );
 }
 
@@ -138,7 +149,9 @@ test('every generated line parses as its grammar form, and quoted text round-tri
   const random = createSeededRandom(1);
   for (const [form, usage] of Object.entries(LAB_SCRIPT_GRAMMAR)) {
     for (let run = 0; run < 40; run++) {
-      const value = Array.from({ length: 1 + randomIntBelow(random, 4) }, () => pick(random, [...'x &#;"\'\\\n“锁{$'])).join('');
+      const value = Array.from({ length: 1 + randomIntBelow(random, 4) }, () =>
+        pick(random, [...'x &#;"\'\\\n“锁{$']),
+      ).join('');
       const tokens = generateLine(random, usage, value);
       const line = tokens.join(pick(random, [' ', '\t', '\u00a0 ']));
       expect(parseLabScript(line, ['A', 'Z']), line).toMatchObject([

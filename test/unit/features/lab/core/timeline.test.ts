@@ -1,14 +1,15 @@
 /** Tests the part of a run's timeline that is printed after a failure. */
 
 import { expect, test } from 'vitest';
-import { selectFailureTimeline, buildLabTimeline } from '../../../src/features/lab/cli/story.ts';
-import type { LabObservedEvent } from '../../../src/core/model/server-events.ts';
+import { selectFailureTimeline, buildLabTimeline } from '../../../../../src/features/lab/cli/timeline.ts';
+import type { LabObservedEvent } from '../../../../../src/core/model/server-events.ts';
 
 const action = (verb: string): LabObservedEvent => ({ kind: 'action', verb, parties: ['1'] });
 const clientOutput = (client: string, text: string): LabObservedEvent => ({ kind: 'said', client, text });
 const repeatEvents = (length: number, each: (n: number) => LabObservedEvent[]): LabObservedEvent[] =>
   Array.from({ length }, (_, at) => each(at + 1)).flat();
-const alternatingOutput = (length: number): LabObservedEvent[] => repeatEvents(length, (n) => [clientOutput('a', n % 2 === 0 ? 'tock' : 'tick')]);
+const alternatingOutput = (length: number): LabObservedEvent[] =>
+  repeatEvents(length, (n) => [clientOutput('a', n % 2 === 0 ? 'tock' : 'tick')]);
 const formatFailureTimeline = (events: readonly LabObservedEvent[]): string[] =>
   selectFailureTimeline(
     buildLabTimeline(

@@ -1,11 +1,11 @@
 /** Reads a tree that changes during the read, because a lens never gets an atomic view. */
 
-import { BUILT_IN_LENSES } from '../../../src/features/lenses/core/built-in.ts';
-import { LENS_READ_BUDGETS, LensReader, type LensSource } from '../../../src/features/lenses/core/kit/reader.ts';
-import { readLensReport } from '../../../src/features/lenses/core/read.ts';
-import { listProblems } from '../../support/products/problems.ts';
-import { createFixtureLensSource, type TreeFixture } from '../../support/products/scene.ts';
-import { PRODUCT_ROOTS, type LensId } from '../../support/products/trees.ts';
+import { BUILT_IN_LENSES } from '../../../../../src/features/lenses/core/built-in.ts';
+import { LENS_READ_BUDGETS, LensReader, type LensSource } from '../../../../../src/features/lenses/core/kit/reader.ts';
+import { readLensReport } from '../../../../../src/features/lenses/core/read-report.ts';
+import { listProblems } from '../../../../support/products/problems.ts';
+import { createFixtureLensSource, type TreeFixture } from '../../../../support/products/tree-fixture.ts';
+import { PRODUCT_ROOTS, type LensId } from '../../../../support/products/trees.ts';
 
 /** Returns the warnings and errors from all reads in which `before` changes to `after` between any two requests. */
 export async function listProblemsDuringChange(id: LensId, before: TreeFixture, after: TreeFixture): Promise<string[]> {
@@ -21,7 +21,9 @@ export async function listProblemsDuringChange(id: LensId, before: TreeFixture, 
       listChildren: (path) => next().listChildren(path),
       read: (path) => next().read(path),
     };
-    for (const code of listProblems(await readLensReport(new LensReader(source, LENS_READ_BUDGETS.first), lens, PRODUCT_ROOTS[id])))
+    for (const code of listProblems(
+      await readLensReport(new LensReader(source, LENS_READ_BUDGETS.first), lens, PRODUCT_ROOTS[id]),
+    ))
       problems.add(code);
   }
   return [...problems].sort();

@@ -1,7 +1,15 @@
 /** Tests the ClickHouse lens on trees that ClickHouse wrote, and on variations of them. */
 
 import { describe, expect, it } from 'vitest';
-import { ephemeralZnode, createSequentialZnodes, persistentZnode, FIXTURE_NOW_MS, loadRecording, omitSubtrees, type TreeFixture } from '../../support/products/scene.ts';
+import {
+  ephemeralZnode,
+  createSequentialZnodes,
+  persistentZnode,
+  FIXTURE_NOW_MS,
+  loadRecording,
+  omitSubtrees,
+  type TreeFixture,
+} from '../../../../support/products/tree-fixture.ts';
 import { readReportSummary } from './support.ts';
 
 const TABLES = '/clickhouse/tables/01';
@@ -12,7 +20,8 @@ const HEALTHY = loadRecording('clickhouse-healthy').scene;
 const BROKEN = loadRecording('clickhouse-broken').scene;
 
 const read = (...trees: TreeFixture[]) => readReportSummary('clickhouse', Object.assign({}, ...trees) as TreeFixture);
-const entry = (action: string, ageMs: number) => persistentZnode(`format version: 4\nblock_id: \n${action}\n`, { ageMs });
+const entry = (action: string, ageMs: number) =>
+  persistentZnode(`format version: 4\nblock_id: \n${action}\n`, { ageMs });
 const longActive = { [`${CH2}/is_active`]: persistentZnode('', { session: 1n, ageMs: HOUR_MS }) };
 
 it.each(['healthy', 'queued', 'broken'])('agrees with system.replicas in the state "%s"', async (scenario) => {
@@ -45,7 +54,9 @@ describe('an inactive replica', () => {
   });
 
   it('is dropped on an active replica, by the name that the table has there', async () => {
-    const renamed = { [`${EVENTS}/replicas/ch1/host`]: persistentZnode('host: ch1\ndatabase: shop\ntable: all events\n') };
+    const renamed = {
+      [`${EVENTS}/replicas/ch1/host`]: persistentZnode('host: ch1\ndatabase: shop\ntable: all events\n'),
+    };
     expect((await read(stopped, missed(HOUR_MS), renamed)).findings[0]?.steps).toMatchObject([
       { command: 'SYSTEM RESTART REPLICA default.events', destructive: false },
       { command: "SYSTEM DROP REPLICA 'ch2' FROM TABLE shop.`all events`", destructive: true },
@@ -74,7 +85,9 @@ describe('a queue', () => {
   const merging = { ...longActive, [`${CH2}/queue/queue-0000000007`]: entry('merge\na\nb\ninto\nc', HOUR_MS) };
 
   it('is only a note while it is long but recent', async () => {
-    expect((await read(HEALTHY, longActive, createSequentialZnodes(`${CH2}/queue/queue-`, 150))).codes).toEqual(['catchingUp']);
+    expect((await read(HEALTHY, longActive, createSequentialZnodes(`${CH2}/queue/queue-`, 150))).codes).toEqual([
+      'catchingUp',
+    ]);
   });
 
   it('may hold a merge for hours, but not an insert behind that merge', async () => {
@@ -116,7 +129,9 @@ describe('missing metadata (ClickHouse/ClickHouse#7972)', () => {
   });
 
   it('is mentioned as a possible cause if there is no table at all', async () => {
-    expect((await read(omitSubtrees(HEALTHY, '/clickhouse/tables'))).says['noTables']).toContain('SYSTEM RESTORE REPLICA');
+    expect((await read(omitSubtrees(HEALTHY, '/clickhouse/tables'))).says['noTables']).toContain(
+      'SYSTEM RESTORE REPLICA',
+    );
   });
 });
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { Lens } from '../../../src/features/lenses/core/kit/lens.ts';
-import { LENS_READ_BUDGETS, LensReader } from '../../../src/features/lenses/core/kit/reader.ts';
-import { createLensFindingFactory, type LensFindingTexts } from '../../../src/features/lenses/core/kit/report.ts';
-import { readLensReport } from '../../../src/features/lenses/core/read.ts';
-import type { Confidence } from '../../../src/core/model/confidence.ts';
-import { persistentZnode, createFixtureLensSource } from '../../support/products/scene.ts';
+import type { Lens } from '../../../../../src/features/lenses/core/kit/lens.ts';
+import { LENS_READ_BUDGETS, LensReader } from '../../../../../src/features/lenses/core/kit/reader.ts';
+import { createLensFindingFactory, type LensFindingTexts } from '../../../../../src/features/lenses/core/kit/report.ts';
+import { readLensReport } from '../../../../../src/features/lenses/core/read-report.ts';
+import type { Confidence } from '../../../../../src/core/model/confidence.ts';
+import { persistentZnode, createFixtureLensSource } from '../../../../support/products/tree-fixture.ts';
 
 const TEXTS: LensFindingTexts = {
   tone: 'wrong',
@@ -48,7 +48,11 @@ describe('a lens finding', () => {
       read: () =>
         Promise.resolve({ headline: null, findings: finding('verified', [subject()]), answers: [], tables: [] }),
     };
-    const report = await readLensReport(new LensReader(createFixtureLensSource({ '/p/r1': persistentZnode() }), LENS_READ_BUDGETS.first), lens, '/p');
+    const report = await readLensReport(
+      new LensReader(createFixtureLensSource({ '/p/r1': persistentZnode() }), LENS_READ_BUDGETS.first),
+      lens,
+      '/p',
+    );
     expect(report?.findings[0]).toMatchObject({ confidence: 'inferred', steps: [{ destructive: false }] });
   });
 });

@@ -4,17 +4,25 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, onTestFinished, test } from 'vitest';
-import { toLensReportJson } from '../../../src/features/lenses/cli/lens-text.ts';
-import { LENS_READ_BUDGETS, LensReader } from '../../../src/features/lenses/core/kit/reader.ts';
-import { parseCustomLensFile, type CustomLensDefinition } from '../../../src/features/lenses/core/custom/lens-file.ts';
-import { createCustomLens } from '../../../src/features/lenses/core/custom/own-lens.ts';
-import { readLensReport } from '../../../src/features/lenses/core/read.ts';
-import { createCustomLensFolder } from '../../../src/features/lenses/node/lens-folder.ts';
-import { loadLenses } from '../../../src/features/lenses/service/shelf.ts';
-import { SECRET_MASK } from '../../../src/core/values/secrets.ts';
-import { removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
-import { persistentZnode, createFixtureLensSource, type TreeFixture, type FixtureSourceOptions } from '../../support/products/scene.ts';
-import { CANAL_TREE, encodeProtobufMessage } from '../../support/products/trees.ts';
+import { toLensReportJson } from '../../../../../src/features/lenses/cli/format-lens.ts';
+import { LENS_READ_BUDGETS, LensReader } from '../../../../../src/features/lenses/core/kit/reader.ts';
+import {
+  parseCustomLensFile,
+  type CustomLensDefinition,
+} from '../../../../../src/features/lenses/core/custom/lens-file.ts';
+import { createCustomLens } from '../../../../../src/features/lenses/core/custom/custom-lens.ts';
+import { readLensReport } from '../../../../../src/features/lenses/core/read-report.ts';
+import { createCustomLensFolder } from '../../../../../src/features/lenses/node/lens-folder.ts';
+import { loadLenses } from '../../../../../src/features/lenses/service/lens-registry.ts';
+import { SECRET_MASK } from '../../../../../src/core/values/secrets.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../../support/process-guard.ts';
+import {
+  persistentZnode,
+  createFixtureLensSource,
+  type TreeFixture,
+  type FixtureSourceOptions,
+} from '../../../../support/products/tree-fixture.ts';
+import { CANAL_TREE, encodeProtobufMessage } from '../../../../support/products/trees.ts';
 
 const EXAMPLE = /```json\n(.*?)```/s.exec(readFileSync('docs/writing-a-lens.md', 'utf8'))![1]!;
 const lensWith = (overrides: object): string =>
@@ -55,10 +63,16 @@ test.each([
 
 test('a mismatching value prevents detection, and a file without ephemerals reports no process as down', async () => {
   expect(
-    await readWithLens(EXAMPLE, { ...CANAL_TREE, '/otter/canal/destinations/orders/running': persistentZnode('yes') }, '/otter/canal'),
+    await readWithLens(
+      EXAMPLE,
+      { ...CANAL_TREE, '/otter/canal/destinations/orders/running': persistentZnode('yes') },
+      '/otter/canal',
+    ),
   ).toBeNull();
   expect(
-    (await readWithLens(EXAMPLE, CANAL_TREE, '/otter/canal', { hasEphemerals: false }))?.findings.map(({ code }) => code),
+    (await readWithLens(EXAMPLE, CANAL_TREE, '/otter/canal', { hasEphemerals: false }))?.findings.map(
+      ({ code }) => code,
+    ),
   ).toEqual(['uncertain', 'noEphemerals']);
 });
 
@@ -97,7 +111,9 @@ test.each([
   ],
   [lensWith({ findings: [{ tone: 'note', title: 'x', path: 'a', where: 'not acl world' }] }), 'cannot ask for ACLs'],
   [lensWith({ findings: [{ tone: 'note', title: '{job}', path: 'a/{id}' }] }), 'findings[0] uses {job}'],
-])('an invalid lens file reports the location of the error (case %#)', (text, problem) => expect(parseCustomLensFile(text)).toContain(problem));
+])('an invalid lens file reports the location of the error (case %#)', (text, problem) =>
+  expect(parseCustomLensFile(text)).toContain(problem),
+);
 
 test('lens files load in common encodings, and an invalid file does not affect the others', async () => {
   const home = createTemporaryDirectory('lenses');

@@ -1,16 +1,24 @@
 /** Tests the Dubbo lens on constructed trees. The service discovery tests replay the recorded ones. */
 
 import { describe, expect, test } from 'vitest';
-import { dubboLens } from '../../../src/features/lenses/core/dubbo/lens.ts';
-import { LENS_READ_BUDGETS, LensReader } from '../../../src/features/lenses/core/kit/reader.ts';
-import { readLensReport } from '../../../src/features/lenses/core/read.ts';
-import { ephemeralZnode, persistentZnode, loadRecording, createFixtureLensSource, omitSubtrees, type TreeFixture } from '../../support/products/scene.ts';
-import { BROKEN_TREES, buildDubboUrlPath, HEALTHY_TREES } from '../../support/products/trees.ts';
+import { dubboLens } from '../../../../../src/features/lenses/core/dubbo/lens.ts';
+import { LENS_READ_BUDGETS, LensReader } from '../../../../../src/features/lenses/core/kit/reader.ts';
+import { readLensReport } from '../../../../../src/features/lenses/core/read-report.ts';
+import {
+  ephemeralZnode,
+  persistentZnode,
+  loadRecording,
+  createFixtureLensSource,
+  omitSubtrees,
+  type TreeFixture,
+} from '../../../../support/products/tree-fixture.ts';
+import { BROKEN_TREES, buildDubboUrlPath, HEALTHY_TREES } from '../../../../support/products/trees.ts';
 import { readReportSummary } from './support.ts';
 
 const listFindings = async (tree: TreeFixture): Promise<string[]> =>
   (await readReportSummary('dubbo', tree)).findings.map(({ code, confidence }) => `${code} ${confidence}`);
-const readGroup = (tree: TreeFixture) => readLensReport(new LensReader(createFixtureLensSource(tree), LENS_READ_BUDGETS.first), dubboLens, '/shop');
+const readGroup = (tree: TreeFixture) =>
+  readLensReport(new LensReader(createFixtureLensSource(tree), LENS_READ_BUDGETS.first), dubboLens, '/shop');
 
 test.each([
   [
@@ -29,7 +37,9 @@ test.each([
     'mismatch',
     /Requested by mobile: version 2\.0\.0\. Offered: version 1\.0\.0 over dubbo/,
   ],
-])('the Dubbo lens reports the problem: %s', async (_name, code, text) => expect((await readReportSummary('dubbo', BROKEN_TREES.dubbo)).says[code]).toMatch(text));
+])('the Dubbo lens reports the problem: %s', async (_name, code, text) =>
+  expect((await readReportSummary('dubbo', BROKEN_TREES.dubbo)).says[code]).toMatch(text),
+);
 
 test.each([
   ['configurators', '10.0.3.17:20880', 'disabled=true&version=1.0.0', ['noProvider', 'disabled']],
@@ -41,18 +51,25 @@ test.each([
   ['consumers', '10.0.3.9', 'version=1.0.0&protocol=tri', ['mismatch']],
   ['providers', '172.17.0.2:20880', 'version=1.0.0', ['localAddress']],
 ])('a URL in %s for %s with %s gives %j', async (folder, address, query, codes) => {
-  const tree = { ...HEALTHY_TREES.dubbo, [buildDubboUrlPath('OrderService', folder, address, query)]: ephemeralZnode() };
+  const tree = {
+    ...HEALTHY_TREES.dubbo,
+    [buildDubboUrlPath('OrderService', folder, address, query)]: ephemeralZnode(),
+  };
   expect((await readReportSummary('dubbo', tree)).codes).toEqual(codes);
 });
 
 describe('application-level registration', () => {
   test('an application without instances provides nothing', async () => {
-    expect((await readReportSummary('dubbo', omitSubtrees(HEALTHY_TREES.dubbo, '/services'))).says['noProvider']).toContain('CartService');
+    expect(
+      (await readReportSummary('dubbo', omitSubtrees(HEALTHY_TREES.dubbo, '/services'))).says['noProvider'],
+    ).toContain('CartService');
   });
 
   test('a Dubbo 2 consumer does not see instances', async () => {
     const consumer = buildDubboUrlPath('CartService', 'consumers', '10.0.3.9', 'release=2.7.23');
-    expect(await listFindings({ ...HEALTHY_TREES.dubbo, [consumer]: ephemeralZnode() })).toEqual(['interfaceOnly confirmed']);
+    expect(await listFindings({ ...HEALTHY_TREES.dubbo, [consumer]: ephemeralZnode() })).toEqual([
+      'interfaceOnly confirmed',
+    ]);
   });
 
   test('provided-by replaces the mapping', async () => {
@@ -83,7 +100,10 @@ describe('application-level registration', () => {
   });
 
   test('a registry group ignores an application of the same name in /services', async () => {
-    const tree = { ...loadRecording('dubbo-group-instance-stopped').scene, '/services/orders/other:20880': persistentZnode() };
+    const tree = {
+      ...loadRecording('dubbo-group-instance-stopped').scene,
+      '/services/orders/other:20880': persistentZnode(),
+    };
     expect((await readGroup(tree))?.findings).toMatchObject([{ code: 'noProvider' }]);
   });
 });

@@ -3,23 +3,46 @@
 import { execFileSync } from 'node:child_process';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { randomIntBelow, createSeededRandom } from '../../../src/core/base/random.ts';
-import { lensCommands, type LensReport } from '../../../src/features/lenses/contract.ts';
-import { toLensReportJson, formatLensReport, formatFullLensTable } from '../../../src/features/lenses/cli/lens-text.ts';
-import { jsonLine } from '../../../src/app/cli/json.ts';
-import { BUILT_IN_LENSES } from '../../../src/features/lenses/core/built-in.ts';
-import { explainNode } from '../../../src/features/lenses/core/explain.ts';
-import { findEnclosingProducts, findProductsBelow, findProductsAtDefaultPaths } from '../../../src/features/lenses/core/find.ts';
-import { renderCommandTemplate } from '../../../src/features/lenses/core/kit/phrases.ts';
-import { LENS_READ_BUDGETS, LensReader } from '../../../src/features/lenses/core/kit/reader.ts';
-import { listPathsFromRoot } from '../../../src/core/model/zpath.ts';
-import { SECRET_MASK, maskSecretsInPath } from '../../../src/core/values/secrets.ts';
-import { createSequentialZnodes, persistentZnode, createFixtureLensSource, prefixPaths, omitSubtrees, type TreeFixture } from '../../support/products/scene.ts';
-import { BROKEN_TREES, LOOKALIKE_TREE, PRODUCT_ROOTS, createKafkaTopicTree, HEALTHY_TREES, type LensId } from '../../support/products/trees.ts';
+import { randomIntBelow, createSeededRandom } from '../../../../../src/core/base/random.ts';
+import { lensCommands, type LensReport } from '../../../../../src/features/lenses/contract.ts';
+import {
+  toLensReportJson,
+  formatLensReport,
+  formatFullLensTable,
+} from '../../../../../src/features/lenses/cli/format-lens.ts';
+import { jsonLine } from '../../../../../src/app/cli/json.ts';
+import { BUILT_IN_LENSES } from '../../../../../src/features/lenses/core/built-in.ts';
+import { explainNode } from '../../../../../src/features/lenses/core/explain.ts';
+import {
+  findEnclosingProducts,
+  findProductsBelow,
+  findProductsAtDefaultPaths,
+} from '../../../../../src/features/lenses/core/detect-products.ts';
+import { renderCommandTemplate } from '../../../../../src/features/lenses/core/kit/phrases.ts';
+import { LENS_READ_BUDGETS, LensReader } from '../../../../../src/features/lenses/core/kit/reader.ts';
+import { listPathsFromRoot } from '../../../../../src/core/model/znode-path.ts';
+import { SECRET_MASK, maskSecretsInPath } from '../../../../../src/core/values/secrets.ts';
+import {
+  createSequentialZnodes,
+  persistentZnode,
+  createFixtureLensSource,
+  prefixPaths,
+  omitSubtrees,
+  type TreeFixture,
+} from '../../../../support/products/tree-fixture.ts';
+import {
+  BROKEN_TREES,
+  LOOKALIKE_TREE,
+  PRODUCT_ROOTS,
+  createKafkaTopicTree,
+  HEALTHY_TREES,
+  type LensId,
+} from '../../../../support/products/trees.ts';
 import { readFixtureReport, readReportSummary } from './support.ts';
 
 const IDS = BUILT_IN_LENSES.map(({ id }) => id as LensId);
-const createReader = (tree: TreeFixture): LensReader => new LensReader(createFixtureLensSource(tree), LENS_READ_BUDGETS.search);
+const createReader = (tree: TreeFixture): LensReader =>
+  new LensReader(createFixtureLensSource(tree), LENS_READ_BUDGETS.search);
 const listProblemCodes = (report: LensReport | null): string[] =>
   report?.findings.filter(({ tone }) => tone !== 'note').map(({ code }) => code) ?? [];
 const listAllPaths = (tree: TreeFixture): string[] => [...new Set(Object.keys(tree).flatMap(listPathsFromRoot))];
@@ -44,11 +67,18 @@ describe.each(IDS)('the %s lens', (id) => {
 
   test('reports no false problem for an unreadable znode, an exhausted budget or a file without ephemerals', async () => {
     for (const deniedPath of listAllPaths(HEALTHY_TREES[id]))
-      expect(listProblemCodes(await readFixtureReport(id, HEALTHY_TREES[id], { denied: (path) => path === deniedPath })), deniedPath).toEqual([]);
+      expect(
+        listProblemCodes(await readFixtureReport(id, HEALTHY_TREES[id], { denied: (path) => path === deniedPath })),
+        deniedPath,
+      ).toEqual([]);
     const needed = (await readFixtureReport(id, HEALTHY_TREES[id]))!.requests;
     for (let requests = 0; requests < needed; requests++) {
       const report = await readFixtureReport(id, HEALTHY_TREES[id], {}, { ...LENS_READ_BUDGETS.first, requests });
-      expect([listProblemCodes(report), report?.whole ?? false, report?.requests ?? requests]).toEqual([[], false, requests]);
+      expect([listProblemCodes(report), report?.whole ?? false, report?.requests ?? requests]).toEqual([
+        [],
+        false,
+        requests,
+      ]);
     }
     const fileReport = await readFixtureReport(id, HEALTHY_TREES[id], { hasEphemerals: false });
     expect([fileReport?.product.lens, listProblemCodes(fileReport)]).toEqual([id, []]);
@@ -65,7 +95,9 @@ describe.each(IDS)('the %s lens', (id) => {
     expect(jsonLine(report).replace(/"\/dubbo\/[^"]*"/g, '')).not.toContain('not-for-all-eyes');
     for (const each of [report, (await readFixtureReport(id, HEALTHY_TREES[id]))!]) {
       expect(
-        [jsonLine(toLensReportJson(each)), formatLensReport(each, true), ...each.tables.map(formatFullLensTable)].join(''),
+        [jsonLine(toLensReportJson(each)), formatLensReport(each, true), ...each.tables.map(formatFullLensTable)].join(
+          '',
+        ),
       ).not.toContain('not-for-all-eyes');
     }
   });
@@ -73,7 +105,17 @@ describe.each(IDS)('the %s lens', (id) => {
   test('produces a valid report in both languages after random edits and deletions', async () => {
     const random = createSeededRandom(22);
     const pick = <T>(items: readonly T[]): T => items[randomIntBelow(random, items.length)]!;
-    const invalidValues = ['', 'null', '[]', '{}', '-1', '1e999', '"../\\u0000"', '[[{}]]', '{"__proto__":{"toString":1}}'];
+    const invalidValues = [
+      '',
+      'null',
+      '[]',
+      '{}',
+      '-1',
+      '1e999',
+      '"../\\u0000"',
+      '[[{}]]',
+      '{"__proto__":{"toString":1}}',
+    ];
     for (let run = 0; run < 80; run++) {
       const tree = { ...omitSubtrees(BROKEN_TREES[id], pick(listAllPaths(BROKEN_TREES[id]))) };
       for (const [path, old] of Object.entries(tree).filter(
@@ -82,7 +124,10 @@ describe.each(IDS)('the %s lens', (id) => {
         const fields = Buffer.from(old.data)
           .toString()
           .replace(/(?<=":)("[^"]*"|-?\d+|\[[^[\]]*\])/g, (value) => pick([value, pick(invalidValues.slice(1))]));
-        tree[path] = { ...old, ...persistentZnode(pick([pick(invalidValues), fields, old.data.subarray(0, old.data.length / 2)])) };
+        tree[path] = {
+          ...old,
+          ...persistentZnode(pick([pick(invalidValues), fields, old.data.subarray(0, old.data.length / 2)])),
+        };
       }
       const report = await readFixtureReport(id, tree);
       expect(v.safeParse(lensCommands['lenses.read'].result, report).issues).toBeUndefined();
@@ -93,7 +138,9 @@ describe.each(IDS)('the %s lens', (id) => {
   test('explains each of its znodes', async () => {
     const reader = createReader(BROKEN_TREES[id]);
     const products = await findProductsAtDefaultPaths(reader, BUILT_IN_LENSES);
-    for (const path of listAllPaths(BROKEN_TREES[id]).filter((each) => each !== '/' && each.startsWith(PRODUCT_ROOTS[id]))) {
+    for (const path of listAllPaths(BROKEN_TREES[id]).filter(
+      (each) => each !== '/' && each.startsWith(PRODUCT_ROOTS[id]),
+    )) {
       expect((await explainNode(reader, BUILT_IN_LENSES, products, path))?.text, path).toEqual({
         en: expect.stringMatching(/^[^{]+\.$/),
         zh: expect.stringMatching(/^[^{]+。$/),
@@ -104,7 +151,11 @@ describe.each(IDS)('the %s lens', (id) => {
 
 test('detection finds all products in one ensemble with few requests, and needs four for a plain tree', async () => {
   const reader = createReader(Object.assign({}, ...Object.values(HEALTHY_TREES)) as TreeFixture);
-  expect(Object.fromEntries((await findProductsAtDefaultPaths(reader, BUILT_IN_LENSES)).map(({ lens, root }) => [lens, root]))).toEqual(PRODUCT_ROOTS);
+  expect(
+    Object.fromEntries(
+      (await findProductsAtDefaultPaths(reader, BUILT_IN_LENSES)).map(({ lens, root }) => [lens, root]),
+    ),
+  ).toEqual(PRODUCT_ROOTS);
   expect(reader.requests).toBeLessThan(80);
   const plain = createReader({ ...createSequentialZnodes('/app-', 500), '/zookeeper/quota': persistentZnode() });
   expect([await findProductsAtDefaultPaths(plain, BUILT_IN_LENSES), plain.requests]).toMatchObject([
@@ -116,14 +167,20 @@ test('detection finds all products in one ensemble with few requests, and needs 
 test('a lookalike tree is not detected as a product from any starting path', async () => {
   expect(await findProductsBelow(createReader(LOOKALIKE_TREE), BUILT_IN_LENSES, '/')).toEqual([]);
   expect(
-    await findProductsBelow(new LensReader(createFixtureLensSource(LOOKALIKE_TREE, { hasEphemerals: false }), LENS_READ_BUDGETS.search), BUILT_IN_LENSES, '/'),
+    await findProductsBelow(
+      new LensReader(createFixtureLensSource(LOOKALIKE_TREE, { hasEphemerals: false }), LENS_READ_BUDGETS.search),
+      BUILT_IN_LENSES,
+      '/',
+    ),
   ).toEqual([]);
   for (const path of Object.keys(LOOKALIKE_TREE))
     expect(await findEnclosingProducts(createReader(LOOKALIKE_TREE), BUILT_IN_LENSES, path), path).toEqual([]);
 });
 
 test('matching names with unreadable values give only an uncertain detection', async () => {
-  expect(await readReportSummary('kafka', HEALTHY_TREES.kafka, { denied: (path) => path.startsWith('/kafka/') })).toMatchObject({
+  expect(
+    await readReportSummary('kafka', HEALTHY_TREES.kafka, { denied: (path) => path.startsWith('/kafka/') }),
+  ).toMatchObject({
     certain: false,
     headline: 'Kafka',
     codes: ['uncertain', 'denied'],
@@ -133,9 +190,12 @@ test('matching names with unreadable values give only an uncertain detection', a
 test.each(['kafka', 'clickhouse', 'dubbo', 'solr', 'hdfs', 'hbase', 'patroni', 'helix'] as const)(
   '%s is detected at the root of a chroot or an export',
   async (id) => {
-    expect(await findProductsAtDefaultPaths(createReader(moveSubtree(HEALTHY_TREES[id], PRODUCT_ROOTS[id], '')), BUILT_IN_LENSES)).toMatchObject([
-      { lens: id, root: '/', certain: true },
-    ]);
+    expect(
+      await findProductsAtDefaultPaths(
+        createReader(moveSubtree(HEALTHY_TREES[id], PRODUCT_ROOTS[id], '')),
+        BUILT_IN_LENSES,
+      ),
+    ).toMatchObject([{ lens: id, root: '/', certain: true }]);
   },
 );
 
@@ -161,23 +221,32 @@ test('with more partitions than its budget, the Kafka lens reads those on missin
       Array.from({ length: 200 }, () => [[1], 1, [1]]),
     ),
   };
-  expect(listProblemCodes(await readFixtureReport('kafka', tree, {}, { ...LENS_READ_BUDGETS.first, requests: 100 }))).toContain('offline');
+  expect(
+    listProblemCodes(await readFixtureReport('kafka', tree, {}, { ...LENS_READ_BUDGETS.first, requests: 100 })),
+  ).toContain('offline');
 });
 
 test('a tree rebuilt from logs alone is reported as partial, without other findings', async () => {
-  expect(await readReportSummary('kafka', BROKEN_TREES.kafka, { isPartial: true })).toMatchObject({ codes: ['partial'], whole: false });
+  expect(await readReportSummary('kafka', BROKEN_TREES.kafka, { isPartial: true })).toMatchObject({
+    codes: ['partial'],
+    whole: false,
+  });
 });
 
 test('a lens read rejects when it is cancelled', async () => {
   const abort = new AbortController();
   const denied = (path: string): boolean => (path.endsWith('/orders') && abort.abort()) ?? false;
-  await expect(readFixtureReport('kafka', HEALTHY_TREES.kafka, { signal: abort.signal, denied })).rejects.toMatchObject({
-    code: 'Cancelled',
-  });
+  await expect(readFixtureReport('kafka', HEALTHY_TREES.kafka, { signal: abort.signal, denied })).rejects.toMatchObject(
+    {
+      code: 'Cancelled',
+    },
+  );
 });
 
 test.skipIf(process.platform === 'win32')('a name in a suggested command is quoted as one argument', () => {
   for (const name of ["it's", 'a b', '$(echo x)', '{name}', '*', ''])
-    expect(execFileSync('sh', ['-c', renderCommandTemplate('printf [%s] {name}', { name })]).toString()).toBe(`[${name}]`);
+    expect(execFileSync('sh', ['-c', renderCommandTemplate('printf [%s] {name}', { name })]).toString()).toBe(
+      `[${name}]`,
+    );
   expect(renderCommandTemplate('{a:id} {a:string}', { a: "x`'\\" })).toBe("`x\\`'\\\\` 'x`\\'\\\\'");
 });

@@ -1,9 +1,17 @@
 /** Tests the HDFS and YARN lenses on trees recorded from Hadoop, and on variations of them. */
 
 import { describe, expect, test } from 'vitest';
-import { MINUTE_MS } from '../../../src/features/lenses/core/kit/phrases.ts';
-import { ephemeralZnode, createSequentialZnodes, persistentZnode, loadRecording, omitSubtrees, type TreeFixture, type ZnodeFixture } from '../../support/products/scene.ts';
-import { YARN_APP_ROOT, BROKEN_TREES, encodeProtobufMessage } from '../../support/products/trees.ts';
+import { MINUTE_MS } from '../../../../../src/features/lenses/core/kit/phrases.ts';
+import {
+  ephemeralZnode,
+  createSequentialZnodes,
+  persistentZnode,
+  loadRecording,
+  omitSubtrees,
+  type TreeFixture,
+  type ZnodeFixture,
+} from '../../../../support/products/tree-fixture.ts';
+import { YARN_APP_ROOT, BROKEN_TREES, encodeProtobufMessage } from '../../../../support/products/trees.ts';
 import { listProblemsDuringChange } from './changing-tree.ts';
 import { readFixtureReport, readReportSummary } from './support.ts';
 
@@ -18,7 +26,9 @@ describe('HDFS', () => {
 
   test('the active NameNode is the one that haadmin reports', async () => {
     const { scene, says } = loadRecording<string[]>('hdfs-healthy');
-    expect((await readReportSummary('hdfs', scene)).headline).toBe(`nn${says.indexOf('active') + 1} is the active NameNode`);
+    expect((await readReportSummary('hdfs', scene)).headline).toBe(
+      `nn${says.indexOf('active') + 1} is the active NameNode`,
+    );
   });
 
   test.each([
@@ -55,7 +65,9 @@ describe('HDFS', () => {
   });
 
   test('a NameNode with a new address must fence its old address', async () => {
-    const moved = withFields(loadRecording('hdfs-healthy').scene, LOCK, { data: encodeProtobufMessage('lake', 'nn1', 'new', 8020, 8019) });
+    const moved = withFields(loadRecording('hdfs-healthy').scene, LOCK, {
+      data: encodeProtobufMessage('lake', 'nn1', 'new', 8020, 8019),
+    });
     expect((await readReportSummary('hdfs', moved)).codes).toEqual(['fencing']);
   });
 
@@ -82,7 +94,9 @@ describe('YARN', () => {
   /** Returns a tree whose lock holder started to load the store `ms` ago, and whose newest master key is a day old. */
   const loadingFor = (ms: number): TreeFixture => {
     const aged = Object.entries(healthy).map(([path, each]) => [path, { ...each, ageMs: 24 * 60 * MINUTE_MS }]);
-    return withFields(withFields(Object.fromEntries(aged) as TreeFixture, EPOCH, { unchangedMs: ms }), LOCK, { ageMs: ms });
+    return withFields(withFields(Object.fromEntries(aged) as TreeFixture, EPOCH, { unchangedMs: ms }), LOCK, {
+      ageMs: ms,
+    });
   };
 
   test.each(['yarn-healthy', 'yarn-curator'])(
@@ -108,7 +122,9 @@ describe('YARN', () => {
 
   test('a lock holder with an invalid scheduler configuration is not called active', async () => {
     const { scene } = loadRecording('yarn-activation-fails');
-    expect(await readReportSummary('yarn', { ...scene, [LOCK]: { ...scene[CRUMB]!, session: 1n, ageMs: 100 } })).toMatchObject({
+    expect(
+      await readReportSummary('yarn', { ...scene, [LOCK]: { ...scene[CRUMB]!, session: 1n, ageMs: 100 } }),
+    ).toMatchObject({
       headline: 'No ResourceManager has become active',
       findings: [{ code: 'activationFails', confidence: 'inferred' }],
     });
@@ -119,7 +135,9 @@ describe('YARN', () => {
   });
 
   test('loading the store is a note, until it has taken ten minutes', async () => {
-    expect((await readReportSummary('yarn', loadingFor(5_000))).findings).toMatchObject([{ code: 'recovering', tone: 'note' }]);
+    expect((await readReportSummary('yarn', loadingFor(5_000))).findings).toMatchObject([
+      { code: 'recovering', tone: 'note' },
+    ]);
     expect((await readReportSummary('yarn', loadingFor(11 * MINUTE_MS))).findings).toMatchObject([
       { code: 'recoveryFails', tone: 'wrong', confidence: 'inferred' },
     ]);
@@ -132,11 +150,16 @@ describe('YARN', () => {
   });
 
   test('an old failure in a store that is no longer used is ignored', async () => {
-    expect((await readReportSummary('yarn', withFields(loadingFor(60 * MINUTE_MS), LOCK, { ageMs: 1_000 }))).codes).toEqual([]);
+    expect(
+      (await readReportSummary('yarn', withFields(loadingFor(60 * MINUTE_MS), LOCK, { ageMs: 1_000 }))).codes,
+    ).toEqual([]);
   });
 
   test('a breadcrumb of another ResourceManager is only a note', async () => {
-    const report = await readReportSummary('yarn', withFields(healthy, CRUMB, { data: encodeProtobufMessage('batch', 'rm2') }));
+    const report = await readReportSummary(
+      'yarn',
+      withFields(healthy, CRUMB, { data: encodeProtobufMessage('batch', 'rm2') }),
+    );
     expect(report.findings).toMatchObject([{ code: 'takingOver', tone: 'note' }]);
   });
 
@@ -146,17 +169,37 @@ describe('YARN', () => {
   });
 
   test('fields of later releases do not make the lock malformed', async () => {
-    expect((await readReportSummary('yarn', { ...healthy, [LOCK]: ephemeralZnode(encodeProtobufMessage('batch', 'rm1', 'more')) })).codes).toEqual([]);
+    expect(
+      (
+        await readReportSummary('yarn', {
+          ...healthy,
+          [LOCK]: ephemeralZnode(encodeProtobufMessage('batch', 'rm1', 'more')),
+        })
+      ).codes,
+    ).toEqual([]);
   });
 
   test('a large application is a note, without advice to remove it', async () => {
-    const report = await readReportSummary('yarn', { ...healthy, [`${YARN_APP_ROOT}/application_9_0001`]: persistentZnode('x'.repeat(950_000)) });
+    const report = await readReportSummary('yarn', {
+      ...healthy,
+      [`${YARN_APP_ROOT}/application_9_0001`]: persistentZnode('x'.repeat(950_000)),
+    });
     expect(report.findings).toMatchObject([{ code: 'largeApplication', tone: 'note', steps: [{ command: null }] }]);
   });
 
   test('the old default retention of 10,000 applications is fine, and 24,000 are a warning', async () => {
-    expect((await readReportSummary('yarn', { ...healthy, ...createSequentialZnodes(`${YARN_APP_ROOT}/application_1_`, 10_100) })).codes).toEqual([]);
-    const { says } = await readReportSummary('yarn', { ...healthy, ...createSequentialZnodes(`${YARN_APP_ROOT}/application_1_`, 24_000) });
+    expect(
+      (
+        await readReportSummary('yarn', {
+          ...healthy,
+          ...createSequentialZnodes(`${YARN_APP_ROOT}/application_1_`, 10_100),
+        })
+      ).codes,
+    ).toEqual([]);
+    const { says } = await readReportSummary('yarn', {
+      ...healthy,
+      ...createSequentialZnodes(`${YARN_APP_ROOT}/application_1_`, 24_000),
+    });
     expect(says['manyApplications']).toContain('holds 24,004 applications');
   });
 
@@ -167,7 +210,9 @@ describe('YARN', () => {
     expect(report.rows('applications').map((row) => row['application'])).toEqual(
       Array(2).fill(expect.stringMatching(/^application_\d{13}_\d{4}$/)),
     );
-    const partial = await readFixtureReport('yarn', scene, { denied: (path) => path === `${YARN_APP_ROOT}/HIERARCHIES/2` });
+    const partial = await readFixtureReport('yarn', scene, {
+      denied: (path) => path === `${YARN_APP_ROOT}/HIERARCHIES/2`,
+    });
     expect(partial?.answers.at(-1)?.answer).toMatchObject({ en: 'not known' });
   });
 });

@@ -1,11 +1,11 @@
 /** A leader's znode is briefly missing during every planned handover, which a lens must not report as an outage. */
 
 import { describe, expect, test } from 'vitest';
-import { BUILT_IN_LENSES } from '../../../src/features/lenses/core/built-in.ts';
-import { LENS_READ_BUDGETS, LensReader, type LensSource } from '../../../src/features/lenses/core/kit/reader.ts';
-import { readLensReport } from '../../../src/features/lenses/core/read.ts';
-import { listProblems } from '../../support/products/problems.ts';
-import { loadRecording, createFixtureLensSource, omitSubtrees } from '../../support/products/scene.ts';
+import { BUILT_IN_LENSES } from '../../../../../src/features/lenses/core/built-in.ts';
+import { LENS_READ_BUDGETS, LensReader, type LensSource } from '../../../../../src/features/lenses/core/kit/reader.ts';
+import { readLensReport } from '../../../../../src/features/lenses/core/read-report.ts';
+import { listProblems } from '../../../../support/products/problems.ts';
+import { loadRecording, createFixtureLensSource, omitSubtrees } from '../../../../support/products/tree-fixture.ts';
 
 describe.each([
   ['hdfs', /\/Active(StandbyElectorLock|BreadCrumb)$/, 'noCandidate'],
@@ -15,7 +15,9 @@ describe.each([
 ])('the %s lens on a live ensemble', (id, leaderPaths, outage) => {
   async function readWithLeaderMissingFor(missingMs: number) {
     const { scene, expected } = loadRecording(`${id}-healthy`);
-    const vacant = createFixtureLensSource(omitSubtrees(scene, ...Object.keys(scene).filter((path) => leaderPaths.test(path))));
+    const vacant = createFixtureLensSource(
+      omitSubtrees(scene, ...Object.keys(scene).filter((path) => leaderPaths.test(path))),
+    );
     const healthy = createFixtureLensSource(scene);
     let waitedMs = 0;
     const current = (): LensSource => (waitedMs < missingMs ? vacant : healthy);
@@ -27,7 +29,9 @@ describe.each([
       sleep: (ms) => Promise.resolve(void (waitedMs += ms)),
     };
     const lens = BUILT_IN_LENSES.find((each) => each.id === id)!;
-    const problems = listProblems(await readLensReport(new LensReader(source, LENS_READ_BUDGETS.first), lens, expected!.root));
+    const problems = listProblems(
+      await readLensReport(new LensReader(source, LENS_READ_BUDGETS.first), lens, expected!.root),
+    );
     return { problems, waitedMs };
   }
 

@@ -1,12 +1,19 @@
 /** Tests the HBase lens on trees recorded from HBase, and on variations of them. */
 
 import { expect, test } from 'vitest';
-import { explainNode } from '../../../src/features/lenses/core/explain.ts';
-import { findProductsAtDefaultPaths } from '../../../src/features/lenses/core/find.ts';
-import { hbaseLens } from '../../../src/features/lenses/core/hbase/lens.ts';
-import { LENS_READ_BUDGETS, LensReader } from '../../../src/features/lenses/core/kit/reader.ts';
-import { listProblems } from '../../support/products/problems.ts';
-import { persistentZnode, FIXTURE_NOW_MS, loadRecording, createFixtureLensSource, omitSubtrees, type TreeFixture } from '../../support/products/scene.ts';
+import { explainNode } from '../../../../../src/features/lenses/core/explain.ts';
+import { findProductsAtDefaultPaths } from '../../../../../src/features/lenses/core/detect-products.ts';
+import { hbaseLens } from '../../../../../src/features/lenses/core/hbase/lens.ts';
+import { LENS_READ_BUDGETS, LensReader } from '../../../../../src/features/lenses/core/kit/reader.ts';
+import { listProblems } from '../../../../support/products/problems.ts';
+import {
+  persistentZnode,
+  FIXTURE_NOW_MS,
+  loadRecording,
+  createFixtureLensSource,
+  omitSubtrees,
+  type TreeFixture,
+} from '../../../../support/products/tree-fixture.ts';
 import { readFixtureReport, readReportSummary } from './support.ts';
 
 const META = '/hbase/meta-region-server';
@@ -43,17 +50,20 @@ test('hbase:meta in transition is a note at first, and an error after a minute o
 
 test('a master that has only just started may not have published hbase:meta yet', async () => {
   const starting = { ...omitSubtrees(healthy, META), '/hbase/master': { ...healthy['/hbase/master']!, ageMs: 2_000 } };
-  expect((await readReportSummary('hbase', starting)).findings).toMatchObject([{ code: 'metaUnassigned', tone: 'note' }]);
-});
-
-test('servers are not assessed while the cluster starts or stops', async () => {
-  expect((await readReportSummary('hbase', omitSubtrees(healthy, '/hbase/running', '/hbase/rs/' + located.meta))).codes).toEqual([
-    'notRunning',
+  expect((await readReportSummary('hbase', starting)).findings).toMatchObject([
+    { code: 'metaUnassigned', tone: 'note' },
   ]);
 });
 
+test('servers are not assessed while the cluster starts or stops', async () => {
+  expect(
+    (await readReportSummary('hbase', omitSubtrees(healthy, '/hbase/running', '/hbase/rs/' + located.meta))).codes,
+  ).toEqual(['notRunning']);
+});
+
 test('hbase:meta on an unregistered server shows no duration', async () => {
-  const readDuration = async (scene: typeof healthy) => (await readReportSummary('hbase', scene)).rows('meta')[0]?.['unchangedMs'];
+  const readDuration = async (scene: typeof healthy) =>
+    (await readReportSummary('hbase', scene)).rows('meta')[0]?.['unchangedMs'];
   expect(await readDuration(healthy)).toBeTypeOf('number');
   expect(await readDuration(omitSubtrees(healthy, '/hbase/rs/' + located.meta))).toBeNull();
 });
@@ -96,7 +106,11 @@ test('the queue of a stopped server is unclaimed, until another server takes it 
 test.each<[string, TreeFixture, string[]]>([
   ['an empty value, which HBase is about to write,', { [META]: persistentZnode() }, []],
   ['a value without the magic', { [META]: persistentZnode('host,16020,1') }, ['malformed']],
-  ['a truncated value', { '/hbase/master': persistentZnode(healthy['/hbase/master']!.data.subarray(0, 35)) }, ['malformed']],
+  [
+    'a truncated value',
+    { '/hbase/master': persistentZnode(healthy['/hbase/master']!.data.subarray(0, 35)) },
+    ['malformed'],
+  ],
 ])('%s is not reported as an HBase failure', async (_name, edit, problems) => {
   expect(listProblems(await readFixtureReport('hbase', { ...healthy, ...edit }))).toEqual(problems);
 });

@@ -2,8 +2,13 @@
 
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { persistentZnode, loadRecording, omitSubtrees, type TreeFixture } from '../../support/products/scene.ts';
-import { BROKEN_TREES, PRODUCT_ROOTS, HEALTHY_TREES } from '../../support/products/trees.ts';
+import {
+  persistentZnode,
+  loadRecording,
+  omitSubtrees,
+  type TreeFixture,
+} from '../../../../support/products/tree-fixture.ts';
+import { BROKEN_TREES, PRODUCT_ROOTS, HEALTHY_TREES } from '../../../../support/products/trees.ts';
 import { readReportSummary } from './support.ts';
 
 const ROOT = PRODUCT_ROOTS.helix;
@@ -74,7 +79,9 @@ test.each([
   ['a failed only replica', withTable(segment('ONLINE'), segment('ERROR'), 5_000), ['noTopState', 'errorState']],
   ['no external view', withTable(segment('ONLINE'), {}, HOUR_MS, { EXTERNAL_VIEW_DISABLED: 'true' }), []],
   ['a job', withTable(segment('ONLINE'), {}, HOUR_MS, { STATE_MODEL_DEF_REF: 'Task' }), []],
-])('a table with %s gives the expected findings', async (_name, scene, codes) => expect((await readReportSummary('helix', scene)).codes).toEqual(codes));
+])('a table with %s gives the expected findings', async (_name, scene, codes) =>
+  expect((await readReportSummary('helix', scene)).codes).toEqual(codes),
+);
 
 test('the buckets of an external view are merged', async () => {
   const bucket = { [`${ROOT}/EXTERNALVIEW/clicks/clicks_p0-p9`]: persistentZnode(toRecord(segment('ONLINE'))) };

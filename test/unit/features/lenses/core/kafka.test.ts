@@ -1,10 +1,22 @@
 /** Tests the Kafka lens on trees that Kafka 3.9 wrote, and on variations of them. */
 
 import { describe, expect, test } from 'vitest';
-import { MINUTE_MS } from '../../../src/features/lenses/core/kit/phrases.ts';
-import { listProblems } from '../../support/products/problems.ts';
-import { ephemeralZnode, persistentZnode, FIXTURE_NOW_MS, loadRecording, omitSubtrees, type TreeFixture } from '../../support/products/scene.ts';
-import { kafkaBrokerRegistration, BROKEN_TREES, createKafkaTopicTree, HEALTHY_TREES } from '../../support/products/trees.ts';
+import { MINUTE_MS } from '../../../../../src/features/lenses/core/kit/phrases.ts';
+import { listProblems } from '../../../../support/products/problems.ts';
+import {
+  ephemeralZnode,
+  persistentZnode,
+  FIXTURE_NOW_MS,
+  loadRecording,
+  omitSubtrees,
+  type TreeFixture,
+} from '../../../../support/products/tree-fixture.ts';
+import {
+  kafkaBrokerRegistration,
+  BROKEN_TREES,
+  createKafkaTopicTree,
+  HEALTHY_TREES,
+} from '../../../../support/products/trees.ts';
 import { listProblemsDuringChange } from './changing-tree.ts';
 import { readFixtureReport, readReportSummary } from './support.ts';
 
@@ -45,7 +57,9 @@ test('a partition shows a duration only if its state znode records the state tha
   const healthy = load('healthy');
   const brokers = Object.keys(healthy).filter((path) => path.startsWith('/kafka/brokers/ids/'));
   expect(new Set(await listDurations(healthy))).toEqual(new Set([true]));
-  expect(new Set(await listDurations(omitSubtrees(healthy, '/kafka/controller', ...brokers)))).toEqual(new Set([false]));
+  expect(new Set(await listDurations(omitSubtrees(healthy, '/kafka/controller', ...brokers)))).toEqual(
+    new Set([false]),
+  );
   // Here a controller was running, and wrote that the partition has no leader.
   expect(await listDurations(load('offline'), 'none')).toContain(true);
 });
@@ -90,7 +104,11 @@ describe('restarts', () => {
 });
 
 describe('min.insync.replicas', () => {
-  const shrunk = { ...HEALTHY_TREES.kafka, ...createKafkaTopicTree('t', [[[1, 2, 3], 1, [1, 2]]]), '/kafka/config/topics/t': persistentZnode({}) };
+  const shrunk = {
+    ...HEALTHY_TREES.kafka,
+    ...createKafkaTopicTree('t', [[[1, 2, 3], 1, [1, 2]]]),
+    '/kafka/config/topics/t': persistentZnode({}),
+  };
 
   test('a value above the replica count is capped', async () => {
     expect((await readReportSummary('kafka', load('min-isr-capped'))).codes).toEqual(['minIsrTooHigh', 'loopback']);
@@ -121,12 +139,19 @@ describe('topics', () => {
   test('a partition without a state znode is offline only if its topic is not new', async () => {
     const path = '/kafka/brokers/topics/t';
     const scene = { ...omitSubtrees(created, `${path}/partitions`), [path]: { ...created[path]!, ageMs: 100 } };
-    expect(await readReportSummary('kafka', scene)).toMatchObject({ codes: [], headline: expect.not.stringContaining('All') });
+    expect(await readReportSummary('kafka', scene)).toMatchObject({
+      codes: [],
+      headline: expect.not.stringContaining('All'),
+    });
     expect(await findProblems(scene, LATER)).toEqual(['offline']);
   });
 
   test('a topic whose deletion starts or ends during the read is not offline', async () => {
-    const deleting = { ...created, ...createKafkaTopicTree('t', [[[1], -1, [1]]]), '/kafka/admin/delete_topics/t': persistentZnode() };
+    const deleting = {
+      ...created,
+      ...createKafkaTopicTree('t', [[[1], -1, [1]]]),
+      '/kafka/admin/delete_topics/t': persistentZnode(),
+    };
     expect(await listProblemsDuringChange('kafka', created, deleting)).toEqual([]);
     expect(await listProblemsDuringChange('kafka', created, HEALTHY_TREES.kafka)).toEqual([]);
   });
@@ -140,7 +165,9 @@ describe('topics', () => {
   test('a reassignment in /admin/reassign_partitions waits for its target replicas', async () => {
     const plan = (replicas: number[]): TreeFixture => ({
       ...load('restarting'),
-      '/kafka/admin/reassign_partitions': persistentZnode({ partitions: [{ topic: 'orders', partition: 0, replicas }] }),
+      '/kafka/admin/reassign_partitions': persistentZnode({
+        partitions: [{ topic: 'orders', partition: 0, replicas }],
+      }),
     });
     expect(await findProblems(plan([1, 3]), LATER)).toContain('moveStuck');
     expect(await findProblems(plan([1, 2]), LATER)).not.toContain('moveStuck');
@@ -158,10 +185,22 @@ describe('topics', () => {
 
   test.each([
     ['a leader that is not preferred', createKafkaTopicTree('t', [[[1, 2], 2, [1, 2]]]), ['notPreferred']],
-    ['a replica that is being added', createKafkaTopicTree('t', [[[1, 2], 1, [1]]], { adding_replicas: { 0: [2] } }), []],
+    [
+      'a replica that is being added',
+      createKafkaTopicTree('t', [[[1, 2], 1, [1]]], { adding_replicas: { 0: [2] } }),
+      [],
+    ],
     ['two missing replicas', createKafkaTopicTree('t', [[[1, 2, 3], 1, [1]]]), ['underReplicated']],
-    ['an old localhost address', { '/kafka/brokers/ids/1': ephemeralZnode({ host: 'localhost', port: 1 }) }, ['loopback']],
-    ['an invalid state', { '/kafka/brokers/topics/orders/partitions/0/state': persistentZnode('{leader:1}') }, ['malformed']],
+    [
+      'an old localhost address',
+      { '/kafka/brokers/ids/1': ephemeralZnode({ host: 'localhost', port: 1 }) },
+      ['loopback'],
+    ],
+    [
+      'an invalid state',
+      { '/kafka/brokers/topics/orders/partitions/0/state': persistentZnode('{leader:1}') },
+      ['malformed'],
+    ],
   ])('%s gives the expected findings', async (_title, change, codes) => {
     expect((await readReportSummary('kafka', { ...HEALTHY_TREES.kafka, ...change })).codes).toEqual(codes);
   });
@@ -202,7 +241,10 @@ describe('migration to KRaft', () => {
   });
 
   test('without a broker in ZooKeeper mode, the state may be outdated and problems are only inferred', async () => {
-    const report = await readFixtureReport('kafka', { ...load('migrated'), ...createKafkaTopicTree('t', [[[1, 2], -1, [1]]]) });
+    const report = await readFixtureReport('kafka', {
+      ...load('migrated'),
+      ...createKafkaTopicTree('t', [[[1, 2], -1, [1]]]),
+    });
     expect(report?.headline).toMatchObject({ en: 'ZooKeeper may no longer have the current state of this cluster' });
     expect(report?.findings[0]).toMatchObject({ code: 'offline', confidence: 'inferred' });
   });

@@ -1,11 +1,17 @@
 /** Tests the Patroni lens on trees that Patroni wrote, and on variations of them. */
 
 import { describe, expect, it } from 'vitest';
-import { BUILT_IN_LENSES } from '../../../src/features/lenses/core/built-in.ts';
-import { findProductsAtDefaultPaths } from '../../../src/features/lenses/core/find.ts';
-import { LENS_READ_BUDGETS, LensReader } from '../../../src/features/lenses/core/kit/reader.ts';
-import { readLensReport } from '../../../src/features/lenses/core/read.ts';
-import { persistentZnode, loadRecording, createFixtureLensSource, omitSubtrees, type TreeFixture } from '../../support/products/scene.ts';
+import { BUILT_IN_LENSES } from '../../../../../src/features/lenses/core/built-in.ts';
+import { findProductsAtDefaultPaths } from '../../../../../src/features/lenses/core/detect-products.ts';
+import { LENS_READ_BUDGETS, LensReader } from '../../../../../src/features/lenses/core/kit/reader.ts';
+import { readLensReport } from '../../../../../src/features/lenses/core/read-report.ts';
+import {
+  persistentZnode,
+  loadRecording,
+  createFixtureLensSource,
+  omitSubtrees,
+  type TreeFixture,
+} from '../../../../support/products/tree-fixture.ts';
 import { readReportSummary } from './support.ts';
 
 const ROOT = '/service/orders';
@@ -16,7 +22,9 @@ const readRecording = (name: string) => readReportSummary('patroni', loadRecordi
 const znode = (name: string, value: unknown, unchangedMs = HOUR_MS): TreeFixture => ({
   [`${ROOT}/${name}`]: persistentZnode(value, { ageMs: HOUR_MS, unchangedMs }),
 });
-const lock = (name: string, ageMs = HOUR_MS): TreeFixture => ({ [`${ROOT}/leader`]: persistentZnode(name, { session: 1n, ageMs }) });
+const lock = (name: string, ageMs = HOUR_MS): TreeFixture => ({
+  [`${ROOT}/leader`]: persistentZnode(name, { session: 1n, ageMs }),
+});
 const REPLICA = { state: 'running', role: 'replica', version: '4.1.5', xlog_location: 100 * MB, timeline: 2 };
 const STREAMING = { replication_state: 'streaming' };
 

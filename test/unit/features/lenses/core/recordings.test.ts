@@ -2,11 +2,15 @@
 
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { BUILT_IN_LENSES } from '../../../src/features/lenses/core/built-in.ts';
-import { LENS_READ_BUDGETS, LensReader } from '../../../src/features/lenses/core/kit/reader.ts';
-import { readLensReport } from '../../../src/features/lenses/core/read.ts';
-import { listProblems } from '../../support/products/problems.ts';
-import { loadRecording, RECORDINGS_FOLDER, createFixtureLensSource } from '../../support/products/scene.ts';
+import { BUILT_IN_LENSES } from '../../../../../src/features/lenses/core/built-in.ts';
+import { LENS_READ_BUDGETS, LensReader } from '../../../../../src/features/lenses/core/kit/reader.ts';
+import { readLensReport } from '../../../../../src/features/lenses/core/read-report.ts';
+import { listProblems } from '../../../../support/products/problems.ts';
+import {
+  loadRecording,
+  RECORDINGS_FOLDER,
+  createFixtureLensSource,
+} from '../../../../support/products/tree-fixture.ts';
 
 const recordings = readdirSync(RECORDINGS_FOLDER)
   .filter((file) => file.endsWith('.jsonl'))
@@ -27,6 +31,10 @@ describe.each(recordings)('the recording $name', ({ scene, lens: lensId, root, f
   const lens = BUILT_IN_LENSES.find(({ id }) => id === lensId)!;
 
   it('has the same warnings and errors as the running product had', async () => {
-    expect(listProblems(await readLensReport(new LensReader(createFixtureLensSource(scene), LENS_READ_BUDGETS.first), lens, root))).toEqual(findings);
+    expect(
+      listProblems(
+        await readLensReport(new LensReader(createFixtureLensSource(scene), LENS_READ_BUDGETS.first), lens, root),
+      ),
+    ).toEqual(findings);
   });
 });

@@ -1,7 +1,12 @@
 /** Reproduces problems from public GitHub issues, identified by repository and number, and some related problems. */
 
 import { describe, expect, test } from 'vitest';
-import { BROKEN_TREES, createEnsembleConfigTree, createQuotaTree, HEALTHY_TREES } from '../../support/products/trees.ts';
+import {
+  BROKEN_TREES,
+  createEnsembleConfigTree,
+  createQuotaTree,
+  HEALTHY_TREES,
+} from '../../../../support/products/trees.ts';
 import { readReportSummary } from './support.ts';
 
 describe('the /zookeeper lens', () => {
@@ -10,9 +15,14 @@ describe('the /zookeeper lens', () => {
     ['apache/zookeeper 938: a quota outlives its node', 'orphanQuota', /left on \/old.*delquota \/old/],
     ['bitnami/bitnami-docker-zookeeper 34: no quorum with 0.0.0.0', 'anyAddress', /^Server 1 has a wildcard/],
     ['pravega/zookeeper-operator 66: a member stays observer', 'noSpare', /Voters: 2 of 3/],
-  ])('reports the problem of %s', async (_name, code, pattern) => expect((await readReportSummary('zookeeper', BROKEN_TREES.zookeeper)).says[code]).toMatch(pattern));
+  ])('reports the problem of %s', async (_name, code, pattern) =>
+    expect((await readReportSummary('zookeeper', BROKEN_TREES.zookeeper)).says[code]).toMatch(pattern),
+  );
   test.each([
-    [createQuotaTree('/app', 'count=1,bytes=-1=;byteHardLimit=-1;countHardLimit=10', 'count=10,bytes=0'), ['hardLimit']],
+    [
+      createQuotaTree('/app', 'count=1,bytes=-1=;byteHardLimit=-1;countHardLimit=10', 'count=10,bytes=0'),
+      ['hardLimit'],
+    ],
     [createQuotaTree('/app', 'count=-1,bytes=100', 'count=1,bytes=81'), ['nearLimit']],
     [createEnsembleConfigTree('a participant', 'b participant', 'c participant', 'd participant'), ['evenVoters']],
   ])('reports related problem %#', async (change, codes) =>

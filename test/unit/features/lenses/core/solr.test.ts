@@ -1,10 +1,18 @@
 /** Tests the Solr lens on trees that Solr 9.10 wrote, and on variations of them. */
 
 import { describe, expect, test } from 'vitest';
-import { MINUTE_MS } from '../../../src/features/lenses/core/kit/phrases.ts';
-import { listProblems } from '../../support/products/problems.ts';
-import { ephemeralZnode, createSequentialZnodes, persistentZnode, FIXTURE_NOW_MS, loadRecording, omitSubtrees, type TreeFixture } from '../../support/products/scene.ts';
-import { BROKEN_TREES, createSolrCollectionTree, HEALTHY_TREES } from '../../support/products/trees.ts';
+import { MINUTE_MS } from '../../../../../src/features/lenses/core/kit/phrases.ts';
+import { listProblems } from '../../../../support/products/problems.ts';
+import {
+  ephemeralZnode,
+  createSequentialZnodes,
+  persistentZnode,
+  FIXTURE_NOW_MS,
+  loadRecording,
+  omitSubtrees,
+  type TreeFixture,
+} from '../../../../support/products/tree-fixture.ts';
+import { BROKEN_TREES, createSolrCollectionTree, HEALTHY_TREES } from '../../../../support/products/trees.ts';
 import { listProblemsDuringChange } from './changing-tree.ts';
 import { readFixtureReport, readReportSummary } from './support.ts';
 
@@ -36,7 +44,10 @@ describe('state formats', () => {
     const scene = load('healthy');
     expect(scene[PRODUCTS]?.data[0]).toBe(0x78);
     expect(Object.keys(scene).filter((path) => path.startsWith(`${REVIEWS}/`))).toHaveLength(2);
-    expect(await readReportSummary('solr', scene, LATER)).toMatchObject({ headline: '3 shards have a leader', codes: [] });
+    expect(await readReportSummary('solr', scene, LATER)).toMatchObject({
+      headline: '3 shards have a leader',
+      codes: [],
+    });
   });
 
   test('a replica without a per-replica state is down, and the highest version counts', async () => {
@@ -47,11 +58,16 @@ describe('state formats', () => {
   });
 
   test('children of state.json are ignored if the collection has no per-replica states', async () => {
-    expect(await findProblems({ ...HEALTHY_TREES.solr, [`${PRODUCTS}/core_node1:1:D`]: persistentZnode() }, LATER)).toEqual([]);
+    expect(
+      await findProblems({ ...HEALTHY_TREES.solr, [`${PRODUCTS}/core_node1:1:D`]: persistentZnode() }, LATER),
+    ).toEqual([]);
   });
 
   test('the shared clusterstate.json of old releases is read', async () => {
-    const shared = { '/solr/clusterstate.json': HEALTHY_TREES.solr[PRODUCTS]!, '/solr/collections/products': persistentZnode() };
+    const shared = {
+      '/solr/clusterstate.json': HEALTHY_TREES.solr[PRODUCTS]!,
+      '/solr/collections/products': persistentZnode(),
+    };
     const scene = { ...omitSubtrees(HEALTHY_TREES.solr, PRODUCTS), ...shared };
     expect((await readReportSummary('solr', scene)).headline).toBe('2 shards have a leader');
   });
@@ -62,7 +78,9 @@ describe('restarts', () => {
   const candidate = (id: number): TreeFixture => ({
     [`/solr/overseer_elect/election/7-solr-${id}:8983_solr-n_000000000${id}`]: ephemeralZnode(),
   });
-  const update = (ageMs: number): TreeFixture => ({ '/solr/overseer/queue/qn-0000000001': persistentZnode('', { ageMs }) });
+  const update = (ageMs: number): TreeFixture => ({
+    '/solr/overseer/queue/qn-0000000001': persistentZnode('', { ageMs }),
+  });
 
   test('a node that shut down cleanly is an inferred note at first, and an error after the grace period', async () => {
     expect((await readFixtureReport('solr', load('restarting')))?.findings).toMatchObject([
@@ -99,7 +117,9 @@ describe('restarts', () => {
 
   test('a missing overseer is a note only while a candidate can take over after a recent change', async () => {
     const scene = omitSubtrees(HEALTHY_TREES.solr, '/solr/overseer_elect/leader');
-    expect((await readReportSummary('solr', { ...scene, ...candidate(2), ...update(500) })).codes).toEqual(['overseerElection']);
+    expect((await readReportSummary('solr', { ...scene, ...candidate(2), ...update(500) })).codes).toEqual([
+      'overseerElection',
+    ]);
     expect(await findProblems({ ...scene, ...update(500) })).toEqual(['noOverseer']);
     expect(await findProblems({ ...scene, ...candidate(2) })).toEqual(['noOverseer']);
     expect(await findProblems(load('no-overseer'), LATER)).toEqual(['longQueue', 'noOverseer']);
@@ -142,8 +162,12 @@ describe('destructive steps', () => {
   });
 
   test('FORCELEADER is suggested only if all live replicas are outdated and no leader is marked as active', async () => {
-    expect(await listDestructiveCommands(omitSubtrees(load('no-leader'), '/solr/collections/reviews/terms'))).toEqual([]);
-    expect(await listDestructiveCommands({ ...HEALTHY_TREES.solr, ...createSolrCollectionTree('c', 'shop', [[3, 'down']]) })).toEqual([]);
+    expect(await listDestructiveCommands(omitSubtrees(load('no-leader'), '/solr/collections/reviews/terms'))).toEqual(
+      [],
+    );
+    expect(
+      await listDestructiveCommands({ ...HEALTHY_TREES.solr, ...createSolrCollectionTree('c', 'shop', [[3, 'down']]) }),
+    ).toEqual([]);
     expect(
       await listDestructiveCommands({
         ...BROKEN_TREES.solr,
@@ -175,7 +199,11 @@ describe('configuration', () => {
       [1, 'active'],
       [1, 'active'],
     ]);
-    const { codes, says } = await readReportSummary('solr', { ...HEALTHY_TREES.solr, ...twins, '/solr/configs/old': persistentZnode() });
+    const { codes, says } = await readReportSummary('solr', {
+      ...HEALTHY_TREES.solr,
+      ...twins,
+      '/solr/configs/old': persistentZnode(),
+    });
     expect(codes).toEqual(['sameNode', 'unusedConfig']);
     expect(says['sameNode']).toContain('MOVEREPLICA&collection=twins&replica=core_node2&targetNode=NODE');
   });

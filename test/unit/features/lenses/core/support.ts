@@ -1,10 +1,18 @@
-import type { LensReport } from '../../../src/features/lenses/contract.ts';
-import { toLensReportJson } from '../../../src/features/lenses/cli/lens-text.ts';
-import { BUILT_IN_LENSES } from '../../../src/features/lenses/core/built-in.ts';
-import { LENS_READ_BUDGETS, LensReader, type LensReadBudget } from '../../../src/features/lenses/core/kit/reader.ts';
-import { readLensReport } from '../../../src/features/lenses/core/read.ts';
-import { createFixtureLensSource, type TreeFixture, type FixtureSourceOptions } from '../../support/products/scene.ts';
-import { PRODUCT_ROOTS, type LensId } from '../../support/products/trees.ts';
+import type { LensReport } from '../../../../../src/features/lenses/contract.ts';
+import { toLensReportJson } from '../../../../../src/features/lenses/cli/format-lens.ts';
+import { BUILT_IN_LENSES } from '../../../../../src/features/lenses/core/built-in.ts';
+import {
+  LENS_READ_BUDGETS,
+  LensReader,
+  type LensReadBudget,
+} from '../../../../../src/features/lenses/core/kit/reader.ts';
+import { readLensReport } from '../../../../../src/features/lenses/core/read-report.ts';
+import {
+  createFixtureLensSource,
+  type TreeFixture,
+  type FixtureSourceOptions,
+} from '../../../../support/products/tree-fixture.ts';
+import { PRODUCT_ROOTS, type LensId } from '../../../../support/products/trees.ts';
 
 export const readFixtureReport = (
   id: LensId,

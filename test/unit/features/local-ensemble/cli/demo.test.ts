@@ -4,19 +4,30 @@ import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { createSeededRandom } from '../../../../../src/core/base/random.ts';
 import { parseCliArguments } from '../../../../../src/hosts/cli/command-line.ts';
-import { DEMO_QUEUE, DEMO_SETTING, DEMO_PARTICIPANTS } from '../../../../../src/features/local-ensemble/cli/demo/cast.ts';
-import { dequeueDemoJob, enqueueDemoJob, updateDemoSetting } from '../../../../../src/features/local-ensemble/cli/demo/errands.ts';
-import type { DemoClientContext } from '../../../../../src/features/local-ensemble/cli/demo/hand.ts';
-import { runDemoClient } from '../../../../../src/features/local-ensemble/cli/demo/live.ts';
-import { runDemoParticipantCycle, removeSamplePlaceholders } from '../../../../../src/features/local-ensemble/cli/demo/standing.ts';
+import {
+  DEMO_QUEUE,
+  DEMO_SETTING,
+  DEMO_PARTICIPANTS,
+} from '../../../../../src/features/local-ensemble/cli/demo/fixtures.ts';
+import {
+  dequeueDemoJob,
+  enqueueDemoJob,
+  updateDemoSetting,
+} from '../../../../../src/features/local-ensemble/cli/demo/tasks.ts';
+import type { DemoClientContext } from '../../../../../src/features/local-ensemble/cli/demo/context.ts';
+import { runDemoClient } from '../../../../../src/features/local-ensemble/cli/demo/client-loop.ts';
+import {
+  runDemoParticipantCycle,
+  removeSamplePlaceholders,
+} from '../../../../../src/features/local-ensemble/cli/demo/participant.ts';
 import { ConnectionLostError } from '../../../../../src/core/model/errors.ts';
-import { sortBySequenceNumber } from '../../../../../src/core/model/zpath.ts';
+import { sortBySequenceNumber } from '../../../../../src/core/model/znode-path.ts';
 import { nodeHash } from '../../../../../src/platform/runtime/node-hash.ts';
 import { parseSampleTree, writeSampleTree } from '../../../../../src/features/local-ensemble/service/sample-tree.ts';
 import { createCancelSource, type CancelSource } from '../../../../../src/core/tasks/cancel.ts';
-import { createFakeClock, flushAsyncWork, type FakeClock } from '../../../services/fake-clock.ts';
-import { FakeEnsemble, FakeZooKeeper } from '../../../services/fake-zookeeper.ts';
-import { createFakeTransport } from '../../../services/harness.ts';
+import { createFakeClock, flushAsyncWork, type FakeClock } from '../../../app/service/fake-clock.ts';
+import { FakeEnsemble, FakeZooKeeper } from '../../../app/service/fake-zookeeper.ts';
+import { createFakeTransport } from '../../../app/service/service-harness.ts';
 
 const LOCK = '/locks/nightly-report';
 const workers = DEMO_PARTICIPANTS.filter(({ folder }) => folder === LOCK);
@@ -56,10 +67,14 @@ function openClient(): FakeZooKeeper {
   return client;
 }
 const startClients = (...cycles: ((context: DemoClientContext) => Promise<void>)[]): void =>
-  void clientRuns.push(...cycles.map((cycle) => runDemoClient({ openClient, clock, random, signal: cancelSource.signal }, cycle)));
+  void clientRuns.push(
+    ...cycles.map((cycle) => runDemoClient({ openClient, clock, random, signal: cancelSource.signal }, cycle)),
+  );
 /** Starts these clients and waits until their first requests are answered. */
 async function startParticipants(all: typeof DEMO_PARTICIPANTS): Promise<void> {
-  startClients(...all.map((participant) => (context: DemoClientContext) => runDemoParticipantCycle(context, participant)));
+  startClients(
+    ...all.map((participant) => (context: DemoClientContext) => runDemoParticipantCycle(context, participant)),
+  );
   do await flushAsyncWork();
   while (clients.some(({ busy }) => busy > 0));
 }
@@ -128,7 +143,7 @@ test('service instances register without waiting for each other', async () => {
   expect(['catalogue', 'payment'].map((name) => ensemble.children(`/services/${name}`).length)).toEqual([2, 1]);
 });
 
-test('only the sample tree\'s placeholders are removed, including those of earlier releases', async () => {
+test("only the sample tree's placeholders are removed, including those of earlier releases", async () => {
   const client = openClient();
   const sample = readFileSync(new URL('../../../../../resources/sample-tree.json', import.meta.url), 'utf8');
   await writeSampleTree(client, await parseSampleTree(sample, nodeHash));
@@ -146,8 +161,8 @@ test('only the sample tree\'s placeholders are removed, including those of earli
   await client.close();
 });
 
-describe('the demo\'s persistent znodes', () => {
-  test('keep the queue length within its bounds, and leave other clients\' jobs alone', async () => {
+describe("the demo's persistent znodes", () => {
+  test("keep the queue length within its bounds, and leave other clients' jobs alone", async () => {
     ensemble.put('/queue/job-0000000000', 'mine');
     startClients(enqueueDemoJob, dequeueDemoJob);
     const lengths = new Set<number>();
@@ -156,11 +171,11 @@ describe('the demo\'s persistent znodes', () => {
       lengths.add(ensemble.children(DEMO_QUEUE.folder).length);
     }
     expect(readText('/queue/job-0000000000')).toBe('mine');
-    expect([Math.min(...lengths) >= DEMO_QUEUE.minJobs, Math.max(...lengths) <= DEMO_QUEUE.maxJobs, lengths.size > 1]).toEqual([
-      true,
-      true,
-      true,
-    ]);
+    expect([
+      Math.min(...lengths) >= DEMO_QUEUE.minJobs,
+      Math.max(...lengths) <= DEMO_QUEUE.maxJobs,
+      lengths.size > 1,
+    ]).toEqual([true, true, true]);
   });
 
   test('include a setting that is updated until another client overwrites it', async () => {

@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
-import { formatServerStartFailure, getDefaultEnsembleName } from '../../../../../src/features/local-ensemble/cli/launcher-report.ts';
+import {
+  formatServerStartFailure,
+  getDefaultEnsembleName,
+} from '../../../../../src/features/local-ensemble/cli/launcher-report.ts';
 
 const place = {
   id: 2,
@@ -46,7 +49,9 @@ test('the start failure message names the signal and truncates a long reason', (
     'exit code 1: warn: a disk is slow; its log',
   );
   expect(formatFailure('zooscope: info: a leader is elected', null, 'SIGKILL')).toContain('signal SIGKILL; its log');
-  expect(formatFailure('', null, 'SIGKILL')).toBe('server 2 did not start: signal SIGKILL; its log: /d/server-2/server.log');
+  expect(formatFailure('', null, 'SIGKILL')).toBe(
+    'server 2 did not start: signal SIGKILL; its log: /d/server-2/server.log',
+  );
   expect(formatFailure(`zooscope: ${'x'.repeat(5_000)}`).length).toBeLessThan(600);
 });
 

@@ -5,13 +5,13 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
-import { readLocalServerConfig } from '../../../../src/features/local-ensemble/node/read-config.ts';
+import { readLocalServerConfig } from '../../../../../src/features/local-ensemble/node/read-config.ts';
 import {
   checkMyidFiles,
   openEnsembleDirectory,
   type OpenEnsembleDirectoryOptions,
-} from '../../../../src/features/local-ensemble/node/directory.ts';
-import { createTemporaryDirectory } from '../../../support/process-guard.ts';
+} from '../../../../../src/features/local-ensemble/node/directory.ts';
+import { createTemporaryDirectory } from '../../../../support/process-guard.ts';
 
 let directory = '';
 beforeEach(() => {
@@ -112,7 +112,9 @@ test('a wrong or missing myid file is detected, except for standalone servers', 
   writeFileSync(myid, '3\n');
   await expect(checkMyidFiles(places)).rejects.toThrow(`${myid} holds "3", and this is server 2: correct it`);
   rmSync(myid);
-  await expect(checkMyidFiles(places)).rejects.toThrow(`${myid} is not there: it has to hold 2, the number of this server`);
+  await expect(checkMyidFiles(places)).rejects.toThrow(
+    `${myid} is not there: it has to hold 2, the number of this server`,
+  );
   await checkMyidFiles(places.map((server) => ({ ...server, peers: null })));
 });
 

@@ -4,10 +4,10 @@ import { spawnSync } from 'node:child_process';
 import { chmodSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join, relative } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { createApacheLaunchSpec } from '../../../../src/features/local-ensemble/node/engines.ts';
-import { findJava } from '../../../../src/features/local-ensemble/node/apache/java.ts';
-import { findZooKeeperJars } from '../../../../src/features/local-ensemble/node/apache/zookeeper.ts';
-import { createTemporaryDirectory } from '../../../support/process-guard.ts';
+import { createApacheLaunchSpec } from '../../../../../src/features/local-ensemble/node/engines.ts';
+import { findJava } from '../../../../../src/features/local-ensemble/node/apache/java.ts';
+import { findZooKeeperJars } from '../../../../../src/features/local-ensemble/node/apache/zookeeper.ts';
+import { createTemporaryDirectory } from '../../../../support/process-guard.ts';
 
 let home = '';
 beforeEach(() => {
@@ -21,11 +21,12 @@ function createFile(file: string, text = '', mode = 0o644): string {
   chmodSync(path, mode);
   return path;
 }
-const createProgram = (file: string, exitCode: number): string => createFile(file, `#!/bin/sh\nexit ${exitCode}\n`, 0o755);
+const createProgram = (file: string, exitCode: number): string =>
+  createFile(file, `#!/bin/sh\nexit ${exitCode}\n`, 0o755);
 /** Describes a platform that has no default installation paths, so that only the given variables count. */
 const unknownSystem = (env: Record<string, string> = {}) => ({ env: { PATH: '', ...env }, platform: 'plan9' });
 
-test('relative folders are resolved to absolute paths, so that they also work from a server\'s directory', async () => {
+test("relative folders are resolved to absolute paths, so that they also work from a server's directory", async () => {
   const java = createProgram('bin/java', 0);
   createFile('lib/zookeeper-3.9.5.jar');
   const relativeHome = relative(process.cwd(), home);
@@ -103,7 +104,7 @@ describe('finding the ZooKeeper jars', () => {
   });
 });
 
-test('the engine\'s error names what is missing, where it searched and how to fix it', async () => {
+test("the engine's error names what is missing, where it searched and how to fix it", async () => {
   await expect(createApacheLaunchSpec(unknownSystem(), null)).rejects.toThrow(
     'Apache ZooKeeper was not found: ZOOKEEPER_HOME is not set; there is no zkServer.sh on PATH. Name its folder with --zookeeper or ZOOKEEPER_HOME (on Debian: apt install zookeeper)',
   );
@@ -153,5 +154,7 @@ test('the engine reports which variable it ignored and what it uses instead', as
     `JAVA_HOME is passed over, as ${join(home, 'jdk', 'bin', 'java')} is not there; used is ${java}`,
   ]);
   // ZOOKEEPER_HOME is not consulted when a folder is given.
-  expect((await createApacheLaunchSpec(unknownSystem({ ...env, JAVA_HOME: '' }), join(home, 'zk'))).warnings).toEqual([]);
+  expect((await createApacheLaunchSpec(unknownSystem({ ...env, JAVA_HOME: '' }), join(home, 'zk'))).warnings).toEqual(
+    [],
+  );
 });

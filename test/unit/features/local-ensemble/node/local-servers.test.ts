@@ -4,15 +4,15 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { createLocalServers } from '../../../../src/features/local-ensemble/node/local-servers.ts';
-import { acquireInstanceLock } from '../../../../src/platform/files/instance-lock.ts';
+import { createLocalServers } from '../../../../../src/features/local-ensemble/node/local-servers.ts';
+import { acquireInstanceLock } from '../../../../../src/platform/files/instance-lock.ts';
 import type {
   LocalServerExit,
   LocalServerManager,
   LocalServerStartOptions,
-} from '../../../../src/features/local-ensemble/service/ports.ts';
-import { freePort } from '../../../support/ports.ts';
-import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../support/process-guard.ts';
+} from '../../../../../src/features/local-ensemble/service/ports.ts';
+import { freePort } from '../../../../support/ports.ts';
+import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../../support/process-guard.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -68,14 +68,18 @@ describe('local servers', () => {
     const file = join(folder, 'file');
     writeFileSync(file, '');
     const parts = { command: process.execPath, entry: file, guard: FAKE_GUARD, guardDirectory: folder };
-    await expect(createLocalServers({ ...parts, directory: file }).create('abc', ensembleOfSize(3))).rejects.toMatchObject({
+    await expect(
+      createLocalServers({ ...parts, directory: file }).create('abc', ensembleOfSize(3)),
+    ).rejects.toMatchObject({
       code: 'FileFailed',
     });
     // This path is valid, but the paths inside it exceed the system's length limit.
     let deep = folder;
     while (deep.length < 4_080) deep = join(deep, 'd'.repeat(Math.max(1, Math.min(200, 4_079 - deep.length))));
     mkdirSync(deep, { recursive: true });
-    await expect(createLocalServers({ ...parts, directory: deep }).create('abc', ensembleOfSize(3))).rejects.toMatchObject({
+    await expect(
+      createLocalServers({ ...parts, directory: deep }).create('abc', ensembleOfSize(3)),
+    ).rejects.toMatchObject({
       code: 'FileFailed',
       message: expect.stringContaining('ENAMETOOLONG'),
     });
@@ -115,7 +119,9 @@ describe('local servers', () => {
     const exits: LocalServerExit[] = [];
     const first = await manager.start(dir, 1, START_OPTIONS, (exit) => exits.push(exit));
     const second = await manager.start(dir, 2, START_OPTIONS, (exit) => exits.push(exit));
-    expect([first.clientPort, second.clientPort]).toStrictEqual(serverInfos.slice(0, 2).map(({ clientPort }) => clientPort));
+    expect([first.clientPort, second.clientPort]).toStrictEqual(
+      serverInfos.slice(0, 2).map(({ clientPort }) => clientPort),
+    );
     await first.stop();
     await second.kill();
     expect(exits.map(({ signal }) => signal)).toStrictEqual(['SIGTERM', 'SIGKILL']);

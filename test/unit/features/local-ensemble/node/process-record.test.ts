@@ -5,16 +5,16 @@ import { once } from 'node:events';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { adoptRunningServer } from '../../../../src/features/local-ensemble/node/found-server.ts';
+import { adoptRunningServer } from '../../../../../src/features/local-ensemble/node/adopted-server.ts';
 import {
   findRunningServer,
   removeServerProcessRecord,
   writeServerProcessRecord,
   type RunningServerInfo,
-} from '../../../../src/features/local-ensemble/node/running-record.ts';
-import type { ServerProcessExit } from '../../../../src/platform/processes/node-processes.ts';
-import { queryProcessInfo } from '../../../../src/platform/processes/process-facts.ts';
-import { guardProcess, removeTemporaryDirectory, createTemporaryDirectory } from '../../../support/process-guard.ts';
+} from '../../../../../src/features/local-ensemble/node/process-record.ts';
+import type { ServerProcessExit } from '../../../../../src/platform/processes/server-process.ts';
+import { queryProcessInfo } from '../../../../../src/platform/processes/process-info.ts';
+import { guardProcess, removeTemporaryDirectory, createTemporaryDirectory } from '../../../../support/process-guard.ts';
 
 let folder: string;
 let configFile: string;

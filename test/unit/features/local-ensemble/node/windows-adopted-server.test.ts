@@ -8,9 +8,12 @@ import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { adoptRunningServer } from '../../../../src/features/local-ensemble/node/found-server.ts';
-import { findRunningServer, writeServerProcessRecord } from '../../../../src/features/local-ensemble/node/running-record.ts';
-import { guardProcess, removeTemporaryDirectory, createTemporaryDirectory } from '../../../support/process-guard.ts';
+import { adoptRunningServer } from '../../../../../src/features/local-ensemble/node/adopted-server.ts';
+import {
+  findRunningServer,
+  writeServerProcessRecord,
+} from '../../../../../src/features/local-ensemble/node/process-record.ts';
+import { guardProcess, removeTemporaryDirectory, createTemporaryDirectory } from '../../../../support/process-guard.ts';
 
 /** A mock that returns PowerShell's output, or null to simulate a timeout. */
 const powerShell = vi.hoisted(() => vi.fn<() => string | null>());
@@ -51,7 +54,10 @@ async function adopt() {
   await writeServerProcessRecord(configFile, pid, 1, 'win32');
   const found = (await findRunningServer(configFile, 'win32'))!;
   const onExit = vi.fn();
-  return { onExit, server: adoptRunningServer({ configFile, logFile: join(folder, 'server.log') }, found, onExit, 'win32') };
+  return {
+    onExit,
+    server: adoptRunningServer({ configFile, logFile: join(folder, 'server.log') }, found, onExit, 'win32'),
+  };
 }
 
 test('one PowerShell query finds a server under a Chinese path, and monitoring it needs no further query', async () => {

@@ -3,21 +3,31 @@
  */
 
 import { describe, expect, test } from 'vitest';
-import type { ApacheInstallationInfo, LocalEnsembleInfo } from '../../../src/features/local-ensemble/contract.ts';
-import { createLocalEnsembleOptions } from '../../support/lab-options.ts';
-import { flushAsyncWork } from './fake-clock.ts';
-import { createServiceHarness, createMemoryStore, type FakeLocalServer, type ServiceHarness } from './harness.ts';
+import type { ApacheInstallationInfo, LocalEnsembleInfo } from '../../../../../src/features/local-ensemble/contract.ts';
+import { createLocalEnsembleOptions } from '../../../../support/local-ensemble-options.ts';
+import { flushAsyncWork } from '../../../app/service/fake-clock.ts';
+import {
+  createServiceHarness,
+  createMemoryStore,
+  type FakeLocalServer,
+  type ServiceHarness,
+} from '../../../app/service/service-harness.ts';
 
 const ONE_SERVER = createLocalEnsembleOptions();
 const THREE_SERVERS = createLocalEnsembleOptions({ servers: 3 });
 const runningServers = (h: ServiceHarness): FakeLocalServer[] => [...h.localServers.running.values()];
-const rolesOf = (ensemble: LocalEnsembleInfo | undefined): (string | null)[] => (ensemble?.servers ?? []).map(({ role }) => role);
-const getFirstEnsemble = async (h: ServiceHarness): Promise<LocalEnsembleInfo | undefined> => (await h.call('localEnsemble.list', {}))[0];
+const rolesOf = (ensemble: LocalEnsembleInfo | undefined): (string | null)[] =>
+  (ensemble?.servers ?? []).map(({ role }) => role);
+const getFirstEnsemble = async (h: ServiceHarness): Promise<LocalEnsembleInfo | undefined> =>
+  (await h.call('localEnsemble.list', {}))[0];
 
 describe('when the app exits', () => {
   test('only ensembles set to keep running survive, and the next run adopts them with their roles', async () => {
     const h = createServiceHarness();
-    const stays = await h.call('localEnsemble.create', createLocalEnsembleOptions({ name: 'stays', servers: 3, stays: true }));
+    const stays = await h.call(
+      'localEnsemble.create',
+      createLocalEnsembleOptions({ name: 'stays', servers: 3, stays: true }),
+    );
     await h.call('localEnsemble.create', createLocalEnsembleOptions({ name: 'ends' }));
     await h.services.close();
     expect(runningServers(h)).toHaveLength(3);
@@ -63,7 +73,11 @@ describe('when the app exits', () => {
 
   test('a start in progress is abandoned, and its servers stay up if they are set to keep running', async () => {
     const h = createServiceHarness({ autoConnect: false });
-    const starting = h.dispatcher.call('s', 'localEnsemble.create', createLocalEnsembleOptions({ servers: 3, stays: true }));
+    const starting = h.dispatcher.call(
+      's',
+      'localEnsemble.create',
+      createLocalEnsembleOptions({ servers: 3, stays: true }),
+    );
     while (h.clients.length === 0) await flushAsyncWork();
     await h.services.close();
     expect((await starting).ok).toBe(false);
@@ -116,7 +130,10 @@ describe('the sample clients', () => {
     const { clients, ...legacyRecord } = server!;
     expect(clients).toBe(true);
     const restarted = createServiceHarness({
-      stores: { ...h.stores, lab: createMemoryStore({ kind: 'document', value: { ...rest, servers: [legacyRecord] } }) },
+      stores: {
+        ...h.stores,
+        lab: createMemoryStore({ kind: 'document', value: { ...rest, servers: [legacyRecord] } }),
+      },
     });
     const { labId } = (await getFirstEnsemble(restarted))!;
     await restarted.call('localEnsemble.start', { labId });
@@ -134,7 +151,10 @@ describe('the server engine', () => {
 
   test('can be Apache ZooKeeper if it is installed, and nothing is created if it is not', async () => {
     const h = createServiceHarness();
-    const failure = await h.fail('localEnsemble.create', createLocalEnsembleOptions({ engine: 'apache', zookeeper: '/nowhere' }));
+    const failure = await h.fail(
+      'localEnsemble.create',
+      createLocalEnsembleOptions({ engine: 'apache', zookeeper: '/nowhere' }),
+    );
     expect(failure).toMatchObject({
       code: 'NoZooKeeper',
       hint: null,
@@ -142,7 +162,9 @@ describe('the server engine', () => {
     });
     expect([await h.call('localEnsemble.list', {}), h.localServers.dirs.size]).toEqual([[], 0]);
     h.localServers.apache = installedApache;
-    expect(await h.call('localEnsemble.create', createLocalEnsembleOptions({ engine: 'apache', zookeeper: '/zk' }))).toMatchObject({
+    expect(
+      await h.call('localEnsemble.create', createLocalEnsembleOptions({ engine: 'apache', zookeeper: '/zk' })),
+    ).toMatchObject({
       engine: 'apache',
       zookeeper: '/zk',
       state: 'running',

@@ -2,16 +2,23 @@ import { readFileSync } from 'node:fs';
 import { createHash } from 'node:crypto';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
-import { CreateMode } from '../../../src/core/model/create-mode.ts';
-import { UsageError } from '../../../src/core/model/errors.ts';
-import { parseSampleTree } from '../../../src/features/local-ensemble/service/sample-tree.ts';
-import { createLocalEnsembleOptions } from '../../support/lab-options.ts';
-import { flushAsyncWork } from './fake-clock.ts';
-import type { LocalEnsembleInfo } from '../../../src/features/local-ensemble/contract.ts';
-import { createServiceHarness, createProfileDraft, createMemoryStore, toBytes, type FakeLocalServer, type ServiceHarness } from './harness.ts';
+import { CreateMode } from '../../../../../src/core/model/create-mode.ts';
+import { UsageError } from '../../../../../src/core/model/errors.ts';
+import { parseSampleTree } from '../../../../../src/features/local-ensemble/service/sample-tree.ts';
+import { createLocalEnsembleOptions } from '../../../../support/local-ensemble-options.ts';
+import { flushAsyncWork } from '../../../app/service/fake-clock.ts';
+import type { LocalEnsembleInfo } from '../../../../../src/features/local-ensemble/contract.ts';
+import {
+  createServiceHarness,
+  createProfileDraft,
+  createMemoryStore,
+  toBytes,
+  type FakeLocalServer,
+  type ServiceHarness,
+} from '../../../app/service/service-harness.ts';
 
 const hash = { sha1: (bytes: Uint8Array) => new Uint8Array(createHash('sha1').update(bytes).digest()) };
-const sampleText = readFileSync(new URL('../../../resources/sample-tree.json', import.meta.url), 'utf8');
+const sampleText = readFileSync(new URL('../../../../../resources/sample-tree.json', import.meta.url), 'utf8');
 
 describe('the sample tree', () => {
   test('contains examples of the value formats, znode kinds and ACLs', async () => {
@@ -90,10 +97,14 @@ describe('the first run', () => {
 const ONE_SERVER = createLocalEnsembleOptions();
 const THREE_SERVERS = createLocalEnsembleOptions({ servers: 3 });
 const runningServers = (h: ServiceHarness): FakeLocalServer[] => [...h.localServers.running.values()];
-const serverById = (h: ServiceHarness, id: number): FakeLocalServer => runningServers(h).find((server) => server.id === id)!;
-const statesOf = (ensemble: LocalEnsembleInfo | undefined): string[] => (ensemble?.servers ?? []).map(({ state }) => state);
-const rolesOf = (ensemble: LocalEnsembleInfo | undefined): (string | null)[] => (ensemble?.servers ?? []).map(({ role }) => role);
-const getFirstEnsemble = async (h: ServiceHarness): Promise<LocalEnsembleInfo | undefined> => (await h.call('localEnsemble.list', {}))[0];
+const serverById = (h: ServiceHarness, id: number): FakeLocalServer =>
+  runningServers(h).find((server) => server.id === id)!;
+const statesOf = (ensemble: LocalEnsembleInfo | undefined): string[] =>
+  (ensemble?.servers ?? []).map(({ state }) => state);
+const rolesOf = (ensemble: LocalEnsembleInfo | undefined): (string | null)[] =>
+  (ensemble?.servers ?? []).map(({ role }) => role);
+const getFirstEnsemble = async (h: ServiceHarness): Promise<LocalEnsembleInfo | undefined> =>
+  (await h.call('localEnsemble.list', {}))[0];
 
 describe('local servers', () => {
   test('can be stopped and started, and the profile follows a changed port', async () => {
@@ -141,7 +152,9 @@ describe('local servers', () => {
   test('report why they failed to start, and can be started again', async () => {
     const h = createServiceHarness();
     h.localServers.failing = new UsageError('LocalServerFailed', 'the port is taken');
-    expect(await h.fail('localEnsemble.create', { ...ONE_SERVER, sampleTree: true })).toMatchObject({ code: 'LocalServerFailed' });
+    expect(await h.fail('localEnsemble.create', { ...ONE_SERVER, sampleTree: true })).toMatchObject({
+      code: 'LocalServerFailed',
+    });
     const ensemble = await getFirstEnsemble(h);
     expect(ensemble).toMatchObject({ state: 'failed', failure: { message: 'the port is taken' } });
     h.localServers.failing = null;
@@ -185,7 +198,10 @@ describe('local servers', () => {
     while (h.clients.length === 0) await flushAsyncWork();
     const ensemble = await getFirstEnsemble(h);
     expect(ensemble).toMatchObject({ state: 'starting', phase: 'write' });
-    expect(await h.call('localEnsemble.stop', { labId: ensemble?.labId ?? '' })).toMatchObject({ state: 'stopped', failure: null });
+    expect(await h.call('localEnsemble.stop', { labId: ensemble?.labId ?? '' })).toMatchObject({
+      state: 'stopped',
+      failure: null,
+    });
     // The user asked for the stop, so the start counts as cancelled, not as failed.
     expect(await starting).toMatchObject({ ok: false, failure: { kind: 'cancelled' } });
     expect(await getFirstEnsemble(h)).toMatchObject({ state: 'stopped', phase: null, failure: null });
@@ -223,7 +239,10 @@ describe('local servers', () => {
     const { labId, profileId } = await h.call('localEnsemble.create', ONE_SERVER);
     await h.call('localEnsemble.stop', { labId });
     h.localServers.port = 20_002;
-    const [state] = await Promise.all([h.call('connections.open', { profileId }), h.call('localEnsemble.start', { labId })]);
+    const [state] = await Promise.all([
+      h.call('connections.open', { profileId }),
+      h.call('localEnsemble.start', { labId }),
+    ]);
     expect(state.servers).toEqual(['127.0.0.1:20002']);
     expect(h.localServers.running.size).toBe(1);
   });
@@ -241,7 +260,11 @@ describe('local servers', () => {
     ]);
     expect(restarted.localServers.running.size).toBe(0);
     const started = await restarted.call('localEnsemble.start', { labId });
-    expect((await restarted.call('profiles.list', {}))[0]).toMatchObject({ id: started.profileId, name: 'mine', labId });
+    expect((await restarted.call('profiles.list', {}))[0]).toMatchObject({
+      id: started.profileId,
+      name: 'mine',
+      labId,
+    });
     expect((await restarted.call('localEnsemble.list', {}))[0]?.profileId).toBe(started.profileId);
     expect((await restarted.fail('localEnsemble.start', { labId: 'none' })).code).toBe('UnknownLab');
   });
@@ -254,7 +277,9 @@ describe('local servers', () => {
       state: 'running',
       servers: [{ id: 1 }],
     });
-    const withoutFiles = createServiceHarness({ stores: { lab: createMemoryStore({ kind: 'document', value: stored }) } });
+    const withoutFiles = createServiceHarness({
+      stores: { lab: createMemoryStore({ kind: 'document', value: stored }) },
+    });
     withoutFiles.localServers.read = async () => {
       throw new UsageError('LocalServerFailed', 'the directory is gone');
     };
@@ -314,7 +339,11 @@ describe('local ensembles', () => {
     expect(rolesOf(h.emitted('localEnsemble.changed').at(-1))).toEqual(['follower', 'leader', null]);
     // Polling stops once there is a leader.
     expect(h.clock.timers).toBe(0);
-    expect(statesOf(await h.call('localEnsemble.startServer', { labId, serverId: 3 }))).toEqual(['running', 'running', 'running']);
+    expect(statesOf(await h.call('localEnsemble.startServer', { labId, serverId: 3 }))).toEqual([
+      'running',
+      'running',
+      'running',
+    ]);
   });
 
   test('report the loss of the quorum, and poll for roles only for a limited time', async () => {
@@ -398,7 +427,11 @@ describe('local ensembles', () => {
   test('keep the other roles when a follower is killed, and clear all roles when the leader is paused', async () => {
     const h = createServiceHarness();
     const { labId } = await h.call('localEnsemble.create', THREE_SERVERS);
-    expect(rolesOf(await h.call('localEnsemble.killServer', { labId, serverId: 1 }))).toEqual([null, 'follower', 'leader']);
+    expect(rolesOf(await h.call('localEnsemble.killServer', { labId, serverId: 1 }))).toEqual([
+      null,
+      'follower',
+      'leader',
+    ]);
     await h.call('localEnsemble.startServer', { labId, serverId: 1 });
     await h.clock.advance(500);
     const paused = await h.call('localEnsemble.pauseServer', { labId, serverId: 3 });
@@ -430,7 +463,11 @@ describe('local ensembles', () => {
     ]);
     expect(serverById(h, 2)).not.toBe(before);
     await h.call('localEnsemble.stopServer', { labId, serverId: 2 });
-    expect(statesOf(await h.call('localEnsemble.pauseServer', { labId, serverId: 2 }))).toEqual(['running', 'stopped', 'running']);
+    expect(statesOf(await h.call('localEnsemble.pauseServer', { labId, serverId: 2 }))).toEqual([
+      'running',
+      'stopped',
+      'running',
+    ]);
     expect(await h.call('localEnsemble.files', { labId, serverId: 2 })).toMatchObject({
       configFile: '/server-2/zoo.cfg',
       cut: false,
@@ -439,8 +476,13 @@ describe('local ensembles', () => {
 
   test('do not count observers towards the quorum', async () => {
     const h = createServiceHarness();
-    expect(await h.fail('localEnsemble.create', createLocalEnsembleOptions({ observers: 1 }))).toMatchObject({ code: 'BadOptions' });
-    const { labId, servers } = await h.call('localEnsemble.create', createLocalEnsembleOptions({ servers: 3, observers: 2 }));
+    expect(await h.fail('localEnsemble.create', createLocalEnsembleOptions({ observers: 1 }))).toMatchObject({
+      code: 'BadOptions',
+    });
+    const { labId, servers } = await h.call(
+      'localEnsemble.create',
+      createLocalEnsembleOptions({ servers: 3, observers: 2 }),
+    );
     expect(servers.map(({ observer }) => observer)).toEqual([false, false, false, true, true]);
     expect(rolesOf(await getFirstEnsemble(h)).slice(3)).toEqual(['observer', 'observer']);
     await h.call('localEnsemble.killServer', { labId, serverId: 1 });
@@ -452,12 +494,16 @@ describe('local ensembles', () => {
     const h = createServiceHarness();
     const { labId, profileId, name } = await h.call('localEnsemble.create', THREE_SERVERS);
     await h.call('connections.open', { profileId });
-    expect(await h.fail('localEnsemble.remove', { labId, typedName: 'local ensemble' })).toMatchObject({ code: 'NameMismatch' });
+    expect(await h.fail('localEnsemble.remove', { labId, typedName: 'local ensemble' })).toMatchObject({
+      code: 'NameMismatch',
+    });
     expect(runningServers(h)).toHaveLength(3);
     h.localServers.remove = async () => {
       throw new UsageError('LocalServerFailed', 'a file is in use');
     };
-    expect(await h.fail('localEnsemble.remove', { labId, typedName: name })).toMatchObject({ message: 'a file is in use' });
+    expect(await h.fail('localEnsemble.remove', { labId, typedName: name })).toMatchObject({
+      message: 'a file is in use',
+    });
     expect((await h.call('localEnsemble.start', { labId })).state).toBe('running');
     h.localServers.remove = async (dir) => void h.localServers.dirs.delete(dir);
     await h.call('localEnsemble.remove', { labId, typedName: name });

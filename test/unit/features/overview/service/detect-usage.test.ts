@@ -1,12 +1,12 @@
 /** Tests which uses of an ensemble are detected from znode names and a few values, and how many requests that takes. */
 
 import { expect, test } from 'vitest';
-import { encodeUtf8 } from '../../../../src/core/base/text.ts';
-import type { NodeReadResult } from '../../../../src/app/contract/nodes.ts';
-import { ErrorCode } from '../../../../src/core/model/error-code.ts';
-import { KeeperError } from '../../../../src/core/model/errors.ts';
-import { detectEnsembleUsage } from '../../../../src/features/overview/service/inhabitants.ts';
-import type { NodeSource } from '../../../../src/app/service/sources/source.ts';
+import { encodeUtf8 } from '../../../../../src/core/base/utf8.ts';
+import type { NodeReadResult } from '../../../../../src/app/contract/nodes.ts';
+import { ErrorCode } from '../../../../../src/core/model/error-code.ts';
+import { KeeperError } from '../../../../../src/core/model/errors.ts';
+import { detectEnsembleUsage } from '../../../../../src/features/overview/service/detect-usage.ts';
+import type { NodeSource } from '../../../../../src/app/service/sources/node-source.ts';
 
 const signal = { aborted: false, addEventListener: () => undefined, removeEventListener: () => undefined } as never;
 
@@ -22,7 +22,9 @@ function createSource(
     const start = path === '/' ? '/' : `${path}/`;
     return [
       ...new Set(
-        paths.filter((candidate) => candidate.startsWith(start)).map((candidate) => candidate.slice(start.length).split('/')[0] as string),
+        paths
+          .filter((candidate) => candidate.startsWith(start))
+          .map((candidate) => candidate.slice(start.length).split('/')[0] as string),
       ),
     ];
   };
@@ -129,7 +131,7 @@ test('services and products are detected by their znodes, and unreadable znodes 
   ]);
 });
 
-test('usage below an application\'s own znode is found, within a limit of twelve parents', async () => {
+test("usage below an application's own znode is found, within a limit of twelve parents", async () => {
   const others = Object.fromEntries(Array.from({ length: 500 }, (_, index) => [`/tenant-${index}/x`, '']));
   const { source, asked: requestedPaths } = createSource({
     ...others,
@@ -145,7 +147,9 @@ test('usage below an application\'s own znode is found, within a limit of twelve
 });
 
 test('a large ensemble takes no more requests than a small one, and unrelated znodes are only listed', async () => {
-  const manyLocks = Object.fromEntries(Array.from({ length: 3_000 }, (_, index) => [`/locks/l${index}/x-0000000001`, 'w']));
+  const manyLocks = Object.fromEntries(
+    Array.from({ length: 3_000 }, (_, index) => [`/locks/l${index}/x-0000000001`, 'w']),
+  );
   const { source, asked: requestedPaths } = createSource({ ...manyLocks, '/secret/below': 'x', '/config/a': '' });
   const { inhabitants: usages } = await detectEnsembleUsage(source, signal);
   expect(requestedPaths).toStrictEqual(['/', '/secret', '/locks', '/config']);

@@ -1,13 +1,13 @@
 /** Tests what the UI derives from the overview: the counts next to the views, and the warnings. */
 
 import { expect, test } from 'vitest';
-import type { ServerStatus } from '../../../src/app/contract/cluster.ts';
-import type { DetectedRecipe } from '../../../src/features/coordination/contract.ts';
-import type { DetectedUsage } from '../../../src/features/overview/contract.ts';
-import { useHealthText } from '../../../src/app/view/components/status/use-health-text.ts';
-import { findPersistentLockHolders } from '../../../src/features/overview/view/odd-holders.ts';
-import { computeViewBadgeCounts } from '../../../src/features/overview/view/view-counts.ts';
-import { mergeUsageChanges, countServerSessions } from '../../../src/features/overview/view/store.ts';
+import type { ServerStatus } from '../../../../../src/app/contract/cluster.ts';
+import type { DetectedRecipe } from '../../../../../src/features/coordination/contract.ts';
+import type { DetectedUsage } from '../../../../../src/features/overview/contract.ts';
+import { useHealthText } from '../../../../../src/app/view/components/status/use-health-text.ts';
+import { findPersistentLockHolders } from '../../../../../src/features/overview/view/persistent-holders.ts';
+import { computeViewBadgeCounts } from '../../../../../src/features/overview/view/view-counts.ts';
+import { mergeUsageChanges, countServerSessions } from '../../../../../src/features/overview/view/store.ts';
 
 const locks = (held: number | null, ephemeral = true): DetectedUsage => ({
   kind: 'locks',
@@ -79,11 +79,14 @@ test('the counts come from the newer of the overview and the locks report', () =
   expect([5, 15].map((atMs) => computeViewBadgeCounts(overviewOf(locks(1)), { ...report, atMs }).held)).toEqual([1, 0]);
 });
 
-test('a lock outside the overview\'s paths is still counted', () => {
+test("a lock outside the overview's paths is still counted", () => {
   const found = ['/locks/a', '/app/scheduler'].map(
     (path) => ({ path, kind: 'lock', holdersTotal: 1, waitingTotal: 1 }) as DetectedRecipe,
   );
-  expect(computeViewBadgeCounts(overviewOf(locks(1)), { found, more: false, atMs: 5 })).toMatchObject({ held: 2, waiting: 3 });
+  expect(computeViewBadgeCounts(overviewOf(locks(1)), { found, more: false, atMs: 5 })).toMatchObject({
+    held: 2,
+    waiting: 3,
+  });
 });
 
 test('a persistent holder, which outlives its client, is reported', () => {

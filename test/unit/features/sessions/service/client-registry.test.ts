@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { OPEN_ACL } from '../../../../src/core/model/acl.ts';
-import { formatSessionsTable, formatSessionDetails } from '../../../../src/features/sessions/cli/text.ts';
-import { parseClientIdentityHint, guessClientName } from '../../../../src/features/sessions/service/who-of.ts';
-import { parseCons } from '../../../../src/app/service/server-queries/parse-cons.ts';
-import { createServiceHarness, toBytes, type ServiceHarness } from '../harness.ts';
-import { readRecordedReply } from './answers.ts';
+import { OPEN_ACL } from '../../../../../src/core/model/acl.ts';
+import { formatSessionsTable, formatSessionDetails } from '../../../../../src/features/sessions/cli/format-sessions.ts';
+import { parseClientIdentityHint, guessClientName } from '../../../../../src/features/sessions/service/client-name.ts';
+import { parseCons } from '../../../../../src/app/service/server-queries/parse-cons.ts';
+import { createServiceHarness, toBytes, type ServiceHarness } from '../../../app/service/service-harness.ts';
+import { readRecordedReply } from './recorded-replies.ts';
 
 const srvr = (role: string, connections: number): string =>
   `Zookeeper version: 3.8.0-x, built on now\nConnections: ${connections}\nMode: ${role}\nNode count: 12\n`;
@@ -29,7 +29,7 @@ function stubServers(h: ServiceHarness, allowed: readonly string[]): void {
   }
 }
 
-test('the session list merges all servers, with each client\'s name, server, znodes and request rate', async () => {
+test("the session list merges all servers, with each client's name, server, znodes and request rate", async () => {
   const h = createServiceHarness();
   stubServers(h, FOUR_LETTER_COMMANDS);
   const connectionId = await h.open();
@@ -71,7 +71,7 @@ test('the session list merges all servers, with each client\'s name, server, zno
   expect(h.sentCommands.filter((sent) => sent.endsWith('wchc'))).toHaveLength(2);
 });
 
-test('with Apache\'s default whitelist, sessions are derived from znodes and session ids, and the missing setting is suggested', async () => {
+test("with Apache's default whitelist, sessions are derived from znodes and session ids, and the missing setting is suggested", async () => {
   const h = createServiceHarness();
   stubServers(h, []);
   h.ensemble.put(
@@ -110,7 +110,10 @@ test('the AdminServer provides the same information when four-letter commands ar
   stubServers(h, []);
   for (const [server, member] of Object.entries(SERVERS)) {
     for (const command of ['connections', 'dump', 'watches'])
-      h.commandReplies.set(`${server.replace('2181', '8080')} ${command}`, readRecordedReply('apache-3.9.5', member, `${command}.http`));
+      h.commandReplies.set(
+        `${server.replace('2181', '8080')} ${command}`,
+        readRecordedReply('apache-3.9.5', member, `${command}.http`),
+      );
   }
   const connectionId = await h.open();
   const report = await h.call('sessions.list', { connectionId });
@@ -123,10 +126,12 @@ test('the AdminServer provides the same information when four-letter commands ar
   expect(await h.call('sessions.watches', { connectionId })).toMatchObject({ watches: 4 });
 });
 
-test('sessions.who returns a znode\'s owner and watchers, and no owner for a persistent znode', async () => {
+test("sessions.who returns a znode's owner and watchers, and no owner for a persistent znode", async () => {
   const h = createServiceHarness();
   stubServers(h, FOUR_LETTER_COMMANDS);
-  const owner = parseCons(readRecordedReply('apache-3.9.5', 'member-3', 'cons'))?.find(({ session }) => session !== null);
+  const owner = parseCons(readRecordedReply('apache-3.9.5', 'member-3', 'cons'))?.find(
+    ({ session }) => session !== null,
+  );
   h.ensemble.put('/brokers', null);
   h.ensemble.put('/brokers/ids', null);
   h.ensemble.add('/brokers/ids/2', toBytes('{"host":"10.0.5.18"}'), OPEN_ACL, owner?.session ?? 0n);
@@ -149,8 +154,14 @@ test('sessions.who returns a znode\'s owner and watchers, and no owner for a per
 
 test('a short text value gives a client name, and an address gives a host', () => {
   expect(parseClientIdentityHint(toBytes('10.0.3.7:4711'))).toEqual({ name: null, machine: '10.0.3.7' });
-  expect(parseClientIdentityHint(toBytes('worker-3 (holds it)'))).toEqual({ name: 'worker-3 (holds it)', machine: null });
-  expect(parseClientIdentityHint(toBytes('{"address":"a.example","port":1}'))).toEqual({ name: null, machine: 'a.example' });
+  expect(parseClientIdentityHint(toBytes('worker-3 (holds it)'))).toEqual({
+    name: 'worker-3 (holds it)',
+    machine: null,
+  });
+  expect(parseClientIdentityHint(toBytes('{"address":"a.example","port":1}'))).toEqual({
+    name: null,
+    machine: 'a.example',
+  });
   expect(parseClientIdentityHint(new Uint8Array([0, 1, 0, 1]))).toEqual({ name: null, machine: null });
   expect(guessClientName(['/kafka/controller', '/kafka/brokers/ids/7'], undefined)).toBe('Kafka broker 7');
   expect(guessClientName(['/services/checkout/0c6e'], { name: 'x', machine: null })).toBe('checkout');
@@ -181,5 +192,7 @@ test('a name guessed from a path is labelled, and a list of znodes without dump 
   expect(formatSessionsTable(report)).toMatch(/worker-3 +unknown/);
   const session = report.sessions[0] ?? expect.unreachable();
   expect(formatSessionDetails(session, session.nodes, null, 0)).toContain('may be incomplete');
-  expect(formatSessionDetails({ ...session, countsAllEphemerals: true }, session.nodes, null, 0)).toMatch(/rs1,16020,1\n$/);
+  expect(formatSessionDetails({ ...session, countsAllEphemerals: true }, session.nodes, null, 0)).toMatch(
+    /rs1,16020,1\n$/,
+  );
 });

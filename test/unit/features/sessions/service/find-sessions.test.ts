@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import type { ServerAddress } from '../../../../src/core/client/transport.ts';
-import { ConnectionLostError } from '../../../../src/core/model/errors.ts';
-import { parseCons } from '../../../../src/app/service/server-queries/parse-cons.ts';
-import { lookUpSessions } from '../../../../src/features/sessions/service/find-sessions.ts';
-import { createFakeClock } from '../fake-clock.ts';
-import { readRecordedReply } from './answers.ts';
+import type { ServerAddress } from '../../../../../src/core/client/transport.ts';
+import { ConnectionLostError } from '../../../../../src/core/model/errors.ts';
+import { parseCons } from '../../../../../src/app/service/server-queries/parse-cons.ts';
+import { lookUpSessions } from '../../../../../src/features/sessions/service/find-sessions.ts';
+import { createFakeClock } from '../../../app/service/fake-clock.ts';
+import { readRecordedReply } from './recorded-replies.ts';
 
 const servers: ServerAddress[] = [
   { host: 'zk-1', port: 2181 },
@@ -33,7 +33,9 @@ function createQueryContext(allowed: readonly string[], config = MEMBERS) {
         return Promise.resolve(
           `Zookeeper version: 3.8.0-x, built on now\nConnections: 2\nMode: ${server.host === 'zk-3' ? 'leader' : 'follower'}\nNode count: 9\n`,
         );
-      return Promise.resolve(allowed.includes(command) ? readRecordedReply('apache-3.8.0', memberOf(server), command) : refusalOf(command));
+      return Promise.resolve(
+        allowed.includes(command) ? readRecordedReply('apache-3.8.0', memberOf(server), command) : refusalOf(command),
+      );
     },
   };
 }
@@ -47,7 +49,13 @@ test('finds the address, server and expiry of each session with one cons per ser
   expect(found.get(own)).toMatchObject({ address: first?.address, server: 'zk-1:2181', connected: true });
   expect(found.get(other)).toMatchObject({ address: last?.address, server: 'zk-3:2181', connected: true });
   expect(found.get(other)?.expiresAtMs).toBeTypeOf('number');
-  expect(found.get(disconnected)).toEqual({ session: disconnected, address: null, server: null, connected: false, expiresAtMs: null });
+  expect(found.get(disconnected)).toEqual({
+    session: disconnected,
+    address: null,
+    server: null,
+    connected: false,
+    expiresAtMs: null,
+  });
   expect(context.asked.filter((sent) => !/(srvr|wchs)$/.test(sent)).toSorted()).toEqual([
     'zk-1 cons',
     'zk-3 cons',

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { ConnectionLostError } from '../../../../src/core/model/errors.ts';
-import type { ServerCommandSender } from '../../../../src/app/service/ports.ts';
-import { queryEnsembleClients } from '../../../../src/features/sessions/service/ask-clients.ts';
+import { ConnectionLostError } from '../../../../../src/core/model/errors.ts';
+import type { ServerCommandSender } from '../../../../../src/app/service/ports.ts';
+import { queryEnsembleClients } from '../../../../../src/features/sessions/service/query-clients.ts';
 
 test('a frozen server causes only one timeout per poll, and its clients count as unknown', async () => {
   let nowMs = 0;

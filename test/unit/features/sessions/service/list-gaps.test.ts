@@ -1,19 +1,19 @@
 /** Tests that a session is reported as disconnected only if every connection of the ensemble was listed. */
 
 import { describe, expect, test } from 'vitest';
-import { noCounts } from '../../../../src/app/contract/scan.ts';
-import { parseFilter } from '../../../../src/core/filter/parse-filter.ts';
-import { ConnectionLostError } from '../../../../src/core/model/errors.ts';
-import type { ServerCommandSender } from '../../../../src/app/service/ports.ts';
-import { findMatchingNodes } from '../../../../src/features/search/service/find-nodes.ts';
-import type { ScanContext } from '../../../../src/app/service/scan/ground.ts';
-import { resolveFilterHostSessions } from '../../../../src/features/search/service/machines.ts';
-import { queryEnsembleClients } from '../../../../src/features/sessions/service/ask-clients.ts';
-import type { ServerQueryContext } from '../../../../src/app/service/server-queries/asking.ts';
-import { lookUpSessions } from '../../../../src/features/sessions/service/find-sessions.ts';
-import { parseSessionDump } from '../../../../src/features/sessions/service/parse-dump.ts';
-import { createServiceHarness } from '../harness.ts';
-import { createFakeClock } from '../fake-clock.ts';
+import { noCounts } from '../../../../../src/app/contract/scan.ts';
+import { parseFilter } from '../../../../../src/core/filter/parse-filter.ts';
+import { ConnectionLostError } from '../../../../../src/core/model/errors.ts';
+import type { ServerCommandSender } from '../../../../../src/app/service/ports.ts';
+import { findMatchingNodes } from '../../../../../src/features/search/service/find-nodes.ts';
+import type { ScanContext } from '../../../../../src/app/service/scan/scan-source.ts';
+import { resolveFilterHostSessions } from '../../../../../src/features/search/service/host-sessions.ts';
+import { queryEnsembleClients } from '../../../../../src/features/sessions/service/query-clients.ts';
+import type { ServerQueryContext } from '../../../../../src/app/service/server-queries/server-queries.ts';
+import { lookUpSessions } from '../../../../../src/features/sessions/service/find-sessions.ts';
+import { parseSessionDump } from '../../../../../src/features/sessions/service/parse-dump.ts';
+import { createServiceHarness } from '../../../app/service/service-harness.ts';
+import { createFakeClock } from '../../../app/service/fake-clock.ts';
 
 type Replies = Readonly<Record<string, string | string[]>>;
 
@@ -139,7 +139,8 @@ test('the watches of a session are unknown if its server did not list them', asy
   for (const [session, server] of ['zk1:2181', 'zk2:2181'].entries()) {
     h.commandReplies.set(`${server} srvr`, srvr(2, 'follower'));
     h.commandReplies.set(`${server} cons`, consLine(session + 1));
-    for (const command of ['wchc', 'wchp']) h.commandReplies.set(`${server} ${command}`, session === 0 ? '\n' : 'Bad Request\n');
+    for (const command of ['wchc', 'wchp'])
+      h.commandReplies.set(`${server} ${command}`, session === 0 ? '\n' : 'Bad Request\n');
   }
   const connectionId = await h.open();
   await h.call('sessions.watches', { connectionId });
@@ -171,7 +172,9 @@ describe('a search by the address of the owner', () => {
     const queryContext = createQueryContext({ srvr: srvr(3), cons: CONS, conf });
     const owners = await resolveFilterHostSessions(filter, queryContext, new AbortController().signal);
     const paths: string[] = [];
-    await findMatchingNodes(scanContext, filter, { nowMs: 0, zoneMinutes: 0, ...owners }, ({ path }) => paths.push(path));
+    await findMatchingNodes(scanContext, filter, { nowMs: 0, zoneMinutes: 0, ...owners }, ({ path }) =>
+      paths.push(path),
+    );
     return { paths, skipped: scanContext.counts.ownerUnknown?.path, unreadable: scanContext.counts.unreadable };
   }
 

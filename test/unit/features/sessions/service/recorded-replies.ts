@@ -9,7 +9,11 @@ export type RecordedServer = 'alone' | 'member-1' | 'member-3';
  * @param command A four-letter command, or an AdminServer command with the suffix `.http`. For the latter, only the
  *   HTTP body is returned.
  */
-export function readRecordedReply(engine: (typeof RECORDED_ENGINES)[number], server: RecordedServer, command: string): string {
+export function readRecordedReply(
+  engine: (typeof RECORDED_ENGINES)[number],
+  server: RecordedServer,
+  command: string,
+): string {
   const name = command.includes('.') ? command : `${command}.txt`;
   const text = readFileSync(new URL(`../../../vectors/sessions/${engine}/${server}/${name}`, import.meta.url), 'utf8');
   return name.endsWith('.http') ? text.slice(text.indexOf('\r\n\r\n') + 4) : text;

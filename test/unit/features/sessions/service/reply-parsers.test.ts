@@ -7,25 +7,26 @@ import {
   parseAdminServerReply,
   parseAdminWatchesByPath,
   parseAdminWatchesBySession,
-} from '../../../../src/app/service/server-queries/parse-admin.ts';
-import { parseCons } from '../../../../src/app/service/server-queries/parse-cons.ts';
-import { parseSessionDump } from '../../../../src/features/sessions/service/parse-dump.ts';
+} from '../../../../../src/app/service/server-queries/parse-admin.ts';
+import { parseCons } from '../../../../../src/app/service/server-queries/parse-cons.ts';
+import { parseSessionDump } from '../../../../../src/features/sessions/service/parse-dump.ts';
 import {
   parseWatchesByPath,
   parseWatchesBySession,
   parseWatchSummary,
-} from '../../../../src/features/sessions/service/parse-watches.ts';
-import { readRecordedReply, RECORDED_ENGINES } from './answers.ts';
+} from '../../../../../src/features/sessions/service/parse-watches.ts';
+import { readRecordedReply, RECORDED_ENGINES } from './recorded-replies.ts';
 
 const PATHS = [['/locks/stock/lock-0000000000', '/services/a bü:x'], ['/brokers/ids/2']];
 const WATCHED = [['/brokers/ids/2'], ['/brokers/ids/2', '/nothing', '/services']];
 /** Returns the map's values in the order of their session ids. */
 const valuesBySessionId = <V>(map: ReadonlyMap<bigint, V>): V[] =>
   [...map].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, value]) => value);
-const readAdminReply = (...args: Parameters<typeof readRecordedReply>) => parseAdminServerReply(readRecordedReply(...args)) ?? {};
+const readAdminReply = (...args: Parameters<typeof readRecordedReply>) =>
+  parseAdminServerReply(readRecordedReply(...args)) ?? {};
 
 describe.each(RECORDED_ENGINES)('parsing the replies of %s', (engine) => {
-  test('cons and the AdminServer\'s connections list the same clients', () => {
+  test("cons and the AdminServer's connections list the same clients", () => {
     const clients = parseCons(readRecordedReply(engine, 'alone', 'cons'))!
       .filter(({ session }) => session !== null)
       .sort((a, b) => a.address.localeCompare(b.address));
@@ -40,7 +41,9 @@ describe.each(RECORDED_ENGINES)('parsing the replies of %s', (engine) => {
       ),
     ).toBe(true);
     expect(
-      parseAdminConnections(readAdminReply(engine, 'alone', 'connections.http')).sort((a, b) => a.address.localeCompare(b.address)),
+      parseAdminConnections(readAdminReply(engine, 'alone', 'connections.http')).sort((a, b) =>
+        a.address.localeCompare(b.address),
+      ),
     ).toEqual(clients);
   });
 
@@ -67,14 +70,20 @@ describe.each(RECORDED_ENGINES)('parsing the replies of %s', (engine) => {
     const bySession = parseWatchesBySession(readRecordedReply(engine, 'alone', 'wchc'));
     expect(valuesBySessionId(bySession).map((paths) => paths.toSorted())).toEqual(WATCHED);
     expect(
-      valuesBySessionId(parseAdminWatchesBySession(readAdminReply(engine, 'alone', 'watches.http'))).map((paths) => paths.toSorted()),
+      valuesBySessionId(parseAdminWatchesBySession(readAdminReply(engine, 'alone', 'watches.http'))).map((paths) =>
+        paths.toSorted(),
+      ),
     ).toEqual(WATCHED);
     const byPath = parseWatchesByPath(readRecordedReply(engine, 'alone', 'wchp'));
     expect(byPath.get('/brokers/ids/2')?.toSorted()).toEqual([...bySession.keys()].toSorted());
     expect(parseAdminWatchesByPath(readAdminReply(engine, 'alone', 'watches_by_path.http')).get('/nothing')).toEqual(
       byPath.get('/nothing'),
     );
-    expect(parseWatchSummary(readRecordedReply(engine, 'alone', 'wchs'))).toEqual({ connections: 2, paths: 3, watches: 4 });
+    expect(parseWatchSummary(readRecordedReply(engine, 'alone', 'wchs'))).toEqual({
+      connections: 2,
+      paths: 3,
+      watches: 4,
+    });
     expect(parseAdminClientPort(readAdminReply(engine, 'alone', 'configuration.http'))).toBeGreaterThan(0);
   });
 });

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { silentLogger } from '../../../../src/core/base/logger.ts';
-import { createSeededRandom } from '../../../../src/core/base/random.ts';
-import { SESSION_HISTORY_DAYS, SessionHistory } from '../../../../src/features/sessions/service/remembered.ts';
-import { createFakeClock } from '../fake-clock.ts';
-import { createMemoryLogFolder } from '../memory-logs.ts';
+import { silentLogger } from '../../../../../src/core/base/logger.ts';
+import { createSeededRandom } from '../../../../../src/core/base/random.ts';
+import { SESSION_HISTORY_DAYS, SessionHistory } from '../../../../../src/features/sessions/service/session-history.ts';
+import { createFakeClock } from '../../../app/service/fake-clock.ts';
+import { createMemoryLogFolder } from '../../../app/service/memory-logs.ts';
 
 const SERVERS = ['zk1:2181', 'zk2:2181'];
 const broker = { session: 0x1000n, address: '10.0.3.7:4711', server: 'zk2:2181', who: 'Kafka broker 2' };

@@ -1,16 +1,25 @@
 import { expect, test } from 'vitest';
-import { matchesSessionFilter, getSessionHost, countSessionHosts, computeLoadShareByHost } from '../../../src/features/sessions/view/session-text.ts';
-import { createFakeClientSessions } from '../../support/fake-sessions.ts';
+import {
+  matchesSessionFilter,
+  getSessionHost,
+  countSessionHosts,
+  computeLoadShareByHost,
+} from '../../../../../src/features/sessions/view/session-text.ts';
+import { createFakeClientSessions } from '../../../../support/fake-sessions.ts';
 
 const [disconnected, broker, other] = createFakeClientSessions();
 if (disconnected === undefined || broker === undefined || other === undefined)
   throw new TypeError('three clients are expected');
 
-test('a client\'s host comes from its connection, or else from its znode or its last known address', () => {
+test("a client's host comes from its connection, or else from its znode or its last known address", () => {
   expect([disconnected, broker].map(getSessionHost)).toEqual(['10.0.5.21', '10.0.4.11']);
   expect(getSessionHost({ ...other, address: '[::1]:4711' })).toBe('[::1]');
   expect(
-    getSessionHost({ ...disconnected, says: null, last: { address: '10.0.3.7:1', server: 'zk1:2181', who: null, atMs: 0 } }),
+    getSessionHost({
+      ...disconnected,
+      says: null,
+      last: { address: '10.0.3.7:1', server: 'zk1:2181', who: null, atMs: 0 },
+    }),
   ).toBe('10.0.3.7');
   expect(countSessionHosts([disconnected, broker, { ...broker, address: '10.0.4.11:9' }])).toBe(2);
 });
@@ -19,7 +28,7 @@ test.each(['KAFKA', '10.0.4', '0x1000a1f3c5e0003', '/brokers/ids', ' zk1 '])('fi
   expect(matchesSessionFilter(broker, typed)).toBe(true),
 );
 
-test('a host\'s share of requests sums its clients, and is zero if there are no requests', () => {
+test("a host's share of requests sums its clients, and is zero if there are no requests", () => {
   const shares = computeLoadShareByHost([
     { ...broker, perSecond: 30 },
     { ...broker, perSecond: 45 },

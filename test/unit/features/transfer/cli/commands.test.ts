@@ -51,7 +51,11 @@ test('each transfer command parses with only its required arguments', () => {
     to: live('b', '/y'),
     policy: 'stop',
   });
-  expect(parseTask('delete', 'a', '/x', '--recursive')).toStrictEqual({ verb: 'delete', at: live('a', '/x'), yes: false });
+  expect(parseTask('delete', 'a', '/x', '--recursive')).toStrictEqual({
+    verb: 'delete',
+    at: live('a', '/x'),
+    yes: false,
+  });
   expect(parseTask('diff', 'f', 'g')).toStrictEqual({ verb: 'diff', a: file('f'), b: file('g') });
 });
 

@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest';
-import { formatByteSize, formatCount, formatNodeCount, formatElapsedTime } from '../../../../../src/app/cli/text-format.ts';
+import {
+  formatByteSize,
+  formatCount,
+  formatNodeCount,
+  formatElapsedTime,
+} from '../../../../../src/app/cli/text-format.ts';
 
 test('counts, byte sizes and durations are formatted for display', () => {
   expect([0, 999, 1000, 1234567].map(formatCount)).toStrictEqual(['0', '999', '1,000', '1,234,567']);
@@ -11,5 +16,11 @@ test('counts, byte sizes and durations are formatted for display', () => {
     '1.0 MB',
     '2.5 TB',
   ]);
-  expect([-5, 400, 7000, 754_000, 3_723_000].map(formatElapsedTime)).toStrictEqual(['0:00', '0:00', '0:07', '12:34', '1:02:03']);
+  expect([-5, 400, 7000, 754_000, 3_723_000].map(formatElapsedTime)).toStrictEqual([
+    '0:00',
+    '0:00',
+    '0:07',
+    '12:34',
+    '1:02:03',
+  ]);
 });

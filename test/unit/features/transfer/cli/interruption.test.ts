@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { listenForInterruption } from '../../../../../src/features/transfer/cli/interruption.ts';
-import { createJobIdleTimer } from '../../../../../src/features/transfer/cli/silence.ts';
+import { createJobIdleTimer } from '../../../../../src/features/transfer/cli/idle-timer.ts';
 import type { JobProgress } from '../../../../../src/core/transfer/api.ts';
 
 beforeEach(() => void vi.useFakeTimers());

@@ -43,7 +43,10 @@ function recordProgress(
 }
 
 test('an unresponsive ensemble is reported within two seconds, and its reason as soon as it is known', () => {
-  const lines = recordProgress(9_000, (ms) => ({ state: 'waiting', ...(ms < 5_000 ? {} : { trouble: 'a:1: refused' }) }));
+  const lines = recordProgress(9_000, (ms) => ({
+    state: 'waiting',
+    ...(ms < 5_000 ? {} : { trouble: 'a:1: refused' }),
+  }));
   expect(lines).toEqual(['2 zooscope: 0 nodes, 0/s, waiting for the ensemble', '5 zooscope: waiting: a:1: refused']);
 });
 
@@ -54,5 +57,7 @@ test('a refused connection is reported after one second', () => {
 });
 
 test('a short wait is not reported', () => {
-  expect(recordProgress(9_000, (ms) => (ms < 1_000 ? { state: 'waiting' } : { state: 'running', nodes: ms }))).toEqual([]);
+  expect(recordProgress(9_000, (ms) => (ms < 1_000 ? { state: 'waiting' } : { state: 'running', nodes: ms }))).toEqual(
+    [],
+  );
 });

@@ -122,7 +122,8 @@ async function run(
   return { ...recorded, code };
 }
 const COPY = ['copy', 'a:1', '/x', 'b:2', '/y'];
-const failed = (failure: ZooError, overrides: Partial<JobResult> = {}): JobResult => createJobResult({ state: 'stopped', failure, ...overrides });
+const failed = (failure: ZooError, overrides: Partial<JobResult> = {}): JobResult =>
+  createJobResult({ state: 'stopped', failure, ...overrides });
 const counts = (overrides: Partial<JobCounts>): Partial<JobResult> => ({
   progress: progress({ counts: { ...NO_COUNTS, ...overrides } }),
 });
@@ -134,7 +135,9 @@ describe('the exit code', () => {
     [
       'a node was left for what it is',
       COPY,
-      createJobResult({ progress: progress({ counts: { ...NO_COUNTS, leave: 3 }, leftOut: { ephemeral: 2, unreadable: 1 } }) }),
+      createJobResult({
+        progress: progress({ counts: { ...NO_COUNTS, leave: 3 }, leftOut: { ephemeral: 2, unreadable: 1 } }),
+      }),
       1,
     ],
     [
@@ -190,7 +193,7 @@ describe('the exit code', () => {
   });
 });
 
-test('the exit code is 1 if a znode\'s ACL was not transferred', async () => {
+test("the exit code is 1 if a znode's ACL was not transferred", async () => {
   for (const [reason, code] of [
     ['aclMasked', 1],
     ['aclNotSet', 1],
@@ -210,7 +213,10 @@ describe('a recursive delete', () => {
       work: null,
       err: expect.stringContaining('--yes'),
     });
-    expect(await run([...DELETE, '--dry-run'], () => createJobResult())).toMatchObject({ code: 0, options: { dryRun: true } });
+    expect(await run([...DELETE, '--dry-run'], () => createJobResult())).toMatchObject({
+      code: 0,
+      options: { dryRun: true },
+    });
     expect(await run([...DELETE, '--yes'], () => createJobResult())).toMatchObject({
       code: 0,
       work: { kind: 'delete', at: { path: '/app/old' } },
@@ -221,7 +227,7 @@ describe('a recursive delete', () => {
     ['/app/old', 2],
     ['', 2],
     [null, 2],
-  ])('prompts for the znode\'s name, and handles the answer %j', async (answer, code) => {
+  ])("prompts for the znode's name, and handles the answer %j", async (answer, code) => {
     let prompt = '';
     const terminal = {
       isTty: true,
@@ -254,7 +260,10 @@ describe('an interrupted run', () => {
     });
     expect(await run(COPY, () => createJobResult())).toMatchObject({ code: 2, work: null });
     let lines: string[] = [];
-    const captureLog: FakeJobRun = async (deps) => ((lines = await readLogLines(deps)), failed(new UsageError('Unreachable', 'again')));
+    const captureLog: FakeJobRun = async (deps) => (
+      (lines = await readLogLines(deps)),
+      failed(new UsageError('Unreachable', 'again'))
+    );
     await run([...COPY, '--resume', '--rate', '5'], captureLog);
     expect(lines).toStrictEqual(['job', 'progress', 'begun']);
     await run([...COPY, '--anew'], captureLog);
@@ -307,7 +316,10 @@ describe('an interrupted run', () => {
 
   test('is locked, so the same command cannot run twice concurrently', async () => {
     const result = await run(COPY, async () => {
-      expect(await run(COPY, () => createJobResult())).toMatchObject({ code: 2, err: expect.stringContaining('running already') });
+      expect(await run(COPY, () => createJobResult())).toMatchObject({
+        code: 2,
+        err: expect.stringContaining('running already'),
+      });
       return createJobResult();
     });
     expect(result.code).toBe(0);

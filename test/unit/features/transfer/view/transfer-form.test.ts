@@ -10,7 +10,7 @@ import {
   setCompressionExtension,
   setExportFormatExtension,
   buildTransferJobSpec,
-} from '../../../src/features/transfer/view/transfer-form.ts';
+} from '../../../../../src/features/transfer/view/transfer-form.ts';
 
 const target = (isSameEnsemble: boolean, lastFolder: string | null = null, isMultiple = false) => ({
   isSameEnsemble,
@@ -34,7 +34,7 @@ test.each([
   expect(getDefaultTransferTargetPath(kind, path, other)).toBe(proposed);
 });
 
-test('the alternative targets append the znode\'s name to the typed path and to the last folder', () => {
+test("the alternative targets append the znode's name to the typed path and to the last folder", () => {
   expect(suggestTransferTargetPaths('/a/app', '/archive', '/old')).toEqual(['/archive/app', '/old/app']);
   expect(suggestTransferTargetPaths('/a/app', '/archive/app', '/old')).toEqual(['/old/app']);
   expect(suggestTransferTargetPaths('/a/app', '/a/app-copy', null)).toEqual([]);
@@ -44,7 +44,8 @@ test('the alternative targets append the znode\'s name to the typed path and to 
 
 test('a znode cannot be copied, moved or compared onto itself, and selected znodes go below the target', () => {
   const to = (otherPath: string) => createTransferForm({ otherId: 'c', otherPath });
-  for (const kind of ['copy', 'move', 'compare'] as const) expect(buildTransferJobSpec(kind, 'c', '/app', to('/app'))).toBeNull();
+  for (const kind of ['copy', 'move', 'compare'] as const)
+    expect(buildTransferJobSpec(kind, 'c', '/app', to('/app'))).toBeNull();
   expect(buildTransferJobSpec('copy', 'c', '/app', to('/archive'), [{ path: 'x', below: true }])).toMatchObject({
     path: '/archive',
     only: [{ path: 'x', below: true }],
@@ -52,8 +53,12 @@ test('a znode cannot be copied, moved or compared onto itself, and selected znod
 });
 
 test('a trailing space in a name is part of the target path', () => {
-  expect(buildTransferJobSpec('move', 'c', '/app ', createTransferForm({ otherId: 'c', otherPath: '/app ' }))).toBeNull();
-  expect(buildTransferJobSpec('copy', 'c', '/app ', createTransferForm({ otherId: 'other', otherPath: '/app ' }))).toMatchObject({
+  expect(
+    buildTransferJobSpec('move', 'c', '/app ', createTransferForm({ otherId: 'c', otherPath: '/app ' })),
+  ).toBeNull();
+  expect(
+    buildTransferJobSpec('copy', 'c', '/app ', createTransferForm({ otherId: 'other', otherPath: '/app ' })),
+  ).toMatchObject({
     connectionId: 'other',
     path: '/app ',
   });
@@ -87,15 +92,21 @@ test.each([
   ['zk1:2181/prod', '/app', '/', '', { original: '/app', below: '/app' }],
   ['orders / eu', '/', '/x', '', { original: '/', below: '/x' }],
   ['zk1:2181', '/', '/x', '', { original: '/', below: '/x' }],
-] as const)('an export of %s%s can be imported to its original path or below %s', (source, root, currentPath, chroot, expected) => {
-  expect(suggestImportPaths({ format: 'zooscope', source, root }, currentPath, chroot)).toStrictEqual(expected);
-});
+] as const)(
+  'an export of %s%s can be imported to its original path or below %s',
+  (source, root, currentPath, chroot, expected) => {
+    expect(suggestImportPaths({ format: 'zooscope', source, root }, currentPath, chroot)).toStrictEqual(expected);
+  },
+);
 
 test('zk_shell and zkui paths are absolute, and a ZooNavigator export goes below the selected znode', () => {
   const file = { source: null, root: '/' };
   for (const format of ['zk_shell', 'zkui'] as const)
     expect(suggestImportPaths({ ...file, format }, '/x', '')).toStrictEqual({ original: '/', below: '/x' });
-  expect(suggestImportPaths({ ...file, format: 'zoonavigator' }, '/x', '')).toStrictEqual({ original: '/x', below: '/x' });
+  expect(suggestImportPaths({ ...file, format: 'zoonavigator' }, '/x', '')).toStrictEqual({
+    original: '/x',
+    below: '/x',
+  });
 });
 
 test('a zkui export gets an uncompressed .txt file name', () => {

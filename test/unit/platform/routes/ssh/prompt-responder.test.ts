@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { SshPromptResponder, type SshPromptOrigin } from '../../../../../src/platform/routes/ssh/answers.ts';
+import { SshPromptResponder, type SshPromptOrigin } from '../../../../../src/platform/routes/ssh/prompt-responder.ts';
 import { buildWin32AskpassEnv, parseSshVariant } from '../../../../../src/platform/routes/ssh/askpass-command.ts';
 import { parseEffectiveSshConfig } from '../../../../../src/platform/routes/ssh/effective-config.ts';
 import { parseSshPrompt } from '../../../../../src/platform/routes/ssh/ssh-prompts.ts';

@@ -8,7 +8,7 @@ import {
   buildSshSharedStreamArgs,
 } from '../../../../../src/platform/routes/ssh/ssh-command.ts';
 import { parseSshPrompt } from '../../../../../src/platform/routes/ssh/ssh-prompts.ts';
-import { createSshForwardError, SshOutputParser } from '../../../../../src/platform/routes/ssh/ssh-report.ts';
+import { createSshForwardError, SshOutputParser } from '../../../../../src/platform/routes/ssh/ssh-output-parser.ts';
 
 describe('an SSH destination', () => {
   test.each([
@@ -39,7 +39,10 @@ describe('an SSH destination', () => {
     const ssh = { program: 'ssh', configFile: null };
     const target = { destination: 'bastion', port: 2222 };
     const server = { host: '::1', port: 2181 };
-    for (const args of [buildSshControlMasterArgs(ssh, target, '/t/c1'), buildSshStandaloneStreamArgs(ssh, target, server)])
+    for (const args of [
+      buildSshControlMasterArgs(ssh, target, '/t/c1'),
+      buildSshStandaloneStreamArgs(ssh, target, server),
+    ])
       expect(args.slice(-4)).toEqual(['-p', '2222', '--', 'bastion']);
     expect(buildSshSharedStreamArgs('/t/c1', server)).toContain('[::1]:2181');
   });
