@@ -55,7 +55,10 @@ function run(command, args, cwd = root) {
   process.exit(1);
 }
 
-/** Installs electron-builder from build/package-lock.json. The install scripts of its dependencies are not needed. */
+/**
+ * Installs electron-builder from build/package-lock.json, even if NODE_ENV is production. The install scripts of its
+ * dependencies are not needed.
+ */
 function installTools() {
   const lock = join(tools, 'package-lock.json');
   const target = join(tools, 'node_modules');
@@ -64,7 +67,7 @@ function installTools() {
   if (isInstalled()) return;
   const directory = join(staging, 'tools');
   for (const file of ['package.json', 'package-lock.json']) cpSync(join(tools, file), join(directory, file));
-  run('npm', ['ci', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error'], directory);
+  run('npm', ['ci', '--include=dev', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error'], directory);
   cpSync(lock, join(directory, 'node_modules', 'installed.json'));
   if (isInstalled()) return;
   if (existsSync(target)) rmSync(target, { recursive: true });
