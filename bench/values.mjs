@@ -36,19 +36,19 @@ function measure(work) {
   return `${median(runs.map(({ wall }) => wall)).toFixed(0)} (${median(runs.map(({ processor }) => processor)).toFixed(0)})`;
 }
 
-const { openValue, closeValue } = await importBundled('src/core/values/decode-value.ts');
-const { stateJson } = await importBundled('test/support/sample-values.ts');
+const { decodeValueLayers, reencodeValueLayers } = await importBundled('src/core/values/decode-value.ts');
+const { createClusterStateJson } = await importBundled('test/support/sample-values.ts');
 const rows = [['', 'JSON, MB', 'open, ms (processor)', 'save, ms (processor)', 'size to the command’s']];
 for (const command of ['gzip', 'zstd', 'lz4']) {
   for (const replicas of [9_000, 90_000]) {
-    const text = stateJson(replicas);
+    const text = createClusterStateJson(replicas);
     const stored = new Uint8Array(execFileSync(command, ['-c'], { input: text, maxBuffer: text.length }));
-    const opened = openValue(stored);
-    const save = () => closeValue(opened, text.replace('30', '31'));
+    const opened = decodeValueLayers(stored);
+    const save = () => reencodeValueLayers(opened, text.replace('30', '31'));
     rows.push([
       command,
       (text.length / 1e6).toFixed(1),
-      measure(() => openValue(stored)),
+      measure(() => decodeValueLayers(stored)),
       measure(save),
       formatRatio(save().length, stored.length),
     ]);

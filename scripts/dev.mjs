@@ -41,13 +41,13 @@ const importSource = async (file) => (await runnerImport(join(root, file), { roo
 process.env['NODE_ENV'] = 'development';
 
 const port = readPortOption();
-const { takeInstanceLock } = await importSource('src/platform/files/instance-lock.ts');
-const lock = await takeInstanceLock(devDirectory);
+const { acquireInstanceLock } = await importSource('src/platform/files/instance-lock.ts');
+const lock = await acquireInstanceLock(devDirectory);
 if (lock === null) fail(`Another dev server is already running in ${root}. Use that one, or stop it first.`, 1);
 
 const { default: buildConfig } = await importSource('electron.vite.config.ts');
 const { SECURITY_HEADERS } = await importSource('src/app/node/security-headers.ts');
-const { SOCKET_PATH, SESSION_PATH, KEY_PATH, FILES_PATH } = await importSource('src/app/contract/wire-api.ts');
+const { WEBSOCKET_URL_PATH, SESSION_CHECK_URL_PATH, KEY_EXCHANGE_URL_PATH, FILE_TRANSFER_URL_PATH } = await importSource('src/app/contract/wire-api.ts');
 
 const appDirectory = join(devDirectory, 'app');
 const backend = new BackendProcess({ appDirectory, dataDirectory: join(devDirectory, 'data'), log });
@@ -70,7 +70,7 @@ const url = await startViteServer({
   cacheDirectory: join(devDirectory, 'vite'),
   rendererConfig: buildConfig.renderer,
   headers: SECURITY_HEADERS,
-  backendPaths: [SOCKET_PATH, SESSION_PATH, KEY_PATH, FILES_PATH],
+  backendPaths: [WEBSOCKET_URL_PATH, SESSION_CHECK_URL_PATH, KEY_EXCHANGE_URL_PATH, FILE_TRANSFER_URL_PATH],
   port,
   backend,
 }).catch(async (error) => {

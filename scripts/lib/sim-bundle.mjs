@@ -27,8 +27,8 @@ const SMALL_LIMIT_PATCHES = [
   },
   {
     file: 'src/server/replication/leader/committed-log.ts',
-    find: 'export const COMMIT_LOG_COUNT = 500;',
-    replace: 'export const COMMIT_LOG_COUNT = 25;',
+    find: 'export const DEFAULT_COMMIT_LOG_COUNT = 500;',
+    replace: 'export const DEFAULT_COMMIT_LOG_COUNT = 25;',
   },
 ];
 

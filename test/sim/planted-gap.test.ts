@@ -8,7 +8,7 @@ import { findViolationsBySeed } from './find-violations.ts';
 
 vi.mock('../../src/server/log/log-format.ts', async (original) => ({
   ...(await original<object>()),
-  follows: () => true,
+  isConsecutiveZxid: () => true,
 }));
 
 test('the simulation detects a recovery that ignores a gap in the transaction log', async () => {

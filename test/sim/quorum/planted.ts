@@ -29,8 +29,8 @@ export const OLD_MEMBER_PATCHES: readonly SourcePatch[] = [
   },
   {
     file: 'src/server/replication/quorum/lenient-membership.ts',
-    find: '() => parseMembershipText(text, ALL_ALLOWED)',
-    replace: '() => (refuseForOld(text), parseMembershipText(text, ALL_ALLOWED))',
+    find: '() => parseMembershipText(text, LENIENT_OPTIONS)',
+    replace: '() => (refuseForOld(text), parseMembershipText(text, LENIENT_OPTIONS))',
   },
 ];
 
@@ -42,7 +42,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     changes: [
       {
         file: 'src/server/replication/leader/epoch-agreement.ts',
-        find: 'if (isMoreRecent(end, this.#own)) return false;',
+        find: 'if (isMoreRecentState(summary, this.#own)) return false;',
         replace: '',
       },
       {
@@ -59,7 +59,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     changes: [
       {
         file: 'src/server/peer/epoch-files.ts',
-        find: 'await write(this.#storage, ACCEPTED, epoch);\n    this.accepted = epoch;',
+        find: 'await writeEpoch(this.#storage, ACCEPTED_EPOCH_FILE, epoch);\n    this.accepted = epoch;',
         replace: 'await Promise.resolve(epoch);',
       },
     ],
@@ -111,7 +111,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     changes: [
       {
         file: 'src/server/replication/leader/proposals.ts',
-        find: 'return rules.every((rule) => rule.hasQuorum(have));',
+        find: 'return rules.every((rule) => rule.hasQuorum(ackers));',
         replace: 'return rules.length > 0;',
       },
     ],
@@ -123,7 +123,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     changes: [
       {
         file: 'src/server/replication/leader/sync-plan.ts',
-        find: 'if (epochOf(zxid) !== epochOf(this.#peerZxid) || this.#previous === null) {',
+        find: 'if (getZxidEpoch(zxid) !== getZxidEpoch(this.#peerZxid) || this.#previous === null) {',
         replace: 'if (this.#previous === null) {',
       },
     ],
@@ -153,8 +153,8 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     changes: [
       {
         file: 'src/server/replication/leader/leader.ts',
-        find: 'planMessages(plan, observer ? [] : this.outstanding)',
-        replace: 'planMessages(plan, observer ? [] : [])',
+        find: 'buildSyncMessages(plan, observer ? [] : this.outstanding)',
+        replace: 'buildSyncMessages(plan, observer ? [] : [])',
       },
     ],
     finds: /not the next one|something is missing/,
@@ -165,14 +165,14 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     changes: [
       {
         file: 'src/server/peer/learner-epoch.ts',
-        find: 'import { firstSessionId } from',
-        replace: 'import { firstSessionId, SessionTracker } from',
+        find: 'import { computeFirstSessionId } from',
+        replace: 'import { computeFirstSessionId, SessionTracker } from',
       },
       {
         file: 'src/server/peer/learner-epoch.ts',
         find: 'this.#sessions = sessions;',
         replace: `this.#sessions = sessions;
-    const own = new SessionTracker(this.#parts.limits.tickMs, 1n, clock.monotonicMs());
+    const own = new SessionTracker(this.#deps.limits.tickMs, 1n, clock.monotonicMs());
     for (const [id, timeoutMs] of stored.database.sessions.entries()) own.track(id, timeoutMs, clock.monotonicMs());`,
       },
       { file: 'src/server/peer/learner-epoch.ts', find: 'expires: null,', replace: 'expires: own,' },
@@ -195,7 +195,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
   {
     name: 'a follower answers a sync by itself',
     changes: [
-      { file: 'src/server/roles/learner-role.ts', find: '&& type !== Op.sync) {', replace: '&& type !== 0) {' },
+      { file: 'src/server/roles/learner-role.ts', find: '&& type !== OpCode.sync) {', replace: '&& type !== 0) {' },
     ],
     finds: /a sync is answered at/,
     seeds: 60,
@@ -206,7 +206,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     changes: [
       {
         file: 'src/server/processors/connect-decision.ts',
-        find: 'request.lastZxidSeen > facts.lastZxid',
+        find: 'request.lastZxidSeen > context.lastZxid',
         replace: 'request.lastZxidSeen < 0n',
       },
     ],
@@ -219,9 +219,9 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     changes: [
       {
         file: 'src/server/zookeeper-server.ts',
-        find: 'this.#finalProcessor.announce(changes);\n      if (request !== null) this.#requests.committed(request, result);',
+        find: 'this.#finalProcessor.triggerWatches(changes);\n      if (request !== null) this.#requests.onCommitted(request, result);',
         replace:
-          'if (request !== null) this.#requests.committed(request, result);\n      this.#finalProcessor.announce(changes);',
+          'if (request !== null) this.#requests.onCommitted(request, result);\n      this.#finalProcessor.triggerWatches(changes);',
       },
     ],
     finds: /watch of .* an answer at/,
@@ -256,7 +256,7 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
   {
     name: 'a read-only server does not refuse a sync',
     changes: [
-      { file: 'src/server/roles/read-only-role.ts', find: 'new Set([Op.sync])', replace: 'new Set([Op.check])' },
+      { file: 'src/server/roles/read-only-role.ts', find: 'new Set([OpCode.sync])', replace: 'new Set([OpCode.check])' },
     ],
     finds: /is read-only and answers operation 9 with 0/,
     seeds: 400,
@@ -266,8 +266,8 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
     changes: [
       {
         file: 'src/server/log/snapshot-stream-reader.ts',
-        find: 'this.#atLeast(this.#missing)',
-        replace: 'this.#atLeast(unread.length + 1)',
+        find: 'this.#readAtLeast(this.#missing)',
+        replace: 'this.#readAtLeast(unread.length + 1)',
       },
     ],
     finds: /not alike: .* looking 0x0/,

@@ -10,7 +10,7 @@ import { selectDraftsToSave, planConnectionImport } from '../../../../src/app/se
 import { formatTeamConnectionFile } from '../../../../src/app/service/profiles/files/team-file.ts';
 
 const readSample = (name: string): string =>
-  readFileSync(new URL(`../../vectors/connection-files/${name}`, import.meta.url), 'utf8');
+  readFileSync(new URL(`../../../vectors/connection-files/${name}`, import.meta.url), 'utf8');
 const SAMPLES = ['prettyZoo.cfg', 'defaultConnectionSettings.cfg', 'compose.yml'];
 const createHomeFolder = (folder: string): HomeFolderPort => ({
   expand: (path) => path.replace(/^~/, folder),

@@ -19,7 +19,7 @@ import { createFakeClusterStatus } from '../../../support/fake-cluster.ts';
 import { createFakeApi, flushMicrotasks, type FakeApi } from './fake-api.ts';
 import './load-features.ts';
 
-vi.mock('../../../../src/app/view/base/window-visibility.ts', () => ({ windowShown: ref(true) }));
+vi.mock('../../../../src/app/view/base/window-visibility.ts', () => ({ isWindowVisible: ref(true) }));
 const page = { show: (on: boolean) => void ((isWindowVisible as Ref<boolean>).value = on) };
 
 let api: FakeApi;

@@ -36,11 +36,11 @@ describe('UI text', () => {
 describe('shared UI code', () => {
   // Prettier may break a line inside any of these constructs, so the patterns allow whitespace there.
   test.each([
-    ['the clipboard', /clipboard\s*\.write/, ['app.ts', 'use-copy.ts']],
+    ['the clipboard', /clipboard\s*\.write/, ['app.ts', 'use-copy-to-clipboard.ts']],
     ['chance', /Math\.random|crypto\s*\.(randomUUID|getRandomValues)/, ['random-id.ts']],
     ['a filter', /\stype="search"/, ['FilterField.vue']],
     ['the arrow of a sorted column', /\?\s+Arrow(Up|Down)\s+:/, ['SortButton.vue']],
-    ['a path that is made visible twice', /\b(t|count)\([^;]*[{,]\s+path:\s+visible\(/, []],
+    ['a path that is made visible twice', /\b(t|count)\([^;]*[{,]\s+path:\s+escapeForDisplay\(/, []],
     ['a format beside useFormat', /\.toLocale(Date|Time)?String\(/, []],
     ['type or colour beside the tokens', /font-(size|weight): \d|:\s+#[\da-f]{3,8};|\b(rgba?|oklch)\(/, []],
   ])('appears only in the designated files: %s', (_what, pattern, allowedFiles) => {

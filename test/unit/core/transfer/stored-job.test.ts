@@ -8,7 +8,7 @@ import { MemoryAppendLog } from './engine-helpers.ts';
 
 const LOCKOUT = [{ kind: 'lockout', count: 1, paths: ['/a'] }];
 const readFixture = (name: string, commit = '2cee356'): string =>
-  readFileSync(new URL(`../../vectors/stored/${commit}/${name}`, import.meta.url), 'utf8').trimEnd();
+  readFileSync(new URL(`../../../vectors/stored/${commit}/${name}`, import.meta.url), 'utf8').trimEnd();
 
 test('a stored job keeps its warnings', () => {
   expect(parseStoredJob(readFixture('job.json'))?.record.warnings).toEqual(LOCKOUT);
