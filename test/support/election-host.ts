@@ -11,7 +11,7 @@ import {
   type ElectionInput,
 } from '../../src/server/replication/election/election-state-machine.ts';
 import type { ElectionOutcome } from '../../src/server/replication/election/election-effects.ts';
-import type { LocalHistoryState } from '../../src/server/replication/election/fast-leader-election.ts';
+import type { LocalHistoryState } from '../../src/server/replication/election/election-options.ts';
 import type { EnsembleMembership } from '../../src/server/replication/quorum/membership.ts';
 import { ElectionFrameDecoder } from '../../src/core/wire/quorum/election-frame.ts';
 import { decodeElectionNotification, type ElectionNotification } from '../../src/core/wire/quorum/notification.ts';

@@ -4,7 +4,7 @@ import type { CancelTimer } from '../../core/base/clock.ts';
 import type { PeerConfig } from '../config/server-config.ts';
 import type { ElectionOutcome } from '../replication/election/election-effects.ts';
 import { ElectionStateMachine, type ElectionInput } from '../replication/election/election-state-machine.ts';
-import { ELECTION_DEFAULTS, type LocalHistoryState } from '../replication/election/fast-leader-election.ts';
+import { ELECTION_DEFAULTS, type LocalHistoryState } from '../replication/election/election-options.ts';
 import type { ActiveAndPendingConfigs } from '../replication/election/memberships.ts';
 import type { EnsembleMembership } from '../replication/quorum/membership.ts';
 import type { PeerAuthenticator } from '../replication/quorum/peer-auth.ts';

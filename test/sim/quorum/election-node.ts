@@ -10,7 +10,7 @@ import {
   type ElectionInput,
 } from '../../../src/server/replication/election/election-state-machine.ts';
 import type { ElectionOutcome } from '../../../src/server/replication/election/election-effects.ts';
-import type { LocalHistoryState } from '../../../src/server/replication/election/fast-leader-election.ts';
+import type { LocalHistoryState } from '../../../src/server/replication/election/election-options.ts';
 import type { ActiveAndPendingConfigs } from '../../../src/server/replication/election/memberships.ts';
 import type { ElectionNetworkEffect } from '../../../src/server/replication/election/network.ts';
 import type { EnsembleMembership } from '../../../src/server/replication/quorum/membership.ts';

@@ -6,7 +6,7 @@ import type {
   ConfiguredMemberInfo,
   EnsemblePollResult,
   ServerProbeResult,
-} from '../../../core/model/ensemble-health.ts';
+} from '../../../core/model/ensemble-poll.ts';
 import type { QuorumGroupConfig } from '../../../core/model/quorum.ts';
 
 /** A server that this app runs. It knows the state of the process without asking the server. */

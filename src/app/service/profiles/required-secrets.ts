@@ -63,6 +63,11 @@ interface ProvidedSecret {
   readonly keep: boolean;
 }
 
+interface StoredSecretReaders {
+  readonly auth: ReturnType<typeof createAuthSecretReader>;
+  readonly access: ReturnType<typeof createAccessSecretReader>;
+}
+
 export function createRequiredSecretsService(store: SecretStore): RequiredSecretsService {
   const answers = new Map<string, Map<string, ProvidedSecret>>();
   const given: ProvidedSecretLookup = (profileId, needId) => answers.get(profileId)?.get(needId)?.secret;
@@ -72,21 +77,7 @@ export function createRequiredSecretsService(store: SecretStore): RequiredSecret
   };
   const stored = { auth: createAuthSecretReader(store), access: createAccessSecretReader(store) };
 
-  async function missing(profile: ConnectionProfile): Promise<RequiredSecret[]> {
-    const needs: Omit<RequiredSecret, 'answered'>[] = [];
-    for (const entry of profile.auth) {
-      const { id, scheme, user } = entry;
-      if ((await stored.auth(profile, entry)) === null) needs.push({ id, kind: 'auth', scheme, user });
-    }
-    for (const kind of listRequiredAccessSecrets(profile)) {
-      // ssh prompts for its own password only when it needs one, because an agent may have the key.
-      if (kind === 'ssh') continue;
-      const user = kind === 'sasl' ? (profile.access.sasl?.user ?? '') : '';
-      if ((await stored.access(profile, kind)) === null)
-        needs.push({ id: toRequiredSecretId(kind), kind, scheme: '', user });
-    }
-    return needs.map((need) => ({ ...need, answered: given(profile.id, need.id) !== undefined }));
-  }
+  const missing = (profile: ConnectionProfile): Promise<RequiredSecret[]> => listMissingSecrets(profile, stored, given);
 
   return {
     missing,
@@ -134,6 +125,26 @@ export function createRequiredSecretsService(store: SecretStore): RequiredSecret
       else forget(before.id, (id) => serializeSecretOwner(before, id) !== serializeSecretOwner(current, id));
     },
   };
+}
+
+async function listMissingSecrets(
+  profile: ConnectionProfile,
+  stored: StoredSecretReaders,
+  given: ProvidedSecretLookup,
+): Promise<RequiredSecret[]> {
+  const needs: Omit<RequiredSecret, 'answered'>[] = [];
+  for (const entry of profile.auth) {
+    const { id, scheme, user } = entry;
+    if ((await stored.auth(profile, entry)) === null) needs.push({ id, kind: 'auth', scheme, user });
+  }
+  for (const kind of listRequiredAccessSecrets(profile)) {
+    // ssh prompts for its own password only when it needs one, because an agent may have the key.
+    if (kind === 'ssh') continue;
+    const user = kind === 'sasl' ? (profile.access.sasl?.user ?? '') : '';
+    if ((await stored.access(profile, kind)) === null)
+      needs.push({ id: toRequiredSecretId(kind), kind, scheme: '', user });
+  }
+  return needs.map((need) => ({ ...need, answered: given(profile.id, need.id) !== undefined }));
 }
 
 /**

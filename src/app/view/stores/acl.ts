@@ -63,12 +63,26 @@ function createAclEditorStates() {
   return { docs, doc, put, change, list };
 }
 
+type AclEditorStates = ReturnType<typeof createAclEditorStates>;
+
+/** Reads the ACL from the server without discarding an unsaved edit. */
+async function readAcl({ doc, put, change }: AclEditorStates, connectionId: string, path: string): Promise<void> {
+  if (doc(connectionId, path) === null) put(connectionId, path, INITIAL_ACL_EDITOR_STATE);
+  change(connectionId, path, (before) => (before.busy === 'idle' ? { ...before, busy: 'reading' } : before));
+  try {
+    const value = await getBackend().call('acl.read', { connectionId, path });
+    change(connectionId, path, (before) => applyAclRead(before, value));
+  } catch (error) {
+    change(connectionId, path, (before) => applyAclReadFailure(before, toUiFailure(error)));
+  }
+}
+
 /**
  * Saves the edited ACL. The write expects the ACL version that the edit started from or, with `overwrite`, the
  * conflicting version.
  */
 async function saveAcl(
-  { doc, put, change }: ReturnType<typeof createAclEditorStates>,
+  { doc, put, change }: AclEditorStates,
   connectionId: string,
   path: string,
   overwrite: boolean,
@@ -101,25 +115,38 @@ export async function readAclForCopy(connectionId: string, path: string): Promis
   return masked ? null : acl;
 }
 
+/**
+ * Asks the host to compute the `user:hash` ID of a digest entry.
+ *
+ * @throws ApiError if the call fails.
+ */
+async function computeDigestId(user: string, password: string): Promise<string> {
+  return (await getBackend().call('acl.digest', { user, password })).id;
+}
+
+/** Drops the ACLs of closed tabs and connections, and reads again those that may have changed. */
+function keepAclsCurrent(aclDocs: AclEditorStates): void {
+  const { doc, put, list } = aclDocs;
+  onConnectionClosed((closedId) => {
+    for (const { connectionId, path } of list()) if (connectionId === closedId) put(connectionId, path, null);
+  });
+  onTabClosed((connectionId, path) => put(connectionId, path, null));
+  onAclsChanged((mayAffect) => {
+    for (const { connectionId, path } of list()) {
+      if (mayAffect(path) && doc(connectionId, path)?.busy !== 'saving') void readAcl(aclDocs, connectionId, path);
+    }
+  });
+}
+
 export const useAclStore = defineStore('acl', () => {
   const aclDocs = createAclEditorStates();
-  const { docs, doc, put, change, list } = aclDocs;
+  const { docs, doc, put, change } = aclDocs;
   /** The znode whose view should switch to its ACL tab. That view clears the request. */
   const tabRequest = shallowRef<{ readonly connectionId: string; readonly path: string } | null>(null);
 
   const isAclDirty = (connectionId: string, path: string): boolean => doc(connectionId, path)?.draft != null;
 
-  /** Reads the ACL from the server without discarding an unsaved edit. */
-  async function read(connectionId: string, path: string): Promise<void> {
-    if (doc(connectionId, path) === null) put(connectionId, path, INITIAL_ACL_EDITOR_STATE);
-    change(connectionId, path, (before) => (before.busy === 'idle' ? { ...before, busy: 'reading' } : before));
-    try {
-      const value = await getBackend().call('acl.read', { connectionId, path });
-      change(connectionId, path, (before) => applyAclRead(before, value));
-    } catch (error) {
-      change(connectionId, path, (before) => applyAclReadFailure(before, toUiFailure(error)));
-    }
-  }
+  const read = (connectionId: string, path: string): Promise<void> => readAcl(aclDocs, connectionId, path);
 
   /** Drops an ACL from the store when its view is unmounted, unless it has an unsaved edit. */
   function release(connectionId: string, path: string): void {
@@ -153,24 +180,7 @@ export const useAclStore = defineStore('acl', () => {
     tabRequest.value = { connectionId, path };
   }
 
-  /**
-   * Asks the host to compute the `user:hash` ID of a digest entry.
-   *
-   * @throws ApiError if the call fails.
-   */
-  async function computeDigestId(user: string, password: string): Promise<string> {
-    return (await getBackend().call('acl.digest', { user, password })).id;
-  }
-
-  onConnectionClosed((closedId) => {
-    for (const { connectionId, path } of list()) if (connectionId === closedId) put(connectionId, path, null);
-  });
-  onTabClosed((connectionId, path) => put(connectionId, path, null));
-  onAclsChanged((mayAffect) => {
-    for (const { connectionId, path } of list()) {
-      if (mayAffect(path) && doc(connectionId, path)?.busy !== 'saving') void read(connectionId, path);
-    }
-  });
+  keepAclsCurrent(aclDocs);
 
   const queries = { docs, doc, isAclDirty, tabRequest };
   return {

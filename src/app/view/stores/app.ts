@@ -62,6 +62,17 @@ async function copyDetails(): Promise<void> {
   if (text !== null) await navigator.clipboard.writeText(text);
 }
 
+/** The actions that the host window performs. They use no state of the store. */
+const windowActions = { showLogs, readDetails, copyDetails, readManualPage, choosePath, saveFile };
+
+function showNotice({ message, level }: AppNotice): void {
+  if (level !== 'info') useToastsStore().showSticky(translateErrorCause(i18n.global.locale.value, message));
+}
+
+function reconnect(): void {
+  getBackend().reconnect();
+}
+
 export const useAppStore = defineStore('app', () => {
   const info = shallowRef<AppInfo | null>(null);
   const settings = shallowRef<AppSettings>(DEFAULT_APP_SETTINGS);
@@ -75,10 +86,6 @@ export const useAppStore = defineStore('app', () => {
     settings.value = next;
     applyTheme(next.theme);
     applyLanguage(next.language);
-  }
-
-  function showNotice({ message, level }: AppNotice): void {
-    if (level !== 'info') useToastsStore().showSticky(translateErrorCause(i18n.global.locale.value, message));
   }
 
   /**
@@ -115,10 +122,6 @@ export const useAppStore = defineStore('app', () => {
     }
   }
 
-  function reconnect(): void {
-    getBackend().reconnect();
-  }
-
   return {
     info,
     settings,
@@ -127,12 +130,7 @@ export const useAppStore = defineStore('app', () => {
     nowMs,
     start,
     updateSettings,
-    showLogs,
-    readDetails,
-    copyDetails,
-    readManualPage,
-    choosePath,
-    saveFile,
+    ...windowActions,
     reconnect,
   };
 });

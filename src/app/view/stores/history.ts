@@ -13,6 +13,65 @@ export type { HistoryEntry, HistoryOperation } from '../../contract/history.ts';
 export type HistoryPage = CommandResult<'history.list'>;
 export type HistoryEntriesPage = CommandResult<'history.entries'>;
 
+/**
+ * Lists operations, newest first.
+ *
+ * @param path Limits the list to operations at or below this path. Null means all paths.
+ * @param only Limits the list to one profile, and to the znode at `path` without its descendants.
+ * @throws ApiError if the call fails.
+ */
+const list = (
+  path: string | null,
+  from: number,
+  count: number,
+  only: { readonly profileId: string } | null = null,
+): Promise<HistoryPage> =>
+  getBackend().call('history.list', { profileId: only?.profileId ?? null, path, below: only === null, from, count });
+
+/**
+ * Returns a page of the znodes that an operation changed.
+ *
+ * @throws ApiError if the call fails.
+ */
+const entries = (operationId: string, from: number, count: number): Promise<HistoryEntriesPage> =>
+  getBackend().call('history.entries', { operationId, from, count });
+
+/**
+ * Returns the recorded state of one znode in an operation.
+ *
+ * @throws ApiError if the call fails.
+ */
+const value = (operationId: string, index: number): Promise<TransferNode> =>
+  getBackend().call('history.value', { operationId, index });
+
+/**
+ * Starts a job that undoes the given entries of an operation, or all of them if `indexes` is null.
+ *
+ * @throws ApiError if the job cannot be started.
+ */
+const undo = (
+  connectionId: string,
+  operationId: string,
+  indexes: readonly number[] | null,
+  conflicts: 'leave' | 'overwrite',
+): Promise<TransferJob> =>
+  getBackend().call('history.undo', {
+    connectionId,
+    operationId,
+    indexes: indexes === null ? null : [...indexes],
+    conflicts,
+  });
+
+/**
+ * Removes operations from the history, or all of them if `operationIds` is null.
+ *
+ * @throws ApiError if the call fails.
+ */
+const forget = async (operationIds: readonly string[] | null): Promise<void> =>
+  void (await getBackend().call('history.forget', {
+    operationIds: operationIds === null ? null : [...operationIds],
+  }));
+
 export const useHistoryStore = defineStore('history', () => {
   /** A counter that increases with every change to the history, so that views know when to reload. */
   const version = shallowRef<number>(0);
@@ -31,65 +90,6 @@ export const useHistoryStore = defineStore('history', () => {
     if (operationIds?.includes(newest.value?.operationId ?? '') ?? true) newest.value = null;
     version.value++;
   });
-
-  /**
-   * Lists operations, newest first.
-   *
-   * @param path Limits the list to operations at or below this path. Null means all paths.
-   * @param only Limits the list to one profile, and to the znode at `path` without its descendants.
-   * @throws ApiError if the call fails.
-   */
-  const list = (
-    path: string | null,
-    from: number,
-    count: number,
-    only: { readonly profileId: string } | null = null,
-  ): Promise<HistoryPage> =>
-    getBackend().call('history.list', { profileId: only?.profileId ?? null, path, below: only === null, from, count });
-
-  /**
-   * Returns a page of the znodes that an operation changed.
-   *
-   * @throws ApiError if the call fails.
-   */
-  const entries = (operationId: string, from: number, count: number): Promise<HistoryEntriesPage> =>
-    getBackend().call('history.entries', { operationId, from, count });
-
-  /**
-   * Returns the recorded state of one znode in an operation.
-   *
-   * @throws ApiError if the call fails.
-   */
-  const value = (operationId: string, index: number): Promise<TransferNode> =>
-    getBackend().call('history.value', { operationId, index });
-
-  /**
-   * Starts a job that undoes the given entries of an operation, or all of them if `indexes` is null.
-   *
-   * @throws ApiError if the job cannot be started.
-   */
-  const undo = (
-    connectionId: string,
-    operationId: string,
-    indexes: readonly number[] | null,
-    conflicts: 'leave' | 'overwrite',
-  ): Promise<TransferJob> =>
-    getBackend().call('history.undo', {
-      connectionId,
-      operationId,
-      indexes: indexes === null ? null : [...indexes],
-      conflicts,
-    });
-
-  /**
-   * Removes operations from the history, or all of them if `operationIds` is null.
-   *
-   * @throws ApiError if the call fails.
-   */
-  const forget = async (operationIds: readonly string[] | null): Promise<void> =>
-    void (await getBackend().call('history.forget', {
-      operationIds: operationIds === null ? null : [...operationIds],
-    }));
 
   return { version, newest, undoCounts, list, entries, value, undo, forget };
 });

@@ -23,6 +23,38 @@ export interface NodeJobProgress {
 /** A delete preview stops at this many znodes, and a truncated preview cannot be confirmed. */
 export const MAX_DELETE_PREVIEW_NODES = 100_000;
 
+/** @throws ApiError if the znode cannot be created. */
+const create = (node: CreateNodeRequest): Promise<CreatedNode> => getBackend().call('node.create', node);
+
+/**
+ * Returns a znode's stat, or null if the znode does not exist or the call fails. Errors are ignored because the stat
+ * only feeds a hint in a form.
+ */
+async function tryReadStat(connectionId: string, path: string): Promise<Stat | null> {
+  try {
+    return (await getBackend().call('node.stat', { connectionId, path }))?.stat ?? null;
+  } catch {
+    return null;
+  }
+}
+
+/**
+ * Lists what renaming a znode would move along with it.
+ *
+ * @throws ApiError if the call fails.
+ */
+const renamePreview = (connectionId: string, path: string, signal: AbortSignal): Promise<RenamePreview> =>
+  getBackend().call('node.renamePreview', { connectionId, path }, { signal });
+
+/**
+ * Renames a znode.
+ *
+ * @param to The full new path.
+ * @throws ApiError if the call fails.
+ */
+const rename = async (connectionId: string, path: string, to: string): Promise<void> =>
+  void (await getBackend().call('node.rename', { connectionId, path, to }));
+
 /**
  * The store for creating, renaming and deleting znodes. It tracks the progress of each operation by a job ID that the
  * caller supplies.
@@ -51,21 +83,6 @@ export const useNodeJobsStore = defineStore('nodeJobs', () => {
     }
   }
 
-  /** @throws ApiError if the znode cannot be created. */
-  const create = (node: CreateNodeRequest): Promise<CreatedNode> => getBackend().call('node.create', node);
-
-  /**
-   * Returns a znode's stat, or null if the znode does not exist or the call fails. Errors are ignored because the stat
-   * only feeds a hint in a form.
-   */
-  async function tryReadStat(connectionId: string, path: string): Promise<Stat | null> {
-    try {
-      return (await getBackend().call('node.stat', { connectionId, path }))?.stat ?? null;
-    } catch {
-      return null;
-    }
-  }
-
   /**
    * Lists what a deletion would remove.
    *
@@ -91,23 +108,6 @@ export const useNodeJobsStore = defineStore('nodeJobs', () => {
   ): Promise<NodeDeletionReport> {
     return run(jobId, () => getBackend().call('node.delete', { connectionId, path, token, jobId }, { signal }));
   }
-
-  /**
-   * Lists what renaming a znode would move along with it.
-   *
-   * @throws ApiError if the call fails.
-   */
-  const renamePreview = (connectionId: string, path: string, signal: AbortSignal): Promise<RenamePreview> =>
-    getBackend().call('node.renamePreview', { connectionId, path }, { signal });
-
-  /**
-   * Renames a znode.
-   *
-   * @param to The full new path.
-   * @throws ApiError if the call fails.
-   */
-  const rename = async (connectionId: string, path: string, to: string): Promise<void> =>
-    void (await getBackend().call('node.rename', { connectionId, path, to }));
 
   return { progress, newJobId, create, tryReadStat, previewDelete, remove, renamePreview, rename };
 });

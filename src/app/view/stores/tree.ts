@@ -63,6 +63,31 @@ function createTreeSession(connectionId: string): TreeSession {
   return tree;
 }
 
+/** Chooses the znodes to move to while the rows still exist, and returns the function that moves there. */
+function planCleanupAfterDelete(
+  workbench: ReturnType<typeof useWorkbenchStore>,
+  tree: TreeSession,
+  connectionId: string,
+  paths: readonly string[],
+): () => void {
+  const isDeleted = (path: string): boolean => path.startsWith('/') && paths.some((top) => isInSubtree(path, top));
+  const nextOf = (path: string | null): string | null =>
+    path !== null && isDeleted(path) ? findNextPathAfterDelete(tree.model, path, paths) : null;
+  const open = workbench.activePath(connectionId);
+  const next = { open: nextOf(open), cursor: nextOf(tree.cursor.value) };
+  return () => {
+    const tabsToClose = workbench.tabsOf(connectionId).filter(({ path, dirty }) => isDeleted(path) && !dirty);
+    if (
+      next.open !== null &&
+      workbench.activePath(connectionId) === open &&
+      tabsToClose.some(({ path }) => path === open)
+    )
+      workbench.openNode(connectionId, next.open);
+    for (const { path } of tabsToClose) workbench.closeTab(connectionId, path);
+    if (next.cursor !== null) tree.selectIfListed(next.cursor);
+  };
+}
+
 export const useTreeStore = defineStore('tree', () => {
   const connections = useConnectionsStore();
   const workbench = useWorkbenchStore();
@@ -98,23 +123,7 @@ export const useTreeStore = defineStore('tree', () => {
    *   the next sibling of the znode that was open.
    */
   function prepareForDelete(connectionId: string, paths: readonly string[]): () => void {
-    const tree = of(connectionId);
-    const isDeleted = (path: string): boolean => path.startsWith('/') && paths.some((top) => isInSubtree(path, top));
-    const nextOf = (path: string | null): string | null =>
-      path !== null && isDeleted(path) ? findNextPathAfterDelete(tree.model, path, paths) : null;
-    const open = workbench.activePath(connectionId);
-    const next = { open: nextOf(open), cursor: nextOf(tree.cursor.value) };
-    return () => {
-      const tabsToClose = workbench.tabsOf(connectionId).filter(({ path, dirty }) => isDeleted(path) && !dirty);
-      if (
-        next.open !== null &&
-        workbench.activePath(connectionId) === open &&
-        tabsToClose.some(({ path }) => path === open)
-      )
-        workbench.openNode(connectionId, next.open);
-      for (const { path } of tabsToClose) workbench.closeTab(connectionId, path);
-      if (next.cursor !== null) tree.selectIfListed(next.cursor);
-    };
+    return planCleanupAfterDelete(workbench, of(connectionId), connectionId, paths);
   }
 
   /** Subscribes to the host's events that affect the trees. */

@@ -50,31 +50,7 @@ export async function registerService(
   { signal }: { readonly signal?: CancelSignal | undefined } = {},
 ): Promise<ServiceRegistration> {
   const { client } = deps;
-  const { address, port, id = `${address}:${port}`, payload = null } = instance;
-  if (
-    typeof address !== 'string' ||
-    !Number.isInteger(port) ||
-    [service, id].some((name) => typeof name !== 'string' || name === '' || name.includes('/'))
-  ) {
-    throw new UsageError(
-      'BadArguments',
-      "a service has a name without a slash, and an instance is as { address: '10.0.0.1', port: 8080 }, with an id without a slash if you like",
-    );
-  }
-  const path = joinPath(joinPath(base, service), id);
-  const data = encodeUtf8(
-    JSON.stringify({
-      name: service,
-      id,
-      address,
-      port,
-      sslPort: null,
-      payload,
-      registrationTimeUTC: atMs,
-      serviceType: 'DYNAMIC',
-      uriSpec: null,
-    }),
-  );
+  const { path, data } = buildInstanceNode(base, service, instance, atMs);
   const latest = ACTIVE_REGISTRATIONS.get(client) ?? new Map<string, () => Promise<void>>();
   ACTIVE_REGISTRATIONS.set(client, latest);
   let stopped = false;
@@ -116,6 +92,45 @@ export async function registerService(
     throw error;
   }
   return { path, close };
+}
+
+/**
+ * Returns the path and the data of an instance's znode.
+ *
+ * @throws UsageError BadArguments if the service name or the instance is invalid.
+ */
+function buildInstanceNode(
+  base: string,
+  service: string,
+  instance: ServiceInstanceOptions,
+  atMs: number,
+): { readonly path: string; readonly data: Uint8Array } {
+  const { address, port, id = `${address}:${port}`, payload = null } = instance;
+  if (
+    typeof address !== 'string' ||
+    !Number.isInteger(port) ||
+    [service, id].some((name) => typeof name !== 'string' || name === '' || name.includes('/'))
+  ) {
+    throw new UsageError(
+      'BadArguments',
+      "a service has a name without a slash, and an instance is as { address: '10.0.0.1', port: 8080 }, with an id without a slash if you like",
+    );
+  }
+  const path = joinPath(joinPath(base, service), id);
+  const data = encodeUtf8(
+    JSON.stringify({
+      name: service,
+      id,
+      address,
+      port,
+      sslPort: null,
+      payload,
+      registrationTimeUTC: atMs,
+      serviceType: 'DYNAMIC',
+      uriSpec: null,
+    }),
+  );
+  return { path, data };
 }
 
 /** @returns False if the znode already exists. */

@@ -14,7 +14,8 @@ import { CreatedNodeJournal } from './created-journal.ts';
 import { createPipelineHooks } from './hooks.ts';
 import { WritePipeline } from './pipeline.ts';
 import type { WritePlanStep } from './plan.ts';
-import { WritePlanner, type TargetNodeReadFn, type UncopiedNodeSummary } from './planner.ts';
+import type { TargetNodeReadFn } from './planner-options.ts';
+import { WritePlanner, type UncopiedNodeSummary } from './planner.ts';
 import type { NodeWriteStrategy } from './strategy.ts';
 import { TemporaryAclTracker } from './temporary-acls.ts';
 

@@ -4,20 +4,16 @@
  * znode is changed only after its before-image and write intent are durable.
  */
 
-import type { ZooKeeper } from '../../client/api.ts';
-import type { SessionIdentities } from '../../model/acl-rights.ts';
 import { OPEN_ACL } from '../../model/acl.ts';
 import type { UsageError } from '../../model/errors.ts';
-import type { BeforeImage, BeforeImageSink } from '../api.ts';
-import { createWriteIntent, type JobResumeLog, type DeferredNodeAction, type JobWriteIntent } from '../job-log.ts';
+import type { BeforeImage } from '../api.ts';
+import { createWriteIntent, type DeferredNodeAction, type JobWriteIntent } from '../job-log.ts';
 import { toAbsolutePath, isInRelativeSubtree } from '../relative-path.ts';
-import type { TransferPlatformUtils } from '../ports.ts';
 import { isEphemeralKind, type NodeRecord } from '../record.ts';
 import { isSkippedEntry, type NodeStreamEntry } from '../source.ts';
 import type { NodeEntryPair } from '../walk/pairs.ts';
 import { chooseInitialAcl, hasTemporaryAcl, getSessionPermissions } from './acl-rules.ts';
 import { findAclWarnings } from './acl-warnings.ts';
-import type { AncestorAclTracker } from './ancestor-acls.ts';
 import {
   createBeforeImages,
   createRetryBeforeImages,
@@ -36,43 +32,19 @@ import {
 } from './node-reports.ts';
 import { planNodeUpdate, predictRecordAfterUpdate, type NodeUpdateOperation } from './plan-change.ts';
 import type { WriteRecheckResult, NodeWriteReport, WritePlanStep, WriteStep } from './plan.ts';
+import type { WritePlannerOptions } from './planner-options.ts';
 import { DeferredWriteStack, type DeferredWrite } from './deferred-actions.ts';
-import { toRecordWithAssumedData, recheckWrite, toUnreadableNodeRecord } from './recheck.ts';
-import { replanWrite, type ReplannedWrite } from './replan.ts';
+import { toRecordWithAssumedData, toUnreadableNodeRecord } from './recheck.ts';
 import { ANY_VERSION, computeWriteRequestBytes, type NodeWriteOperation } from './perform-write.ts';
-import type { NodeWriteStrategy } from './strategy.ts';
+import { createWriteStep } from './write-step.ts';
 
 const CHECKPOINT_INTERVAL_NODES = 500;
-
-export interface WritePlannerOptions {
-  /** The absolute path of the target, without the chroot. */
-  readonly root: string;
-  readonly client: Pick<ZooKeeper, 'chroot'>;
-  readonly strategy: NodeWriteStrategy;
-  /** Whether znodes are created with the source's ACLs. */
-  readonly acls: boolean;
-  /** See JobOptions.openAcl. */
-  readonly openAcl: boolean;
-  readonly session: SessionIdentities;
-  readonly ancestors: AncestorAclTracker;
-  readonly requestBytesMax: number;
-  readonly dryRun: boolean;
-  readonly before: BeforeImageSink | null;
-  readonly tools: TransferPlatformUtils;
-  readonly log: JobResumeLog;
-  readonly look: TargetNodeReadFn;
-}
-
-/** Reads the current state of a target znode. Its data is read only if `withData` is true. */
-export type TargetNodeReadFn = (path: string, relative: string, withData: boolean) => Promise<NodeStreamEntry | null>;
 
 /** The number of znodes that do not reach the target, and the relative path of the first one. */
 export interface UncopiedNodeSummary {
   nodes: number;
   first: string | null;
 }
-
-type StepRole = Partial<Pick<WriteStep, 'leads' | 'second' | 'free' | 'finalAcl'>>;
 
 interface Batch {
   readonly steps: WritePlanStep[];
@@ -303,7 +275,9 @@ export class WritePlanner {
       this.#stack.push({ relative, act: 'setAcl', version: 0, acl, former: null, note, second: true, blocked: false });
     }
     const role = grant.final === null ? {} : { leads: true, finalAcl: { value: acl, aversion: 0 } };
-    out.steps.push(this.#write(relative, act, note, null, { ...role, free: !hasChildren && this.#stack.isEmpty }));
+    out.steps.push(
+      createWriteStep(this.#options, relative, act, note, null, { ...role, free: !hasChildren && this.#stack.isEmpty }),
+    );
   }
 
   #change(
@@ -348,7 +322,7 @@ export class WritePlanner {
       });
     }
     if (first === null) return;
-    out.steps.push(this.#write(relative, first, note, now, { leads: postponed !== null, finalAcl }));
+    out.steps.push(createWriteStep(this.#options, relative, first, note, now, { leads: postponed !== null, finalAcl }));
   }
 
   #isTooBig(out: Batch, relative: string, note: NodeWriteReport, act: NodeWriteOperation): boolean {
@@ -381,7 +355,7 @@ export class WritePlanner {
         data: null,
         acl: { value: waiting.acl, aversion: waiting.version },
       };
-      out.steps.push(this.#write(relative, act, note, former, { second: waiting.second }));
+      out.steps.push(createWriteStep(this.#options, relative, act, note, former, { second: waiting.second }));
       return;
     }
     if (waiting.blocked) {
@@ -389,46 +363,13 @@ export class WritePlanner {
       const left = { ...note, action: 'leave' as const, reason: 'hasChildren', message: 'something below it is left' };
       out.steps.push(createReportStep(relative, left, false, false));
     } else if (this.#options.dryRun) out.steps.push(createReportStep(relative, note, false, false));
-    else out.steps.push(this.#write(relative, { kind: 'remove', version: waiting.version }, note, former));
+    else
+      out.steps.push(
+        createWriteStep(this.#options, relative, { kind: 'remove', version: waiting.version }, note, former),
+      );
   }
 
   #imagesFor(path: string, act: NodeWriteOperation, now: NodeRecord): BeforeImage[] {
     return this.#options.before === null ? [] : createBeforeImages(this.#options.tools, path, act, now);
-  }
-
-  #write(
-    relative: string,
-    act: NodeWriteOperation,
-    note: NodeWriteReport,
-    former: NodeRecord | null,
-    role: StepRole = {},
-  ): WriteStep {
-    const path = toAbsolutePath(this.#options.root, relative);
-    // A recheck does not compare the old data, so drop it to save memory.
-    const seen = former === null ? null : { ...former, data: null };
-    const bytes =
-      act.kind === 'create' ? (act.want.data?.length ?? 0) : act.kind === 'change' ? (act.data?.value?.length ?? 0) : 0;
-    const step: WriteStep = {
-      kind: 'write',
-      relative,
-      path,
-      act,
-      note,
-      bytes,
-      czxid: former?.stat?.czxid ?? null,
-      leads: false,
-      free: false,
-      second: false,
-      imaged: former === null ? null : getNodeStateKey(former),
-      ...role,
-      recheck: async (lost) => {
-        const { act: tried } = step;
-        const now = await this.#options.look(path, relative, tried.kind !== 'change' || tried.data !== null);
-        const redecide = (there: NodeStreamEntry | null, ours: boolean): ReplannedWrite =>
-          replanWrite(this.#options.strategy, step, there, ours);
-        return recheckWrite({ act: step.act, note: step.note, former: seen, redecide }, lost, now);
-      },
-    };
-    return step;
   }
 }

@@ -43,15 +43,10 @@ export interface DataDirDeps {
 }
 
 /** Every handler throws UsageError (UnknownConnection) if the id does not belong to an open data directory. */
-export function createDataDirHandlers({
-  ports,
-  sources: { files },
-  connections,
-  lab: localEnsembles,
-  emit,
-}: DataDirDeps): HandlersOf<keyof typeof dataDirCommands> {
-  const provider = new DataDirProvider(ports, files);
-  files.registerProvider(provider);
+export function createDataDirHandlers(deps: DataDirDeps): HandlersOf<keyof typeof dataDirCommands> {
+  const { ports, sources, connections, emit } = deps;
+  const provider = new DataDirProvider(ports, sources.files);
+  sources.files.registerProvider(provider);
   const getOpenDataDir = (connectionId: string): OpenDataDir => {
     const open = provider.find(connectionId);
     if (open === undefined) throw new UsageError('UnknownConnection', 'no such data directory is open');
@@ -101,6 +96,17 @@ export function createDataDirHandlers({
         { connectionId: targetId, client: connections.get(targetId).client },
         call,
       ),
+    ...createNewDataDirHandlers(deps, provider, getOpenDataDir),
+  };
+}
+
+/** Creates the handlers that write a new data directory from an open one. */
+function createNewDataDirHandlers(
+  { ports, sources: { files }, lab: localEnsembles }: DataDirDeps,
+  provider: DataDirProvider,
+  getOpenDataDir: (connectionId: string) => OpenDataDir,
+): HandlersOf<'dataDir.repair' | 'dataDir.startLocal'> {
+  return {
     async 'dataDir.repair'({ connectionId, folder }, call) {
       if (!ports.transfer.files.isAbsolute(folder))
         throw new UsageError('BadFileName', `${folder} is no absolute path: it has to begin at the root of the disk`);

@@ -11,10 +11,10 @@ import { OPEN_ACL } from '../../../core/model/acl.ts';
 import { isKeeperError } from '../../../core/model/errors.ts';
 import { splitAddress } from '../../../core/model/server-address.ts';
 import { evaluateHealthChecks } from '../core/checkup/health-check.ts';
-import type { HealthCheckServerDetails, TopLevelAcls } from '../core/checkup/check-input.ts';
+import type { HealthCheckInput, HealthCheckServerDetails, TopLevelAcls } from '../core/checkup/check-input.ts';
 import { deriveEnsembleStatus } from '../../../app/core/cluster/ensemble-status.ts';
 import { toEnsemblePollResult } from '../../../app/core/cluster/poll-result.ts';
-import { HEALTH_METRIC_NAMES, getSampleValue } from '../core/metrics.ts';
+import { HEALTH_METRIC_NAMES, getSampleValue, type HealthSample } from '../core/metrics.ts';
 import type { PathRuleResult } from '../core/rules/violations.ts';
 import type { AlertRulesConfig } from '../core/rules/rules.ts';
 import { computeLifetimeMetrics, HealthSampler, type HealthSamplerInput } from '../core/sampler.ts';
@@ -78,13 +78,7 @@ export async function runHealthCheck(
   const isKeeper = status.isKeeper === true;
   const beside = await queryServingServers(asking, status, signal, (query, own) => query.fetchResourceUsage(own));
   const { sample: recent } = sampler.takeSample({ status, health, states, packetBytesMax, beside });
-  // A server may have been idle during the one-second interval, so fall back to its values since startup.
-  const values = status.servers.flatMap((each) =>
-    HEALTH_METRIC_NAMES.map((metric) => {
-      const value = metric === 'packet' ? NaN : getSampleValue(recent, each.server, metric);
-      return Number.isNaN(value) ? (computeLifetimeMetrics(each, packetBytesMax)[metric] ?? NaN) : value;
-    }),
-  );
+  const values = fillMissingValues(recent, status, packetBytesMax);
   const details = await queryServingServers(asking, status, signal, (query, own) =>
     fetchServerDetails(target, query, own),
   );
@@ -107,15 +101,29 @@ export async function runHealthCheck(
     members: parseMemberList((await readIfConnected(() => asking.config())) ?? ''),
     acls: await readIfConnected((own) => readTopAcls(client, isKeeper, own)),
     quotas: isKeeper || client.chroot.length > 1 ? null : await readIfConnected((own) => listQuotas(client, '/', own)),
-    session: lacksLogin
-      ? 'loginMissing'
-      : client.state === 'authFailed'
-        ? 'loginFailed'
-        : isClientConnected(client)
-          ? 'stands'
-          : 'none',
+    session: getSessionState(client, lacksLogin),
   });
   return { atMs: status.atMs, requests: requests() - requestsBefore, points };
+}
+
+function fillMissingValues(
+  recent: HealthSample,
+  status: ClusterStatus,
+  packetBytesMax: MonitorTarget['packetBytesMax'],
+): number[] {
+  // A server may have been idle during the one-second interval, so fall back to its values since startup.
+  return status.servers.flatMap((each) =>
+    HEALTH_METRIC_NAMES.map((metric) => {
+      const value = metric === 'packet' ? NaN : getSampleValue(recent, each.server, metric);
+      return Number.isNaN(value) ? (computeLifetimeMetrics(each, packetBytesMax)[metric] ?? NaN) : value;
+    }),
+  );
+}
+
+function getSessionState(client: ZooKeeper, lacksLogin: boolean): HealthCheckInput['session'] {
+  if (lacksLogin) return 'loginMissing';
+  if (client.state === 'authFailed') return 'loginFailed';
+  return isClientConnected(client) ? 'stands' : 'none';
 }
 
 async function fetchServerDetails(

@@ -32,45 +32,19 @@ export interface LensHandlerDeps {
 }
 
 /** All requests use the connection's own session, and so appear in its request log. */
-export function createLensHandlers({
-  ports,
-  lensFolder,
-  askServer,
-  askAdmin,
-  connections,
-  sources,
-  emit,
-}: LensHandlerDeps): HandlersOf<'lenses.find' | 'lenses.read' | 'lenses.explain'> {
+export function createLensHandlers(
+  deps: LensHandlerDeps,
+): HandlersOf<'lenses.find' | 'lenses.read' | 'lenses.explain'> {
+  const { ports, lensFolder, emit } = deps;
   /** The lenses that were loaded last. They are cached so that opening a znode does not read the lens folder. */
   let registry: Promise<LensRegistry> | undefined;
   const reload = (): Promise<LensRegistry> => (registry = loadLenses(lensFolder));
-
-  async function openReader(
-    connectionId: string,
-    budget: LensReadBudget,
-    signal: CancelSignal,
-    onRequest?: () => void,
-  ): Promise<LensReader> {
-    const source = sources.get(connectionId);
-    const connection = connections.find(connectionId);
-    const isPartial = sources.files.find(connectionId)?.pointInTime?.isPartial === true;
-    if (connection === undefined)
-      return new LensReader({ ...(await createFileLensSource(source, signal)), isPartial }, budget, onRequest);
-    return new LensReader(
-      createEnsembleLensSource(
-        createSourceNodeReads(source, signal),
-        createServerQueryContext(connection, askServer, ports.clock, askAdmin),
-        signal,
-      ),
-      budget,
-      onRequest,
-    );
-  }
 
   return {
     async 'lenses.find'({ connectionId, below }, { signal }) {
       const { lenses, own } = await reload();
       const reader = await openReader(
+        deps,
         connectionId,
         below === null ? LENS_READ_BUDGETS.glance : LENS_READ_BUDGETS.search,
         signal,
@@ -87,6 +61,7 @@ export function createLensHandlers({
         emit('lenses.progress', { connectionId, lens: id, root, requests: reader.requests }),
       );
       const reader: LensReader = await openReader(
+        deps,
         connectionId,
         all ? LENS_READ_BUDGETS.all : LENS_READ_BUDGETS.first,
         signal,
@@ -97,7 +72,7 @@ export function createLensHandlers({
 
     async 'lenses.explain'({ connectionId, path, known }, { signal }) {
       const { lenses } = await (registry ?? reload());
-      const reader = await openReader(connectionId, LENS_READ_BUDGETS.glance, signal);
+      const reader = await openReader(deps, connectionId, LENS_READ_BUDGETS.glance, signal);
       const meaning = await explainNode(reader, lenses, known, path);
       if (meaning !== null || known.some(({ root }) => root !== '/' && isInSubtree(path, root))) return meaning;
       const hinted = lenses.filter(({ markerNames }) =>
@@ -106,4 +81,27 @@ export function createLensHandlers({
       return explainNode(reader, lenses, await findEnclosingProducts(reader, hinted, path), path);
     },
   };
+}
+
+async function openReader(
+  { ports, askServer, askAdmin, connections, sources }: LensHandlerDeps,
+  connectionId: string,
+  budget: LensReadBudget,
+  signal: CancelSignal,
+  onRequest?: () => void,
+): Promise<LensReader> {
+  const source = sources.get(connectionId);
+  const connection = connections.find(connectionId);
+  const isPartial = sources.files.find(connectionId)?.pointInTime?.isPartial === true;
+  if (connection === undefined)
+    return new LensReader({ ...(await createFileLensSource(source, signal)), isPartial }, budget, onRequest);
+  return new LensReader(
+    createEnsembleLensSource(
+      createSourceNodeReads(source, signal),
+      createServerQueryContext(connection, askServer, ports.clock, askAdmin),
+      signal,
+    ),
+    budget,
+    onRequest,
+  );
 }

@@ -1,7 +1,7 @@
 /** Holds the local servers and ensembles that this app created, and provides the actions on them. */
 
 import { defineStore } from 'pinia';
-import { computed, shallowRef, watch } from 'vue';
+import { computed, shallowRef } from 'vue';
 import type {
   ApacheInstallationInfo,
   LocalServerEngineName,
@@ -11,10 +11,10 @@ import type {
   LocalServerInfo,
 } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { isWindowVisible } from '../../../app/view/base/window-visibility.ts';
 import { getBackend, toUiFailure } from '../../../app/view/stores/backend.ts';
 import { DEFAULT_WORKBENCH_LAYOUT, loadWorkbenchLayout, saveWorkbenchLayout } from '../../../app/view/stores/layout.ts';
 import { deleteEntry, setEntry } from '../../../app/view/stores/map-ref.ts';
+import { useRolePolling } from './use-role-polling.ts';
 
 /** The options that the one-click buttons use. */
 export const DEFAULT_LOCAL_ENSEMBLE_OPTIONS: LocalEnsembleOptions = {
@@ -38,6 +38,25 @@ export function isErrorShownInServerList(thrown: unknown): boolean {
 
 export type LocalServerAction =
   'startServer' | 'stopServer' | 'killServer' | 'restartServer' | 'pauseServer' | 'resumeServer';
+
+/** The backend calls that only read, and so leave the store unchanged. */
+const ensembleQueries = {
+  /**
+   * Searches for Apache ZooKeeper and Java.
+   *
+   * @param zookeeper The directory that the user selected, or null to detect it.
+   * @throws ApiError
+   */
+  findApache: (zookeeper: string | null): Promise<ApacheInstallationInfo> =>
+    getBackend().call('localEnsemble.findApache', { zookeeper }),
+  /**
+   * Reads a server's log and configuration.
+   *
+   * @throws ApiError
+   */
+  readServerFiles: (ensembleId: string, serverId: number): Promise<LocalServerFiles> =>
+    getBackend().call('localEnsemble.files', { labId: ensembleId, serverId }),
+};
 
 /** Creates the backend actions for local ensembles. An action that changes an ensemble also stores its new state. */
 function createEnsembleActions(
@@ -90,21 +109,6 @@ function createEnsembleActions(
     ): Promise<LocalEnsembleInfo> =>
       storeEnsemble(await getBackend().call('localEnsemble.setEngine', { labId: ensembleId, engine, zookeeper })),
     /**
-     * Searches for Apache ZooKeeper and Java.
-     *
-     * @param zookeeper The directory that the user selected, or null to detect it.
-     * @throws ApiError
-     */
-    findApache: (zookeeper: string | null): Promise<ApacheInstallationInfo> =>
-      getBackend().call('localEnsemble.findApache', { zookeeper }),
-    /**
-     * Reads a server's log and configuration.
-     *
-     * @throws ApiError
-     */
-    readServerFiles: (ensembleId: string, serverId: number): Promise<LocalServerFiles> =>
-      getBackend().call('localEnsemble.files', { labId: ensembleId, serverId }),
-    /**
      * Deletes the ensemble and its data.
      *
      * @param typedName The name that the user typed as confirmation.
@@ -144,13 +148,33 @@ function findUnusedName(ensembles: readonly LocalEnsembleInfo[], base: string): 
   }
 }
 
+interface LocalServerMatch {
+  readonly ensemble: LocalEnsembleInfo;
+  readonly server: LocalServerInfo;
+}
+
+/**
+ * Finds a server in the local ensemble of a profile by its client address.
+ *
+ * @param address The address as `host:port`.
+ */
+function findServer(
+  ensembles: readonly LocalEnsembleInfo[],
+  profileId: string,
+  address: string,
+): LocalServerMatch | null {
+  const ensemble = ensembles.find((each) => each.profileId === profileId);
+  const server = ensemble?.servers.find(({ clientPort }) => address === `127.0.0.1:${clientPort}`);
+  return ensemble === undefined || server === undefined ? null : { ensemble, server };
+}
+
 export const useLocalEnsemblesStore = defineStore('lab', () => {
   const { t } = useText();
   const byId = shallowRef<ReadonlyMap<string, LocalEnsembleInfo>>(new Map());
   const ensembles = computed(() => [...byId.value.values()]);
   /** The options of the ensemble that is being created, or null. */
   const creating = shallowRef<LocalEnsembleOptions | null>(null);
-  let subscriberCount = 0;
+  const { subscribe, unsubscribe, resubscribeOnReconnect } = useRolePolling();
 
   function storeEnsemble(ensemble: LocalEnsembleInfo): LocalEnsembleInfo {
     if (!byId.value.has(ensemble.labId)) addReadmeTab(ensemble);
@@ -170,31 +194,9 @@ export const useLocalEnsemblesStore = defineStore('lab', () => {
   async function start(): Promise<void> {
     getBackend().on('localEnsemble.changed', storeEnsemble);
     getBackend().on('localEnsemble.removed', ({ labId: ensembleId }) => removeEnsemble(ensembleId));
-    // The backend forgets the subscription when the link is lost, so subscribe again after a reconnect.
-    getBackend().onLinkState((link) => {
-      if (link.kind === 'open' && subscriberCount > 0 && isWindowVisible.value) setRolePolling(true);
-    });
+    resubscribeOnReconnect();
     for (const ensemble of await getBackend().call('localEnsemble.list', {})) storeEnsemble(ensemble);
   }
-
-  function setRolePolling(on: boolean): void {
-    // Errors are ignored, because the only effect is that the displayed roles are less current.
-    void getBackend()
-      .call('localEnsemble.watch', { on })
-      .catch(() => undefined);
-  }
-
-  /** Makes the backend poll the server roles until `unsubscribe` is called. */
-  function subscribe(): void {
-    if (++subscriberCount === 1 && isWindowVisible.value) setRolePolling(true);
-  }
-
-  function unsubscribe(): void {
-    if (--subscriberCount === 0) setRolePolling(false);
-  }
-  watch(isWindowVisible, (isVisible) => {
-    if (subscriberCount > 0) setRolePolling(isVisible);
-  });
 
   /**
    * Creates an ensemble and waits until its servers accept clients.
@@ -204,12 +206,8 @@ export const useLocalEnsemblesStore = defineStore('lab', () => {
    */
   async function create(options: LocalEnsembleOptions): Promise<LocalEnsembleInfo> {
     creating.value = options;
-    const name =
-      options.name ??
-      findUnusedName(
-        ensembles.value,
-        t(options.servers === 1 ? 'localEnsemble.serverName' : 'localEnsemble.ensembleName'),
-      );
+    const nameKey = options.servers === 1 ? 'localEnsemble.serverName' : 'localEnsemble.ensembleName';
+    const name = options.name ?? findUnusedName(ensembles.value, t(nameKey));
     try {
       return storeEnsemble(await getBackend().call('localEnsemble.create', { ...options, name }));
     } finally {
@@ -217,19 +215,8 @@ export const useLocalEnsemblesStore = defineStore('lab', () => {
     }
   }
 
-  /**
-   * Finds a server in the local ensemble of a profile by its client address.
-   *
-   * @param address The address as `host:port`.
-   */
-  function findServerByAddress(
-    profileId: string,
-    address: string,
-  ): { readonly lab: LocalEnsembleInfo; readonly server: LocalServerInfo } | null {
-    const ensemble = ensembles.value.find((each) => each.profileId === profileId);
-    const server = ensemble?.servers.find(({ clientPort }) => address === `127.0.0.1:${clientPort}`);
-    return ensemble === undefined || server === undefined ? null : { lab: ensemble, server };
-  }
+  const findServerByAddress = (profileId: string, address: string): LocalServerMatch | null =>
+    findServer(ensembles.value, profileId, address);
 
   return {
     ensembles,
@@ -240,6 +227,7 @@ export const useLocalEnsemblesStore = defineStore('lab', () => {
     unsubscribe,
     create,
     findServerByAddress,
+    ...ensembleQueries,
     ...createEnsembleActions(storeEnsemble, removeEnsemble),
   };
 });

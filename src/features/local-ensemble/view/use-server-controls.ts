@@ -21,12 +21,12 @@ export function useServerControls(): FindServerControls {
   return (profileId, address) => {
     const found = labs.findServerByAddress(profileId, address);
     if (found === null) return null;
-    const { lab, server } = found;
+    const { ensemble, server } = found;
     return {
       state: server.state,
       downReason: explainDown(server),
-      menuLabel: t('localEnsemble.actionsOfServer', { id: server.id, name: lab.name }),
-      menu: menuOf(lab, server),
+      menuLabel: t('localEnsemble.actionsOfServer', { id: server.id, name: ensemble.name }),
+      menu: menuOf(ensemble, server),
     };
   };
 }

@@ -51,7 +51,7 @@ const failureText = computed(() =>
 /** Runs an item of the server's menu. The user can stop the leader to see an election, and then start it again. */
 function runMenuAction(actionId: 'start' | 'stop'): void {
   if (local.value === null) return;
-  const action = buildServerMenu(local.value.lab, local.value.server).find(({ id }) => id === actionId);
+  const action = buildServerMenu(local.value.ensemble, local.value.server).find(({ id }) => id === actionId);
   if (action !== undefined && 'run' in action) action.run();
 }
 </script>
@@ -82,11 +82,11 @@ function runMenuAction(actionId: 'start' | 'stop'): void {
       <button v-if="local && isStoppedByUser" type="button" class="act" @click="runMenuAction('start')">
         {{ t('overview.startAgain') }}
       </button>
-      <DropdownMenu v-if="local" :items="buildServerMenu(local.lab, local.server)">
+      <DropdownMenu v-if="local" :items="buildServerMenu(local.ensemble, local.server)">
         <IconButton
           size="small"
           :icon="Ellipsis"
-          :label="t('localEnsemble.actionsOfServer', { id: local.server.id, name: local.lab.name })"
+          :label="t('localEnsemble.actionsOfServer', { id: local.server.id, name: local.ensemble.name })"
         />
       </DropdownMenu>
     </div>

@@ -66,6 +66,23 @@ function stopScansOnTabClose(states: ViewStates, isTabOpen: (view: keyof ViewSta
   return () => scope.stop();
 }
 
+/** Returns the recent searches with `filter` first. */
+function addRecentSearch(searches: readonly string[], filter: string): string[] {
+  return [filter, ...searches.filter((other) => other !== filter)].slice(0, MAX_RECENT_SEARCHES);
+}
+
+/** Scans a subtree, and appends the hits to the view's state as they arrive. */
+async function collectHits(search: SearchViewState, root: string, filter: string): Promise<void> {
+  await search.walk.run(
+    root,
+    (params, signal) =>
+      getBackend().call('search.run', { ...params, filter, zoneMinutes: -new Date().getTimezoneOffset() }, { signal }),
+    (hits) => {
+      search.hits = search.hits.concat(hits);
+    },
+  );
+}
+
 export const useSearchStore = defineStore('search', () => {
   const connections = useConnectionsStore();
   const workbench = useWorkbenchStore();
@@ -97,23 +114,8 @@ export const useSearchStore = defineStore('search', () => {
     const filter = search.typed.trim();
     Object.assign(search, { ran: filter, hits: [] });
     const workspace = workbench.getWorkspace(connectionId);
-    if (workspace !== undefined)
-      workspace.searches = [filter, ...workspace.searches.filter((other) => other !== filter)].slice(
-        0,
-        MAX_RECENT_SEARCHES,
-      );
-    await search.walk.run(
-      root,
-      (params, signal) =>
-        getBackend().call(
-          'search.run',
-          { ...params, filter, zoneMinutes: -new Date().getTimezoneOffset() },
-          { signal },
-        ),
-      (hits) => {
-        search.hits = search.hits.concat(hits);
-      },
-    );
+    if (workspace !== undefined) workspace.searches = addRecentSearch(workspace.searches, filter);
+    await collectHits(search, root, filter);
   }
 
   async function measure(connectionId: string, sample: boolean): Promise<void> {

@@ -49,24 +49,7 @@ export async function prepareTransferWork(
   deps: OpenDataDirDeps,
 ): Promise<JobSpec> {
   const { task, settings } = sides.command;
-  const kinds = settings.dataDir === null ? null : await readNodeKindsFromDataDir(settings.dataDir);
-  const readDataDirSide = async (side: LiveSideArgument): Promise<DataDirTransferSide | null> =>
-    side.past === undefined
-      ? null
-      : (await import('./read-data-dir-side.ts')).readDataDirTransferSide(side, task.verb !== 'diff', deps);
-  const openSource = async (side: LiveSideArgument): Promise<LiveSubtreeRef> =>
-    (await readDataDirSide(side))?.side ?? {
-      kind: 'live',
-      path: side.path,
-      source: await sides.createSource(side, 'FROM'),
-      kinds,
-    };
-  const openTarget = async (side: LiveSideArgument): Promise<LiveSubtreeRef> =>
-    (await readDataDirSide(side))?.side ?? {
-      kind: 'live',
-      path: side.path,
-      source: await sides.createSource(side, 'TO'),
-    };
+  const { readDataDirSide, openSource, openTarget } = await createLiveSideOpeners(sides, deps);
   const openSide = (
     side: TransferSideArgument,
     openLive: (side: LiveSideArgument) => Promise<LiveSubtreeRef>,
@@ -116,6 +99,30 @@ export async function prepareTransferWork(
     case 'diff':
       return { kind: 'compare', a: await openSide(task.a, openSource), b: await openSide(task.b, openTarget) };
   }
+}
+
+/** Creates the functions that open a side that is an ensemble or a server's data directory. */
+async function createLiveSideOpeners(sides: TransferSides, deps: OpenDataDirDeps) {
+  const { task, settings } = sides.command;
+  const kinds = settings.dataDir === null ? null : await readNodeKindsFromDataDir(settings.dataDir);
+  const readDataDirSide = async (side: LiveSideArgument): Promise<DataDirTransferSide | null> =>
+    side.past === undefined
+      ? null
+      : (await import('./read-data-dir-side.ts')).readDataDirTransferSide(side, task.verb !== 'diff', deps);
+  const openSource = async (side: LiveSideArgument): Promise<LiveSubtreeRef> =>
+    (await readDataDirSide(side))?.side ?? {
+      kind: 'live',
+      path: side.path,
+      source: await sides.createSource(side, 'FROM'),
+      kinds,
+    };
+  const openTarget = async (side: LiveSideArgument): Promise<LiveSubtreeRef> =>
+    (await readDataDirSide(side))?.side ?? {
+      kind: 'live',
+      path: side.path,
+      source: await sides.createSource(side, 'TO'),
+    };
+  return { readDataDirSide, openSource, openTarget };
 }
 
 /** A dry run never opens its output file, so it needs this check to report that the real run would fail. */

@@ -201,6 +201,11 @@ function addOptionHint(end: JobResult, isExport: boolean): JobResult {
   };
 }
 
+async function addFailureHints(end: JobResult, sides: TransferSides, { verb }: TransferTask): Promise<JobResult> {
+  const withCause = addConnectionFailure(end, sides.describeFailure());
+  return addOptionHint(await addMissingChrootHint(withCause, sides), verb === 'export');
+}
+
 /** Prints the warnings and the failure on standard error, so that standard output stays parsable for scripts. */
 function printWarningsAndFailure(end: JobResult, { command: { settings }, stderr }: RunTransferOptions): void {
   const { state, failure, cautions = [] } = end;
@@ -212,6 +217,35 @@ function printWarningsAndFailure(end: JobResult, { command: { settings }, stderr
     for (const { key, paths } of cautions.map(getJobWarningMessageParams))
       stderr(`zooscope: ${CAUTION_ENGLISH[`caution.${key}`].replace('{paths}', () => paths)}\n`);
   if (failure !== null && state === 'stopped') stderr(`zooscope: ${toSingleLine(failure.message)}\n`);
+}
+
+/** The numbers of znodes that `--policy skip` skipped, and of those that were written without their ACL. */
+interface IncompleteNodeCounts {
+  skipped: number;
+  withoutAcl: number;
+}
+
+function countIncompleteNodes(count: IncompleteNodeCounts, task: TransferTask, items: readonly JobNodeResult[]): void {
+  if ('policy' in task && task.policy === 'skip')
+    count.skipped += items.filter(({ action, reason }) => action === 'leave' && reason === 'exists').length;
+  count.withoutAcl += items.filter(isWithoutAcl).length;
+}
+
+/** @param interrupted The exit code of the signal that interrupted the job, or null if there was none. */
+function chooseExitCode(
+  { task, settings }: TransferCommand,
+  end: JobResult,
+  interrupted: number | null,
+  count: IncompleteNodeCounts,
+): number {
+  if (end.state === 'cancelled' && interrupted !== null) return interrupted;
+  return getTransferExitCode({
+    end,
+    isDiff: task.verb === 'diff',
+    dryRun: settings.dryRun,
+    readsFile: task.verb === 'import' || task.verb === 'diff',
+    ...count,
+  });
 }
 
 interface JobRunResult {
@@ -236,7 +270,7 @@ async function runJob(
   const report =
     jsonOutput ??
     createTextTransferReport({ task, dryRun: settings.dryRun, write: exportsToStdout(task) ? stderr : stdout });
-  const count = { skipped: 0, withoutAcl: 0 };
+  const count: IncompleteNodeCounts = { skipped: 0, withoutAcl: 0 };
   const idleTimer = createJobIdleTimer(nowMs);
   const job: JobHandle = createJob(work, toTransferJobOptions(settings), {
     clock: nodeClock,
@@ -244,9 +278,7 @@ async function runJob(
     log: folder?.log ?? null,
     before: null,
     onItems(items: readonly JobNodeResult[]) {
-      if ('policy' in task && task.policy === 'skip')
-        count.skipped += items.filter(({ action, reason }) => action === 'leave' && reason === 'exists').length;
-      count.withoutAcl += items.filter(isWithoutAcl).length;
+      countIncompleteNodes(count, task, items);
       progressDisplay.clear();
       report.items(items);
     },
@@ -269,24 +301,12 @@ async function runJob(
       stderr('zooscope: no answer comes any more: ending without it\n');
       return { exitCode: interrupted ?? EXIT_USAGE, keep: folder !== null && (await folder.hasProgress()) };
     }
-    const end = addOptionHint(
-      await addMissingChrootHint(addConnectionFailure(ended, sides.describeFailure()), sides),
-      task.verb === 'export',
-    );
+    const end = await addFailureHints(ended, sides, task);
     // If the log holds only the job's description, there is nothing to resume and the user can simply run the command
     // again.
     const keep = end.state !== 'done' && end.resumable && folder !== null && (await folder.hasProgress());
     progressDisplay.clear();
-    const exitCode =
-      end.state === 'cancelled' && interrupted !== null
-        ? interrupted
-        : getTransferExitCode({
-            end,
-            isDiff: task.verb === 'diff',
-            dryRun: settings.dryRun,
-            readsFile: task.verb === 'import' || task.verb === 'diff',
-            ...count,
-          });
+    const exitCode = chooseExitCode(command, end, interrupted, count);
     // If a usage error prevented the job from starting, print only the error and no summary.
     const hasStarted = Object.values(end.progress.counts).some((nodes) => nodes > 0);
     if (jsonOutput !== null || exitCode !== EXIT_USAGE || hasStarted) report.end(end, keep);

@@ -79,11 +79,7 @@ export async function openTransferSides(options: OpenTransferSidesOptions): Prom
     FROM: from && (await resolveAccess(settings.accessFrom, from, 'FROM')),
     TO: to && (await resolveAccess(settings.accessTo, to, 'TO')),
   };
-  if (!settings.dryRun) {
-    rejectReadOnlyTargets(task, access.FROM, access.TO);
-    if (task.verb === 'move') await warnIfProduction(options, from, access.FROM);
-    if (task.verb !== 'diff') await warnIfProduction(options, to, access.TO);
-  }
+  if (!settings.dryRun) await checkWrittenSides(options, access);
   const openRoute = createNodeRouteFactory({
     random: nodeRandom,
     openTunnel: createSshTunnelOpener(createLocalSshEnvironment(dataDirectory)),
@@ -127,16 +123,30 @@ export async function openTransferSides(options: OpenTransferSidesOptions): Prom
         sources.TO?.describeFailure() ?? null,
         from !== null && to !== null,
       ),
-    async findMissingChroot() {
-      for (const source of [sources.FROM, sources.TO]) {
-        const chroot = (await source?.findMissingChroot()) ?? null;
-        if (chroot !== null) return chroot;
-      }
-      return null;
-    },
+    findMissingChroot: () => findFirstMissingChroot([sources.FROM, sources.TO]),
     cancelPrompts: () => promptAbort.abort(),
     close: () => routes.forEach((route) => route.close()),
   };
+}
+
+async function findFirstMissingChroot(sources: readonly (EnsembleSource | undefined)[]): Promise<string | null> {
+  for (const source of sources) {
+    const chroot = (await source?.findMissingChroot()) ?? null;
+    if (chroot !== null) return chroot;
+  }
+  return null;
+}
+
+/** Rejects writes to a read-only connection, and warns about writes to a production ensemble. */
+async function checkWrittenSides(
+  options: OpenTransferSidesOptions,
+  access: Readonly<Record<TransferSideName, ResolvedEnsembleAccess | null>>,
+): Promise<void> {
+  const { task } = options.command;
+  const [from, to] = getLiveSides(task);
+  rejectReadOnlyTargets(task, access.FROM, access.TO);
+  if (task.verb === 'move') await warnIfProduction(options, from, access.FROM);
+  if (task.verb !== 'diff') await warnIfProduction(options, to, access.TO);
 }
 
 async function warnIfProduction(

@@ -4,7 +4,6 @@
  * configuration.
  */
 
-import type { Logger } from '../../../core/base/logger.ts';
 import {
   PEER_STATE,
   decodeElectionNotification,
@@ -16,6 +15,7 @@ import { parseMembershipLeniently } from '../quorum/lenient-membership.ts';
 import { formatMembership, type EnsembleMembership } from '../quorum/membership.ts';
 import { NonVoterReplyLimiter } from './non-voter-reply-limiter.ts';
 import { createEmptyElectionEffects, type ElectionEffects } from './election-effects.ts';
+import type { ElectionOptions, LocalHistoryState } from './election-options.ts';
 import {
   isCurrentOrNextVoter,
   isObserver,
@@ -25,28 +25,6 @@ import {
   type ActiveAndPendingConfigs,
 } from './memberships.ts';
 import { isBetterCandidate, tallyVotes, toVote, type LeaderCandidate, type Vote } from './vote.ts';
-
-export interface ElectionOptions {
-  readonly sid: bigint;
-  readonly memberships: ActiveAndPendingConfigs;
-  /** Whether a newer configuration in a notification is adopted (reconfigEnabled). */
-  readonly reconfigEnabled: boolean;
-  readonly multiAddress?: boolean;
-  /** How long to wait for a better vote after a quorum has agreed. The default is 200. */
-  readonly finalizeWaitMs: number;
-  /** The values of fastleader.minNotificationInterval (default 200) and maxNotificationInterval (default 60000). */
-  readonly minIntervalMs: number;
-  readonly maxIntervalMs: number;
-  readonly logger: Logger;
-}
-
-export const ELECTION_DEFAULTS = { finalizeWaitMs: 200, minIntervalMs: 200, maxIntervalMs: 60_000 } as const;
-
-/** The last zxid and the current epoch that this server has on disk when an election starts. */
-export interface LocalHistoryState {
-  readonly lastZxid: bigint;
-  readonly currentEpoch: bigint;
-}
 
 /**
  * After a unanimous vote, followers wait this long. That lets the leader start listening, and lets servers that have

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import {
-  assessEnsembleHealth,
-  type ServerProbeOutcome,
-  type ConfiguredMemberInfo,
-  type EnsemblePollResult,
-  type ServerProbeResult,
-} from '../../../../src/core/model/ensemble-health.ts';
+import type {
+  ServerProbeOutcome,
+  ConfiguredMemberInfo,
+  EnsemblePollResult,
+  ServerProbeResult,
+} from '../../../../src/core/model/ensemble-poll.ts';
+import { assessEnsembleHealth } from '../../../../src/core/model/ensemble-health.ts';
 
 const ROLES = { L: 'leader', F: 'follower', O: 'observer', S: 'standalone', R: 'read-only' } as const;
 const PROBE_OUTCOMES: Readonly<Record<string, ServerProbeOutcome>> = {

@@ -5,10 +5,8 @@
 import { describe, expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
 import type { ElectionEffects, ElectionOutcome } from '../../../../src/server/replication/election/election-effects.ts';
-import {
-  ELECTION_DEFAULTS,
-  FastLeaderElection,
-} from '../../../../src/server/replication/election/fast-leader-election.ts';
+import { ELECTION_DEFAULTS } from '../../../../src/server/replication/election/election-options.ts';
+import { FastLeaderElection } from '../../../../src/server/replication/election/fast-leader-election.ts';
 import { formatMembership, parseMembershipText } from '../../../../src/server/replication/quorum/membership.ts';
 import {
   PEER_STATE,

@@ -3,10 +3,8 @@
 import { describe, expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
 import { QuorumConfigTracker } from '../../../../src/server/peer/quorum-config-tracker.ts';
-import {
-  ELECTION_DEFAULTS,
-  FastLeaderElection,
-} from '../../../../src/server/replication/election/fast-leader-election.ts';
+import { ELECTION_DEFAULTS } from '../../../../src/server/replication/election/election-options.ts';
+import { FastLeaderElection } from '../../../../src/server/replication/election/fast-leader-election.ts';
 import {
   formatDynamicConfigFile,
   parseMembershipLeniently,

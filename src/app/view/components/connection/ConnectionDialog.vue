@@ -2,16 +2,15 @@
 /** Creates or edits a saved connection, and can test it step by step before it is saved. */
 import { ChevronRight, Plug, Square } from '@lucide/vue';
 import { CollapsibleContent, CollapsibleRoot, CollapsibleTrigger } from 'reka-ui';
-import { computed, nextTick, onMounted, reactive, ref, shallowRef, useTemplateRef, watch } from 'vue';
+import { nextTick, onMounted, reactive, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import type { RequiredSecret, ProfileDraft } from '../../../contract/connections.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import { validateConnectString } from '../../base/connect-string.ts';
 import { suggestConnectionName } from '../../base/default-connection-name.ts';
-import { usePathValidator } from '../../i18n/use-path-problem.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { toUiFailure } from '../../stores/backend.ts';
 import { useConnectionsStore } from '../../stores/connections.ts';
-import { createEmptyProfileDraft, useProfilesStore } from '../../stores/profiles.ts';
+import { useProfilesStore } from '../../stores/profiles.ts';
 import { useSecretsStore } from '../../stores/secrets.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
@@ -25,9 +24,11 @@ import { useEndSession } from '../workbench/use-end-session.ts';
 import AccessFields from './AccessFields.vue';
 import AuthFields from './AuthFields.vue';
 import ColourPicker from './ColourPicker.vue';
-import { formToProfileDraft, ENVIRONMENT_COLOURS, toProfileForm, validateProfileForm } from './profile-form.ts';
+import { formToProfileDraft, ENVIRONMENT_COLOURS, toProfileForm } from './profile-form.ts';
 import EnvironmentPicker from './EnvironmentPicker.vue';
 import ConnectionTestSteps from './ConnectionTestSteps.vue';
+import { useConnectStringHint } from './use-connect-string-hint.ts';
+import { useFieldProblems } from './use-field-problems.ts';
 import { useConnectionTest } from './use-connection-test.ts';
 import { usePastedConnectionSettings } from './use-pasted-settings.ts';
 import { useAutoConnectionTest } from './use-auto-test.ts';
@@ -43,7 +44,7 @@ const {
   atAddresses?: boolean | undefined;
 }>();
 const emit = defineEmits<{ close: [] }>();
-const { t, count } = useText();
+const { t } = useText();
 const profiles = useProfilesStore();
 const workbench = useWorkbenchStore();
 const toasts = useToastsStore();
@@ -54,42 +55,19 @@ const endSession = useEndSession();
 const savedSecrets = (draft.id === null ? undefined : profiles.byId(draft.id))?.keptSecrets ?? [];
 const form = reactive(toProfileForm(draft, savedAuth, savedSecrets));
 const initialFormJson = JSON.stringify(form);
-const problems = computed(() => validateProfileForm(form));
-/** The fields that have lost focus. Only they show errors until the user tries to save. */
-const touched = reactive(new Set<string>());
-const attempted = ref<boolean>(false);
-const pathProblem = usePathValidator();
+const { problems, touched, attempted, problem } = useFieldProblems(form);
 const advanced = ref<boolean>(atAddresses);
 const confirming = ref<boolean>(false);
 const saving = ref<'save' | 'open' | null>(null);
 const saveFailure = shallowRef<Failure | null>(null);
 const test = useConnectionTest();
 const { idle, planned } = useAutoConnectionTest(form, test);
+const connectHint = useConnectStringHint(form, () => draft.id === null);
 const pasted = usePastedConnectionSettings(form);
 /** Saved secrets that are now missing. A host without a keychain loses them when it exits. */
 const needs = shallowRef<readonly RequiredSecret[]>([]);
 const body = useTemplateRef<HTMLElement>('body');
 const addresses = useTemplateRef<InstanceType<typeof TextField>>('addresses');
-
-function problem(field: string): string | undefined {
-  const found = problems.value.get(field);
-  if (found === undefined || (!attempted.value && !touched.has(field))) return undefined;
-  const { key, params } = found;
-  return key === 'connection.problem.chroot'
-    ? t(key, { why: pathProblem(String(params?.['why'])) ?? '' })
-    : t(key, params);
-}
-
-const connectHint = computed(() => {
-  // The default address of a new connection hides the placeholder, so show a hint instead.
-  if (draft.id === null && form.connectString === createEmptyProfileDraft().connectString)
-    return t('connection.connectStringHintNew');
-  const parsed = validateConnectString(form.connectString);
-  if (!parsed.ok) return t('hint.checkConnectString');
-  const servers = count('connection.servers', parsed.servers.length);
-  if (parsed.chroot === null) return t('connection.connectStringHint', { servers });
-  return t('connection.connectStringHintChroot', { servers, chroot: parsed.chroot });
-});
 
 /** Returns the draft if the form is valid. Otherwise shows the errors and returns null. */
 function validate(): ProfileDraft | null {

@@ -72,7 +72,7 @@ const layers = useValueLayers(() => latestDoc.value, viewChoice);
 const { opened, content } = layers;
 const view = useValueEditorModel(() => content.value, layers.editContent, viewChoice);
 const { shown, text, formatted, canEditFormatted } = view;
-const { reading, secrets, looks, look, fixedText } = useValuePresentation(
+const { binaryAsJson, secrets, layouts, layout, readOnlyText } = useValuePresentation(
   () => latestDoc.value,
   view,
   layers,
@@ -86,7 +86,7 @@ const unwritable = computed(() => getDraftEncodingError(latestDoc.value));
 const layerChainKey = computed(() => getLayerNames(opened.value).join());
 const encoding = computed(() => getLayerNames(opened.value).find(isTextEncodingLayer));
 const readingNote = computed(
-  () => reading.value && t('value.reading', { form: BINARY_FORMAT_READERS[reading.value.reader].label }),
+  () => binaryAsJson.value && t('value.reading', { form: BINARY_FORMAT_READERS[binaryAsJson.value.reader].label }),
 );
 /** For plain text, the layer bar is hidden until the user requests it. */
 const isLayerBarRequested = ref<boolean>(false);
@@ -94,7 +94,7 @@ const hasLayers = computed(
   () =>
     opened.value.layers.length > 0 ||
     view.detected.value.kind === 'binary' ||
-    reading.value !== null ||
+    binaryAsJson.value !== null ||
     viewChoice.choice.value.layers?.length === 0,
 );
 /**
@@ -132,7 +132,7 @@ const dirty = computed(() => hasUnsavedData(latestDoc.value));
 const size = computed(() => data.value?.length ?? 0);
 const tooLarge = computed(() => size.value > access.dataBytesMax);
 const textReadOnly = computed(() => access.readOnly || shown.value.textLocked);
-const inEditor = computed(() => fixedText.value === null && look.value !== 'table');
+const inEditor = computed(() => readOnlyText.value === null && layout.value !== 'table');
 const isHex = computed(() => inEditor.value && shown.value.mode === 'hex');
 
 const problem = computed(() => {
@@ -183,9 +183,14 @@ const saveKeys = useCommandsStore().getShortcutLabel('save');
 <template>
   <div class="data-tab">
     <NodeTabToolbar>
-      <ViewModeSelect v-model="mode" :view="view" :has-reading="reading !== null" :disabled="unwritable !== null" />
-      <ValueLayoutSwitch v-if="looks.length > 1" v-model="look" :looks="looks" />
-      <template v-if="!isHex && look !== 'table'">
+      <ViewModeSelect
+        v-model="mode"
+        :view="view"
+        :has-reading="binaryAsJson !== null"
+        :disabled="unwritable !== null"
+      />
+      <ValueLayoutSwitch v-if="layouts.length > 1" v-model="layout" :looks="layouts" />
+      <template v-if="!isHex && layout !== 'table'">
         <IconButton
           :icon="WrapText"
           :label="t('node.data.wrap')"
@@ -225,7 +230,7 @@ const saveKeys = useCommandsStore().getShortcutLabel('save');
       :layers="layers"
       :choosing="viewChoice"
       :kind="view.detected.value.kind"
-      :reader="reading?.reader ?? null"
+      :reader="binaryAsJson?.reader ?? null"
       :stored-bytes="size"
       :read-only="access.readOnly"
     />
@@ -233,7 +238,7 @@ const saveKeys = useCommandsStore().getShortcutLabel('save');
     <NoticeBar v-if="readingNote" :text="readingNote"
       ><Button size="small" variant="ghost" @click="mode = 'hex'">{{ t('value.showBytes') }}</Button></NoticeBar
     >
-    <HiddenSecretsNotice :secrets="secrets" :editable="!access.readOnly && !reading">
+    <HiddenSecretsNotice :secrets="secrets" :editable="!access.readOnly && !binaryAsJson">
       <Button
         size="small"
         :disabled="dirty || !access.canWrite"
@@ -252,18 +257,18 @@ const saveKeys = useCommandsStore().getShortcutLabel('save');
       :too-large="tooLarge"
     />
     <ValueTable
-      v-if="look === 'table'"
+      v-if="layout === 'table'"
       class="editor"
-      :text="reading?.text ?? text"
+      :text="binaryAsJson?.text ?? text"
       :hides-secrets="secrets.hidden.value"
     />
     <MonacoEditor
-      v-else-if="fixedText !== null"
+      v-else-if="readOnlyText !== null"
       ref="fixedEditor"
       class="editor"
       read-only
-      :model-value="fixedText"
-      :language="reading ? 'json' : toMonacoLanguage(shown.mode)"
+      :model-value="readOnlyText"
+      :language="binaryAsJson ? 'json' : toMonacoLanguage(shown.mode)"
       :read-only-reason="access.whyReadOnly || (readingNote ?? t('value.secrets.hiddenLocked'))"
       :wrap="wrap"
       :label="t('value.readingOf', { path: doc.path })"

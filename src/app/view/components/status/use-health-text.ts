@@ -61,7 +61,7 @@ const RETRY_HINTS: ReadonlySet<string> = new Set(['hint.retry', 'hint.lookThenRe
 
 /** Returns formatters that react to a change of language, like those of `useText`. */
 export function useHealthText(): HealthTextFormatter {
-  const { t, count, any, cause } = useText();
+  const { t, count } = useText();
   const { number, time } = useFormat();
 
   const paramsOf = ({ up, all }: EnsembleHealth): MessageParams => ({ up: number(up), all: number(all) });
@@ -120,16 +120,20 @@ export function useHealthText(): HealthTextFormatter {
         ),
         view,
       ),
-    explainFailure(state, { server, refused, failure }) {
-      if (state === 'unknown')
-        return t(refused.includes('srvr') ? 'status.silence.refused' : 'status.silence.unparsed');
-      if (state === 'unresponsive' || state === 'closing') return t(`status.silence.${state}`);
-      if (failure === null) return null;
-      // The general text and hint for this code describe a user's request, not a status poll.
-      if (failure.code === 'ConnectionLoss') return cause(failure.message.replace(`${server}: `, ''));
-      const message = any(`error.${failure.code}`) ?? cause(failure.message);
-      const hint = failure.hint === null || RETRY_HINTS.has(failure.hint) ? undefined : any(failure.hint);
-      return hint === undefined ? message : t('panels.clusterPanel.failureHint', { message, hint });
-    },
+    explainFailure: useFailureExplainer(),
+  };
+}
+
+function useFailureExplainer(): HealthTextFormatter['explainFailure'] {
+  const { t, any, cause } = useText();
+  return (state, { server, refused, failure }) => {
+    if (state === 'unknown') return t(refused.includes('srvr') ? 'status.silence.refused' : 'status.silence.unparsed');
+    if (state === 'unresponsive' || state === 'closing') return t(`status.silence.${state}`);
+    if (failure === null) return null;
+    // The general text and hint for this code describe a user's request, not a status poll.
+    if (failure.code === 'ConnectionLoss') return cause(failure.message.replace(`${server}: `, ''));
+    const message = any(`error.${failure.code}`) ?? cause(failure.message);
+    const hint = failure.hint === null || RETRY_HINTS.has(failure.hint) ? undefined : any(failure.hint);
+    return hint === undefined ? message : t('panels.clusterPanel.failureHint', { message, hint });
   };
 }

@@ -60,6 +60,26 @@ async function expandSiblings(tree: TreeSession, { listing }: TreeNodeRef): Prom
 /** The keys that reset the type-ahead prefix. Modifiers such as Shift do not, because they are part of typing. */
 const TYPEAHEAD_RESET_KEYS = /^(?:Arrow|Page|Home|End|Enter|Escape|Tab)/;
 
+/** Returns the row that a vertical navigation key moves to, or null for any other key. */
+function getTargetRow(key: string, row: number, rowCount: number, page: TreeKeyActions['page']): number | null {
+  switch (key) {
+    case 'ArrowDown':
+      return row + 1;
+    case 'ArrowUp':
+      return row - 1;
+    case 'PageDown':
+      return row + page();
+    case 'PageUp':
+      return row - page();
+    case 'Home':
+      return 0;
+    case 'End':
+      return rowCount - 1;
+    default:
+      return null;
+  }
+}
+
 /** Creates the key handler for one tree. The handler returns true if it handled the key. */
 export function createTreeKeyHandler(
   tree: TreeSession,
@@ -89,24 +109,6 @@ export function createTreeKeyHandler(
     const { parent, index } = position.listing;
     return parent === null ? true : goTo(model.rowOf({ listing: parent, index }));
   };
-  const getTargetRow = (key: string, row: number): number | null => {
-    switch (key) {
-      case 'ArrowDown':
-        return row + 1;
-      case 'ArrowUp':
-        return row - 1;
-      case 'PageDown':
-        return row + page();
-      case 'PageUp':
-        return row - page();
-      case 'Home':
-        return 0;
-      case 'End':
-        return model.rowCount - 1;
-      default:
-        return null;
-    }
-  };
   const handleRowKey = (key: string, row: number): boolean => {
     const isNote = model.at(row).index === NOTE_ROW;
     if (key === 'ArrowRight') return onArrowRight(row);
@@ -127,7 +129,7 @@ export function createTreeKeyHandler(
     if (event.ctrlKey || event.metaKey || event.altKey) return false;
     if (TYPEAHEAD_RESET_KEYS.test(event.key)) typed.end();
     const row = current();
-    const to = getTargetRow(event.key, row);
+    const to = getTargetRow(event.key, row, model.rowCount, page);
     if (to !== null) return goTo(to);
     return row === -1 ? false : handleRowKey(event.key, row);
   };

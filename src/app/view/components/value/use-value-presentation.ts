@@ -15,13 +15,13 @@ import { useSecretMasking, type SecretMasking } from './use-secret-masking.ts';
 import type { ValueViewSettings } from './use-value-view-settings.ts';
 
 export interface ValuePresentation {
-  readonly reading: Readonly<Ref<BinaryValueAsJson | null>>;
+  readonly binaryAsJson: Readonly<Ref<BinaryValueAsJson | null>>;
   readonly secrets: SecretMasking;
   /** The layouts that are available for this value. */
-  readonly looks: ComputedRef<readonly ValueLayout[]>;
-  readonly look: Ref<ValueLayout>;
+  readonly layouts: ComputedRef<readonly ValueLayout[]>;
+  readonly layout: Ref<ValueLayout>;
   /** The read-only text that replaces the editor, or null if the editor is shown. */
-  readonly fixedText: ComputedRef<string | null>;
+  readonly readOnlyText: ComputedRef<string | null>;
 }
 
 /**
@@ -33,18 +33,7 @@ export function useValuePresentation(
   layers: ValueLayersModel,
   { choice, update }: ValueViewSettings,
 ): ValuePresentation {
-  const binaryAsJson = shallowRef<BinaryValueAsJson | null>(null);
-  watch(
-    [view.detected, () => choice.value.reader],
-    ([{ kind }, reader]) => {
-      const { bytes, stopped } = layers.opened.value;
-      const read = (): BinaryValueAsJson | null =>
-        (reader && decodeBinaryValueAsJson(bytes, reader)) ??
-        (kind === 'binary' && stopped === null ? decodeBinaryValueAsJson(bytes) : null);
-      binaryAsJson.value = view.mode.value === 'auto' && bytes.length > 0 ? read() : null;
-    },
-    { immediate: true },
-  );
+  const binaryAsJson = useBinaryAsJson(view, layers, choice);
 
   const detectedText = computed(
     () =>
@@ -97,5 +86,26 @@ export function useValuePresentation(
       ? null
       : secrets.mask(binaryAsJson.value?.text ?? view.formatted.value ?? view.text.value),
   );
-  return { reading: binaryAsJson, secrets, looks: layouts, look: layout, fixedText: readOnlyText };
+  return { binaryAsJson, secrets, layouts, layout, readOnlyText };
+}
+
+/** Decodes a binary value to JSON. The result is null if no reader applies, or if the view mode is not `auto`. */
+function useBinaryAsJson(
+  view: ValueEditorModel,
+  layers: ValueLayersModel,
+  choice: ValueViewSettings['choice'],
+): Readonly<Ref<BinaryValueAsJson | null>> {
+  const binaryAsJson = shallowRef<BinaryValueAsJson | null>(null);
+  watch(
+    [view.detected, () => choice.value.reader],
+    ([{ kind }, reader]) => {
+      const { bytes, stopped } = layers.opened.value;
+      const read = (): BinaryValueAsJson | null =>
+        (reader && decodeBinaryValueAsJson(bytes, reader)) ??
+        (kind === 'binary' && stopped === null ? decodeBinaryValueAsJson(bytes) : null);
+      binaryAsJson.value = view.mode.value === 'auto' && bytes.length > 0 ? read() : null;
+    },
+    { immediate: true },
+  );
+  return binaryAsJson;
 }

@@ -2,14 +2,33 @@
 
 import type { CommandResult } from '../../../contract/contract.ts';
 import type { Failure } from '../../../contract/shapes.ts';
-import type { ListingNote } from '../../base/tree/listing.ts';
+import type { FlatTree } from '../../base/tree/flat-tree.ts';
+import { TreeNodeFlag, UNKNOWN_CHILD_COUNT, type ListingNote } from '../../base/tree/listing.ts';
 
 export function replyToListingNote({ kind, count }: CommandResult<'tree.children'>): ListingNote | null {
   if (kind === 'wide') return { kind, count };
   return count === 0 ? { kind: 'empty' } : null;
 }
 
-export function failureToListingNote({ code }: Failure): ListingNote {
+function failureToListingNote({ code }: Failure): ListingNote {
   if (code === 'NoAuth') return { kind: 'denied' };
   return code === 'NoNode' ? { kind: 'gone' } : { kind: 'failed', why: code };
+}
+
+/** Shows the status row for a failed listing, and marks the znode as locked if access was denied. */
+export function applyListingFailure(model: FlatTree, path: string, failure: Failure): void {
+  const note = failureToListingNote(failure);
+  const node = model.locate(path);
+  if (node === null) return;
+  const listing = model.listingOf(node);
+  // Keep the previously listed names visible when the connection fails.
+  if (note.kind === 'failed' && listing !== undefined && listing.names.length > 0) model.setNote(listing, note);
+  else model.setChildren(node, [], note);
+  if (note.kind === 'denied')
+    model.setNodeInfo(
+      node,
+      (node.listing.marks[node.index] ?? 0) | TreeNodeFlag.locked,
+      UNKNOWN_CHILD_COUNT,
+      performance.now(),
+    );
 }

@@ -5,7 +5,6 @@
 
 import { shallowRef } from 'vue';
 import type { EventPayload, CommandResult } from '../../../contract/contract.ts';
-import type { Failure } from '../../../contract/shapes.ts';
 import type { Stat } from '../../../../core/model/stat.ts';
 import { isInSubtree, parentPath, listPathsFromRoot } from '../../../../core/model/znode-path.ts';
 import { runSlicedTask, LatestTaskRunner } from '../../base/time-slicing.ts';
@@ -19,7 +18,7 @@ import { getBackend, toUiFailure } from '../backend.ts';
 import { measureRowShift } from './scroll-anchor.ts';
 import { checkNodesMayExist } from './existence.ts';
 import { InFlightListings } from './listing-calls.ts';
-import { replyToListingNote, failureToListingNote } from './listing-notes.ts';
+import { applyListingFailure, replyToListingNote } from './listing-notes.ts';
 import { expandAncestors } from './expand-ancestors.ts';
 import { RelistQueue } from './relist-queue.ts';
 import { ExpansionRestorer } from './expansion-restorer.ts';
@@ -313,7 +312,7 @@ export class TreeSession {
     } catch (error) {
       this.#stale.add(path);
       const failure = toUiFailure(error);
-      if (failure.kind !== 'cancelled') this.#applyFailure(path, failure);
+      if (failure.kind !== 'cancelled') this.#change(() => applyListingFailure(this.model, path, failure));
     } finally {
       this.#sorting.delete(path);
     }
@@ -332,26 +331,6 @@ export class TreeSession {
         if (child.expanded && child.note?.kind === 'gone') this.#relistQueue.request(child.path);
     });
     void this.#restorer.resume();
-  }
-
-  #applyFailure(path: string, failure: Failure): void {
-    const note = failureToListingNote(failure);
-    this.#change(() => {
-      const node = this.model.locate(path);
-      if (node === null) return;
-      const listing = this.model.listingOf(node);
-      // Keep the previously listed names visible when the connection fails.
-      if (note.kind === 'failed' && listing !== undefined && listing.names.length > 0)
-        this.model.setNote(listing, note);
-      else this.model.setChildren(node, [], note);
-      if (note.kind === 'denied')
-        this.model.setNodeInfo(
-          node,
-          (node.listing.marks[node.index] ?? 0) | TreeNodeFlag.locked,
-          UNKNOWN_CHILD_COUNT,
-          performance.now(),
-        );
-    });
   }
 
   #markDeleted(node: TreeNodeRef, path: string): void {

@@ -6,7 +6,8 @@
 import { silentLogger } from '../../../../core/base/logger.ts';
 import type { ReplicationDiskTask } from '../../../../server/replication/effects.ts';
 import type { ElectionEffects } from '../../../../server/replication/election/election-effects.ts';
-import { ELECTION_DEFAULTS, FastLeaderElection } from '../../../../server/replication/election/fast-leader-election.ts';
+import { ELECTION_DEFAULTS } from '../../../../server/replication/election/election-options.ts';
+import { FastLeaderElection } from '../../../../server/replication/election/fast-leader-election.ts';
 import { CommittedLog } from '../../../../server/replication/leader/committed-log.ts';
 import type { LeaderInput } from '../../../../server/replication/leader/leader-input.ts';
 import { LeaderStateMachine } from '../../../../server/replication/leader/leader.ts';

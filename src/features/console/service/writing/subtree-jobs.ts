@@ -145,14 +145,18 @@ function findSourceRoot(work: ConfirmedJobOptions['work']): string {
   return side.kind === 'live' ? side.path : toAbsolutePath('/', side.below);
 }
 
-/** Previews a job with a dry run, asks for confirmation, and then runs it. */
-export async function previewAndRunJob(
+interface SampledChange {
+  readonly path: string;
+  readonly action: keyof typeof SIGNS;
+}
+
+/** Performs a dry run of a job, and collects the first changes that the job would make. */
+async function previewJob(
   call: CommandInvocation,
-  { work, session = call.session, weight = 'many', nodesMax = 0 }: ConfirmedJobOptions,
-): Promise<void> {
-  throwIfSessionReadOnly(session);
-  const { path: root } = work.kind === 'setAcl' ? work.at : work.to;
-  const sample: { path: string; action: keyof typeof SIGNS }[] = [];
+  work: ConfirmedJobOptions['work'],
+  root: string,
+): Promise<{ readonly preview: ConsoleJobResult; readonly sample: readonly SampledChange[] }> {
+  const sample: SampledChange[] = [];
   const masked: string[] = [];
   const preview = await runConsoleJob(
     call,
@@ -170,6 +174,17 @@ export async function previewAndRunJob(
   // A copy with a masked ACL would lock out the users who may change it, so that it could be neither filled nor
   // repaired.
   if (masked[0] !== undefined) throw createCommandError('aclNotCopied', { path: masked[0] });
+  return { preview, sample };
+}
+
+/** Previews a job with a dry run, asks for confirmation, and then runs it. */
+export async function previewAndRunJob(
+  call: CommandInvocation,
+  { work, session = call.session, weight = 'many', nodesMax = 0 }: ConfirmedJobOptions,
+): Promise<void> {
+  throwIfSessionReadOnly(session);
+  const { path: root } = work.kind === 'setAcl' ? work.at : work.to;
+  const { preview, sample } = await previewJob(call, work, root);
   preview.check();
   preview.warn();
   printWarnings(call, preview.warnings);

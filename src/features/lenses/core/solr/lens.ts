@@ -101,36 +101,41 @@ function getReplicaSyncState(replica: SolrReplica, { live }: SolrCloudState): Re
   return replica.leads ? 'leader' : 'inSync';
 }
 
-function buildTables(cloud: SolrCloudState, shards: readonly SolrShard[]): LensTable[] {
-  const { live, aliases, collections = [] } = cloud;
-  const allReplicas = shards.flatMap((shard) => shard.replicas);
+function buildNodesTable(cloud: SolrCloudState, allReplicas: readonly SolrReplica[]): LensTable {
+  const { live } = cloud;
   const replicasByNode = groupByKeys(allReplicas, ({ node }) => node);
+  return buildLensTable(
+    SOLR_TABLE_TEXTS.nodes,
+    [...new Set([...(live?.keys() ?? []), ...replicasByNode.keys()])].sort(compareNamesNaturally),
+    (name) => {
+      const node = live?.get(name);
+      const nodeReplicas = replicasByNode.get(name) ?? [];
+      const role =
+        name === getOverseerName(cloud)
+          ? createHighlightedCell('leads', SOLR_LABELS.overseer)
+          : renderBilingual(SOLR_LABELS.live);
+      const state = live && (live.has(name) ? role : createHighlightedCell('wrong', SOLR_LABELS.gone));
+      return {
+        path: node?.path ?? null,
+        session: node?.session,
+        cells: {
+          name,
+          state,
+          ageMs: node?.ageMs,
+          leads: nodeReplicas.filter((each) => each.leads && !isSolrReplicaDown(each)).length,
+          holds: nodeReplicas.length,
+        },
+      };
+    },
+  );
+}
+
+function buildTables(cloud: SolrCloudState, shards: readonly SolrShard[]): LensTable[] {
+  const { aliases, collections = [] } = cloud;
+  const allReplicas = shards.flatMap((shard) => shard.replicas);
   const aliasesByCollection = groupByKeys([...aliases.keys()], (alias) => aliases.get(alias) ?? []);
   return [
-    buildLensTable(
-      SOLR_TABLE_TEXTS.nodes,
-      [...new Set([...(live?.keys() ?? []), ...replicasByNode.keys()])].sort(compareNamesNaturally),
-      (name) => {
-        const node = live?.get(name);
-        const nodeReplicas = replicasByNode.get(name) ?? [];
-        const role =
-          name === getOverseerName(cloud)
-            ? createHighlightedCell('leads', SOLR_LABELS.overseer)
-            : renderBilingual(SOLR_LABELS.live);
-        const state = live && (live.has(name) ? role : createHighlightedCell('wrong', SOLR_LABELS.gone));
-        return {
-          path: node?.path ?? null,
-          session: node?.session,
-          cells: {
-            name,
-            state,
-            ageMs: node?.ageMs,
-            leads: nodeReplicas.filter((each) => each.leads && !isSolrReplicaDown(each)).length,
-            holds: nodeReplicas.length,
-          },
-        };
-      },
-    ),
+    buildNodesTable(cloud, allReplicas),
     buildLensTable(SOLR_TABLE_TEXTS.shards, shards, ({ path, collection, shard, replicas, leader }) => ({
       path,
       is: { leaderless: leader === null, degraded: replicas.some(isSolrReplicaDown) },

@@ -1,0 +1,32 @@
+/** The settings and dependencies of the write planner. */
+
+import type { ZooKeeper } from '../../client/api.ts';
+import type { SessionIdentities } from '../../model/acl-rights.ts';
+import type { BeforeImageSink } from '../api.ts';
+import type { JobResumeLog } from '../job-log.ts';
+import type { TransferPlatformUtils } from '../ports.ts';
+import type { NodeStreamEntry } from '../source.ts';
+import type { AncestorAclTracker } from './ancestor-acls.ts';
+import type { NodeWriteStrategy } from './strategy.ts';
+
+export interface WritePlannerOptions {
+  /** The absolute path of the target, without the chroot. */
+  readonly root: string;
+  readonly client: Pick<ZooKeeper, 'chroot'>;
+  readonly strategy: NodeWriteStrategy;
+  /** Whether znodes are created with the source's ACLs. */
+  readonly acls: boolean;
+  /** See JobOptions.openAcl. */
+  readonly openAcl: boolean;
+  readonly session: SessionIdentities;
+  readonly ancestors: AncestorAclTracker;
+  readonly requestBytesMax: number;
+  readonly dryRun: boolean;
+  readonly before: BeforeImageSink | null;
+  readonly tools: TransferPlatformUtils;
+  readonly log: JobResumeLog;
+  readonly look: TargetNodeReadFn;
+}
+
+/** Reads the current state of a target znode. Its data is read only if `withData` is true. */
+export type TargetNodeReadFn = (path: string, relative: string, withData: boolean) => Promise<NodeStreamEntry | null>;

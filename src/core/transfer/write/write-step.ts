@@ -1,0 +1,50 @@
+/** Creates the plan step for one write, including the recheck that follows a conflict or a lost reply. */
+
+import type { NodeRecord } from '../record.ts';
+import { toAbsolutePath } from '../relative-path.ts';
+import type { NodeStreamEntry } from '../source.ts';
+import { getNodeStateKey } from './before-images.ts';
+import type { NodeWriteOperation } from './perform-write.ts';
+import type { NodeWriteReport, WriteStep } from './plan.ts';
+import type { WritePlannerOptions } from './planner-options.ts';
+import { recheckWrite } from './recheck.ts';
+import { replanWrite, type ReplannedWrite } from './replan.ts';
+
+type StepRole = Partial<Pick<WriteStep, 'leads' | 'second' | 'free' | 'finalAcl'>>;
+
+export function createWriteStep(
+  options: Pick<WritePlannerOptions, 'root' | 'strategy' | 'look'>,
+  relative: string,
+  act: NodeWriteOperation,
+  note: NodeWriteReport,
+  former: NodeRecord | null,
+  role: StepRole = {},
+): WriteStep {
+  const path = toAbsolutePath(options.root, relative);
+  // A recheck does not compare the old data, so drop it to save memory.
+  const seen = former === null ? null : { ...former, data: null };
+  const bytes =
+    act.kind === 'create' ? (act.want.data?.length ?? 0) : act.kind === 'change' ? (act.data?.value?.length ?? 0) : 0;
+  const step: WriteStep = {
+    kind: 'write',
+    relative,
+    path,
+    act,
+    note,
+    bytes,
+    czxid: former?.stat?.czxid ?? null,
+    leads: false,
+    free: false,
+    second: false,
+    imaged: former === null ? null : getNodeStateKey(former),
+    ...role,
+    recheck: async (lost) => {
+      const { act: tried } = step;
+      const now = await options.look(path, relative, tried.kind !== 'change' || tried.data !== null);
+      const redecide = (there: NodeStreamEntry | null, ours: boolean): ReplannedWrite =>
+        replanWrite(options.strategy, step, there, ours);
+      return recheckWrite({ act: step.act, note: step.note, former: seen, redecide }, lost, now);
+    },
+  };
+  return step;
+}

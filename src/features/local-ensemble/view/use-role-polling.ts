@@ -1,0 +1,38 @@
+/** Makes the backend poll the roles of local servers, but only while a view needs them and the window is visible. */
+
+import { watch } from 'vue';
+import { isWindowVisible } from '../../../app/view/base/window-visibility.ts';
+import { getBackend } from '../../../app/view/stores/backend.ts';
+
+function setRolePolling(on: boolean): void {
+  // Errors are ignored, because the only effect is that the displayed roles are less current.
+  void getBackend()
+    .call('localEnsemble.watch', { on })
+    .catch(() => undefined);
+}
+
+export function useRolePolling() {
+  let subscriberCount = 0;
+
+  /** Makes the backend poll the server roles until `unsubscribe` is called. */
+  function subscribe(): void {
+    if (++subscriberCount === 1 && isWindowVisible.value) setRolePolling(true);
+  }
+
+  function unsubscribe(): void {
+    if (--subscriberCount === 0) setRolePolling(false);
+  }
+
+  watch(isWindowVisible, (isVisible) => {
+    if (subscriberCount > 0) setRolePolling(isVisible);
+  });
+
+  function resubscribeOnReconnect(): void {
+    // The backend forgets the subscription when the link is lost, so subscribe again after a reconnect.
+    getBackend().onLinkState((link) => {
+      if (link.kind === 'open' && subscriberCount > 0 && isWindowVisible.value) setRolePolling(true);
+    });
+  }
+
+  return { subscribe, unsubscribe, resubscribeOnReconnect };
+}

@@ -1,0 +1,26 @@
+/** The inputs of the leader election algorithm: its options, and the history of the local server. */
+
+import type { Logger } from '../../../core/base/logger.ts';
+import type { ActiveAndPendingConfigs } from './memberships.ts';
+
+export interface ElectionOptions {
+  readonly sid: bigint;
+  readonly memberships: ActiveAndPendingConfigs;
+  /** Whether a newer configuration in a notification is adopted (reconfigEnabled). */
+  readonly reconfigEnabled: boolean;
+  readonly multiAddress?: boolean;
+  /** How long to wait for a better vote after a quorum has agreed. The default is 200. */
+  readonly finalizeWaitMs: number;
+  /** The values of fastleader.minNotificationInterval (default 200) and maxNotificationInterval (default 60000). */
+  readonly minIntervalMs: number;
+  readonly maxIntervalMs: number;
+  readonly logger: Logger;
+}
+
+export const ELECTION_DEFAULTS = { finalizeWaitMs: 200, minIntervalMs: 200, maxIntervalMs: 60_000 } as const;
+
+/** The last zxid and the current epoch that this server has on disk when an election starts. */
+export interface LocalHistoryState {
+  readonly lastZxid: bigint;
+  readonly currentEpoch: bigint;
+}
