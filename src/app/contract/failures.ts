@@ -4,7 +4,7 @@ import type { FailureLayer } from './shapes.ts';
 
 export interface FailureAdvice {
   readonly layer: FailureLayer;
-  /** One of `HINTS`, or a new hint, whose text the feature must then provide. */
+  /** One of `FAILURE_HINT_KEYS`, or a new hint, whose text the feature must then provide. */
   readonly hint: `hint.${string}` | null;
 }
 

@@ -16,7 +16,10 @@ export interface KerberosPort {
   identity(access: KerberosAccess): Promise<KerberosIdentity>;
 }
 
-/** Looks up Kubernetes contexts and servers. Both methods throw CancelledError, or UsageError with a KubernetesCode. */
+/**
+ * Looks up Kubernetes contexts and servers. Both methods throw CancelledError, or UsageError with a
+ * KubernetesErrorCode.
+ */
 export interface KubernetesPort {
   contexts(access: KubernetesAccess, signal: CancelSignal): Promise<KubeContext[]>;
   servers(access: KubernetesAccess, signal: CancelSignal): Promise<KubeServerGroup[]>;

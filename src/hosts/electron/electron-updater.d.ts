@@ -1,2 +1,2 @@
-/** Only the desktop packages install this module. The `Updater` interface declares the parts that the app uses. */
+/** Only the desktop packages install this module. The `AutoUpdater` interface declares the parts that the app uses. */
 declare module 'electron-updater';

@@ -211,7 +211,7 @@ async function route(
   return sendFile(message, response, file);
 }
 
-/** Handles a request to `FILES_PATH`: an upload, a request for a download code, or a download. */
+/** Handles a request to `FILE_TRANSFER_URL_PATH`: an upload, a request for a download code, or a download. */
 async function handleFileTransfer(
   message: IncomingMessage,
   response: ServerResponse,

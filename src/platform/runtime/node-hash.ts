@@ -1,4 +1,4 @@
-/** Implements `Hash` with Node's crypto module. */
+/** Implements `Sha1Hasher` with Node's crypto module. */
 
 import { createHash } from 'node:crypto';
 import type { Sha1Hasher } from '../../app/service/ports.ts';

@@ -21,7 +21,7 @@ export function parseJavaProperties(text: string): Map<string, string> {
   return out;
 }
 
-/** Reads properties text like `parseProperties`, but leaves the escapes in keys and values as they were written. */
+/** Reads properties text like `parseJavaProperties`, but leaves the escapes in keys and values as they were written. */
 export function listRawProperties(text: string): Map<string, string> {
   return new Map([...logicalLines(text)].map(splitEntry));
 }

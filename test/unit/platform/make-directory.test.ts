@@ -1,4 +1,4 @@
-/** Tests makeDirectory with new, existing and impossible paths. */
+/** Tests makeDirectoryRecursive with new, existing and impossible paths. */
 
 import { mkdirSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

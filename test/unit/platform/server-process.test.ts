@@ -118,7 +118,7 @@ describe('a child process never outlives its parent', () => {
   });
 });
 
-test('freeLoopbackPort returns the preferred port if it is free, and another port otherwise', async () => {
+test('findFreeLoopbackPort returns the preferred port if it is free, and another port otherwise', async () => {
   const taken = createServer();
   taken.listen(0, '127.0.0.1');
   await once(taken, 'listening');

@@ -15,7 +15,7 @@ const context = { platform: 'win32', cwd: 'D:\\work', env, isFile: (path: string
 const batchCommandLineOf = (command: string, ...args: string[]): string | undefined =>
   prepareSpawnArguments(command, args, context).options.env['ZOOSCOPE_BATCH_COMMAND'];
 
-describe('planSpawn', () => {
+describe('prepareSpawnArguments', () => {
   test('runs a batch file on PATH through cmd.exe, with no argument in the command line', () => {
     expect(prepareSpawnArguments('npm', ['test'], context)).toEqual({
       command: 'E:\\WINDOWS\\System32\\cmd.exe',

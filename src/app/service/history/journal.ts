@@ -179,7 +179,7 @@ export class UndoJournal {
     this.#parts.onForgotten(operationIds === null ? null : ids);
   }
 
-  /** Adds an operation to the index and returns its log file. Only OperationWriter calls this. */
+  /** Adds an operation to the index and returns its log file. Only JournalOperationWriter calls this. */
   async start(operation: Operation): Promise<AppendOnlyLog> {
     this.#openOperationIds.add(operation.operationId);
     await this.#write({ op: toStored(operation) }).catch((error: unknown) => {
@@ -190,8 +190,8 @@ export class UndoJournal {
   }
 
   /**
-   * Records the end of an operation. Only OperationWriter calls this. A disk error is only logged, because the images
-   * are already durable.
+   * Records the end of an operation. Only JournalOperationWriter calls this. A disk error is only logged, because the
+   * images are already durable.
    */
   async finish(log: AppendOnlyLog, operation: Operation, fileBytes: number): Promise<void> {
     const { operationId, nodes, bytes } = operation;

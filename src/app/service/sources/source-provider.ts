@@ -12,13 +12,13 @@ export interface OpenFileOptions {
   readonly onNodes: (nodes: number) => void;
 }
 
-/** A feature adds its provider with `OpenedFiles.registerProvider`. */
+/** A feature adds its provider with `OpenFileRegistry.registerProvider`. */
 export interface SourceProvider {
   /** Whether this provider opens the path. Any other path is opened as an export. */
   canOpen(file: string): Promise<boolean>;
   /** Whether the path is open already. Opening it again then does not count against the limit of open files. */
   isOpen(file: string): boolean;
-  /** Reads the path and publishes it with `OpenedFiles.publish`. */
+  /** Reads the path and publishes it with `OpenFileRegistry.publish`. */
   open(file: string, options: OpenFileOptions): Promise<ConnectionState>;
   /** Returns the tree at a zxid, or before a session's changes. The path does not have to be open. */
   readTreeAt(file: string, at: bigint | SessionChangeSelector, signal: CancelSignal): Promise<HistoricalTree>;

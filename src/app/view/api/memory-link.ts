@@ -4,7 +4,7 @@
 
 import { LinkSendError, ListenerSet, type HostLink, type HostLinkState } from './link.ts';
 
-/** The host's end of an in-process link. It is compatible with `ViewChannel`. */
+/** The host's end of an in-process link. It is compatible with `RendererChannel`. */
 export interface MemoryLinkHostEnd {
   send(frame: unknown): void;
   onFrame(listener: (frame: unknown) => void): void;

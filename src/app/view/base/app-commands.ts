@@ -1,6 +1,7 @@
 /**
  * The app's own commands. The name of each is `command.<id>` in the messages, and a component handles it with
- * `useCommand`. Menus show the groups in the order of this table. Features add their commands through commands.ts.
+ * `useCommandHandler`. Menus show the groups in the order of this table. Features add their commands through
+ * commands.ts.
  */
 
 import {

@@ -1,6 +1,6 @@
 /**
  * The handlers that run when a shortcut, a menu or the palette invokes a command. Components register handlers with
- * `useCommand`. The most recently registered enabled handler wins, so that the focused pane can override others.
+ * `useCommandHandler`. The most recently registered enabled handler wins, so that the focused pane can override others.
  */
 
 import { defineStore } from 'pinia';

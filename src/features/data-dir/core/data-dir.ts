@@ -79,7 +79,7 @@ export class DataDir implements DataDirCatalog {
     );
   }
 
-  /** Yields the log blocks that overlap a range of zxids. Throws the same errors as `IndexedLog.index`. */
+  /** Yields the log blocks that overlap a range of zxids. Throws the same errors as `IndexedTxnLog.index`. */
   async *blocks(
     firstZxid: bigint,
     lastZxid: bigint,

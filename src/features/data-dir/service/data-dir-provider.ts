@@ -88,7 +88,7 @@ export class DataDirProvider implements SourceProvider {
     });
   }
 
-  /** @throws as treeFor */
+  /** @throws as loadTreeForJob */
   async readTreeAt(file: string, at: bigint | SessionChangeSelector, signal: CancelSignal): Promise<HistoricalTree> {
     return toHistoricalTree(file, await this.#readPastTree(file, at, signal), this.#ports);
   }

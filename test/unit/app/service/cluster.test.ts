@@ -82,7 +82,7 @@ describe('parseSrvr', () => {
   });
 });
 
-describe('parseConfig', () => {
+describe('parseEnsembleConfig', () => {
   const toAddresses = (...names: string[]) =>
     names.map((name) => ({
       host: name.slice(0, name.lastIndexOf(':')),

@@ -16,7 +16,7 @@ const config = (...lines: string[]): string =>
   [...lines.map((line, index) => `server.${index + 1}=${line}`), 'version=0'].join('\n');
 const serverLine = (id: number, client = '2181'): string => `zk${id}:2888:3888:participant;${client}`;
 
-describe('followServers', () => {
+describe('reconcileServerList', () => {
   interface FollowOptions {
     readonly access?: Partial<AccessSettings>;
     readonly unknownNames?: readonly string[];

@@ -77,7 +77,7 @@ describe('toFailure', () => {
     expect(() => registerFailures({ NoNode: { layer: 'app', hint: null } })).toThrow('already in use');
   });
 
-  test('makeFailure marks a denied call as safe to retry', () => {
+  test('createFailure marks a denied call as safe to retry', () => {
     expect(createFailure('denied', 'ReadOnlyConnection', 'no', '/a')).toEqual({
       kind: 'denied',
       code: 'ReadOnlyConnection',

@@ -23,7 +23,7 @@ function preview(input: Partial<NewNodeAclPreviewInput>) {
 const listWarnings = (input: Partial<NewNodeAclPreviewInput>): string[] =>
   preview(input).warnings.map(({ kind }) => kind);
 
-describe('previewAcl', () => {
+describe('previewNewNodeAcl', () => {
   it('does not warn about an inherited ACL that the session controls', () => {
     expect(listWarnings({ plan: { ...PLAN, ancestorAcl: PROTECTED } })).toEqual([]);
   });
@@ -57,7 +57,7 @@ describe('previewAcl', () => {
   });
 });
 
-describe('findPreviousAcl', () => {
+describe('findDeletedNodeAcl', () => {
   const plan = { ...PLAN, lastKnown: { acl: [...READ_ACL], czxid: 5n, aversion: 1 } };
 
   it('ignores the ACL of another znode at the same path, and an ACL that is known to be outdated', () => {

@@ -48,7 +48,7 @@ function createRecord(path: string, version: number, aversion: number, czxid = 5
   return { path, kind: 'persistent', ttlMs: null, data: null, acl: OPEN_ACL, aclMasked: false, stat, changed: false };
 }
 
-describe('JobLog', () => {
+describe('JobResumeLog', () => {
   test('recovers the items up to the last checkpoint, and none after it', async () => {
     const file = new MemoryAppendLog();
     const log = new JobResumeLog(file, 'work');

@@ -234,7 +234,7 @@ describe('the vault with a passphrase', () => {
   });
 
   test('chooses passphrase storage for a new vault if the environment provides a passphrase', async () => {
-    const options = { folder: join(folder, 'new'), given: () => Promise.resolve('given') };
+    const options = { folder: join(folder, 'new'), readPassphrase: () => Promise.resolve('given') };
     await open(options).set('a', 'x');
     expect(await open(options).get('a')).toBe('x');
     expect(await open(options).keeping.state()).toMatchObject({ kind: 'passphrase' });

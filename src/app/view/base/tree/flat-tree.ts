@@ -184,7 +184,7 @@ export class FlatTree {
   /**
    * Records the flags and the child count of a node.
    *
-   * @param count The number of children, or UNKNOWN_COUNT to keep the current count.
+   * @param count The number of children, or UNKNOWN_CHILD_COUNT to keep the current count.
    * @param atMs The time of the request, from a monotonic clock.
    */
   setNodeInfo({ listing, index }: TreeNodeRef, marks: number, count: number, atMs: number): void {

@@ -25,5 +25,5 @@ export interface WelcomeAction {
   readonly run: () => void;
 }
 
-/** The start page calls each composable once, during its setup, so a composable may call `useCommand`. */
+/** The start page calls each composable once, during its setup, so a composable may call `useCommandHandler`. */
 export const startSections = defineExtensionPoint<() => ComputedRef<StartSection>>();

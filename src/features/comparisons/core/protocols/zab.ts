@@ -1,6 +1,6 @@
 /**
- * Runs ZAB with the embedded server's real `FastLeaderElection`, `Leader` and `Learner`. Only the role of `QuorumPeer`
- * is simulated, with an instantaneous disk and links without sockets.
+ * Runs ZAB with the embedded server's real `FastLeaderElection`, `LeaderStateMachine` and `LearnerStateMachine`.
+ * Only the role of `QuorumPeer` is simulated, with an instantaneous disk and links without sockets.
  */
 
 import { silentLogger } from '../../../../core/base/logger.ts';

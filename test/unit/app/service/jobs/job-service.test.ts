@@ -93,7 +93,7 @@ function setUp() {
     connections,
     journal,
     notices: { add: () => undefined },
-    tell: () => undefined,
+    emit: () => undefined,
     createJob,
     openClient: () => undefined,
     askServer: () => undefined,

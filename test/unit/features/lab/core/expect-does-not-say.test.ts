@@ -33,7 +33,7 @@ async function runToLastStep(
   const session = new LabSession({
     ports: { clock },
     machine,
-    run: { shown: () => ({ servers: [] }) },
+    run: { getStatus: () => ({ servers: [] }) },
     startProgram,
   } as unknown as LabSessionDeps);
   const results: LabStepResult[] = [];
