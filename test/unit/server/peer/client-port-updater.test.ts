@@ -18,7 +18,7 @@ async function applyServerLines(first: string, ...next: string[]): Promise<strin
     get securePort() {
       return ports.securePort;
     },
-    move: async (at: { port: number } | null, secure: boolean) => {
+    rebind: async (at: { port: number } | null, secure: boolean) => {
       if (at?.port === 7) throw new Error('in use');
       ports[secure ? 'securePort' : 'port'] = at?.port ?? -1;
     },

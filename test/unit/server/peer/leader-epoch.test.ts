@@ -25,7 +25,7 @@ async function startWaitingLeader(epochWaitMs: number): Promise<{
     epochs: { accepted: 0, current: 0 },
     lastLogged: 0n,
     committed: new CommittedLog(),
-    settled: () => Promise.resolve(),
+    waitUntilDurable: () => Promise.resolve(),
     apply: () => undefined,
   };
   const deps = {

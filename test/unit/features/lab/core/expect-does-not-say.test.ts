@@ -28,7 +28,7 @@ async function runToLastStep(
   const machine = {
     canPause: true,
     createPreciseClock: () => () => clock.monotonicMs(),
-    openNetwork: () => ({ changed: () => undefined }),
+    openNetwork: () => ({ notifyFaultsChanged: () => undefined }),
   };
   const session = new LabSession({
     ports: { clock },

@@ -164,8 +164,8 @@ describe('a search by the address of the owner', () => {
     const filter = parseFilter(text).filter!;
     const entries = ['a', 'b'].map((path, index) => ({ path, stat: { ephemeralOwner: BigInt(index + 1) } }));
     const scanContext = {
-      ground: { entries: () => [entries] },
-      control: { grant: (count: number) => count },
+      source: { entries: () => [entries] },
+      control: { acquire: (count: number) => count },
       counts: noCounts(),
       onStep: () => undefined,
     } as unknown as ScanContext;
