@@ -106,12 +106,12 @@ export class ByteOutput {
     return this;
   }
 
-  readUintLE(value: number, count: number): this {
+  writeUintLE(value: number, count: number): this {
     for (let index = 0; index < count; index++) this.byte(Math.floor(value / 256 ** index));
     return this;
   }
 
-  readUintBE(value: number, count: number): this {
+  writeUintBE(value: number, count: number): this {
     for (let index = count - 1; index >= 0; index--) this.byte(Math.floor(value / 256 ** index));
     return this;
   }

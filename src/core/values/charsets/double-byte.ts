@@ -48,7 +48,7 @@ function listNonAsciiCodes(bytes: Uint8Array, { width }: Charset, maxCount = Inf
 
 function decodeCodes(codes: readonly number[], { decoder }: Charset): string[] {
   const lines = new ByteOutput();
-  for (const code of codes) lines.readUintBE(code, getCodeWidth(code)).byte(LINE_FEED);
+  for (const code of codes) lines.writeUintBE(code, getCodeWidth(code)).byte(LINE_FEED);
   return decodeTextLeniently(decoder, lines.written()).split('\n');
 }
 
@@ -116,7 +116,7 @@ function createDoubleByteCodec(charset: Charset): ValueLayerCodec {
       const code = char < '\x80' ? char.charCodeAt(0) : (ownCode(char, offset) ?? standardCode(char));
       offset += char.length;
       if (code === undefined) throw new ValueError('character', char);
-      out.readUintBE(code, getCodeWidth(code));
+      out.writeUintBE(code, getCodeWidth(code));
     }
     return out.written();
   }

@@ -89,8 +89,8 @@ const writeGzip = (header: Uint8Array, compress: LayerEncodeFn, inner: Uint8Arra
   new ByteOutput()
     .put(header)
     .put(compress(inner))
-    .readUintLE(crc32(inner) >>> 0, 4)
-    .readUintLE(inner.length, 4);
+    .writeUintLE(crc32(inner) >>> 0, 4)
+    .writeUintLE(inner.length, 4);
 
 /**
  * Several gzip members are written back as one. Trailing bytes after the last member, which Java ignores, are
@@ -118,7 +118,7 @@ const writeZlib = (header: Uint8Array, compress: LayerEncodeFn, inner: Uint8Arra
   new ByteOutput()
     .put(header)
     .put(compress(inner))
-    .readUintBE(adler32(inner) >>> 0, 4);
+    .writeUintBE(adler32(inner) >>> 0, 4);
 
 /** Deflate with a zlib header, which is what Java's Deflater, Solr and HTTP call "deflate". */
 export const deflateCodec: ValueLayerCodec = {

@@ -41,7 +41,7 @@ function compressBlock(block: Uint8Array): Uint8Array {
   const { sequences, rest } = findLz77Sequences(block, 0xffff);
   for (const { literals, distance, length } of sequences) {
     putLiterals(literals, length - MIN_LZ77_MATCH_BYTES);
-    out.readUintLE(distance, 2);
+    out.writeUintLE(distance, 2);
     writeExtendedLength(length - MIN_LZ77_MATCH_BYTES);
   }
   putLiterals(rest, 0);
@@ -73,15 +73,15 @@ const createFrameWriter =
       .put(FRAME_MAGIC)
       .byte(flags)
       .byte(sizeCode << 4);
-    if (flags & FLAG.contentSize) out.readUintLE(inner.length, 8);
+    if (flags & FLAG.contentSize) out.writeUintLE(inner.length, 8);
     out.byte(headerChecksum(out.written(FRAME_MAGIC.length)));
     for (const block of splitIntoChunks(inner, 1 << (8 + 2 * sizeCode))) {
       const stored = compressIfSmaller(block);
-      out.readUintLE(stored.length + (stored === block ? UNCOMPRESSED_FLAG : 0), 4).put(stored);
-      if (flags & FLAG.blockChecksum) out.readUintLE(xxh32(stored), 4);
+      out.writeUintLE(stored.length + (stored === block ? UNCOMPRESSED_FLAG : 0), 4).put(stored);
+      if (flags & FLAG.blockChecksum) out.writeUintLE(xxh32(stored), 4);
     }
-    out.readUintLE(0, 4);
-    return (flags & FLAG.contentChecksum ? out.readUintLE(xxh32(inner), 4) : out).written();
+    out.writeUintLE(0, 4);
+    return (flags & FLAG.contentChecksum ? out.writeUintLE(xxh32(inner), 4) : out).written();
   };
 
 function readFrame(input: ByteInput, out: ByteOutput): LayerEncodeFn {
@@ -128,7 +128,7 @@ const createJavaBlockWriter =
     for (const block of [...splitIntoChunks(inner, 1024 << level), new Uint8Array(0)]) {
       const stored = compressIfSmaller(block);
       out.put(JAVA_MAGIC).byte((stored === block ? METHOD.raw : METHOD.lz4) | level);
-      out.readUintLE(stored.length, 4).readUintLE(block.length, 4).readUintLE(javaChecksum(block), 4).put(stored);
+      out.writeUintLE(stored.length, 4).writeUintLE(block.length, 4).writeUintLE(javaChecksum(block), 4).put(stored);
     }
     return out.written();
   };
@@ -170,7 +170,7 @@ export const lz4SizePrefixedCodec: ValueLayerCodec = {
     assertWellFormed(inner.length === new ByteInput(outer).readUintLE(4));
     return { inner, wrap: lz4SizePrefixedCodec.wrap };
   },
-  wrap: (inner) => new ByteOutput().readUintLE(inner.length, 4).put(compressBlock(inner)).written(),
+  wrap: (inner) => new ByteOutput().writeUintLE(inner.length, 4).put(compressBlock(inner)).written(),
 };
 
 /** A single block without a header, as written by `LZ4Compressor.compress`. */

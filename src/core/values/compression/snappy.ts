@@ -67,7 +67,7 @@ export const snappyJavaCodec: ValueLayerCodec = {
   wrap(inner) {
     const out = new ByteOutput().put(JAVA_HEADER);
     for (const packed of Array.from(splitIntoChunks(inner, STREAM_BLOCK_BYTES), compressSnappyBlock))
-      out.readUintBE(packed.length, 4).put(packed);
+      out.writeUintBE(packed.length, 4).put(packed);
     return out.written();
   },
 };
@@ -91,7 +91,7 @@ export const snappyFramedCodec: ValueLayerCodec = {
       const type = input.byte();
       const chunk = input.take(input.readUintLE(3));
       if (type >= CHUNK.firstSkippable) {
-        if (type < CHUNK.padding && type !== CHUNK.index) metadata.byte(type).readUintLE(chunk.length, 3).put(chunk);
+        if (type < CHUNK.padding && type !== CHUNK.index) metadata.byte(type).writeUintLE(chunk.length, 3).put(chunk);
         continue;
       }
       if (type === CHUNK.packed) decompressBlock(chunk.subarray(4), out);
@@ -109,8 +109,8 @@ export const snappyFramedCodec: ValueLayerCodec = {
       const [type, stored] = packed.length < block.length ? [CHUNK.packed, packed] : [CHUNK.plain, block];
       out
         .byte(type)
-        .readUintLE(stored.length + 4, 3)
-        .readUintLE(maskedCrc32c(block), 4)
+        .writeUintLE(stored.length + 4, 3)
+        .writeUintLE(maskedCrc32c(block), 4)
         .put(stored);
     }
     return out.written();

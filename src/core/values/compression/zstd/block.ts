@@ -172,8 +172,8 @@ export function compressZstdBlock(block: Uint8Array): Uint8Array {
   const count = sequences.length;
   writeZstdLiterals(out, concatBytes([...sequences.map(({ literals }) => literals), rest]));
   if (count < 128) out.byte(count);
-  else if (count < LONG_COUNT) out.readUintBE(0x8000 + count, 2);
-  else out.byte(255).readUintLE(count - LONG_COUNT, 2);
+  else if (count < LONG_COUNT) out.writeUintBE(0x8000 + count, 2);
+  else out.byte(255).writeUintLE(count - LONG_COUNT, 2);
   if (count === 0) return out.written();
 
   const [mode, descriptions] =

@@ -20,14 +20,14 @@ const createFrameWriter =
   (inner) => {
     const sizeCode = inner.length < TWO_BYTES_BASE ? 0 : inner.length < TWO_BYTES_BASE + 0x10000 ? 1 : 2;
     const out = new ByteOutput().put(MAGIC).byte((sizeCode << 6) | FLAG.singleSegment | (checksum ? FLAG.checksum : 0));
-    out.readUintLE(inner.length - (sizeCode === 1 ? TWO_BYTES_BASE : 0), 1 << sizeCode);
+    out.writeUintLE(inner.length - (sizeCode === 1 ? TWO_BYTES_BASE : 0), 1 << sizeCode);
     const blocks = inner.length === 0 ? [inner] : [...splitIntoChunks(inner, MAX_BLOCK_BYTES)];
     for (const block of blocks) {
       const compressed = compressZstdBlock(block);
       const [type, stored] = compressed.length < block.length ? [BLOCK.compressed, compressed] : [BLOCK.raw, block];
-      out.readUintLE((stored.length << 3) | (type << 1) | (block === blocks.at(-1) ? 1 : 0), 3).put(stored);
+      out.writeUintLE((stored.length << 3) | (type << 1) | (block === blocks.at(-1) ? 1 : 0), 3).put(stored);
     }
-    return (checksum ? out.readUintLE(xxh64Low(inner), 4) : out).written();
+    return (checksum ? out.writeUintLE(xxh64Low(inner), 4) : out).written();
   };
 
 function readFrame(input: ByteInput, out: ByteOutput): LayerEncodeFn {

@@ -136,7 +136,7 @@ function huffmanEncode(literals: Uint8Array): Uint8Array | null {
   });
   const out = new ByteOutput().byte(127 + last);
   for (let at = 0; at < last; at += 2) out.byte(((weights[at] ?? 0) << 4) | (weights[at + 1] ?? 0));
-  for (const { length } of streams.slice(0, 3)) out.readUintLE(length, 2);
+  for (const { length } of streams.slice(0, 3)) out.writeUintLE(length, 2);
   for (const stream of streams) out.put(stream);
   return out.written();
 }
@@ -148,6 +148,6 @@ function huffmanEncode(literals: Uint8Array): Uint8Array | null {
 export function writeZstdLiterals(out: ByteOutput, literals: Uint8Array): void {
   const coded = literals.length < MIN_HUFFMAN_BYTES ? null : huffmanEncode(literals);
   const header = (3 << 2) + (literals.length << 4);
-  if (coded === null || coded.length >= literals.length) out.readUintLE(TYPE.raw + header, 3).put(literals);
-  else out.readUintLE(TYPE.coded + header + coded.length * 2 ** 22, 5).put(coded);
+  if (coded === null || coded.length >= literals.length) out.writeUintLE(TYPE.raw + header, 3).put(literals);
+  else out.writeUintLE(TYPE.coded + header + coded.length * 2 ** 22, 5).put(coded);
 }
