@@ -121,6 +121,7 @@ describe('the zkui format', () => {
     ['/a', Uint8Array.of(0xff), 'notText'],
     ['/a', 'one\r\n', 'lineEnds'],
     ['/a', 'C:\\new', 'lineEnds'],
+    ['/a', 'SOPA/PIPA BLACKLISTED VALUE', 'redactedValue'],
   ])('either round-trips %s with the value %j or reports why it cannot', async (path, value, unfit) => {
     const data = typeof value === 'string' ? encodeUtf8(value) : value;
     const found = formatZkuiLine(path, data);

@@ -123,6 +123,7 @@ export const transferMessages = {
     equalsSign: 'the format has no place for = in a path',
     notText: 'its value is no text',
     lineEnds: 'the format would change its line ends',
+    redactedValue: 'its value is the placeholder that zkui uses for hidden values',
     noName: 'the root has no line in this format',
     tooBig: 'larger than the servers accept',
   },

@@ -98,6 +98,7 @@ export const transferMessages: TranslationOf<typeof enTransfer> = {
     equalsSign: '该格式的路径中不能有 =',
     notText: '其值不是文本',
     lineEnds: '该格式会改变其换行符',
+    redactedValue: '其值与 zkui 用于隐藏值的占位符相同',
     noName: '该格式中根节点没有对应的行',
     tooBig: '超过服务器接受的大小',
   },
