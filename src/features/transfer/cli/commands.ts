@@ -3,7 +3,6 @@
  */
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
-import { DEFAULT_JUTE_MAX_BUFFER } from '../../../core/wire/framing.ts';
 import type { ExportFormat, ConflictPolicy } from '../../../core/transfer/api.ts';
 import type { ExportCompression } from '../../../core/transfer/ports.ts';
 import {
@@ -354,7 +353,7 @@ function toTransferSettings(options: RawOptions, env: EnvironmentVariables, two:
     authTo: readAuth('ZOOSCOPE_AUTH_TO', '--auth-to', options.authTo),
     ...parseAccessSettings(options, two),
     sessionTimeoutMs: options.timeout ?? DEFAULT_SESSION_TIMEOUT_MS,
-    requestBytesMax: options.requestBytesMax ?? DEFAULT_JUTE_MAX_BUFFER,
+    requestBytesMax: options.requestBytesMax ?? null,
     dataDir: options.dataDir ?? null,
     json: options.json === true,
     quiet: options.quiet === true,

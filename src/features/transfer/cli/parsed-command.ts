@@ -76,8 +76,8 @@ export interface TransferCommandSettings {
   readonly accessTo?: AccessArguments;
   /** The session timeout to request from the server. */
   readonly sessionTimeoutMs: number;
-  /** The servers' jute.maxbuffer, in bytes. */
-  readonly requestBytesMax: number;
+  /** The servers' jute.maxbuffer, in bytes, or null if the option was not given. */
+  readonly requestBytesMax: number | null;
   /**
    * The data directory of a server in the source ensemble, used to detect containers and TTL nodes. Null if none was
    * given.

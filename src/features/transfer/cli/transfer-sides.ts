@@ -171,15 +171,11 @@ function toCancellablePrompt(ask: RoutePrompter | undefined, promptAbort: AbortS
   };
 }
 
-/**
- * Returns the request size limit from the option if it differs from the default, or else the limit of the saved
- * connection.
- */
-const resolveMaxRequestBytes = (
+/** Returns the request size limit. The option takes priority over the limit of the saved connection. */
+export const resolveMaxRequestBytes = (
   { requestBytesMax }: TransferCommandSettings,
   side: ResolvedEnsembleAccess | null,
-): number =>
-  requestBytesMax === DEFAULT_JUTE_MAX_BUFFER ? (side?.profile?.juteMaxBuffer ?? requestBytesMax) : requestBytesMax;
+): number => requestBytesMax ?? side?.profile?.juteMaxBuffer ?? DEFAULT_JUTE_MAX_BUFFER;
 
 function createAccessResolver({
   command: { settings },

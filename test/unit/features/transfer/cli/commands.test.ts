@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import type { ResolvedEnsembleAccess } from '../../../../../src/app/cli/access/resolve-access.ts';
+import { resolveMaxRequestBytes } from '../../../../../src/features/transfer/cli/transfer-sides.ts';
 import { parseCliArguments } from '../../../../../src/hosts/cli/command-line.ts';
 
 const parse = (argv: readonly string[], env: Record<string, string> = {}) => parseCliArguments(argv, '1.2.3', env);
@@ -12,7 +14,7 @@ const SETTINGS = {
   authFrom: [],
   authTo: [],
   sessionTimeoutMs: 30_000,
-  requestBytesMax: 1_048_575,
+  requestBytesMax: null,
   dataDir: null,
   json: false,
   quiet: false,
@@ -23,6 +25,16 @@ const parseTask = (...argv: string[]) => {
   return command.kind === 'transfer' ? command.task : null;
 };
 const live = (connect: string, path: string) => ({ kind: 'live', connect, path });
+
+test.each([
+  [['--request-bytes-max', '1048575'], 4_194_304, 1_048_575],
+  [[], 4_194_304, 4_194_304],
+  [[], null, 1_048_575],
+])('the options %j and a saved limit of %s give a request size limit of %d', (options, juteMaxBuffer, expected) => {
+  const command = parse(['export', 'zk1:2181', '/a', '-o', 'a.jsonl', ...options]);
+  const side = { profile: { juteMaxBuffer } } as ResolvedEnsembleAccess;
+  expect(command.kind === 'transfer' ? resolveMaxRequestBytes(command.settings, side) : command).toBe(expected);
+});
 const file = (name: string, part = '') => ({ kind: 'file', file: name, part });
 
 test('each transfer command parses with only its required arguments', () => {
