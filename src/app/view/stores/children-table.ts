@@ -234,7 +234,7 @@ export function useChildrenTable(connectionId: string, path: string, isShown: Re
   useChildrenChanges(connectionId, path, isShown, () => void read(false, false), briefs.reload);
   // The children's own data and children are not watched, so reload their details when the table becomes visible again.
   watch(isShown, (shown) => {
-    if (shown && listed.value !== null) void read(isWide.value, true);
+    if (shown && listed.value !== null) void read(false, true);
   });
   const list = (all = false): Promise<void> => read(all, true);
   void list();

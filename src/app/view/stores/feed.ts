@@ -7,7 +7,7 @@ import { getBackend } from './backend.ts';
 import { onConnectionClosed } from './connection-state.ts';
 import { EMPTY_ENTRY_LOG, type EntryLog, type EntryLogGap } from './entry-log.ts';
 import { createEntryLogTracker } from './entry-tracker.ts';
-import { setEntry } from './map-ref.ts';
+import { deleteEntry, setEntry } from './map-ref.ts';
 
 export { isEntryLogGap } from './entry-log.ts';
 export type { EventFeedEntry };
@@ -34,6 +34,7 @@ export const useFeedStore = defineStore('feed', () => {
   /** The sequence number up to which the user has cleared the feed, by connection. */
   const cleared = shallowRef<ReadonlyMap<string, number>>(new Map());
   const clearedSeq = (connectionId: string): number => cleared.value.get(connectionId) ?? 0;
+  onConnectionClosed((connectionId) => deleteEntry(cleared, connectionId));
 
   function clear(connectionId: string): void {
     setEntry(cleared, connectionId, log(connectionId).lastSeq);
