@@ -3,6 +3,20 @@ import { existsSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 
+/**
+ * Warns about an Electron without its graphics libraries, which install-electron.sh removes from conda-forge's copy.
+ * @param {string} directory
+ * @returns {string | undefined} The warning, or undefined for a complete release.
+ */
+export function getStandInWarning(directory) {
+  if (existsSync(join(directory, 'libGLESv2.so'))) return undefined;
+  return (
+    `WARNING: these packages are for tests only. Do not distribute them. The Electron in ${directory} is a stand-in, ` +
+    'such as the one from conda-forge: it lacks libGLESv2.so, so the app prints "Exiting GPU process due to errors". ' +
+    'For a release, run `node node_modules/electron/install.js` and build again (docs/install.md).'
+  );
+}
+
 /** @returns {{ directory: string, executable: string, version: string } | undefined} */
 export function findElectron() {
   if (process.platform !== 'linux') return undefined;
