@@ -154,7 +154,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'a window with an unsaved edi
       page = app.page;
       const sessionId = await readDisplayedSessionId(page);
       await crashAndReattach();
-      await getToast(page, '1 edit that was not saved is lost').waitFor();
+      await getToast(page, '1 unsaved edit was lost').waitFor();
       await page.getByRole('tab', { name: 'orders' }).click();
       expect(await readDisplayedSessionId(page)).toBe(sessionId);
     });

@@ -4,7 +4,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { eventually, clickTreeRowMenuItem } from '../e2e/support/workbench.ts';
+import { eventually, clickTreeRowMenuItem, getToast } from '../e2e/support/workbench.ts';
 import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { createDataDirectory, launchApp } from './support/app.ts';
@@ -105,6 +105,8 @@ describeWithPrerequisites(['electron', 'desktop'], 'file dialogs in Electron', (
     await button.click();
     await saveTo(file);
     await dialog.waitFor({ state: 'detached' });
+    await getToast(page, 'Connections exported to “team”').waitFor();
+    await session.screenshot('connections-exported');
     expect(existsSync(file)).toBe(true);
   });
 

@@ -17,12 +17,21 @@ import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embe
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { clickWithMouse, createDataDirectory, launchApp } from './support/app.ts';
 import { callBackend } from './support/bridge.ts';
-import { pressInMenu, readBrightness, readClipboard, runMenuItem, setClipboard } from './support/native-ui.ts';
+import {
+  listMenuHeights,
+  pressInMenu,
+  readBrightness,
+  readClipboard,
+  runMenuItem,
+  setClipboard,
+} from './support/native-ui.ts';
 import { DesktopSession } from './support/session.ts';
 import { openConnection } from './support/window.ts';
 
 const EDIT = { undo: 0, redo: 1, cut: 2, copy: 3, paste: 4, selectAll: 5 };
 const HELP = { manual: 0, shortcuts: 1, about: 4 };
+/** A 768-pixel screen, less the title bar and the menu bar. */
+const MAX_MENU_HEIGHT = 710;
 const PATH = '/greeting';
 
 let server: ServerGroupHandle;
@@ -88,6 +97,18 @@ describeWithPrerequisites(['electron', 'desktop'], 'menus and shortcuts in Elect
     await runMenuItem(session, shortcut, 0);
     await page.getByRole('dialog', { name: 'New connection' }).waitFor();
     await closeDialog();
+  });
+
+  test.each(['alt+f', 'alt+n', 'alt+v', 'alt+g', 'alt+v v'])('the menu at %s fits on a small screen', async (keys) => {
+    const steps = keys.split(' ');
+    let heights: number[] = [];
+    for (const [depth, key] of steps.entries()) {
+      await session.pressKeys(key);
+      await eventually(async () => expect((heights = await listMenuHeights(session))).toHaveLength(depth + 1));
+    }
+    await session.screenshot(`menu-${steps.join('-')}`);
+    await pressInMenu(session, ...steps.map(() => 'Escape'));
+    expect(Math.max(...heights)).toBeLessThanOrEqual(MAX_MENU_HEIGHT);
   });
 
   test('every item of the Edit menu works in Monaco', async () => {

@@ -44,6 +44,8 @@ describeWithPrerequisites(['electron', 'desktop'], 'links, files and a second la
 
   test('a link at the start fills in a new connection without connecting, and a file opens after that', async () => {
     await expectNewConnection('/first');
+    await app.page.getByText('Click Test to check this connection.').waitFor();
+    await session.screenshot('link');
     expect(await app.page.getByRole('tab', { includeHidden: true }).count()).toBe(0);
     await session.pressKeys('Escape');
     await waitForTab('of today.jsonl');

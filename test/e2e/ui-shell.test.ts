@@ -64,6 +64,8 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
     await page.keyboard.press('F10');
     await page.getByRole('menuitem', { name: 'View', exact: true }).press('ArrowRight');
     await page.getByRole('menuitem', { name: 'Show all commands Ctrl+Shift+P' }).waitFor();
+    await page.getByRole('menuitem', { name: 'Theme', exact: true }).press('ArrowRight');
+    await captureScreenshot(page, 'shell-submenu');
     await page.getByRole('menuitemcheckbox', { name: 'Theme: dark', checked: true }).waitFor();
     await page.getByRole('menuitemcheckbox', { name: 'Theme: light', checked: false }).press('Enter');
     await eventually(async () =>

@@ -41,6 +41,8 @@ export const NativeMenuDefinition = v.object({
   name: v.picklist(['file', 'node', 'view', 'go', 'help']),
   label: v.string(),
   groups: v.array(v.array(NativeMenuItem)),
+  /** The submenus, which follow the groups. */
+  submenus: v.optional(v.array(v.object({ label: v.string(), groups: v.array(v.array(NativeMenuItem)) }))),
 });
 export type NativeMenuDefinition = v.InferOutput<typeof NativeMenuDefinition>;
 
@@ -64,11 +66,15 @@ export const windowCommands = {
   'window.details': defineCommand('read', v.object({}), v.object({ text: v.nullable(v.string()) })),
   /** Shows the system's open dialog. `path` is null if the user cancels or the host has no dialogs. */
   'window.choosePath': defineCommand('admin', PathRequest, v.object({ path: v.nullable(v.string()) })),
-  /** Writes bytes to a file that the user selects. `saved` is false if the user cancels. @throws UsageError FileFailed */
+  /**
+   * Writes bytes to a file that the user selects. `savedAs` is the file's name, or null if the user cancels.
+   *
+   * @throws UsageError FileFailed
+   */
   'window.saveFile': defineCommand(
     'admin',
     v.object({ name: v.string(), bytes: BytesSchema }),
-    v.object({ saved: v.boolean() }),
+    v.object({ savedAs: v.nullable(v.string()) }),
   ),
   /** Reads a page of the manual, named without its extension. `markdown` is null if the host has no manual. */
   'window.manualPage': defineCommand(

@@ -13,7 +13,7 @@ export interface HostWindow {
   details(): string;
   /** Shows the system's open dialog, and returns null if the user cancels. */
   choosePath(request: PathRequest): Promise<string | null>;
-  /** Shows the system's save dialog and writes the file. Returns false if the user cancels. */
-  saveFile(name: string, bytes: Uint8Array): Promise<boolean>;
+  /** Shows the system's save dialog and writes the file. Returns the file's name, or null if the user cancels. */
+  saveFile(name: string, bytes: Uint8Array): Promise<string | null>;
   readManualPage(page: string): Promise<string>;
 }

@@ -54,12 +54,12 @@ export function createFileDialogs(texts: () => MainProcessTexts): FileDialogs {
       const filters = /^[a-z]\w*$/i.test(extension) ? createFilters(extension.toUpperCase(), [extension]) : [];
       const defaultPath = join(lastDirectory ?? app.getPath('downloads'), basename(name));
       const target = await chooseSaveTarget({ defaultPath }, filters, texts());
-      if (target === null) return false;
+      if (target === null) return null;
       lastDirectory = dirname(target.file);
       await writeFile(target.file, bytes, { flag: target.replace ? 'w' : 'wx' }).catch((error: unknown) => {
         throw toFileError(target.file, error);
       });
-      return true;
+      return basename(target.file);
     },
   };
 }

@@ -41,7 +41,7 @@ export function createAppMenuTemplate(options: AppMenuOptions): MenuItemConstruc
     { label: title('file', texts.file), items: mac ? itemsFor('file') : joinWithSeparator(itemsFor('file'), [quit]) },
     { label: title('edit', texts.edit), items: createEditItems(options) },
     { label: title('node', getMenuLabel(menus, 'node')), items: itemsFor('node') },
-    { label: title('view', texts.view), items: joinWithSeparator(itemsFor('view'), createZoomItems(texts)) },
+    { label: title('view', texts.view), items: joinWithSeparator(itemsFor('view'), createDisplayItems(texts)) },
     { label: title('go', getMenuLabel(menus, 'go')), items: itemsFor('go') },
     { label: texts.window, items: windowItems },
     { label: title('help', getMenuLabel(menus, 'help')), items: itemsFor('help') },
@@ -83,6 +83,11 @@ const joinWithSeparator = (
   second: MenuItemConstructorOptions[],
 ): MenuItemConstructorOptions[] => [...first, ...(first.length > 0 ? [SEPARATOR] : []), ...second];
 
+const createDisplayItems = (texts: MainProcessTexts): MenuItemConstructorOptions[] => [
+  { label: texts.zoom, submenu: createZoomItems(texts) },
+  { role: 'togglefullscreen', label: texts.fullScreen },
+];
+
 function createZoomItems(texts: MainProcessTexts): MenuItemConstructorOptions[] {
   const addShortcut = (item: MenuItemConstructorOptions, key: string): MenuItemConstructorOptions => ({
     ...item,
@@ -102,18 +107,19 @@ function createZoomItems(texts: MainProcessTexts): MenuItemConstructorOptions[] 
     addShortcut(zoomIn, '='),
     addShortcut(zoomIn, 'numadd'),
     addShortcut(zoomOut, 'numsub'),
-    SEPARATOR,
-    { role: 'togglefullscreen', label: texts.fullScreen },
   ];
 }
 
 function toMenuItems(
-  menu: NativeMenuDefinition | undefined,
+  menu: Pick<NativeMenuDefinition, 'groups' | 'submenus'> | undefined,
   choose: (command: string) => void,
 ): MenuItemConstructorOptions[] {
-  return (menu?.groups ?? [])
-    .map((group) => group.map((entry) => toMenuItem(entry, choose)))
-    .reduce(joinWithSeparator, []);
+  const groups = (menu?.groups ?? []).map((group) => group.map((entry) => toMenuItem(entry, choose)));
+  const submenus = (menu?.submenus ?? []).map((submenu) => ({
+    label: submenu.label,
+    submenu: toMenuItems(submenu, choose),
+  }));
+  return [...groups, submenus].filter((group) => group.length > 0).reduce(joinWithSeparator, []);
 }
 
 /**

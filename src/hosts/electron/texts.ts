@@ -15,6 +15,7 @@ interface MainProcessTexts {
   readonly edit: string;
   readonly view: string;
   readonly window: string;
+  readonly zoom: string;
   readonly actualSize: string;
   readonly zoomIn: string;
   readonly zoomOut: string;
@@ -68,18 +69,19 @@ const en: MainProcessTexts = {
   edit: 'Edit',
   view: 'View',
   window: 'Window',
+  zoom: 'Zoom',
   actualSize: 'Actual Size',
   zoomIn: 'Zoom In',
   zoomOut: 'Zoom Out',
   fullScreen: 'Full Screen',
   minimize: 'Minimize',
-  crashed: 'The window of Zooscope stopped working again and again',
+  crashed: 'The Zooscope window keeps crashing',
   crashedText:
-    'Connections and jobs go on. Load the window again, or quit: then they end, and jobs can be gone on with at the next start.',
-  unresponsive: 'The window of Zooscope does not answer',
+    'Your connections and jobs are still running. Reload the window to keep working. If you quit, connections will close and jobs will stop. You can resume the jobs the next time you start Zooscope.',
+  unresponsive: 'The Zooscope window is not responding',
   unresponsiveText:
-    'Wait for it, or load it again: edits that are not saved are lost then. Connections and jobs go on.',
-  loadAgain: 'Load Again',
+    'You can wait or reload the window. If you reload it, unsaved edits will be lost. Connections and jobs will keep running.',
+  loadAgain: 'Reload',
   wait: 'Wait',
   quit: 'Quit',
   close: 'Close',
@@ -87,22 +89,20 @@ const en: MainProcessTexts = {
   loses: 'Close Zooscope?',
   losesText: (edits, jobs) =>
     [
-      ...(edits === 0
-        ? []
-        : [edits === 1 ? '1 edit that is not saved is lost.' : `${edits} edits that are not saved are lost.`]),
-      ...(jobs === 0 ? [] : [jobs === 1 ? '1 job stops.' : `${jobs} jobs stop.`]),
+      ...(edits === 0 ? [] : [edits === 1 ? '1 unsaved edit will be lost.' : `${edits} unsaved edits will be lost.`]),
+      ...(jobs === 0 ? [] : [jobs === 1 ? '1 job will be stopped.' : `${jobs} jobs will be stopped.`]),
     ].join(' '),
   jobDone: 'Job done',
-  jobStopped: 'Job stopped before its end',
+  jobStopped: 'Job stopped early',
   file: 'File',
   about: 'About Zooscope',
   services: 'Services',
   hide: 'Hide Zooscope',
   hideOthers: 'Hide Others',
   showAll: 'Show All',
-  update: (version) => `Zooscope ${version} is there`,
-  updateText: 'It is fetched now, and installed when you quit Zooscope.',
-  updateEndsServers: 'Local servers that go on without Zooscope are stopped by that.',
+  update: (version) => `Zooscope ${version} is available`,
+  updateText: 'If you choose Install, the update will be downloaded now and installed when you quit Zooscope.',
+  updateEndsServers: 'Installing it will stop any local servers that are running in the background.',
   install: 'Install',
   later: 'Not Now',
   openFile: 'Open File',
@@ -126,15 +126,17 @@ const zhCn: MainProcessTexts = {
   edit: '编辑',
   view: '视图',
   window: '窗口',
+  zoom: '缩放',
   actualSize: '实际大小',
   zoomIn: '放大',
   zoomOut: '缩小',
   fullScreen: '全屏',
   minimize: '最小化',
-  crashed: 'Zooscope 的窗口反复停止工作',
-  crashedText: '连接和任务仍在继续。可以重新加载窗口，或退出：退出后它们会结束，任务可在下次启动时继续。',
-  unresponsive: 'Zooscope 的窗口没有响应',
-  unresponsiveText: '可以等待，或重新加载窗口：未保存的修改将会丢失。连接和任务仍在继续。',
+  crashed: 'Zooscope 窗口反复崩溃',
+  crashedText:
+    '连接和任务仍在运行。重新加载窗口即可继续工作。如果退出，连接将关闭，任务将停止；下次启动 Zooscope 时可以继续这些任务。',
+  unresponsive: 'Zooscope 窗口无响应',
+  unresponsiveText: '您可以等待或重新加载窗口。如果重新加载，未保存的修改将会丢失。连接和任务将继续运行。',
   loadAgain: '重新加载',
   wait: '等待',
   quit: '退出',
@@ -155,8 +157,8 @@ const zhCn: MainProcessTexts = {
   hideOthers: '隐藏其他',
   showAll: '全部显示',
   update: (version) => `Zooscope ${version} 已发布`,
-  updateText: '现在下载，并在退出 Zooscope 时安装。',
-  updateEndsServers: '安装时，退出后仍在运行的本地服务器将会停止。',
+  updateText: '选择“安装”后将立即下载更新，并在退出 Zooscope 时安装。',
+  updateEndsServers: '安装更新会停止在后台运行的本地服务器。',
   install: '安装',
   later: '以后再说',
   openFile: '打开文件',

@@ -5,15 +5,19 @@ import { eventually } from '../../e2e/support/workbench.ts';
 import type { DesktopSession } from './session.ts';
 
 /** Menus bypass the window manager, so they are found among the children of the root window. */
-async function isMenuOpen(session: DesktopSession): Promise<boolean> {
+export async function listMenuHeights(session: DesktopSession): Promise<number[]> {
+  const heights: number[] = [];
   const children = await session.run('xwininfo', ['-root', '-children']);
-  for (const [, id = ''] of children.matchAll(/^ +(0x[\da-f]+) .* \d{2,}x\d{2,}\+/gm)) {
+  for (const [, id = '', height] of children.matchAll(/^ +(0x[\da-f]+) .* \d{2,}x(\d{2,})\+/gm)) {
     // A window may be destroyed between the two commands.
     const type = await session.run('xprop', ['-id', id, '_NET_WM_WINDOW_TYPE']).catch(() => '');
-    if (type.includes('_MENU') && (await session.run('xwininfo', ['-id', id])).includes('IsViewable')) return true;
+    if (type.includes('_MENU') && (await session.run('xwininfo', ['-id', id])).includes('IsViewable'))
+      heights.push(Number(height));
   }
-  return false;
+  return heights;
 }
+
+const isMenuOpen = async (session: DesktopSession): Promise<boolean> => (await listMenuHeights(session)).length > 0;
 
 /** Waits for a native menu, presses keys in it, and waits until it has closed. */
 export async function pressInMenu(session: DesktopSession, ...keys: readonly string[]): Promise<void> {

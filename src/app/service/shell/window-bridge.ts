@@ -120,7 +120,7 @@ function createHostHandlers(host: HostWindow | undefined): HandlersOf<HostCall> 
     },
     'window.details': () => ({ text: host?.details() ?? null }),
     'window.choosePath': async (request) => ({ path: (await host?.choosePath(request)) ?? null }),
-    'window.saveFile': async ({ name, bytes }) => ({ saved: (await host?.saveFile(name, bytes)) ?? false }),
+    'window.saveFile': async ({ name, bytes }) => ({ savedAs: (await host?.saveFile(name, bytes)) ?? null }),
     'window.manualPage': async ({ page }) => ({ markdown: (await host?.readManualPage(page)) ?? null }),
   };
 }

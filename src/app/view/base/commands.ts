@@ -80,6 +80,10 @@ export const listCommandIds = (): readonly RegisteredCommandId[] => groupCommand
 export const getMenuGroups = (menu: MenuName): readonly (readonly RegisteredCommandId[])[] =>
   groupCommands().flatMap(([menuGroup, ids]) => (menuGroup.startsWith(`${menu}:`) ? [ids] : []));
 
+/** Returns the commands of one menu group, such as `view:theme`, in display order. */
+export const getMenuGroup = (name: `${MenuName}:${string}`): readonly RegisteredCommandId[] =>
+  groupCommands().flatMap(([menuGroup, ids]) => (menuGroup === name ? ids : []));
+
 /** The commands that act on one znode, in the order of menus. */
 export const listNodeCommands = (): readonly NodeCommandId[] =>
   getMenuGroups('node').flat() as readonly NodeCommandId[];

@@ -45,12 +45,12 @@ const choosePath = async (request: PathRequest): Promise<string | null> =>
   (await getBackend().call('window.choosePath', request)).path;
 
 /**
- * Saves a file through the native dialog, and returns false if the user cancels.
+ * Saves a file through the native dialog, and returns its name, or null if the user cancels.
  *
  * @throws ApiError if the call fails.
  */
-const saveFile = async (name: string, bytes: Uint8Array<ArrayBuffer>): Promise<boolean> =>
-  (await getBackend().call('window.saveFile', { name, bytes })).saved;
+const saveFile = async (name: string, bytes: Uint8Array<ArrayBuffer>): Promise<string | null> =>
+  (await getBackend().call('window.saveFile', { name, bytes })).savedAs;
 
 /**
  * Copies the version details to the clipboard.

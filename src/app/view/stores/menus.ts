@@ -8,7 +8,7 @@ import { computed, watch } from 'vue';
 import type { AppSettings } from '../../contract/app.ts';
 import type { NativeMenuItem, NativeMenuDefinition } from '../../contract/window.ts';
 import type { StaticCommandId } from '../base/app-commands.ts';
-import { getCommandDefinition, getMenuGroups } from '../base/commands.ts';
+import { getCommandDefinition, getMenuGroup, getMenuGroups } from '../base/commands.ts';
 import { isEditCommand, runEditCommand } from '../base/edit-commands.ts';
 import { listConnectionViews } from '../base/views.ts';
 import { getCommandLabelKey, type CommandId } from '../i18n/command-name.ts';
@@ -20,6 +20,20 @@ import { useDialogsStore } from './dialogs.ts';
 import { useSecretsStore } from './secrets.ts';
 
 const MENUS = ['file', 'node', 'view', 'go', 'help'] as const;
+
+type CommandGroups = readonly (readonly CommandId[])[];
+
+/** The View menu has too many commands for a small screen, so most of them are in these submenus. */
+function listViewSubmenus() {
+  const listViews = (place: 'tab' | 'panel'): CommandId[] =>
+    listConnectionViews(undefined, place).map(({ command }) => command);
+  return [
+    { name: 'views', groups: [listViews('tab')] },
+    { name: 'panel', groups: [getMenuGroup('view:panel'), listViews('panel')] },
+    { name: 'theme', groups: [getMenuGroup('view:theme')] },
+    { name: 'language', groups: [getMenuGroup('view:language')] },
+  ] as const;
+}
 
 /** Returns whether a theme or language command matches the current setting, or null for any other command. */
 function getCheckedState(id: CommandId, { theme, language }: AppSettings): boolean | null {
@@ -56,16 +70,21 @@ export const useMenusStore = defineStore('menus', () => {
   const isOffered = (id: CommandId): boolean =>
     app.info?.host === 'electron' || getCommandDefinition(id)?.desktopOnly !== true;
 
+  const toEntryGroups = (groups: CommandGroups): NativeMenuItem[][] =>
+    groups.map((group) => group.filter(isOffered).map(toMenuEntry)).filter((group) => group.length > 0);
+
   const menus = computed((): readonly NativeMenuDefinition[] =>
     MENUS.map((name) => {
-      const groups: readonly (readonly CommandId[])[] = [
-        ...(name === 'view' ? [listConnectionViews(undefined).map(({ command }) => command)] : []),
-        ...getMenuGroups(name),
-      ];
+      const submenus = name === 'view' ? listViewSubmenus() : [];
+      const nested = new Set<CommandId>(submenus.flatMap(({ groups }) => groups.flat()));
       return {
         name,
         label: t(`workbench.menus.${name}`),
-        groups: groups.map((group) => group.filter(isOffered).map(toMenuEntry)),
+        groups: toEntryGroups(getMenuGroups(name).map((group) => group.filter((id) => !nested.has(id)))),
+        submenus: submenus.map((submenu) => ({
+          label: t(`workbench.submenus.${submenu.name}`),
+          groups: toEntryGroups(submenu.groups),
+        })),
       };
     }),
   );

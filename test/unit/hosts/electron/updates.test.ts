@@ -73,7 +73,7 @@ test.each([
   dialog.answer = answer;
   const updater = createFakeUpdater('9.0.0');
   await offer(() => updater);
-  expect(dialog.asked).toMatchObject([{ message: 'Zooscope 9.0.0 is there', buttons: ['Install', 'Not Now'] }]);
+  expect(dialog.asked).toMatchObject([{ message: 'Zooscope 9.0.0 is available', buttons: ['Install', 'Not Now'] }]);
   expect(updater.calls).toEqual(calls);
   expect(updater.allowPrerelease).toBe(false);
 });

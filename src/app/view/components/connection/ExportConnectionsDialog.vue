@@ -7,6 +7,7 @@ import { ref } from 'vue';
 import { useText } from '../../i18n/use-text.ts';
 import { connectionFilesApi } from '../../stores/connection-files.ts';
 import { toProfileDraft, useProfilesStore } from '../../stores/profiles.ts';
+import { useToastsStore } from '../../stores/toasts.ts';
 import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
 import EmptyState from '../base/EmptyState.vue';
@@ -19,6 +20,7 @@ const FILE_NAME = 'zooscope-connections.json';
 
 const emit = defineEmits<{ close: [] }>();
 const { t, count } = useText();
+const toasts = useToastsStore();
 
 const profiles = useProfilesStore().profiles.filter(({ labId }) => labId === null);
 const entries = profiles.map((profile) => ({
@@ -31,7 +33,10 @@ const checkedIndexes = ref<number[]>([...profiles.keys()]);
 
 const { run, busy, failure } = useLatestRequest(async () => {
   const text = await connectionFilesApi.export(checkedIndexes.value.flatMap((index) => profiles[index]?.id ?? []));
-  if (await saveBytesToLocalFile(FILE_NAME, new TextEncoder().encode(text))) emit('close');
+  const name = await saveBytesToLocalFile(FILE_NAME, new TextEncoder().encode(text));
+  if (name === null) return;
+  toasts.show(t('sharing.exported', { name }));
+  emit('close');
 });
 </script>
 

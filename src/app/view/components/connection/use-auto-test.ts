@@ -50,9 +50,11 @@ export function useAutoConnectionTest(
   onBeforeUnmount(() => clearTimeout(timer));
 
   return {
-    idle: computed(() =>
-      t(isSafeToAutoTest(formToProfileDraft(form)) ? 'connection.testIdle' : 'connection.testAsked'),
-    ),
+    idle: computed(() => {
+      if (!isSafeToAutoTest(formToProfileDraft(form))) return t('connection.testAsked');
+      const isPrefilled = initialConnectString !== '' && form.connectString === initialConnectString;
+      return t(isPrefilled ? 'connection.testManual' : 'connection.testIdle');
+    }),
     planned: computed(() => {
       const { way: route, encryption } = form.access;
       return [

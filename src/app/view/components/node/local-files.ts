@@ -39,10 +39,10 @@ export async function pickAndReadLocalFile(): Promise<LoadedLocalFile | null> {
  * Saves bytes through the native dialog in the desktop app, and as a download in a browser. Electron's own download
  * dialog is not used, because on Linux it replaces a file without asking.
  *
- * @returns False if the user cancelled the dialog.
+ * @returns The file's name, or null if the user cancelled the dialog. A browser may rename the download.
  * @throws ApiError if the file cannot be written.
  */
-export async function saveBytesToLocalFile(name: string, bytes: Uint8Array<ArrayBuffer>): Promise<boolean> {
+export async function saveBytesToLocalFile(name: string, bytes: Uint8Array<ArrayBuffer>): Promise<string | null> {
   // A znode's name may contain characters that a file name must not.
   const fileName = name.replace(/[\\/:*?"<>|\u0000-\u001f]/g, '_');
   const app = useAppStore();
@@ -53,7 +53,7 @@ export async function saveBytesToLocalFile(name: string, bytes: Uint8Array<Array
   link.download = fileName;
   link.click();
   setTimeout(() => URL.revokeObjectURL(url), 10_000);
-  return true;
+  return fileName;
 }
 
 /** Calls `saveBytesToLocalFile`, and reports a failure in a toast. */

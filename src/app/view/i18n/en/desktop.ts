@@ -5,10 +5,10 @@
 
 export const desktopMessages = {
   leaveTitle: 'Close Zooscope?',
-  leaveText: 'The app ends with its window.',
-  dialog: 'The open dialog is not finished.',
-  jobs: '{n} job stops: | {n} jobs stop:',
+  leaveText: 'Closing the window will quit Zooscope.',
+  dialog: 'Anything that you entered in the open dialog will be lost.',
+  jobs: '{n} job will be stopped: | {n} jobs will be stopped:',
   crashed:
-    'The window stopped working and was loaded again. {n} edit that was not saved is lost. | The window stopped working and was loaded again. {n} edits that were not saved are lost.',
+    'The window crashed and was reloaded. {n} unsaved edit was lost. | The window crashed and was reloaded. {n} unsaved edits were lost.',
   badLink: 'This link names no ZooKeeper servers: {link}',
 };

@@ -18,6 +18,7 @@ export const connectionSharingMessages = {
   exportTitle: 'Export connections',
   exportText:
     'A file for your team, with servers, user names and the paths of files. Passwords, keys and accepted certificates stay here.',
+  exported: 'Connections exported to “{name}”',
   all: 'All',
   export: 'Export {n} connection | Export {n} connections',
 };

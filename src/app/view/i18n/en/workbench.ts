@@ -9,14 +9,17 @@ export const workbenchMessages = {
   productionAliasText: 'This connection can write to them. Edit it and turn on Read-only to prevent changes.',
   closeConnectionTitle: 'Close “{name}”?',
   ending: {
-    edits: '{n} edit that is not saved is lost: | {n} edits that are not saved are lost:',
-    ephemerals: '{n} ephemeral node is deleted with its session: | {n} ephemeral nodes are deleted with their session:',
-    watches: '{n} watch ends with it. | {n} watches end with it.',
+    edits: '{n} unsaved edit will be lost: | {n} unsaved edits will be lost:',
+    ephemerals:
+      '{n} ephemeral znode will be deleted when its session ends: | {n} ephemeral znodes will be deleted when their session ends:',
+    watches: '{n} watch will be removed. | {n} watches will be removed.',
     renewTitle: 'Reopen “{name}” with the new settings?',
-    renewText: 'They need a new session. Edits and tabs stay, and watches are set again.',
+    renewText:
+      'The new settings require a new session. Your edits and tabs will be kept, and watches will be set again.',
     renew: 'Reopen',
   },
   menus: { file: 'File', node: 'Node', view: 'View', go: 'Go', help: 'Help' },
+  submenus: { views: 'Views', panel: 'Panel', theme: 'Theme', language: 'Language' },
   back: 'Back',
   forward: 'Forward',
   pathBar: 'Path',

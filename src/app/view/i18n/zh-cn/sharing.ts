@@ -19,6 +19,7 @@ export const connectionSharingMessages: TranslationOf<typeof en> = {
   imported: '已导入 {n} 个连接',
   exportTitle: '导出连接',
   exportText: '供团队使用的文件，包含服务器、用户名和文件路径。密码、密钥和已接受的证书不会导出。',
+  exported: '已将连接导出到“{name}”',
   all: '全部',
   export: '导出 {n} 个连接',
 };
