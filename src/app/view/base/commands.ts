@@ -44,7 +44,7 @@ const definitions = new Map<string, CommandDefinition & Partial<Pick<NodeCommand
   (Object.keys(COMMANDS) as StaticCommandId[]).map((id) => [id, { ...COMMANDS[id], title: `command.${id}` }]),
 );
 
-/** Adds a command. It is enabled while a mounted component handles it with `useCommand`. */
+/** Adds a command. It is enabled while a mounted component handles it with `useCommandHandler`. */
 export function registerCommand(id: keyof FeatureCommands, definition: CommandDefinition): void {
   definitions.set(id, definition);
 }

@@ -92,7 +92,7 @@ export interface TransferCommand {
   readonly task: TransferTask;
   readonly settings: TransferCommandSettings;
   /**
-   * For each side, the network in which its server names are resolved (`EndpointSource.network`). It is set after the
+   * For each side, the network in which its server names are resolved (`JobSessionProvider.network`). It is set after the
    * sides are opened.
    */
   readonly networks?: readonly (string | undefined)[];
