@@ -92,8 +92,8 @@ export interface TransferCommand {
   readonly task: TransferTask;
   readonly settings: TransferCommandSettings;
   /**
-   * For each side, the network in which its server names are resolved (`JobSessionProvider.network`). It is set after the
-   * sides are opened.
+   * For each side, the network in which its server names are resolved (`JobSessionProvider.network`). It is set after
+   * the sides are opened.
    */
   readonly networks?: readonly (string | undefined)[];
 }
