@@ -34,7 +34,7 @@ const VALUES = {
   greeting: 'hello',
 };
 
-describeWithPrerequisites(['chromium', 'kazoo'], 'configuration on the embedded server', () => {
+describeWithPrerequisites(['chromium', 'kazoo'], 'the configuration view on the embedded server', () => {
   let app: WebAppProcess;
   let opened: AppPage;
   let otherClient: KazooClient;

@@ -17,7 +17,7 @@ import {
   waitForEditorText,
 } from './support/workbench.ts';
 
-describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating znodes in the window', () => {
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating znodes in the UI', () => {
   const suite = useBrowserSuite();
   const submit = (dialog: Locator): Locator => dialog.getByRole('button', { name: 'Create', exact: true });
 

@@ -35,7 +35,7 @@ async function writeYesterdaysMetrics(app: WebAppProcess, server: string): Promi
   );
 }
 
-describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the view of health', () => {
+describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the Health view', () => {
   test('shows the metrics of a default server, runs the check-up, and raises the alert of a path rule', async () => {
     const server = await startApacheStandalone({ config: { '4lw.commands.whitelist': 'srvr' } });
     onTestFinished(() => server.stopAll());

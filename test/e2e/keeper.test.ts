@@ -15,7 +15,7 @@ import {
   getToast,
 } from './support/workbench.ts';
 
-describeWithPrerequisites(['chromium'], 'the window on ClickHouse Keeper', () => {
+describeWithPrerequisites(['chromium'], 'the UI on ClickHouse Keeper', () => {
   test('explains an unsupported feature, and shows no predicted sequence number or epoch', async () => {
     const keeper = await startFakeKeeper('old');
     const app = await startWebApp(keeper.connectString);

@@ -4,6 +4,6 @@ import { WALKTHROUGHS } from '../../src/features/lab/core/walkthroughs/walkthrou
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { FIRST_RECIPE_WALKTHROUGH_INDEX, defineWalkthroughTests } from './support/walkthroughs.ts';
 
-describeWithPrerequisites(['chromium'], 'the lab', () =>
+describeWithPrerequisites(['chromium'], 'the Lab', () =>
   defineWalkthroughTests(WALKTHROUGHS.slice(0, FIRST_RECIPE_WALKTHROUGH_INDEX)),
 );

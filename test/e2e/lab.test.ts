@@ -44,7 +44,7 @@ async function startObserverWalkthrough(): Promise<void> {
   await page.locator('.verdict').waitFor();
 }
 
-describeWithPrerequisites(['chromium'], 'the lab', () => {
+describeWithPrerequisites(['chromium'], 'the Lab', () => {
   captureScreenshotOnFailure(() => page);
   beforeAll(async () => {
     app = await startWebApp(null);

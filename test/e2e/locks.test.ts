@@ -60,7 +60,7 @@ zk.delete('/services/inventory/gone')
 threading.Thread(target=zk.Election('/election/scheduler', 'scheduler-a').run, args=(lambda: time.sleep(600),), daemon=True).start()
 `;
 
-describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the view of locks', () => {
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the Locks and Services views', () => {
   let server: ServerGroupHandle;
   let app: WebAppProcess;
   let opened: AppPage;

@@ -36,7 +36,7 @@ import {
   waitForEditorText,
 } from './support/workbench.ts';
 
-describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'the main job on three Apache servers', () => {
+describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'the main workflow on three Apache servers', () => {
   let ensemble: ServerGroupHandle;
   let otherClient: KazooClient;
   let app: WebAppProcess;

@@ -66,7 +66,7 @@ const waitForServing = (count: string): Promise<void> =>
 const waitForEvent = (text: RegExp): Promise<void> =>
   page.getByRole('list', { name: 'What happened' }).getByText(text).first().waitFor();
 
-describeWithPrerequisites(['chromium', 'kazoo'], 'the pictures of the README', () => {
+describeWithPrerequisites(['chromium', 'kazoo'], 'the README images', () => {
   captureScreenshotOnFailure(() => page);
   beforeAll(async () => {
     app = await startWebApp(null);

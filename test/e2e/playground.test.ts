@@ -14,7 +14,7 @@ import {
 } from './support/browser.ts';
 import { waitUntilConnected } from './support/workbench.ts';
 
-describeWithPrerequisites(['chromium'], 'trying a lock', () => {
+describeWithPrerequisites(['chromium'], 'the lock playground', () => {
   let servers: ServerGroupHandle;
   let app: WebAppProcess;
   let opened: AppPage;

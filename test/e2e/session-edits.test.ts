@@ -38,7 +38,7 @@ async function createEphemeral(app: WebAppProcess, path: string): Promise<void> 
 }
 const confirmDialog = (page: Page, name: string | RegExp): Locator => page.getByRole('alertdialog', { name });
 
-describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'what is typed and what a session owns', () => {
+describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'unsaved edits and ephemeral znodes', () => {
   const suite = useBrowserSuite();
 
   test('a save or tab close immediately after a keystroke in a large value takes that keystroke into account', async () => {

@@ -13,7 +13,7 @@ import {
 } from './support/browser.ts';
 import { waitUntilConnected } from './support/workbench.ts';
 
-describeWithPrerequisites(['chromium'], 'a first page with nothing on it', () => {
+describeWithPrerequisites(['chromium'], 'the empty start page', () => {
   let app: WebAppProcess;
   let opened: AppPage;
 

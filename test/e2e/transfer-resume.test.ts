@@ -21,7 +21,7 @@ import { eventually, waitUntilConnected, getTreeRow, clickTreeRowMenuItem, getTo
 
 describeWithPrerequisites(
   ['chromium', 'java', 'zookeeper', 'kazoo'],
-  'a transfer that is cut off, on three Apache servers',
+  'an interrupted transfer on three Apache servers',
   () => {
     let ensemble: ServerGroupHandle;
     let otherClient: KazooClient;

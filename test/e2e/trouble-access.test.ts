@@ -26,7 +26,7 @@ const CREATOR_ACL_ENTRY = { perms: 31, scheme: 'auth', id: '' };
 const BOB_ACL_ENTRY = { perms: 31, scheme: 'digest', id: 'bob:9E0rf2K3eEvmsKk8Lz1uHyOHYxo=' };
 const OPEN_ACL_ENTRY = { perms: 31, scheme: 'world', id: 'anyone' };
 
-describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'what may not be done', () => {
+describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'denied access', () => {
   const suite = useBrowserSuite();
 
   test('a znode is unreadable with a wrong password until the right one is added from its view', async () => {

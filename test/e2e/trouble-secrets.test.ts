@@ -10,7 +10,7 @@ import { navigateToNode, waitUntilConnected, waitForEditorText } from './support
 
 const CREATOR_ACL_ENTRY = { perms: 31, scheme: 'auth', id: '' };
 
-describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'passwords that were lost', () => {
+describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'passwords after a restart', () => {
   const suite = useBrowserSuite();
   let previousApp: WebAppProcess;
   let app: WebAppProcess;

@@ -25,7 +25,7 @@ import {
   waitForEditorText,
 } from './support/workbench.ts';
 
-describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a failing network and an ended session', () => {
+describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network failures and session expiry', () => {
   const suite = useBrowserSuite();
   let proxy: FaultProxy | undefined;
 

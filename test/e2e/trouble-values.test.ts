@@ -19,7 +19,7 @@ import {
   waitForEditorText,
 } from './support/workbench.ts';
 
-describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'values in danger', () => {
+describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'edge cases of editing a value', () => {
   const suite = useBrowserSuite();
   const readValue = async (path: string): Promise<string> => (await suite.other.get(path)).data.toString('utf8');
 

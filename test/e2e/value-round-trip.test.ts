@@ -17,7 +17,7 @@ const SEEDS_PER_TEST = 8;
 const SEEDS = Number(process.env['ZOOSCOPE_SEEDS'] ?? SEEDS_PER_TEST);
 const FIRST_SEEDS = Array.from({ length: Math.ceil(SEEDS / SEEDS_PER_TEST) }, (_, index) => index * SEEDS_PER_TEST);
 
-describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'editing text values in the window', () => {
+describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'editing text values in the UI', () => {
   const suite = useBrowserSuite();
 
   test.each(FIRST_SEEDS)(

@@ -70,7 +70,7 @@ const UI_CASES = ENCODING_CASES.filter(
 
 describeWithPrerequisites(
   ['chromium', 'java', 'zookeeper', 'kazoo', 'curator', 'codecs'],
-  'values as people store them',
+  'values written by Java libraries',
   () => {
     const suite = useBrowserSuite();
     let java: JavaProgram;

@@ -47,7 +47,7 @@ async function listOperationsOn(api: Api, path: string): Promise<string[]> {
   return log.filter((entry) => entry.path === path).map(({ operation }) => operation);
 }
 
-describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a node with 100,000 children', () => {
+describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a znode with 100,000 children', () => {
   const suite = useBrowserSuite();
 
   beforeAll(async () => {

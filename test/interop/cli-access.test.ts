@@ -33,7 +33,7 @@ const VAULT_PASSPHRASE = 'for the file';
 
 describeWithPrerequisites(
   ['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'],
-  'commands on a production ensemble',
+  'CLI access to a secured ensemble',
   () => {
     let home: string;
     let ca: TestCertificateAuthority;

@@ -158,7 +158,7 @@ for (const topology of SERVER_TOPOLOGIES) {
   });
 }
 
-describeWithPrerequisites(['java', 'zookeeper'], 'two Apache servers, one of them killed', () => {
+describeWithPrerequisites(['java', 'zookeeper'], 'two Apache servers after one is killed', () => {
   test(
     'a client with canBeReadOnly uses the read-only server until the quorum returns',
     { timeout: 120_000 },

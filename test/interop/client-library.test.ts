@@ -31,7 +31,7 @@ import {
 const REPOSITORY = join(import.meta.dirname, '../..');
 const run = promisify(execFile);
 
-describeWithPrerequisites(['java', 'zookeeper'], 'the client as a module', () => {
+describeWithPrerequisites(['java', 'zookeeper'], 'the client library', () => {
   let servers: ServerGroupHandle;
   let folder: string;
 

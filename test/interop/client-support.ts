@@ -95,7 +95,7 @@ export async function getErrorCode(promise: Promise<unknown>): Promise<string> {
   }
 }
 
-export const toUtf8Bytes = (fromUtf8Bytes: string): Uint8Array => new TextEncoder().encode(fromUtf8Bytes);
+export const toUtf8Bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 export const fromUtf8Bytes = (data: Uint8Array | null): string | null =>
   data === null ? null : new TextDecoder().decode(data);
 

@@ -53,7 +53,7 @@ const maskVolatileFields = (lines: readonly string[]): string[] =>
     .map((line) => line.replace(/^(.time|.Zxid) = .*/, '$1').replace(/^(ephemeralOwner) = (?!0x0$).*/, '$1'));
 const stripZxid = (line: string): string => line.replace(/ zxid:.*/, '');
 
-describeWithPrerequisites(['java', 'zookeeper'], 'the console beside zkCli', () => {
+describeWithPrerequisites(['java', 'zookeeper'], 'the console compared with zkCli', () => {
   let groups: ServerGroupHandle[] = [];
   const app = startInteropApp();
   beforeAll(async () => {

@@ -107,7 +107,7 @@ const WRITERS: readonly (readonly [string, () => Promise<ServerGroupHandle>])[] 
   ['three of Apache', () => startApacheEnsemble({ servers: 3, ...options() })],
 ];
 
-describeWithPrerequisites(['java', 'zookeeper'], 'the tree of a moment', () => {
+describeWithPrerequisites(['java', 'zookeeper'], 'the tree at a point in time', () => {
   it.each(IS_LONG ? WRITERS : WRITERS.slice(0, 2))(
     "matches Apache's tree for files written by: %s",
     async (_name, startGroup) => {

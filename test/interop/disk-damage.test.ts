@@ -256,7 +256,7 @@ const cases: readonly DamageCase[] = [
   },
 ];
 
-describeWithPrerequisites(['java', 'zookeeper'], 'a damaged directory', () => {
+describeWithPrerequisites(['java', 'zookeeper'], 'a damaged data directory', () => {
   beforeAll(async () => {
     baseDir = createTemporaryDirectory();
     // Apache writes a snapshot and starts a new log at every start, so restarts give the same layout on every run.

@@ -69,7 +69,7 @@ async function expectNodesExist(server: ServerHandle, acknowledged: number): Pro
   client.destroy();
 }
 
-describeWithPrerequisites(['java', 'zookeeper'], 'a disk without room', () => {
+describeWithPrerequisites(['java', 'zookeeper'], 'a full disk', () => {
   test('stops the server when the log cannot be written, and loses no acknowledged write', async () => {
     const dataDir = createTemporaryDirectory();
     await using limitedServers = await startLimited(dataDir, { preAllocSize: '64' });

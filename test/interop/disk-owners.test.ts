@@ -49,7 +49,7 @@ const readExistsCodes = (server: ServerHandle): Promise<number[]> =>
     return codes;
   });
 
-describeWithPrerequisites(['java', 'zookeeper'], 'an owner that is no session', () => {
+describeWithPrerequisites(['java', 'zookeeper'], 'a TTL znode, whose ephemeralOwner is not a session', () => {
   test('is deleted by both servers when they start without extended types', async () => {
     const base = createTemporaryDirectory();
     {

@@ -10,7 +10,7 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 import { pickForSuite } from '../support/soak.ts';
 import { readMntrMetrics, recoverDataDir } from './disk-support.ts';
 
-describeWithPrerequisites(['java', 'zookeeper'], 'a directory that went through crashes', () => {
+describeWithPrerequisites(['java', 'zookeeper'], 'a data directory after simulated crashes', () => {
   test.each(pickForSuite({ regular: [11, 22], soak: [11, 22, 33, 44, 55, 66] }))(
     "is loaded completely by Apache's server (seed %i)",
     async (seed) => {

@@ -77,7 +77,7 @@ function encodeMulti(path: string): Buffer {
   return Buffer.concat([create(child), create(`${child}/n`), remove(`${child}/n`), remove(child), header(-1, true)]);
 }
 
-describeWithPrerequisites(['java', 'zookeeper'], 'the order of notifications', () => {
+describeWithPrerequisites(['java', 'zookeeper'], 'the order of watch events', () => {
   test.each(pickForSuite({ regular: [1], soak: [1, 2, 3] }))("matches Apache's (seed %i)", async (seed) => {
     const random = createSeededRandom(seed);
     await using apache = await startApacheStandalone();

@@ -20,7 +20,7 @@ const ENSEMBLES: [ServerImplementation, ServerImplementation, ServerImplementati
 ];
 if (isSoak) ENSEMBLES.push(['embedded', 'embedded', 'embedded'], ['apache', 'apache', 'embedded']);
 
-describeWithPrerequisites(['java', 'zookeeper'], 'a voter with a later promise', () => {
+describeWithPrerequisites(['java', 'zookeeper'], 'a voter whose acceptedEpoch is ahead of the leader', () => {
   test.each(ENSEMBLES)('%s, %s, %s: rejoins the ensemble in a later epoch', async (...kinds) => {
     await using servers = await startEnsembleLedByServer3(kinds);
     const [voter] = servers.servers as [ServerHandle];

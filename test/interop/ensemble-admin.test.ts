@@ -194,7 +194,7 @@ const normalizeOutput = (text: string): string =>
     .sort()
     .join('\n');
 
-describeWithPrerequisites(['java', 'zookeeper'], 'what members tell of themselves, beside Apache’s', () => {
+describeWithPrerequisites(['java', 'zookeeper'], 'status output of ensemble members, compared with Apache\'s', () => {
   let apache: ComparedEnsemble;
   let ours: ComparedEnsemble;
 

@@ -120,7 +120,7 @@ const DAMAGE_CASES: readonly DamageCase[] = [
   },
 ];
 
-describeWithPrerequisites(['kazoo'], 'a member of three', () => {
+describeWithPrerequisites(['kazoo'], 'a member of a three-server ensemble', () => {
   let servers: ServerGroupHandle;
   let written = 0;
   beforeAll(async () => {

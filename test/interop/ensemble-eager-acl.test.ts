@@ -20,7 +20,7 @@ defineEnsembleComparisonTests('members', {
   mixedEnsembles: pickForSuite({ regular: [], soak: ALL_MIXED_ENSEMBLES }),
 });
 
-describeWithPrerequisites(['java', 'zookeeper'], 'ACLs that are looked at early', () => {
+describeWithPrerequisites(['java', 'zookeeper'], 'the eager ACL check', () => {
   test.each<[ServerImplementation, ServerImplementation, ServerImplementation]>([
     ['apache', 'embedded', 'embedded'],
     ['embedded', 'embedded', 'apache'],

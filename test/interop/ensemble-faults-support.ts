@@ -330,7 +330,7 @@ async function stopAndVerifyHistory(
   workloadClients: readonly WorkloadClient[],
   history: OperationHistory,
 ): Promise<string> {
-  for (const createClient of workloadClients) createClient.stop();
+  for (const client of workloadClients) client.stop();
   await Promise.all(workloadClients.map(({ done }) => done));
   for (const [index, { sessions }] of workloadClients.entries()) {
     // Always close the sessions of pinned clients, because they would take a minute to expire.

@@ -81,7 +81,7 @@ class PeerProxies {
   }
 }
 
-describeWithPrerequisites(['kazoo'], 'three servers under clients that fight over the same nodes', () => {
+describeWithPrerequisites(['kazoo'], 'three servers under contending clients', () => {
   const kills = getFaultRounds(4);
   test(
     `stay consistent when the leader is killed ${kills} times, sometimes again while it restarts`,

@@ -53,7 +53,7 @@ async function waitUntilNoneServes(servers: ServerGroupHandle, ids: readonly num
   );
 }
 
-describeWithPrerequisites(['java', 'zookeeper'], 'a quorum of groups', () => {
+describeWithPrerequisites(['java', 'zookeeper'], 'a hierarchical quorum', () => {
   test.each(withTitles(FOUR_SERVER_CASES))('%s: needs a majority in each group', async (_name, kinds) => {
     await using servers = await startMixedEnsemble(kinds, { config: GROUPS });
     await expectWriteCommits(servers, 1, '/all');

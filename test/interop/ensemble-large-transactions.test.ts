@@ -41,7 +41,7 @@ const readEpoch = async (servers: ServerGroupHandle): Promise<string> =>
 
 describeWithPrerequisites(
   ['java', 'zookeeper', 'kazoo'],
-  'a session with more ephemerals than a transaction can name',
+  'a session whose ephemeral paths do not fit in one transaction',
   () => {
     test.each([
       ['ours', ['embedded', 'embedded', 'embedded']],

@@ -100,7 +100,7 @@ describe('creating an ensemble', () => {
   });
 });
 
-describeWithPrerequisites(['kazoo'], 'an ensemble that is there', () => {
+describeWithPrerequisites(['kazoo'], 'an existing ensemble', () => {
   let home = '';
   let tree: LaunchedEnsembleTree = {};
   beforeAll(async () => {
@@ -224,7 +224,7 @@ describeWithPrerequisites(['kazoo'], 'an ensemble that is there', () => {
   });
 });
 
-describeWithPrerequisites(['kazoo'], 'a disk without room', () => {
+describeWithPrerequisites(['kazoo'], 'a full disk', () => {
   const MAX_FILE_KB = 300;
 
   async function createEnsemble(dir: string): Promise<void> {

@@ -28,7 +28,7 @@ zk.set('/load/numbered/' + name, b'x')`,
   ["zk.set('/load/w1/counter', b'x')", /^client 1: its counter is b'x' at \d+, of/],
 ];
 
-describeWithPrerequisites(['kazoo'], 'the load', () => {
+describeWithPrerequisites(['kazoo'], 'the kazoo workload', () => {
   test('reports every outside change, and nothing else', async () => {
     await using servers = await startEmbeddedStandalone();
     await using workload = await startKazooWorkload(servers.connectString, 2);

@@ -279,7 +279,7 @@ const SCENARIOS: readonly (readonly [string, Scenario, CounterIncreases])[] = [
   ],
 ];
 
-describeWithPrerequisites(['java', 'zookeeper'], 'the figures of members, beside Apache’s', () => {
+describeWithPrerequisites(['java', 'zookeeper'], 'metrics of ensemble members, compared with Apache\'s', () => {
   let apache: ComparedEnsemble;
   let ours: ComparedEnsemble;
   beforeAll(async () => {
@@ -359,7 +359,7 @@ function hasAtLeast(increases: CounterIncreases, expected: CounterIncreases): bo
   );
 }
 
-describeWithPrerequisites(['java', 'zookeeper'], 'the figures of a server alone, beside Apache’s', () => {
+describeWithPrerequisites(['java', 'zookeeper'], 'metrics of a standalone server, compared with Apache\'s', () => {
   describe('after a restart', () => {
     test('have the same names, and count what was loaded from disk', async () => {
       const counters: Counters[] = [];

@@ -28,7 +28,7 @@ const ENSEMBLE_CASES = pickForSuite<readonly ServerKinds[]>({
 /** The session must outlast an election on a busy machine. */
 const config = { maxSessionTimeout: '40000' };
 
-describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'an ensemble of three, or five', () => {
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'an ensemble of three or five servers', () => {
   test.each(ENSEMBLE_CASES.map((kinds) => [kinds.join(', '), kinds] as const))(
     '%s: keeps equal trees through writes and the loss and return of the leader and of a follower',
     async (_name, kinds) => {

@@ -63,7 +63,7 @@ async function countAcceptedRequests(kind: 'apache' | 'embedded'): Promise<Reado
   }
 }
 
-describeWithPrerequisites(['java', 'zookeeper'], 'globalOutstandingLimit among members, beside Apache’s', () => {
+describeWithPrerequisites(['java', 'zookeeper'], 'globalOutstandingLimit in an ensemble, compared with Apache\'s', () => {
   test('a voter accepts its share of the limit, and an observer accepts the whole limit', async () => {
     const apache = await countAcceptedRequests('apache');
     const ours = await countAcceptedRequests('embedded');

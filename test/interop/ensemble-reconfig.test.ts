@@ -123,7 +123,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a reconfiguration', (
 
 describeWithPrerequisites(
   ['java', 'zookeeper', 'kazoo'],
-  'a server that begins alone, as operators make ensembles',
+  'an ensemble that grows from a single server',
   () => {
     test.each([
       ['ours', 'participant', ['embedded', 'apache', 'embedded']],

@@ -60,7 +60,7 @@ async function runRound(
   await expectNoDigestMismatch(servers);
 }
 
-describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], `members that come and go by chance (seed ${seed})`, () => {
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], `an ensemble with random member restarts (seed ${seed})`, () => {
   test.each(CASES.map((kinds) => [kinds.join(', '), kinds] as const))(
     '%s: loses no acknowledged write',
     { timeout: soakMs * 2 + 180_000 },

@@ -51,7 +51,7 @@ async function replaceAll(
 
 describeWithPrerequisites(
   ['java', 'zookeeper', 'kazoo'],
-  'an ensemble of Apache’s, replaced by ours and back under load',
+  'a rolling replacement of Apache servers with ours and back, under load',
   () => {
     test.each(CASES)('loses no session and no write (%s)', async (_name, order, config) => {
       await using servers = await startMixedEnsemble(['apache', 'apache', 'apache'], {

@@ -35,7 +35,7 @@ function countSyncs(server: ServerHandle, logBefore: number): { readonly snapsho
   };
 }
 
-describeWithPrerequisites(['java', 'zookeeper'], 'settings of members', () => {
+describeWithPrerequisites(['java', 'zookeeper'], 'ensemble members', () => {
   test.each([
     ['by default', {}, false, { snapshots: 0, diffs: 1 }],
     [

@@ -114,7 +114,7 @@ async function createLargeNode(server: ServerHandle, bytes: number): Promise<voi
   await session.create('/large', 'x'.repeat(bytes));
 }
 
-describeWithPrerequisites(['java', 'zookeeper'], 'a member that was away', () => {
+describeWithPrerequisites(['java', 'zookeeper'], 'a returning member', () => {
   test.each(CASES)(
     '%s: gets a SNAP after losing its data, and a DIFF after missing few or many transactions',
     async (_name, kinds) => {

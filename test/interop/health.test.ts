@@ -61,7 +61,7 @@ const createEventDroppingProxy = (port: number): Server =>
     });
   });
 
-describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'promtool'], 'monitoring without a window', () => {
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'promtool'], 'health checks and monitoring in the CLI', () => {
   let group: ServerGroupHandle;
   let kazoo: KazooClient;
   let home: string;

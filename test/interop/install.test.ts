@@ -36,7 +36,7 @@ const GIT_INSTALL_TIMEOUT_MS = 900_000;
 
 restoreExtraCaCertificates();
 
-describeWithPrerequisites(['registry'], 'installed by npm', () => {
+describeWithPrerequisites(['registry'], 'installation with npm', () => {
   let folder: string;
   /** A copy of the files that git would commit. It is separate because `npm pack` changes files temporarily. */
   let checkout: string;

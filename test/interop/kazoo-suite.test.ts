@@ -130,7 +130,7 @@ if (recording) {
 }
 
 describe.each(recording ? [] : sizes)("kazoo's test suite with %d of our servers", (servers) =>
-  describeWithPrerequisites(['kazoo'], 'has what it has with Apache’s', () => {
+  describeWithPrerequisites(['kazoo'], 'passes the tests that pass with Apache', () => {
     const known = readExpected(servers);
     const recorded = Object.entries(known.tests).flatMap(([id, [outcome]]) =>
       outcome === 'passed' && isSelected(id) ? [id] : [],

@@ -21,7 +21,7 @@ import type { ServerGroupHandle } from '../support/server-group.ts';
 const LONG_WAIT = { timeout: 30_000 };
 const CURRENT_CONTEXT: KubernetesAccess = { context: null, namespace: null, kubeconfig: null };
 
-describeWithPrerequisites(['java', 'zookeeper', 'kubectl'], 'through kubectl port-forward', () => {
+describeWithPrerequisites(['java', 'zookeeper', 'kubectl'], 'connections through kubectl port-forward', () => {
   let home: string;
   let server: ServerGroupHandle;
   let kube: FakeKubeApi;

@@ -187,7 +187,7 @@ wait_for_children('/jobs/stock/1', 2); wait_for_children('/jobs/orders/1', 2)
       const [orders, stock] = jobs.out
         .trim()
         .split('\n')
-        .map((getHoldersAndWaiters) => JSON.parse(getHoldersAndWaiters) as Record<string, unknown>);
+        .map((line) => JSON.parse(line) as Record<string, unknown>);
       const matchParticipant = (who: string): unknown =>
         expect.objectContaining({
           who,

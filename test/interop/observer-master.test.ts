@@ -25,7 +25,7 @@ import {
   type ServerImplementation,
 } from './quorum-support.ts';
 
-describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'openssl'], 'observers of followers', () => {
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'openssl'], 'observers with an observer master', () => {
   let ca: TestCertificateAuthority;
 
   beforeAll(() => {

@@ -32,7 +32,7 @@ zk.create('/closed/secret', b'db-7', acl=[make_digest_acl('a', 'b', all=True)])
 const DB7_PATHS = Array.from({ length: 30 }, (_, group) => `/big/g${String(group).padStart(2, '0')}/n007`);
 const NO_LIMITS = { count: null, bytes: null, countHardLimit: null, byteHardLimit: null };
 
-describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'finding and changing many on a real server', () => {
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'search and bulk edit on a real server', () => {
   let group: ServerGroupHandle;
   let app: InteropTestApp;
   let kazoo: KazooClient;

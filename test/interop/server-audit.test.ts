@@ -98,7 +98,7 @@ function maskSessionIds(lines: readonly string[]): string[] {
   );
 }
 
-describeWithPrerequisites(['java', 'zookeeper'], 'the audit log beside Apache’s', () => {
+describeWithPrerequisites(['java', 'zookeeper'], 'the audit log compared with Apache\'s', () => {
   test('has the same lines', async () => {
     const apache = await startApacheStandalone({ config, jvm });
     const ours = await startEmbeddedStandalone({ config, jvm });

@@ -18,7 +18,7 @@ const MATCH_APACHE_OPTIONS = (['existsNeedsRead', 'replayedEventsNeedRead'] as c
 
 describeWithPrerequisites(
   ['java', 'zookeeper'],
-  'conversations with Apache ZooKeeper and with the embedded server',
+  'the embedded server gives the same replies as Apache ZooKeeper',
   () => {
     let running: ServerGroupHandle[] = [];
     let apache = new Map<string, readonly string[]>();

@@ -107,7 +107,7 @@ const variants: readonly { name: string; config: Record<string, string>; jvm?: s
 
 describeWithPrerequisites(
   ['java', 'zookeeper', 'openssl'],
-  'enforced authentication, Apache ZooKeeper beside the embedded server',
+  'enforced authentication, compared between Apache ZooKeeper and the embedded server',
   () => {
     test.each(variants)('both give the same replies with $name', async ({ config, withJaas }) => {
       const jvm = withJaas === true ? [`-Djava.security.auth.login.config=${writeJaasFile()}`] : [];

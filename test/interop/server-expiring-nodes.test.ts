@@ -62,7 +62,7 @@ async function runScenario(recorder: ScenarioRecorder): Promise<void> {
 const maskZxids = (lines: readonly string[]): string[] =>
   lines.map((line) => line.replace(/ zxid -?\d+| [cmp]\d+(?= |$)|\{c\d+ m\d+ p\d+/g, ' #'));
 
-describeWithPrerequisites(['java', 'zookeeper'], 'nodes that go by themselves', () => {
+describeWithPrerequisites(['java', 'zookeeper'], 'znodes that expire', () => {
   test('are deleted by both servers, with the same watch events', async () => {
     await using apache = await startApacheStandalone({ jvm, config });
     await using ours = await startEmbeddedStandalone({ jvm, config });

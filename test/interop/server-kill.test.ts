@@ -221,7 +221,7 @@ describe('a server that is killed under load', () => {
   );
 });
 
-describeWithPrerequisites(['java', 'zookeeper'], 'what a kill leaves', () => {
+describeWithPrerequisites(['java', 'zookeeper'], 'the data directory of a killed server', () => {
   test(
     'gives the same tree in Apache ZooKeeper',
     async () => {
@@ -239,7 +239,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'what a kill leaves', () => {
   );
 });
 
-describeWithPrerequisites(['java', 'zookeeper'], 'a directory that goes to and fro after kills', () => {
+describeWithPrerequisites(['java', 'zookeeper'], 'a data directory that alternates between both servers after kills', () => {
   test(
     'keeps every acknowledged write',
     async () => {

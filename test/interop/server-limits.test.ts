@@ -66,7 +66,7 @@ async function tryOpenSession(
 
 describeWithPrerequisites(
   ['java', 'zookeeper', 'openssl'],
-  'limits, Apache ZooKeeper beside the embedded server',
+  'limits, compared between Apache ZooKeeper and the embedded server',
   () => {
     const ca = new TestCertificateAuthority();
     const serverCertificate = ca.issue({ subject: '/CN=localhost' });

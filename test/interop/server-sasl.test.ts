@@ -115,10 +115,10 @@ function createDigestResponse(
   const nonce = /nonce="([^"]*)"/.exec(challenge)?.[1] ?? '';
   const cnonce = 'c0ffee';
   const uri = 'zookeeper/zk-sasl-md5';
-  const connectWithRawLogin = `${user}:zk-sasl-md5:${password}`;
-  const isLatin1 = [...connectWithRawLogin].every((char) => (char.codePointAt(0) ?? 0) < 0x100);
+  const credentials = `${user}:zk-sasl-md5:${password}`;
+  const isLatin1 = [...credentials].every((char) => (char.codePointAt(0) ?? 0) < 0x100);
   const secret = md5(
-    md5(Buffer.from(connectWithRawLogin, isLatin1 ? 'latin1' : 'utf8')),
+    md5(Buffer.from(credentials, isLatin1 ? 'latin1' : 'utf8')),
     `:${nonce}:${cnonce}`,
   ).toString('hex');
   const value = (method: string): string =>

@@ -51,7 +51,7 @@ async function negotiate({ host, securePort }: TlsTestServer, options: Connectio
 
 describeWithPrerequisites(
   ['java', 'zookeeper', 'openssl'],
-  'keys of TLS, Apache ZooKeeper beside the embedded server',
+  'TLS settings, compared between Apache ZooKeeper and the embedded server',
   () => {
     const ca = new TestCertificateAuthority();
     const serverCertificate = ca.issue({ subject: '/CN=localhost', names: 'DNS:localhost,IP:127.0.0.1' });
@@ -149,7 +149,7 @@ describeWithPrerequisites(
   },
 );
 
-describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS to a quorum of Apache’s servers and of ours', () => {
+describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS clients of a mixed ensemble', () => {
   test('have the same x509 identity on every member', async () => {
     const ca = new TestCertificateAuthority();
     const serverCertificate = ca.issue({ subject: '/CN=localhost' });
@@ -197,7 +197,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS to a quorum of 
   }
 });
 
-describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'openssl'], 'other clients over TLS', () => {
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'openssl'], 'third-party clients over TLS', () => {
   test('kazoo and zkCli get the same results from both servers', async () => {
     const ca = new TestCertificateAuthority();
     const serverCertificate = ca.issue({ subject: '/CN=localhost', names: 'DNS:localhost,IP:127.0.0.1' });

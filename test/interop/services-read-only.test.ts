@@ -63,7 +63,7 @@ async function createTlsSetup(): Promise<ConnectionSetup> {
   };
 }
 
-describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the app on what is left of an ensemble', () => {
+describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the app on an ensemble without a quorum', () => {
   test.each(['apache', 'ours'] as const)(
     '%s: reports read-only mode, allows reads and refuses writes until the quorum returns',
     async (kind) => {

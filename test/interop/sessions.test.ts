@@ -40,7 +40,7 @@ async function startSilentServer(): Promise<string> {
   return `127.0.0.1:${(server.address() as AddressInfo).port}`;
 }
 
-describeWithPrerequisites(['java', 'zookeeper'], 'who is connected', () => {
+describeWithPrerequisites(['java', 'zookeeper'], 'the sessions and who commands', () => {
   const home = createTemporaryDirectory();
   let defaultServer: ServerGroupHandle;
   let permissiveServer: ServerGroupHandle;

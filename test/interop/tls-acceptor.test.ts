@@ -17,7 +17,7 @@ import { createTlsAcceptor } from '../../src/platform/tls/tls-acceptor.ts';
 import { TestCertificateAuthority, type TestCertificate } from '../support/certificates.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 
-describeWithPrerequisites(['openssl'], 'the door of a port for TLS', () => {
+describeWithPrerequisites(['openssl'], 'the TLS acceptor', () => {
   let ca: TestCertificateAuthority;
   let serverCertificate: TestCertificate;
   let alice: TestCertificate;

@@ -55,7 +55,7 @@ interface RuokOutcome {
   readonly code: string | undefined;
 }
 
-describeWithPrerequisites(['openssl'], 'TLS to a server', () => {
+describeWithPrerequisites(['openssl'], 'the TLS client', () => {
   let ca: TestCertificateAuthority;
   let server: TestCertificate;
   const routes: ConnectionRoute[] = [];

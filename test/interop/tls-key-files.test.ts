@@ -34,7 +34,7 @@ const readVector = (name: string): Uint8Array =>
 const toUtf16File = (text: string): Uint8Array =>
   Uint8Array.from([0xff, 0xfe, ...new Uint8Array(Buffer.from(text, 'utf16le'))]);
 
-describeWithPrerequisites(['openssl'], 'files with keys and certificates', () => {
+describeWithPrerequisites(['openssl'], 'readKeyFile', () => {
   let ca: TestCertificateAuthority;
   let alice: TestCertificate;
   let encrypted: TestCertificate;

@@ -11,7 +11,7 @@ import { loadSecureContextOptions } from '../../src/platform/tls/stores.ts';
 import { TestCertificateAuthority, type TestCertificate } from '../support/certificates.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 
-describeWithPrerequisites(['openssl'], 'stores of keys and certificates', () => {
+describeWithPrerequisites(['openssl'], 'key stores and trust stores', () => {
   let ca: TestCertificateAuthority;
   let serverCertificate: TestCertificate;
   let encrypted: TestCertificate;

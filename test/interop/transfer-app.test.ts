@@ -14,7 +14,7 @@ import { createFakeLocalServers, toBytes } from '../unit/app/service/service-har
 import { createMemoryTransferPorts } from '../unit/app/service/memory-logs.ts';
 import { startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
 
-describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers of the app on Apache', () => {
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the app\'s transfers on an Apache server', () => {
   let apache: ServerGroupHandle;
   let other: KazooClient;
 

@@ -42,7 +42,7 @@ const NODES = pickForSuite({ regular: 1_000, soak: 3_000 });
  */
 const RATE = ['--rate', String(NODES / 5)];
 
-describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'trouble on the way', () => {
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under faults', () => {
   let servers: ServerGroupHandle;
   let connect: string;
   let port: number;

@@ -40,7 +40,7 @@ const LARGE = pickForSuite<KillPlan>({ regular: { nodes: 1_800, rate: 300, killP
 /** A job that changes znodes writes a checkpoint after every 500 znodes. */
 const SMALL = pickForSuite<KillPlan>({ regular: { nodes: 800, rate: 100, killPoints: [530] }, soak: SOAK });
 
-describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a command that is killed', () => {
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a killed command gives the same result after --resume', () => {
   let servers: ServerGroupHandle;
   let connect: string;
   let folder: string;

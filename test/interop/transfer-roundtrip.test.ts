@@ -45,7 +45,7 @@ function summarizeExport(file: string): { readonly count: number; readonly kinds
   };
 }
 
-describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the ugly tree on an Apache ensemble', () => {
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a tree of edge cases on an Apache ensemble', () => {
   let servers: ServerGroupHandle;
   let connect: string;
   /**
@@ -259,7 +259,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the ugly tree on an A
       expect(await zk.exists('/foreign/shell/b/c d')).not.toBeNull();
     });
 
-    test('a damaged file is refused before anything is written', async () => {
+    test('a damaged file is rejected before anything is written', async () => {
       const file = join(home, 'ugly.jsonl');
       await runCliExpectingSuccess({ home }, 'export', connect, '/ugly/kinds', '-o', file);
       const text = readFileSync(file, 'utf8');

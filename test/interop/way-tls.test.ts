@@ -28,7 +28,7 @@ const LIMITS = { timeoutMs: 10_000, sessionTimeoutMs: 4_000 };
 /** The longest that a user should wait for the error from a wrong setting, even on a busy machine. */
 const MAX_FAILURE_MS = 5_000;
 
-describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the way to a server over TLS', () => {
+describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the TLS route to a server', () => {
   let ca: TestCertificateAuthority;
   let otherCa: TestCertificateAuthority;
   let alice: TestCertificate;

@@ -38,7 +38,7 @@ function maskPortsAndEpochs(outputs: ZkCliReport['outputs'] | undefined): ZkCliR
 }
 
 describe.each([1, 3])('zkCli with %d Apache or embedded servers', (members) =>
-  describeWithPrerequisites(['java', 'zookeeper'], 'the same is printed', () => {
+  describeWithPrerequisites(['java', 'zookeeper'], 'prints the same output', () => {
     const oneShots = selectOneShots(members);
     let running: ServerGroupHandle[] = [];
     let apache = new Map<string, ZkCliReport>();

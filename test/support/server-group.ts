@@ -136,11 +136,11 @@ function serverLines(
 
 function prepareServer(
   spec: ServerGroupSpec,
-  withPorts: MemberWithPorts,
+  member: MemberWithPorts,
   serverLines: readonly string[],
   directory: string,
 ): ServerHandle {
-  const { member, id, clientPort } = withPorts;
+  const { member, id, clientPort } = member;
   const home = join(directory, `server-${id}`);
   const dataDir = member.dataDir ?? join(home, 'data');
   mkdirSync(home, { recursive: true });

@@ -91,8 +91,8 @@ describe('the linearizability checker accepts', () => {
         op('c', 7, 8, readResult(2, 'z')),
       ],
     ],
-  ])('%s', (_name, generateHistory) => {
-    expect(findLinearizabilityViolation(INITIAL_REGISTER, generateHistory)).toBeNull();
+  ])('%s', (_name, history) => {
+    expect(findLinearizabilityViolation(INITIAL_REGISTER, history)).toBeNull();
   });
 });
 
@@ -150,8 +150,8 @@ describe('the linearizability checker rejects', () => {
         op('c', 4, 5, readResult(2, 'y')),
       ],
     ],
-  ])('%s', (_name, generateHistory) => {
-    expect(findLinearizabilityViolation(INITIAL_REGISTER, generateHistory)).toMatch(/none of these can be next/);
+  ])('%s', (_name, history) => {
+    expect(findLinearizabilityViolation(INITIAL_REGISTER, history)).toMatch(/none of these can be next/);
   });
 });
 

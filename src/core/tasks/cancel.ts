@@ -12,12 +12,12 @@ export interface CancelSource {
 
 /** @param parent A signal that also cancels the new source. Call `release` to detach from it. */
 export function createCancelSource(parent?: CancelSignal): CancelSource & { readonly release: () => void } {
-  let whenAborted = false;
+  let isAborted = false;
   let reason: unknown;
   let listeners: (() => void)[] = [];
   const signal: CancelSignal = {
     get aborted() {
-      return whenAborted;
+      return isAborted;
     },
     get reason() {
       return reason;
@@ -30,8 +30,8 @@ export function createCancelSource(parent?: CancelSignal): CancelSource & { read
     },
   };
   const cancel = (cancelReason?: unknown): void => {
-    if (whenAborted) return;
-    whenAborted = true;
+    if (isAborted) return;
+    isAborted = true;
     reason = cancelReason;
     const pending = listeners;
     listeners = [];

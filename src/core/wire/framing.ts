@@ -91,15 +91,15 @@ export class FrameDecoder {
     return at;
   }
 
-  #appendToBody(framePart: Uint8Array): void {
-    const length = this.#receivedBytes + framePart.length;
+  #appendToBody(chunk: Uint8Array): void {
+    const length = this.#receivedBytes + chunk.length;
     if (length > this.#body.length) {
       const capacity = Math.min(this.#payloadLength, Math.max(length, this.#body.length * 2, GROWTH_BYTES));
       const body = new Uint8Array(capacity);
       body.set(this.#body.subarray(0, this.#receivedBytes));
       this.#body = body;
     }
-    this.#body.set(framePart, this.#receivedBytes);
+    this.#body.set(chunk, this.#receivedBytes);
     this.#receivedBytes = length;
   }
 
@@ -122,7 +122,7 @@ export class FrameDecoder {
 export function encodeFrame(...parts: readonly FramePart[]): Uint8Array {
   const writer = new JuteWriter();
   writer.int(0);
-  for (const framePart of parts) framePart(writer);
+  for (const writePart of parts) writePart(writer);
   writer.intAt(0, writer.length - 4);
   return writer.finish();
 }

@@ -58,13 +58,13 @@ function connectPlaintext(
     noDelay: true,
   });
   let reason = 'the connection was closed';
-  const failure = (): void => onFail(reason);
+  const reportFailure = (): void => onFail(reason);
   socket.on('error', (error) => {
     reason = describeSocketError(error);
   });
-  socket.once('close', failure);
+  socket.once('close', reportFailure);
   const handleOpen = (): void => {
-    socket.off('close', failure);
+    socket.off('close', reportFailure);
     onOpen(socket);
   };
   socket.once('connect', () => {

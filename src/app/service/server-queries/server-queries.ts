@@ -76,7 +76,7 @@ export function createServerQueryContext(
   connection: OpenConnection,
   askServer: ServerCommandSender,
   clock: Clock,
-  queryAdminServer = rejectAdminQuery,
+  sendAdminCommand = rejectAdminQuery,
 ): ServerQueryContext {
   return {
     clock,
@@ -84,9 +84,9 @@ export function createServerQueryContext(
     servers: connection.servers,
     ask: withRequestLogging(askServer, connection, clock),
     askAdmin:
-      queryAdminServer === rejectAdminQuery
+      sendAdminCommand === rejectAdminQuery
         ? rejectAdminQuery
-        : withRequestLogging(queryAdminServer, connection, clock),
+        : withRequestLogging(sendAdminCommand, connection, clock),
     config: () => connection.config(),
   };
 }

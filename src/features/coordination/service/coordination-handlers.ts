@@ -99,13 +99,13 @@ async function search(
   deps: CoordinationDeps,
   connection: OpenConnection,
   { searchId, path, nodesPerSecondMax }: CommandParams<'coordination.search'>,
-  createContext: RecipeSearchContext,
+  searchContext: RecipeSearchContext,
 ): Promise<RecipeReport> {
   const {
     ports: { clock },
     emit,
   } = deps;
-  const endpoint = new TransferEndpoint(await createJobEndpointSource(deps, connection), clock, createContext.signal);
+  const endpoint = new TransferEndpoint(await createJobEndpointSource(deps, connection), clock, searchContext.signal);
   const progress = { searchId, nodes: 0, found: 0 };
   const throttle = createThrottle(clock, PROGRESS_INTERVAL_MS, () => emit('coordination.progress', { ...progress }));
   const onProgress = (nodes: number, found: number): void => {
@@ -113,7 +113,7 @@ async function search(
     throttle.request();
   };
   try {
-    return await scanForAllRecipes(endpoint, { path, nodesPerSecondMax, onProgress }, createContext);
+    return await scanForAllRecipes(endpoint, { path, nodesPerSecondMax, onProgress }, searchContext);
   } finally {
     throttle.stop();
     await endpoint.close();

@@ -114,13 +114,13 @@ async function locateSessions(
 }
 
 function withSessionLocations(coordination: DetectedRecipe, at: ReadonlyMap<bigint, SessionLocation>): DetectedRecipe {
-  const location = (participant: RecipeParticipantInfo): RecipeParticipantInfo => {
+  const withLocation = (participant: RecipeParticipantInfo): RecipeParticipantInfo => {
     const found = participant.session === null ? undefined : at.get(participant.session);
     if (found === undefined) return participant;
     const { address, server, connected, expiresAtMs } = found;
     return { ...participant, address, server, connected, expiresAtMs };
   };
-  return { ...coordination, holders: coordination.holders.map(location), waiting: coordination.waiting.map(location) };
+  return { ...coordination, holders: coordination.holders.map(withLocation), waiting: coordination.waiting.map(withLocation) };
 }
 
 /**

@@ -146,7 +146,7 @@ function readOut({ metric, top, limit }: HealthChartRow, index: number): { value
       note: `${abbreviateName(span.servers[server])}: ${text(each[server])}`,
       bad: (each[server] ?? 0) > limit,
     };
-  const earlier = before?.points.map((position) => position.atMs + MS_PER_DAY) ?? [];
+  const earlier = before?.points.map((point) => point.atMs + MS_PER_DAY) ?? [];
   const then = findNearestIndex(earlier, atMs.value);
   const isNear =
     Math.abs((earlier[then] ?? Infinity) - atMs.value) <=
@@ -171,20 +171,20 @@ const ariaValueText = computed(() =>
   ].join(t('common.between')),
 );
 
-function position({ clientX, clientY }: PointerEvent): number {
+function trackPointer({ clientX, clientY }: PointerEvent): number {
   const { left, top } = (frame.value as HTMLElement).getBoundingClientRect();
   pointer.value = { x: Math.min(axis.value.right, Math.max(axis.value.left, clientX - left)), y: clientY - top };
   return pointer.value.x;
 }
 
 function beginDrag(event: PointerEvent): void {
-  dragFrom.value = position(event);
+  dragFrom.value = trackPointer(event);
   frame.value?.setPointerCapture(event.pointerId);
 }
 
 function endDrag(event: PointerEvent): void {
   const from = dragFrom.value;
-  const to = position(event);
+  const to = trackPointer(event);
   dragFrom.value = null;
   if (from !== null && Math.abs(to - from) >= MIN_DRAG_PX)
     emit('zoom', [chartXToTime(axis.value, Math.min(from, to)), chartXToTime(axis.value, Math.max(from, to))]);
@@ -213,7 +213,7 @@ function onKey(event: KeyboardEvent): void {
     :aria-valuemax="times.length - 1"
     :aria-valuenow="at"
     :aria-valuetext="ariaValueText"
-    @pointermove="position"
+    @pointermove="trackPointer"
     @pointerdown.left="beginDrag"
     @pointerup="endDrag"
     @pointerleave="pointer = dragFrom = null"

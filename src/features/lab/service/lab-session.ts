@@ -64,8 +64,8 @@ export interface LabActor {
 }
 
 /** Creates the error for a step that did not have the result that the script expects. */
-export const createStepError = (describeFailure: string): UsageError =>
-  new UsageError('LabStepFailed', describeFailure);
+export const createStepError = (reason: string): UsageError =>
+  new UsageError('LabStepFailed', reason);
 
 export class LabSession {
   readonly parts: LabSessionDeps;

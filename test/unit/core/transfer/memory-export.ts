@@ -43,7 +43,7 @@ export function buildExport(
   const hash = tools.sha256();
   const lines = [
     formatExportHeaderLine(header),
-    ...records.map((createNodeRecord) => formatExportNodeLine(createNodeRecord, tools.base64)),
+    ...records.map((record) => formatExportNodeLine(record, tools.base64)),
   ];
   for (const line of lines) hash.update(encodeUtf8(line));
   const trailer: ExportTrailer = {

@@ -126,7 +126,7 @@ describe('an election', () => {
   test('follows servers that have decided meanwhile, even if their earlier votes arrived first', () => {
     const late = createElection(1n);
     late.lookForLeader(EMPTY, 0);
-    const sent = (state: number, peerEpoch: bigint): Uint8Array =>
+    const encodeVote = (state: number, peerEpoch: bigint): Uint8Array =>
       encodeElectionNotification({
         state,
         leader: 3n,
@@ -135,10 +135,10 @@ describe('an election', () => {
         peerEpoch,
         config: formatMembership(membership),
       });
-    expect(late.receive(2n, sent(PEER_STATE.looking, 0n), 1).outcome).toBeNull();
-    expect(late.receive(3n, sent(PEER_STATE.looking, 0n), 1).outcome).toBeNull();
-    expect(late.receive(2n, sent(PEER_STATE.following, 1n), 5).outcome).toBeNull();
-    expect(late.receive(3n, sent(PEER_STATE.leading, 1n), 6).outcome).toMatchObject({
+    expect(late.receive(2n, encodeVote(PEER_STATE.looking, 0n), 1).outcome).toBeNull();
+    expect(late.receive(3n, encodeVote(PEER_STATE.looking, 0n), 1).outcome).toBeNull();
+    expect(late.receive(2n, encodeVote(PEER_STATE.following, 1n), 5).outcome).toBeNull();
+    expect(late.receive(3n, encodeVote(PEER_STATE.leading, 1n), 6).outcome).toMatchObject({
       state: PEER_STATE.following,
       vote: { leader: 3n, peerEpoch: 1n },
     });

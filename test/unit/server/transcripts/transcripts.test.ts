@@ -19,7 +19,7 @@ function createSyncedServers(): ReplicationScenario {
 }
 
 /** Creates the same servers, with server 3 leading epoch 2 and all learners synced. */
-function servingServers(observer = false): ReplicationScenario {
+function createServingScenario(observer = false): ReplicationScenario {
   const scenario = createSyncedServers()
     .comment('Server 3 is elected; servers 1 and 2 follow it.')
     .startLeader(3)
@@ -144,7 +144,7 @@ const SCENARIOS: Readonly<Record<string, () => ReplicationScenario>> = {
       .settle(),
 
   'a-write': () =>
-    servingServers(true)
+    createServingScenario(true)
       .comment('A client of the leader writes.')
       .write(3)
       .settle()
@@ -167,7 +167,7 @@ const SCENARIOS: Readonly<Record<string, () => ReplicationScenario>> = {
       .settle(),
 
   'requests-of-learners': () =>
-    servingServers(true)
+    createServingScenario(true)
       .comment('A client of a follower writes, then one of the observer.')
       .write(1)
       .settle()
@@ -196,7 +196,7 @@ const SCENARIOS: Readonly<Record<string, () => ReplicationScenario>> = {
       .settle(),
 
   'reconfig-add-a-voter': () => {
-    const scenario = servingServers()
+    const scenario = createServingScenario()
       .given(4, {})
       .comment(
         'Server 4 has come as an observer, and is made a voter. Until that is committed, quorums of both configurations are needed.',
@@ -213,7 +213,7 @@ const SCENARIOS: Readonly<Record<string, () => ReplicationScenario>> = {
   },
 
   'reconfig-remove-the-leader': () =>
-    servingServers()
+    createServingScenario()
       .comment('The leader is taken out. It names the follower that has most, and commits nothing more.')
       .setNextVoters([1, 2])
       .write(3, 'voters 1, 2')
@@ -223,7 +223,7 @@ const SCENARIOS: Readonly<Record<string, () => ReplicationScenario>> = {
       .settle(),
 
   'uncommitted-and-lost': () =>
-    servingServers()
+    createServingScenario()
       .comment('The leader alone has a proposal on its disk when it crashes: its packets were never sent.')
       .crashWithUnsentProposal(3)
       .comment('Servers 1 and 2 elect server 2. Nobody has heard of the proposal, and epoch 3 begins without it.')
@@ -237,7 +237,7 @@ const SCENARIOS: Readonly<Record<string, () => ReplicationScenario>> = {
       .settle(),
 
   'uncommitted-and-kept': () =>
-    servingServers()
+    createServingScenario()
       .comment(
         'The leader crashes when one follower has its proposal on disk, and so does the other follower. Nobody was told that it is committed.',
       )
@@ -279,7 +279,7 @@ const SCENARIOS: Readonly<Record<string, () => ReplicationScenario>> = {
   },
 
   'a-paused-leader': () =>
-    servingServers()
+    createServingScenario()
       .comment('The leader is paused past syncLimit. Its followers leave it, and will elect server 2.')
       .pause(6)
       .ticks(1, 1)

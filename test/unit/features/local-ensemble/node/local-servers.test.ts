@@ -30,7 +30,7 @@ const FAKE_SERVER_SCRIPT = `
 /** A stub for the guard process. The real guard is tested with the built program. */
 const FAKE_GUARD = { command: process.execPath, args: ['-e', 'console.log("ready"); process.stdin.resume()'] };
 const START_OPTIONS: LocalServerStartOptions = { engine: 'embedded', zookeeper: null, stays: false, movesPort: true };
-const ensembleOfSize = (testServers: number) => ({ servers: testServers, observers: 0, clientPort: null });
+const ensembleOfSize = (servers: number) => ({ servers, observers: 0, clientPort: null });
 
 describe('local servers', () => {
   const managers: LocalServerManager[] = [];
