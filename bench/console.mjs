@@ -18,8 +18,8 @@ import {
 import { median, printTable, formatRatio } from './lib/table.mjs';
 
 const ROUNDS = 15;
-// Measure a copy that is laid out like an installation. In a checkout, the command first checks whether it has to
-// build.
+// Copy the build into the layout of an installed package, and measure that. In a Git checkout, the command would first
+// check whether it has to rebuild.
 for (const part of ['bin', 'package.json', 'out/main'])
   cpSync(new URL(`../${part}`, import.meta.url), join(tempWorkDirectory, 'app', part), { recursive: true });
 const cli = join(tempWorkDirectory, 'app/bin/zooscope.js');

@@ -22,7 +22,8 @@ const REPLICAS_BY_PARTITION = Array.from({ length: 50 }, () => [1, 2, 3]);
 process.env['ZOOSCOPE_HOME'] = join(tempWorkDirectory, 'home');
 
 /**
- * The tree has no registered broker, so the lens reports every partition in a finding.
+ * Creates the znodes of a Kafka cluster. No broker is registered, so the Kafka lens reports a problem for every
+ * partition.
  * @param {number} port @param {string} root @param {number} partitions
  */
 async function createKafkaTree(port, root, partitions) {

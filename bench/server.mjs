@@ -37,7 +37,7 @@ const seconds = getNumberOption('seconds', 1);
 const treeNodes = getNumberOption('nodes', 1_000_000);
 const dataBytes = getNumberOption('bytes', 100);
 /**
- * The warm-up time before each load. Java's JIT compilers use a CPU for many seconds, so without a warm-up Apache's
+ * The warm-up time before each load. Java's JIT compilers stay busy for many seconds, so without a warm-up Apache's
  * server appears slower than it is.
  */
 const warmUpSeconds = getNumberOption('warm', 3);

@@ -2,14 +2,14 @@
 /**
  * Measures the time from the command `zooscope serve` to a usable tree in Chromium. The tree is usable when its rows
  * are drawn and a click on a row has shown its children. On the first start the home directory is empty, so three
- * servers are created, started and filled with the sample tree. On a later start, a click on the start page starts
- * them.
+ * servers are created, started and filled with the sample tree. On a later start, the benchmark clicks the existing
+ * ensemble on the start page.
  *
  * node bench/start.mjs [--runs 5] [--browser open,launched]
  *
- * Each start is measured in two browsers: one that is already open, with an empty tab and cache, and one that is
- * launched with a new profile after the command has printed its URL. For the median run, the output shows which
- * processes used the CPU in each 100 ms interval.
+ * Each start is measured in two browsers. One is already open, with an empty tab and cache. The other is launched with
+ * a new profile after the command has printed its URL. For the median run, the output shows which processes used the
+ * CPU in each 100 ms interval.
  */
 import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -26,9 +26,12 @@ const { values } = parseArgs({
 });
 
 const STEP_MS = 100;
-/** A newly launched browser uses the CPU for a short time. */
+/** How long to wait for a newly launched browser to become idle. */
 const SETTLE_MS = 2_000;
-/** A process belongs to the first group whose pattern matches its command line. */
+/**
+ * The groups by which CPU time is reported. A process belongs to the first group whose pattern matches its command
+ * line.
+ */
 const PROCESS_GROUPS = {
   page: /--type=renderer(?!.*--top-chrome-webui)/,
   browser: /chrom/,
@@ -46,7 +49,8 @@ const USABLE = 'a click has shown children';
 /** @typedef {{ marks: Marks, steps: Record<string, number>[] }} Run */
 
 /**
- * Runs inside the page, so that round trips to the browser are not measured.
+ * Clicks through the UI until the tree is usable, and returns the time of each milestone. This function runs inside the
+ * page, so that round trips to the browser are not measured.
  * @param {{ later: boolean, names: string[] }} options
  */
 async function drivePage({ later, names: [rows = '', usable = ''] }) {

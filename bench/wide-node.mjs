@@ -203,7 +203,8 @@ const table = [
 try {
   for (const children of sizes) {
     const path = `/wide${children}`;
-    // Warm up the server's JIT compiler and response cache, so that neither the plain socket nor the app pays for them.
+    // Warm up the server's JIT compiler and response cache, so that the first measurement is not slower than the
+    // others.
     for (let warm = 0; warm < 3; warm++) await measureRawListingMs(server.port, path);
     /** @type {Record<string, number>[]} */
     const all = [];

@@ -99,7 +99,7 @@ function saveVectors(name, entries) {
 }
 
 function checkCoverage() {
-  // The server sends no ordinary reply to these opcodes. See the notes in forbidden.json.
+  // The server sends no ordinary reply to the `check` and `createSession` opcodes. See the notes in forbidden.json.
   /** @type {ReadonlySet<number>} */
   const opcodesWithoutReply = new Set([OpCode.check, OpCode.createSession]);
   const missing = Object.entries(OpCode).flatMap(([name, code]) => {

@@ -19,7 +19,7 @@ const ALLOWED_PACKAGES_BY_ENTRY = {
   'out/main/main.js': ['electron', 'electron-updater'],
 };
 
-/** These packages are loaded on first use, and the app works without them. */
+/** The packages that any entry point may load with a dynamic import. The app works without them. */
 const OPTIONAL_PACKAGES = ['@napi-rs/keyring', 'kerberos'];
 
 /** @param {string} root @param {string} entry @param {readonly string[]} packages */

@@ -15,9 +15,11 @@ import { listFilesRecursively, isSourceFile, parseScriptBlocks, readRepositoryFi
 /** @typedef {import('./lib/imports.mjs').Import} Import */
 /** @typedef {import('./layers.mjs').Layer} Layer */
 
-/** The UI reaches the backend through stores, so components may not import these. */
+/** Matches the modules that call the backend. Vue components may not import them, and use stores instead. */
 const BACKEND_ACCESS = /^src\/app\/view\/api\//;
-/** The UI has no ZooKeeper session of its own. */
+/**
+ * Matches the modules that talk to ZooKeeper directly. The UI may not import them, because it has no ZooKeeper session.
+ */
 const BACKEND_ONLY = /^src\/core\/(wire|client|transfer)\//;
 
 /**

@@ -1,7 +1,7 @@
 /**
  * Enforces the source rules that the type checker cannot, such as length limits and file names. It prints one line per
- * problem and exits with 1 if there is any. An exception that is no longer needed is a problem too. `--root DIR` checks
- * another repository.
+ * problem and exits with 1 if there is any. An unused entry in the list of exceptions also counts as a problem.
+ * `--root DIR` checks another repository.
  */
 import ts from 'typescript';
 import { reportCheckResult, getRepositoryRootFromArgs } from './lib/check-command.mjs';

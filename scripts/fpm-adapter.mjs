@@ -9,7 +9,7 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { parseArgs } from 'node:util';
 
-/** Maps the fpm options that are copied unchanged to their fields in the Debian control file. */
+/** Maps fpm options to fields of the Debian control file. The values of these options are copied unchanged. */
 const FIELDS = {
   name: 'Package',
   architecture: 'Architecture',
@@ -23,7 +23,10 @@ const FIELDS = {
 const SCRIPTS = { 'after-install': 'postinst', 'after-remove': 'postrm' };
 const OTHER_OPTIONS = ['version', 'iteration', 'description', 'package', 'deb-compression'];
 
-/** An unknown option is an error, because ignoring it would produce a wrong package. @param {string[]} args */
+/**
+ * Parses fpm's command line. An unknown option is an error, because ignoring it would produce a wrong package. @param
+ * {string[]} args
+ */
 function parseFpmArguments(args) {
   const names = [...Object.keys(FIELDS), ...Object.keys(SCRIPTS), ...OTHER_OPTIONS];
   const { values, positionals } = parseArgs({

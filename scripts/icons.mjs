@@ -94,7 +94,7 @@ function encodeIcoBitmap(size, rgba) {
   const header = Buffer.alloc(40);
   header.writeUInt32LE(40, 0);
   header.writeInt32LE(size, 4);
-  header.writeInt32LE(size * 2, 8); // The height includes the mask.
+  header.writeInt32LE(size * 2, 8); // The height is doubled, because it covers both the pixels and the transparency mask.
   header.writeUInt16LE(1, 12);
   header.writeUInt16LE(32, 14);
   const pixels = Buffer.alloc(size * size * 4);

@@ -1,7 +1,7 @@
 /**
  * The import rules of src/, which `npm run check` enforces. ARCHITECTURE.md gives the reasons.
  *
- * 1. A file may import its own layer and the layers listed here, the ones under `types` only with `import type`.
+ * 1. A file may import its own layer and the layers under `imports`. The layers under `types` need `import type`.
  * 2. Only hosts and features import features.
  * 3. A feature imports only the features in `dependsOn` of its feature.json, and only their `exports`.
  * 4. There are no cycles, between files or between features.
@@ -12,7 +12,9 @@ const NODE = [...PURE, 'platform', 'node', 'cli'];
 const NODE_PACKAGES = ['@msgpack/msgpack', 'birpc', 'commander', 'tar-stream', 'valibot', 'ws', 'yauzl'];
 const UI_PACKAGES = ['@lucide/vue', '@rgrove/parse-xml', 'monaco-editor', 'pinia', 'reka-ui', 'vue', 'vue-i18n'];
 
-/** The first layer whose pattern matches a path below src/ is that file's layer. @type {readonly Layer[]} */
+/**
+ * The layers of src/. A file belongs to the first layer whose `at` pattern matches its path. @type {readonly Layer[]}
+ */
 // prettier-ignore
 export const LAYERS = [
   { name: 'core',     at: 'core/',                  runtime: 'pure',    imports: [], packages: ['diff', 'jsonc-parser', 'pako', 're2js'] },
@@ -29,7 +31,10 @@ export const LAYERS = [
   { name: 'hosts',    at: 'hosts/',                 runtime: 'node',    imports: NODE, packages: NODE_PACKAGES },
 ];
 
-/** Within these layers, a folder may import only the folders before it. The empty name stands for the layer's own files. */
+/**
+ * The order of the folders in src/core and src/server. A folder may import only the folders listed before it. The empty
+ * name stands for the files directly in src/server.
+ */
 // prettier-ignore
 export const FOLDER_ORDER = {
   core: ['base', 'model', 'tasks', 'values', 'filter', 'wire', 'client', 'recipes', 'transfer'],

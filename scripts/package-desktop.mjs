@@ -96,7 +96,8 @@ function useSystemTools() {
 }
 
 /**
- * Selects the Electron that is already on this machine, if it suits every requested package.
+ * Makes electron-builder use the Electron that is installed on this machine, if all requested packages are for this
+ * system and architecture.
  * @param {readonly string[]} args
  * @returns {readonly string[]} Extra arguments for electron-builder.
  */

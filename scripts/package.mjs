@@ -1,8 +1,10 @@
 /**
- * Implements the npm lifecycle scripts, in a checkout or in npm's clone of a git URL. It builds out/, and removes the
- * `prepare` script from the packed package.json, because npm would treat it as an install script and warn about it or
- * refuse the package. A checkout's package.json is restored afterwards, including its modification time, which decides
- * whether the build is out of date.
+ * Implements the npm lifecycle scripts, in a checkout or in npm's clone of a git URL. It builds out/ and removes the
+ * `prepare` script from the packed package.json. npm would otherwise treat `prepare` as an install script, and warn
+ * about it or refuse the package.
+ *
+ * In a checkout, package.json is restored afterwards. Its modification time is kept, so that the build does not appear
+ * out of date.
  *
  * - `prepack` and `postpack` run before and after `npm pack`.
  * - `prepare` runs before an install from a git URL is packed. It also runs after `npm ci`, and then does nothing.
@@ -43,9 +45,9 @@ function setPrepareScript(enabled) {
 }
 
 /**
- * Works around a problem in npm 11 with `npm install --global` from a git URL. npm prepares its clone with `--global`
- * too, so the clone has no build dependencies, and the installed package is a symlink to the clone, which npm then
- * deletes. npm 12 has neither problem.
+ * Works around two problems of npm 11 with `npm install --global` from a git URL. First, npm passes `--global` on when
+ * it prepares its temporary clone, so the clone has no build dependencies. Second, the installed package is a symlink
+ * to that clone, which npm then deletes. npm 12 has neither problem.
  */
 function repairGlobalInstall() {
   if (!existsSync(join(root, 'node_modules', 'electron-vite'))) {

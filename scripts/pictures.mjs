@@ -12,7 +12,10 @@ const framesDirectory = join(root, 'out', 'pictures');
 const outputDirectory = join(root, 'resources', 'pictures');
 /** Reduces an image to a palette of 256 colours that is generated from the image itself. */
 const PALETTE_ARGS = ['-filter_complex', 'split[a][b];[a]palettegen[p];[b][p]paletteuse=dither=none'];
-/** The duration of the last frame, in hundredths of a second. ffmpeg's `concat` input ignores that duration. */
+/**
+ * The ffmpeg arguments that set how long the last frame is shown, in hundredths of a second. ffmpeg ignores the last
+ * duration in a `concat` input file.
+ */
 const LAST_FRAME_ARGS = ['-final_delay', '400'];
 
 /** Runs a command, and exits this script if it fails. @param {string} command @param {string[]} args */

@@ -35,11 +35,14 @@ async function runSuites(name, suites, { flags = [], files = [] } = {}) {
   results.run.errors.push(...run.errors);
 }
 
-/** Runs last, so that the retried files do not compete with other stages for the CPU. */
+/**
+ * Runs the failed test files once more. This stage comes last, so that it does not compete with other stages for the
+ * CPU.
+ */
 async function retryFailedFiles() {
   const files = selectFilesToRetry(results.run);
   if (files.length === 0) return;
-  // Some files belong to two suites, so the retry names the suites too.
+  // Some files belong to two suites, so pass the suite names as well as the file names.
   const projects = RETRIABLE_SUITES.map((suite) => `--project=${suite}`);
   const retry = await timeStage('retry', () => runVitest('retry', [...projects, '--maxWorkers=1', ...files]));
   Object.assign(results, mergeRetry(results.run, retry));

@@ -20,7 +20,10 @@ import { PipelinedSession } from './lib/pipelined-session.mjs';
 /** @typedef {{ nodes: number, seed: number, depth: number, big: number, schemes: readonly string[], ttl: boolean }} TreeShape */
 
 const TTL_MS = 30n * 24n * 3600n * 1000n;
-/** By default a server accepts requests of up to 1,048,575 bytes. This leaves room for the path, ACL and header. */
+/**
+ * The data size of the largest znodes. By default a server accepts requests of up to 1,048,575 bytes, which must also
+ * hold the path, ACL and header.
+ */
 const BIG_BYTES = 1_048_575 - 1_500;
 
 const NAME_FRAGMENTS = [
@@ -167,7 +170,10 @@ export function* generateEdgeCaseTree({ nodes, seed, depth, big, schemes, ttl })
   }
 }
 
-/** The names are short because a getChildren reply that lists all of them must stay below 1 MB. @param {number} i */
+/**
+ * Returns the name of a child of the `wide` znode. Names are short, because the getChildren reply must stay below 1 MB.
+ * @param {number} i
+ */
 const getWideChildName = (i) =>
   i % 10 === 0 ? `é ${i}` : i % 10 === 1 ? `%${i}` : `c${i.toString().padStart(7, '0')}`;
 

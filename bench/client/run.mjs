@@ -28,8 +28,8 @@ const { values } = parseArgs({
 const childCounts = values.names.split(',').map(Number);
 const VALUE_BYTES = 100;
 /**
- * JIT warm-up depends on the number of operations, not on the time. MAX_WARM_UP_TURNS limits the warm-up of a slow
- * client.
+ * The number of operations that warm up a client before it is measured. JIT warm-up depends on this number, not on the
+ * time. A slow client stops earlier, after MAX_WARM_UP_TURNS runs.
  */
 const WARM_UP_OPERATIONS = 50_000;
 const MAX_WARM_UP_TURNS = 6;

@@ -84,7 +84,7 @@ export function spawnBenchServer(kind, home, nodeOptions = []) {
 
 /**
  * Returns the mode that the server reports (leader, follower or standalone), or null if it is not serving. The query
- * has a timeout, because Apache's server sometimes never answers a connection that it accepted during startup.
+ * has a timeout, because Apache's server sometimes never replies on a connection that it accepted during startup.
  * @param {number} port
  * @returns {Promise<string | null>}
  */

@@ -11,7 +11,7 @@ import { LOAD_KINDS, LOAD_PARENT_PATH } from './loads.mjs';
  * @typedef {object} Load
  * @property {string} host
  * @property {readonly number[]} ports The connections are spread over these ports.
- * @property {string} kind A key of LOAD_KINDS.
+ * @property {string} kind A key of LOAD_TEST_REQUEST_KINDS.
  * @property {number} connections
  * @property {number} inFlight The number of outstanding requests per connection.
  * @property {number} nodes The number of znodes to read and set. If each request has its own znode, this is the total
@@ -27,7 +27,7 @@ const load = JSON.parse(process.argv[2] ?? '{}');
 const data = Buffer.alloc(load.dataBytes, 'd');
 const kind = /** @type {import('./loads.mjs').LoadKind} */ (LOAD_KINDS[load.kind]);
 /**
- * The frames are cached, so that the client does not become the bottleneck.
+ * Caches the request frame for each znode, so that the load generator does not become the bottleneck.
  * @type {Buffer[]}
  */
 const framesByNode = [];

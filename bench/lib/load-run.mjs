@@ -23,8 +23,8 @@ let runs = 0;
  * Puts the servers under load. By default, each connection keeps 8 requests in flight and values are 100 bytes.
  * @param {Target} target
  * @param {Partial<import('./load-client.mjs').Load>} overrides
- * @returns The client's measurements, the servers' CPU time per request in µs, and a function that ends a lingering
- *   client.
+ * @returns The load generator's measurements, and the servers' CPU time per request in µs. If the `linger` option keeps
+ *   the generator connected, the returned `end` function stops it.
  */
 export async function runLoad(target, overrides) {
   const load = {

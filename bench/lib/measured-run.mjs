@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { spawnTrackedProcess } from '../../scripts/golden/launch.mjs';
 
 const SAMPLE_INTERVAL_MS = 20;
-/** USER_HZ is 100 on all Linux systems. */
+/** The length of a CPU clock tick in /proc. Linux reports 100 ticks per second (USER_HZ) on all systems. */
 const MICROS_PER_TICK = 10_000;
 
 /**

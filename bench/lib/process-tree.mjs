@@ -1,7 +1,7 @@
 /** Lists the descendants of this process by reading Linux's /proc. */
 import { readdirSync, readFileSync } from 'node:fs';
 
-/** USER_HZ is 100 on all Linux systems. */
+/** The length of a CPU clock tick in /proc. Linux reports 100 ticks per second (USER_HZ) on all systems. */
 const TICK_MS = 10;
 
 /**

@@ -10,7 +10,10 @@ import { encodeConnectRequest, encodeInt, OpCode, encodeSetDataRequest } from '.
 
 const PAUSE_MS = 2;
 const RETRY_INTERVAL_MS = 5;
-/** Apache's server sometimes never answers a connection that it accepted during startup. */
+/**
+ * The handshake needs a timeout, because Apache's server sometimes never replies on a connection that it accepted
+ * during startup.
+ */
 const HANDSHAKE_TIMEOUT_MS = 250;
 const REPLY_TIMEOUT_MS = 1_000;
 const WRITE = Buffer.concat([encodeInt(1), encodeInt(OpCode.setData), encodeSetDataRequest('/', 'x')]);

@@ -9,7 +9,10 @@ const VALUE_BYTES = 300;
 const TXNS_PER_LOG = 100_000;
 const NODES_PER_PARENT = 1_000;
 const BEGIN_MS = Date.UTC(2026, 0, 1);
-/** The stride is a prime number, so that the transactions cycle through all znodes. */
+/**
+ * The distance between the znodes that consecutive transactions change. It is a prime number, so that every znode is
+ * reached.
+ */
 const STRIDE = 7_919;
 
 /** @param {number} node */

@@ -61,8 +61,8 @@ export async function watchBackend({ root, appDirectory, mainConfig, onBuilt, on
 }
 
 /**
- * Creates the layout of an installed package. The backend looks for its files next to the nearest package.json, so it
- * starts its servers from this build and never touches the production build.
+ * Creates a directory with the layout of an installed package. The backend looks for its files next to the nearest
+ * package.json. With this directory, it starts its servers from the dev build and never uses the production build.
  *
  * @param {string} root
  * @param {string} appDirectory

@@ -9,10 +9,14 @@ import { createInterface } from 'node:readline';
 
 export const LOOPBACK_ADDRESS = '127.0.0.1';
 
-/** The backend allows its own shutdown 12 seconds. A process that needs longer is stuck. */
+/**
+ * How long to wait for the backend to exit before killing it. The backend limits its own shutdown to 12 seconds, so a
+ * process that needs longer is stuck.
+ */
 const STOP_TIMEOUT_MS = 15_000;
 /**
- * The backend inherits only these ZOOSCOPE_ variables. The others hold the contributor's real folders and passwords.
+ * The backend inherits only these ZOOSCOPE_ environment variables. Other ZOOSCOPE_ variables may hold the developer's
+ * real folders and passwords.
  */
 const INHERITED_VARIABLES = ['ZOOSCOPE_LOG', 'ZOOSCOPE_SSH', 'ZOOSCOPE_SSH_CONFIG', 'ZOOSCOPE_KUBECTL'];
 
@@ -75,7 +79,8 @@ export class BackendProcess extends EventEmitter {
     const child = spawn(process.execPath, ['--enable-source-maps', '--import', preload, ...command, ...options], {
       env: createEnvironment(dataDirectory),
       stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
-      // In its own process group the backend does not receive Ctrl-C, which would count as a second request to stop.
+      // Start the backend in its own process group, so that it does not receive Ctrl-C. The dev server already tells it
+      // to stop, and Ctrl-C would count as a second request.
       detached: process.platform !== 'win32',
     });
     this.#child = child;

@@ -59,7 +59,8 @@ export class BackendProxy {
   }
 
   /**
-   * Logs in with the backend's current token. The redirect also carries what page-reconnect.js needs.
+   * Logs the browser in with the backend's current token. It adds the dev server's token and the backend's id to the
+   * redirect URL, where page-reconnect.js reads them.
    *
    * @param {IncomingMessage} request
    * @param {ServerResponse} response

@@ -1,14 +1,16 @@
 /**
- * The dev server injects this script into the page, before the UI. A restarted backend does not accept the page's old
- * cookie and key, so the page logs in again with the dev server's token. Like the key, the token is stored in
- * localStorage, because pages on other ports can read cookies.
+ * Logs the page in again after the backend restarts. The dev server injects this script into the page, before the UI.
+ *
+ * A restarted backend rejects the page's old credentials, so the script logs in with the dev server's token. That token
+ * is stored in localStorage, because pages on other ports can read cookies.
  */
 const query = new URLSearchParams(location.search);
 for (const name of ['dev-token', 'dev-backend']) {
   if (query.has(name)) localStorage.setItem(`zooscope.${name}`, query.get(name));
 }
 
-// Another tab may log in first and overwrite the stored value, so it is read once, when this page loads.
+// Read the backend id only once, when this page loads. After a restart, another tab may log in first and overwrite the
+// stored id.
 const backendId = localStorage.getItem('zooscope.dev-backend');
 
 import.meta.hot.on('zooscope:backend', ({ id }) => {

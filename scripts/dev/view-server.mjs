@@ -33,7 +33,8 @@ export async function startViteServer({ root, cacheDirectory, rendererConfig, he
       port,
       headers,
       cors: false,
-      // Vite serves files without a login. Its default, the whole repository, would include the backend's data.
+      // Limit the files that Vite serves, because it requires no login. By default it serves the whole repository,
+      // which includes the backend's data.
       fs: { allow: [join(root, 'src'), realpathSync(join(root, 'node_modules')), cacheDirectory, PAGE_SCRIPT] },
     },
   });
@@ -67,7 +68,8 @@ function createBackendPlugin(backend, proxy) {
 }
 
 /**
- * Vite inlines about 20 MB of source maps into the pre-bundled packages, which slows down every page load.
+ * Returns a plugin that removes the source maps of pre-bundled packages. Vite would inline about 20 MB of them, which
+ * slows down every page load.
  *
  * @param {string} cacheDirectory
  * @returns {import('vite').Plugin}

@@ -1,6 +1,7 @@
 /**
- * Saves the data files of the standalone server after the recorded scenarios to test/vectors/disk/: the transaction
- * log, a snapshot in each of the three compression formats, and the tree as kazoo reads it.
+ * Saves test vectors of the standalone server's data files to test/vectors/disk/, after the recorded scenarios have
+ * run. They are the transaction log, a snapshot in each of the three compression formats, and the tree as kazoo reads
+ * it.
  */
 import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

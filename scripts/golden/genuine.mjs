@@ -96,7 +96,8 @@ export async function runJavaClientScenario(recorder, options = [], programArgs 
   if (child.stdout === null || child.stdin === null) throw new Error('no pipes to the Java client');
   for await (const line of createInterface({ input: child.stdout })) {
     const cut = line.startsWith('!cut ');
-    // Wait so that requests that the previous step sent asynchronously are recorded under that step's label.
+    // The previous step may have sent asynchronous requests. Wait for them, so that they are recorded under that step's
+    // label.
     await sleep(40);
     recorder.label(cut ? line.slice('!cut '.length) : line);
     if (cut) recorder.dropConnections();
@@ -107,7 +108,8 @@ export async function runJavaClientScenario(recorder, options = [], programArgs 
 }
 
 /**
- * These steps omit reconfig on a server that has it disabled, because kazoo 2.8.0 does not know error -123 and hangs.
+ * The kazoo calls to record, each with a label. They omit `reconfig`: this server replies with ReconfigDisabled (-123),
+ * and kazoo 2.8.0 hangs on that unknown error code.
  * @type {readonly (readonly [label: string, script: string])[]}
  */
 const KAZOO_STEPS = [

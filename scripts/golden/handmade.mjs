@@ -78,7 +78,7 @@ async function recordHandshakes(recorder) {
   return a;
 }
 
-/** @param {RawClient} a */
+/** @param {RawProtocolClient} a */
 async function recordCreates(a) {
   await a.request('create persistent', OpCode.create, encodeCreateRequest('/raw', 'root of this conversation'));
   await a.request('create ephemeral', OpCode.create, encodeCreateRequest('/raw/ephemeral', 'e', 1));
@@ -121,7 +121,7 @@ async function recordCreates(a) {
   );
 }
 
-/** @param {RawClient} a */
+/** @param {RawProtocolClient} a */
 async function recordCreateErrors(a) {
   await a.request('create: NodeExists', OpCode.create, encodeCreateRequest('/raw'));
   await a.request('create: NoNode', OpCode.create, encodeCreateRequest('/missing/child'));
@@ -143,7 +143,7 @@ async function recordCreateErrors(a) {
   });
 }
 
-/** @param {RawClient} a */
+/** @param {RawProtocolClient} a */
 async function recordReads(a) {
   await a.request('exists', OpCode.exists, encodePathAndWatch('/raw'));
   await a.request('exists: ephemeral', OpCode.exists, encodePathAndWatch('/raw/ephemeral'));
@@ -174,7 +174,7 @@ async function recordReads(a) {
   await a.request('whoAmI', OpCode.whoAmI);
 }
 
-/** @param {RawClient} a */
+/** @param {RawProtocolClient} a */
 async function recordWrites(a) {
   await a.request('setData', OpCode.setData, encodeSetDataRequest('/raw/create2', 'three', 0));
   await a.request('setData: null', OpCode.setData, encodeSetDataRequest('/raw/null', null));
@@ -203,8 +203,8 @@ async function recordWrites(a) {
 }
 
 /**
- * @param {RawClient} a
- * @param {RawClient} b
+ * @param {RawProtocolClient} a
+ * @param {RawProtocolClient} b
  */
 async function recordAcls(a, b) {
   await a.request('auth digest', OpCode.auth, encodeAuthPacket('digest', 'user:pass'), { xid: -4 });
@@ -238,7 +238,7 @@ async function recordAcls(a, b) {
   });
 }
 
-/** @param {RawClient} a */
+/** @param {RawProtocolClient} a */
 async function recordMultis(a) {
   await a.request(
     'multi of every kind',
@@ -292,7 +292,7 @@ async function recordMultis(a) {
   );
 }
 
-/** @param {RawClient} a */
+/** @param {RawProtocolClient} a */
 async function recordOtherRequests(a) {
   await a.request('reconfig: ReconfigDisabled', OpCode.reconfig, encodeReconfigRequest(null, '3', null, -1n));
   await a.request('sasl without a configured server', OpCode.sasl, encodeBuffer(Buffer.from('token')));
@@ -307,8 +307,8 @@ async function recordOtherRequests(a) {
 }
 
 /**
- * @param {RawClient} a The client that sets the watches.
- * @param {RawClient} b The client that makes the changes.
+ * @param {RawProtocolClient} a The client that sets the watches.
+ * @param {RawProtocolClient} b The client that makes the changes.
  */
 async function recordWatches(a, b) {
   await a.request('exists with watch, missing', OpCode.exists, encodePathAndWatch('/raw/w', true));
@@ -358,8 +358,8 @@ async function recordWatches(a, b) {
 
 /**
  * @param {Recorder} recorder
- * @param {RawClient} a The client whose session moves to a new connection.
- * @param {RawClient} b The client that makes changes while the first one is disconnected.
+ * @param {RawProtocolClient} a The client whose session moves to a new connection.
+ * @param {RawProtocolClient} b The client that makes changes while the first one is disconnected.
  */
 async function recordReconnect(recorder, a, b) {
   const before = /** @type {{ body: Buffer }} */ (
@@ -405,7 +405,7 @@ async function recordReconnect(recorder, a, b) {
 
 /**
  * @param {Recorder} recorder
- * @param {RawClient} b
+ * @param {RawProtocolClient} b
  */
 async function recordSessionEnds(recorder, b) {
   const refused = new RawClient(recorder);

@@ -2,8 +2,9 @@
  * A proxy for one server's election and quorum ports. It forwards the bytes unchanged and records both directions of
  * each connection. The other servers are configured with the proxy's ports.
  *
- * The proxy closes an election connection from a server with a smaller id, as the server itself would after reading the
- * initial message. Otherwise the server would learn the caller's real address and connect back without a proxy.
+ * A ZooKeeper server closes an election connection from a server with a smaller id, and then connects back to that
+ * server's real address. That second connection would not be recorded. The proxy therefore closes such a connection
+ * itself, without forwarding it.
  */
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
@@ -29,7 +30,7 @@ import { LOOPBACK_HOST } from './launch.mjs';
  * it follows the type, zxid and length.
  */
 const SID_OFFSET = { election: 8, quorum: 16 };
-/** The limit per connection and direction. It is enough to capture every message type. */
+/** The maximum number of bytes to record per connection and direction. It is enough to capture every message type. */
 const MAX_RECORDED_BYTES = 24_000;
 
 /**

@@ -222,7 +222,7 @@ export class RecordingProxy {
   #add({ connection, direction, label, payload, note, opcode, xid, zxid, err }) {
     const isPing = xid === -2 && opcode === PING;
     if (isPing) {
-      // Clients ping periodically, and one request and reply per recording is enough.
+      // Clients ping periodically. Record only the first ping request and the first ping reply.
       if (this.#pinged.has(direction)) return;
       this.#pinged.add(direction);
     }

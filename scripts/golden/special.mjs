@@ -67,7 +67,10 @@ async function startReadOnlyServer(name, localSessions) {
   });
 }
 
-/** Records read-only mode with and without local sessions. Without them, Apache's server refuses every session. */
+/**
+ * Records the traffic of a server in read-only mode, with and without local sessions. If local sessions are disabled,
+ * Apache's read-only server rejects every session.
+ */
 export async function captureReadOnlyTraffic() {
   const strict = await startReadOnlyServer('read-only-strict', 'false');
   const strictRecorder = await startRecordingProxy(strict.port);

@@ -10,7 +10,7 @@ import { readRepositoryFile } from './sources.mjs';
  * @property {readonly string[]} exports The files that other features and the hosts may import, relative to the folder.
  */
 
-/** Hosts may import these files of any feature, because they register the feature with the app. */
+/** Matches the files that register a feature with the app. Hosts may import them from any feature. */
 const REGISTRATION_FILE = /^(node|cli|view)\/register\.ts$/;
 
 /** @param {string} file */
@@ -76,8 +76,8 @@ function checkImport(manifests, file, target) {
 }
 
 /**
- * The names of calls, events and messages are typed globally, so using one needs no import. They begin with the name of
- * their feature, which lets this check find such a dependency.
+ * Finds uses of another feature's calls, events and messages. Such a use needs no import, because these names are typed
+ * globally. Each name begins with the name of its feature, so this check searches the string literals.
  * @param {ReadonlyMap<string, Manifest>} manifests @param {string} file @param {string} text
  */
 function checkNamespaces(manifests, file, text) {

@@ -79,14 +79,20 @@ function parseImportCall(node) {
   return undefined;
 }
 
-/** `import.meta.glob(...)` loads files without naming them, so they cannot be checked. @param {ts.MetaProperty} node */
+/**
+ * Reports a call of `import.meta.glob(...)`. It loads files without naming them, so the imports cannot be checked.
+ * @param {ts.MetaProperty} node
+ */
 function detectGlobImport(node) {
   const access = node.parent;
   const isGlob = ts.isPropertyAccessExpression(access) && access.name.text === 'glob';
   return isGlob ? { what: 'import.meta.glob: name the files' } : undefined;
 }
 
-/** `new URL('./worker.ts', import.meta.url)` counts as an import too. @param {ts.NewExpression} node */
+/**
+ * Parses an expression such as `new URL('./worker.ts', import.meta.url)`, which counts as an import. @param
+ * {ts.NewExpression} node
+ */
 function parseUrlImport(node) {
   const first = node.arguments?.[0];
   const second = node.arguments?.[1];

@@ -1,6 +1,6 @@
 /**
- * A session that pipelines manually encoded requests, up to a limit. It is fast, and it is independent of the client
- * that the tests and benchmarks examine.
+ * A minimal ZooKeeper session that sends manually encoded requests without waiting for each reply. Tests and benchmarks
+ * use it because it is fast and does not depend on the client under test.
  */
 import { once } from 'node:events';
 import { connect } from 'node:net';

@@ -15,7 +15,10 @@
  * @property {string[]} errors Errors that belong to no file.
  */
 
-/** Only these suites are retried, because they depend on real processes and real time. Other failures are defects. */
+/**
+ * The test suites whose failed files are retried. They depend on real processes and real time. A failure in any other
+ * suite is a defect.
+ */
 export const RETRIABLE_SUITES = ['interop', 'e2e'];
 /** If more files than this fail, they probably have a common cause, and a retry would only waste time. */
 const MAX_RETRIED_FILES = 8;
@@ -48,7 +51,7 @@ export function mergeRetry(first, retry) {
   const latest = (file) => retry.files.find(({ path, suite }) => path === file.path && suite === file.suite) ?? file;
   const files = first.files.map((file) => ({ ...latest(file), durationMs: file.durationMs }));
   const stillFailing = new Set(files.flatMap(listFailures).map(({ name }) => name));
-  // A test that the retry skipped because a hook failed has not passed.
+  // Ignore files whose retry failed in a hook. Their tests were skipped, so they cannot count as flaky.
   const flaky = first.files
     .filter((file) => latest(file).errors.length === 0)
     .flatMap(listFailures)

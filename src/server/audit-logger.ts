@@ -23,7 +23,11 @@ import type { Transaction, TxnBody } from './txn/transaction.ts';
 
 /** The destination of audit log lines. */
 export interface AuditSink {
-  /** @param failed Whether the line records a failed operation. */
+  /**
+   * Writes one audit log line.
+   *
+   * @param failed Whether the line records a failed operation.
+   */
   write(line: string, failed: boolean): void;
 }
 
@@ -77,7 +81,7 @@ export class AuditLogger {
   /**
    * Logs a transaction that has been applied.
    *
-   * @param request The request that is waiting for it on this server, or null if there is none.
+   * @param request The request that caused the transaction, or null if no request on this server is waiting for it.
    */
   logTransaction(
     { header, body }: Transaction,
@@ -183,8 +187,9 @@ const AUDITED_MULTI_OPS: ReadonlyMap<number, string> = new Map([
 ]);
 
 /**
- * Returns null for requests that are not audited. For a malformed create, delete or setData, it returns the fields that
- * could be decoded, as Apache's ByteBufferRequestRecord does.
+ * Extracts the fields that the audit log needs from a request. Returns null if the request type is not audited. For a
+ * malformed create, delete or setData, it returns the fields that could be decoded, as Apache's ByteBufferRequestRecord
+ * does.
  */
 function toAuditedAction(request: ServerRequest): AuditedAction | null {
   const action = tryDecode(() => decodeAction(request));
@@ -236,10 +241,13 @@ function decodeAction(request: ServerRequest): AuditedAction | null {
   }
 }
 
-/** ZKUtil.aclToString joins the entries without a separator. */
+/** Formats an ACL like Apache's ZKUtil.aclToString, which puts no separator between the entries. */
 const formatAclList = (acl: readonly Acl[]): string => acl.map(formatAcl).join('');
 
-/** The keys are the requested paths, so the final path of a sequential znode has no entry. */
+/**
+ * Maps each path that a multi creates to the name of its create mode. The keys are the requested paths, so the final
+ * path of a sequential znode has no entry.
+ */
 function mapCreateModesByPath(request: ServerRequest): ReadonlyMap<string, string | undefined> {
   return new Map(
     decodeRequestBody(MultiRequest, request).flatMap((op) =>
@@ -250,7 +258,10 @@ function mapCreateModesByPath(request: ServerRequest): ReadonlyMap<string, strin
 
 const CONTROL_CHARACTERS = /[\u0000-\u001f\u007f-\u009f\u2028\u2029]/g;
 
-/** Prevents log injection. Without escaping, a rejected path that contains a newline could forge a log line. */
+/**
+ * Escapes control characters to prevent log injection. Otherwise a rejected path that contains a newline could forge a
+ * log line.
+ */
 function escapeControlCharacters(text: string): string {
   return text.replace(CONTROL_CHARACTERS, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }

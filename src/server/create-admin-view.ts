@@ -31,7 +31,7 @@ export interface AdminViewDeps {
   readonly tls?: { readonly port: () => number; readonly handshakes: () => number };
   readonly dropChance: () => number;
   readonly configText: string;
-  /** Absent on a standalone server. */
+  /** Returns the state of the ensemble. This function is absent on a standalone server. */
   readonly ensemble?: () => EnsembleAdminView;
 }
 

@@ -37,7 +37,7 @@ export interface HousekeepingDeps {
   readonly connections: ClientConnectionRegistry;
   readonly requests: ClientRequestHandler;
   readonly tree: TreeReader;
-  /** Returns the ids that own ephemeral znodes but do not belong to any known session. */
+  /** Returns the session ids that own ephemeral znodes but are not known as sessions. */
   readonly ownersWithoutSession: () => readonly bigint[];
   readonly stats: ServerStats;
   readonly snapshots: DataDirStorage;
@@ -63,7 +63,8 @@ export class ServerHousekeeping {
     const { sessions, localSessions } = this.#deps;
     this.#repeat('sockets', SOCKET_SWEEP_MS, () => this.#closeIdleConnections());
     if (sessions !== null) {
-      // Close these sessions, because nothing else would delete their ephemeral znodes (ZooKeeperServer.loadData).
+      // Close unknown sessions that still own ephemeral znodes. Nothing else would delete those znodes
+      // (ZooKeeperServer.loadData).
       for (const owner of this.#deps.ownersWithoutSession()) this.#deps.requests.expire(owner);
       this.#armExpiry('expiry', sessions);
       this.#repeat('containers', containerCheckMs, () => this.#deleteExpiredNodes());

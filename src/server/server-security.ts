@@ -14,7 +14,11 @@ import { createSaslAuthProvider } from './processors/auth/sasl/sasl-provider.ts'
 import { SaslServer } from './processors/auth/sasl/sasl-server.ts';
 import { createX509AuthProvider } from './processors/auth/x509/x509-provider.ts';
 
-/** @throws ConfigError if the settings enforce an unknown authentication scheme. */
+/**
+ * Creates the access control with the configured authentication providers.
+ *
+ * @throws ConfigError if the settings enforce an unknown authentication scheme.
+ */
 export function createAccessControl(
   environment: ServerEnvironment,
   settings: ServerSettings,
@@ -36,6 +40,8 @@ export function createAccessControl(
 }
 
 /**
+ * Creates the handler for SASL logins.
+ *
  * @param jaas The text of the JAAS file.
  * @returns The SASL server, or null if SASL is not configured.
  * @throws ConfigError if the JAAS file is invalid or MD5 is unavailable.
@@ -53,7 +59,7 @@ export function createSaslServer(
   return new SaslServer(settings, { random, digests, users });
 }
 
-/** Audit records go to the server log unless the environment has an audit sink. */
+/** Creates the audit logger. It writes to the server log unless the environment has an audit sink. */
 export function createAuditLogger(
   { audit, logger, host }: ServerEnvironment,
   access: AccessControl,

@@ -38,7 +38,7 @@ export interface StandaloneServerOptions {
   readonly configText?: string;
 }
 
-/** The components that are tied to one database and are replaced with it by a restore. */
+/** The components that belong to one database. Restoring a snapshot replaces all of them. */
 interface ServerInstance {
   readonly database: ZkDatabase;
   readonly serving: ZooKeeperServer;
@@ -228,8 +228,8 @@ export class StandaloneServer {
   }
 
   /**
-   * Reads the whole snapshot, stops serving, persists the new state and then resumes. With this order, a crash at any
-   * point leaves either the old or the new state on disk.
+   * Restores a snapshot: reads it completely, stops serving, persists the new state and then resumes. With this order,
+   * a crash at any point leaves either the old or the new state on disk.
    */
   async #restore(snapshot: AsyncIterable<Uint8Array>, database: ZkDatabase): Promise<bigint> {
     const { clock, logger } = this.#environment;
@@ -246,8 +246,8 @@ export class StandaloneServer {
     await previous.syncProcessor.close();
     previous.serving.closeAll();
     const zxid = previous.database.tree.lastZxid + 1n;
-    // The zxid must never decrease for clients. The gap in the log also shows that the older transactions do not lead
-    // to this state.
+    // Clients must never see the zxid decrease. Skipping a zxid also leaves a gap in the log, so that recovery cannot
+    // mistake the old transactions for this state's history.
     if (database.tree.lastZxid < zxid) database.tree.lastZxid = zxid;
     const next = this.#createInstance(database);
     try {

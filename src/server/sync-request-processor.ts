@@ -179,7 +179,8 @@ export class SyncRequestProcessor {
         await done;
         this.#recordSyncTime(this.#deps.clock.monotonicMs() - startedMs);
         this.#durable = upTo;
-        // Start the next fsync now, so that the disk works while these transactions are applied and answered.
+        // Start the next fsync now, so that the disk works while these transactions are applied and their replies are
+        // sent.
         syncing = this.#beginSync();
         this.#events.onDurable(upTo);
         this.#considerSnapshot();
@@ -246,7 +247,11 @@ export class SyncRequestProcessor {
     }
   }
 
-  /** @throws StorageError if the snapshot cannot be written. */
+  /**
+   * Writes a snapshot and records how long that took.
+   *
+   * @throws StorageError if the snapshot cannot be written.
+   */
   async #writeSnapshot({
     compression,
     withLastZxid,

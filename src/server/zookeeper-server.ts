@@ -64,8 +64,8 @@ export interface ZooKeeperServerDeps {
 export interface ServerRoleOptions {
   readonly sessions: ServerSessionStore;
   /**
-   * The tracker of global sessions. It is null on a learner, because the leader expires them and deletes containers.
-   * Every server expires its own local sessions.
+   * The tracker of global sessions. It is null on a learner, because only the leader expires global sessions and
+   * deletes containers.
    */
   readonly expires: SessionExpiryQueue | null;
   /** Whether local writes that violate an ACL are rejected before they consume a transaction. */
@@ -75,7 +75,7 @@ export interface ServerRoleOptions {
   readonly createRole: (access: AccessControl) => ServerRole;
   /** Delivers the role's messages to the ensemble. It is absent if the server is not part of a quorum. */
   readonly send?: (message: RoleOutboundMessage) => void;
-  /** Checks whether a reconnecting client's session is alive. It is null if `sessions` itself knows that. */
+  /** Asks the leader whether a session is alive. It is null if this server tracks all sessions itself. */
   readonly revalidate: RevalidateSession | null;
   /**
    * Returns the number of voters that share globalOutstandingLimit. It is absent if this server does not share the
@@ -156,7 +156,7 @@ export class ZooKeeperServer implements ClientConnectionOwner {
     this.#housekeeping.start();
   }
 
-  /** Stops accepting requests. Connections stay open, so that requests in progress can still be answered. */
+  /** Stops accepting requests. Connections stay open, so that requests in progress still get their replies. */
   stop(): void {
     this.#stopping = true;
     this.#housekeeping.stop();
@@ -254,8 +254,8 @@ export class ZooKeeperServer implements ClientConnectionOwner {
   }
 
   /**
-   * Checks a read's session on arrival, as PrepRequestProcessor does, so a later closeSession does not affect a read
-   * that is still waiting. Writes get only the eager ACL check here and are validated when they are prepared.
+   * Checks a request on arrival. A read's session is checked now, as in PrepRequestProcessor, so a later closeSession
+   * does not fail a waiting read. A write gets only the eager ACL check here.
    */
   #precheck(request: ServerRequest): ServerRequest {
     if (request.refusal !== undefined || request.local === true) return request;

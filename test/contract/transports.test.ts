@@ -27,7 +27,7 @@ const VALUES: Readonly<Record<string, unknown>> = {
   text: '节点 \u{1f98a} \0 end',
   numbers: [0, -1, 1.5, -2_147_483_649, Number.MAX_SAFE_INTEGER],
   big: createPatternBytes(BIG_BYTES),
-  // This is a view into the middle of a larger buffer, like the data of a ZooKeeper reply.
+  // The value `slice` is a view into the middle of a larger buffer, like the data of a ZooKeeper reply.
   slice: new Uint8Array(new ArrayBuffer(1_000), 400, 3),
   buffer: Buffer.from('bytes of a socket'),
 };
@@ -172,7 +172,8 @@ describe.each(TEST_TRANSPORTS)('$name', (kind) => {
     await vi.waitFor(() => expect(dispatchers.running.size).toBe(1));
     for (let n = 1n; n <= 100n; n++) dispatchers.emit('tick', n);
     const seenBefore = await after;
-    // The reply was sent after the first tick, so only that tick must have arrived before it.
+    // The reply was sent after the first tick, so the first tick must arrive before the reply. The later ticks may
+    // arrive after it.
     expect(seenBefore[0]).toBe(1n);
     await vi.waitFor(() => expect(seen).toHaveLength(100));
     expect(seen).toStrictEqual(Array.from({ length: 100 }, (_, i) => BigInt(i + 1)));

@@ -142,7 +142,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'a window with an unsaved edi
       return renderers;
     }
 
-    /** Playwright cannot use a page again after its crash, so this attaches to the new renderer. */
+    /** Kills the renderer and attaches to the new one, because Playwright cannot use a page after it has crashed. */
     async function crashAndReattach(): Promise<void> {
       const killed = await killRenderer();
       await eventually(async () => expect((await listRenderers(page)).some((pid) => !killed.includes(pid))).toBe(true));

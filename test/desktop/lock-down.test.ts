@@ -1,4 +1,6 @@
-/** What the page can and cannot do in real Electron, and what crosses the preload's bridge. */
+/**
+ * Tests what the page can and cannot do in real Electron, and which values pass through the preload script's bridge.
+ */
 
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';

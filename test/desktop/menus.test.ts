@@ -136,7 +136,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'menus and shortcuts in Elect
     await field.click();
     await setClipboard(session, '订单');
     await clickWithMouse(session, field, 3);
-    // A menu runs the only item that starts with the typed letter.
+    // In a native menu, typing a letter runs the item that starts with it, if there is only one. Here P runs Paste.
     await pressInMenu(session, 'p');
     await expectValue(field, '订单');
     await runEdit('undo');

@@ -69,7 +69,8 @@ describeWithPrerequisites(['electron', 'desktop'], 'the app and the desktop arou
 
   test('a long job inhibits sleep, and a click on its notification restores the window and shows the job', async () => {
     const { page } = app;
-    // At one znode per second, the export takes longer than the 10 seconds below which no notification is sent.
+    // The app sends no notification for a job that takes less than 10 seconds. Exporting 12 znodes at one per second
+    // takes longer.
     for (let index = 0; index < 12; index++) {
       const znode = { path: `/slow/n${index}`, kind: 'persistent', data: null, acl: null, ttlMs: null } as const;
       await callBackend(page, 'node.create', { connectionId, ...znode, parents: true });
@@ -93,10 +94,11 @@ describeWithPrerequisites(['electron', 'desktop'], 'the app and the desktop arou
     await eventually(() => expect(services.eventsOf('PowerManagement.UnInhibit')).toHaveLength(1));
   });
 
-  test('a click on the notification of an alarm restores the window and shows Health', async () => {
+  test('a click on the notification of an alert restores the window and shows Health', async () => {
     await minimizeWindow(session);
     await callBackend(app.page, 'health.saveRules', { connectionId, rules: 'in /zookeeper at least 3 for 0 s' });
-    // Without these requests, the next sample would be taken only after a minute.
+    // Each status request makes the health monitor take a sample. Otherwise, the next sample would be taken only after
+    // a minute.
     await eventually(async () => {
       await callBackend(app.page, 'cluster.status', { connectionId });
       expect((await callBackend(app.page, 'health.state', { connectionId })).alarms).toHaveLength(1);

@@ -48,7 +48,10 @@ const BUILD_TIMEOUT_MS = 900_000;
 
 let packages: string;
 let unpacked: UnpackedApp;
-/** Only Linux has a private session. Elsewhere, the tests use the desktop of the current user. */
+/**
+ * The private desktop session, which exists only on Linux. On other systems, the tests use the desktop of the current
+ * user.
+ */
 let session: DesktopSession;
 
 interface RunningProgram {
@@ -259,7 +262,7 @@ function testInstalledDeb(): void {
   test('opens the file of `zooscope open FILE`, whatever its extension', async () => {
     copyFileSync(exportFile, join(session.home, 'a copy.bak'));
     session.giveToUser(join(session.home, 'a copy.bak'));
-    // The terminal of VS Code may set this variable.
+    // The terminal of VS Code may set ELECTRON_RUN_AS_NODE, and the command must still work.
     await run('zooscope', ['open', 'a copy.bak'], { ELECTRON_RUN_AS_NODE: '1' });
     await page.getByRole('tab', { name: 'a copy.bak', selected: true }).waitFor();
   });

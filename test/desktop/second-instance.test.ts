@@ -1,4 +1,4 @@
-/** What reaches the running app from outside: a second launch, links, files and drops. */
+/** Tests how the running app handles a second launch, zk:// links, opened files and dropped files. */
 
 import { copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -101,7 +101,8 @@ describeWithPrerequisites(['electron', 'desktop'], 'links, files and a second la
   test('a file that is given while the first instance is still starting is not lost', async () => {
     await app.stop();
     dataDirectory = createDataDirectory(session, servers.connectString);
-    // The app reads this file just before it creates its window. As a named pipe, it holds the start at that point.
+    // The app reads window.json just before it creates its window. Making the file a named pipe blocks the startup
+    // there until the test writes to it.
     const windowState = join(dataDirectory, 'window.json');
     await session.run('mkfifo', [windowState]);
     const launching = launchApp(session, { dataDirectory });

@@ -1,4 +1,4 @@
-/** How the app exits in real Electron when it cannot start. */
+/** Tests how the app exits in real Electron when it cannot start. */
 
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';

@@ -60,7 +60,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data di
       .getByText('10.0.1.44')
       .waitFor();
     await page.getByRole('button', { name: 'Undo all that the session did…' }).waitFor();
-    // The separator dot is positioned outside each subtitle item, so an item that starts a line is not indented.
+    // The dot between the items of the subtitle must be positioned absolutely. Otherwise it would indent an item that
+    // wraps to a new line.
     expect(
       await page
         .getByRole('button', { name: 'Read again' })

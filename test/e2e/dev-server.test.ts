@@ -1,6 +1,6 @@
 /**
- * Tests `npm run dev` in a copy of the sources, because the tests edit them. They share one dev server and run in
- * order.
+ * Tests `npm run dev` in a copy of the sources, because the tests edit source files. The tests share one dev server and
+ * run in order.
  */
 
 import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
@@ -34,7 +34,7 @@ function listCommandLines(): string[] {
     try {
       return [readFileSync(join('/proc', name, 'cmdline'), 'utf8')];
     } catch {
-      // The entry is not a process, or the process has just exited.
+      // The /proc entry is not a process, or the process has just exited.
       return [];
     }
   });

@@ -33,8 +33,8 @@ import { eventually, navigateToNode, waitUntilConnected, getTreeRow } from './su
 const VIEWPORT = { width: 1440, height: 900 };
 const EVENTS_TABLE_PATH = '/clickhouse/tables/01/events';
 /**
- * Patroni's status is created before its members, because only a member report that is newer than the status proves
- * lag.
+ * Patroni's status znode must be created before its member znodes. The lens reports lag only if a member's znode is
+ * newer than the status.
  */
 const PATRONI_STATUS_NODES = { '/service/orders/status': persistentZnode() };
 const WIDE_NODES = {

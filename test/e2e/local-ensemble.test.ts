@@ -177,7 +177,8 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
   test('runs alongside a second one, and keeps its data when it is stopped and started', async () => {
     const { page } = opened;
     await goToStartPage(page);
-    // When a local ensemble exists, the one-click button is hidden so that no second one is created by accident.
+    // The "Start a local ensemble" button is hidden once an ensemble exists, so that the user does not create a second
+    // one by accident.
     expect(await page.getByRole('button', { name: 'Start a local ensemble' }).count()).toBe(0);
     await startAnotherEnsemble(page, 1);
     await waitUntilConnected(page);

@@ -64,7 +64,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'the main 
     await dialog.getByRole('button', { name: 'Test' }).click();
     await dialog.getByText('Everything works.').waitFor();
     const steps = await dialog.getByRole('region', { name: 'Test' }).getByRole('listitem').allTextContents();
-    // The test shows one line for each reachable server, and then runs the remaining steps on one of them.
+    // The connection test shows one line for each reachable server, and then runs its remaining steps on one of them.
     expect(steps.filter((step) => /^127\.0\.0\.1:\d+can be reached/.test(step))).toHaveLength(3);
     expect(
       steps.slice(3).map((step) => /^(Open a session|Authenticate|Read the root).*(?:passed|skipped)/.exec(step)?.[1]),

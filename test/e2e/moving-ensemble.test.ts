@@ -116,8 +116,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'an ensemb
     const [currentId, otherId] = remainingIds;
     await server(otherId).kill();
     await eventually(async () => expect(await server(currentId).mode()).toBe('read-only'));
-    // A server without a quorum has only local sessions, and it drops them when it loses the quorum. The app opens a
-    // new session automatically.
+    // A server without a quorum keeps only local sessions, and it drops the old ones when it loses the quorum. The app
+    // then opens a new session automatically.
     await page.getByRole('alert').filter({ hasText: 'This server has lost its quorum' }).waitFor();
     await page.getByRole('treeitem', { name: 'zookeeper' }).waitFor();
     await captureScreenshotVariants(app, page, 'ensemble-read-only');

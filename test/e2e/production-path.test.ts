@@ -80,7 +80,8 @@ describeWithPrerequisites(
       opened.page.on('websocket', (socket) =>
         socket.on('framereceived', ({ payload }) => recordTraffic('what the page was sent', payload)),
       );
-      // Reload so that the WebSocket is recorded, but only after the page has rendered and therefore has its key.
+      // Reload the page so that its WebSocket traffic is recorded. Wait until it has rendered first, because only then
+      // has it stored its login key.
       await opened.page.getByRole('button', { name: 'Start page' }).waitFor({ timeout: 60_000 });
       await opened.page.reload();
     }, 120_000);
@@ -158,7 +159,10 @@ describeWithPrerequisites(
       await page.getByRole('menuitem', { name: 'Edit…' }).click();
       const dialog = page.getByRole('dialog', { name: 'Edit' });
       const steps = dialog.getByRole('region', { name: 'Test' });
-      /** @returns A function that restores the field's previous value. */
+      /**
+       * Tests the connection with an invalid value in one field. Returns a function that restores the field's previous
+       * value.
+       */
       const testWithBadValue = async (
         field: string,
         text: string,

@@ -105,7 +105,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a subtree
 
   test('counts the znodes that change during an export, and marks them in the file', async () => {
     const { page, app } = await suite.open();
-    // The tree is larger than a job's read-ahead, so some znodes are read after the change, however slow the change is.
+    // The tree has more znodes than a job reads ahead. Some znodes are therefore always read after the test has changed
+    // them.
     await createTree('/moving', CHILD_COUNT);
     const file = join(app.home, 'moving.jsonl.gz');
     await startExport(page, '/moving', file, '5');

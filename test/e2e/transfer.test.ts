@@ -108,7 +108,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     await createTree('/plan');
     await suite.other.create('/onto', 'top');
     await suite.other.create('/onto/features', 'theirs');
-    // The row of /onto is inserted above the row of /plan, which would move /plan away from the click.
+    // Wait until the row of /onto appears. It is inserted above /plan, and would otherwise move that row during the
+    // click.
     await getTreeRow(page, '/onto').waitFor();
     await getTreeRow(page, '/plan').waitFor();
     await clickTreeRowMenuItem(page, '/plan', 'Copy to…');

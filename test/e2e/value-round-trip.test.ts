@@ -13,7 +13,7 @@ import {
 } from './support/workbench.ts';
 
 const SEEDS_PER_TEST = 8;
-/** The default covers each encoding once. Set ZOOSCOPE_SEEDS for a longer run. */
+/** The number of random values to test. The default covers each encoding once. Set ZOOSCOPE_SEEDS for a longer run. */
 const SEEDS = Number(process.env['ZOOSCOPE_SEEDS'] ?? SEEDS_PER_TEST);
 const FIRST_SEEDS = Array.from({ length: Math.ceil(SEEDS / SEEDS_PER_TEST) }, (_, index) => index * SEEDS_PER_TEST);
 

@@ -1,6 +1,6 @@
 /**
- * Tests the UI's ACL writes on Apache ZooKeeper: a job writes what its preview shows, and the app resolves lost
- * replies.
+ * Tests the UI's ACL writes on Apache ZooKeeper. A job must write exactly what its preview shows. After a lost reply,
+ * the app must find out whether the write was applied.
  */
 
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
@@ -127,7 +127,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the ACL editor', () => {
     expect(await listHistory(path)).toHaveLength(1);
   });
 
-  test('a lost save that another client overtakes is a conflict and leaves nothing to undo', async () => {
+  test('a save whose request is lost is reported as a conflict, with nothing to undo, if another client writes first', async () => {
     await create('/overtaken', OPEN);
     const params = await buildSaveParams('/overtaken', 'auth::cdrwa');
     proxy.failOnce({ lose: 'request', meanwhile: () => otherClient.setACL('/overtaken', acl('world:anyone:ra'), 0) });

@@ -71,7 +71,7 @@ describeWithPrerequisites(
       secureAddress = `127.0.0.1:${port}`;
       bastion.addHost('bastion', { key: 'locked' });
       options = ['--ca', ca.own.certificateFile, '--cert', alice.pemFile, '--sasl', 'ann', '--ssh', 'bastion'];
-      // Notepad saves files with a byte order mark and CRLF.
+      // The password file has a byte order mark and CRLF, like a file saved by Notepad.
       writeFileSync(join(home, 'sasl'), `\ufeff${SASL_PASSWORD}\r\n`);
       passwords = {
         ZOOSCOPE_CERT_PASSWORD: KEY_PASSWORD,
@@ -131,7 +131,7 @@ describeWithPrerequisites(
     /** Runs a command that is expected to fail, and returns its exit code and error output. */
     const runExpectingFailure = async (argv: readonly string[], env: Record<string, string> = {}): Promise<string> => {
       const { code, err } = await run(argv, env);
-      // A command that takes more than a moment also prints progress lines, which depend on the machine's speed.
+      // A slow command also prints progress lines. Remove them, because they depend on the machine's speed.
       return `${code} ${err.replace(/^zooscope: \d+ nodes, .*\n/gm, '')}`;
     };
 

@@ -1,6 +1,6 @@
 /**
- * Tests the exit codes and messages of the built CLI for unwritable output, passwords in arguments and production
- * servers.
+ * Tests the exit codes and messages of the built CLI in three cases: the output cannot be written, an argument contains
+ * a password, or the server is saved as production.
  */
 
 import { spawn } from 'node:child_process';
@@ -13,7 +13,9 @@ import { CLI_LAUNCHER_PATH } from '../e2e/cli-process.ts';
 import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 
-/** Limits files to one block, which makes a longer write fail partway, as on a disk that is nearly full. */
+/**
+ * A shell command that limits the file size to one block. A longer write then fails partway, as on a nearly full disk.
+ */
 const SMALL_DISK = 'ulimit -f 1;';
 
 let home: string;

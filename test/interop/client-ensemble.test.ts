@@ -106,7 +106,8 @@ for (const topology of SERVER_TOPOLOGIES) {
       const recursive = createWatchRecorder();
       await zk.getData(base, { watch: data.watcher });
       await zk.getChildren(base, { watch: child.watcher });
-      // Up to 3.8, a recursive watch replaces a child watch on the same path, so the recursive watch gets its own path.
+      // Up to ZooKeeper 3.8, a recursive watch replaces a child watch on the same path. So the recursive watch gets its
+      // own path.
       await zk.create(`${base}/wide`, null);
       expect(child.lines.splice(0)).toHaveLength(1);
       await zk.getChildren(base, { watch: child.watcher });
@@ -118,8 +119,7 @@ for (const topology of SERVER_TOPOLOGIES) {
       const killed = victims[victim] === 'own' ? ownServer : await servers.leader();
       await killed.kill();
       onTestFinished(() => killed.start());
-      // Writes succeed again as soon as there is a quorum and a connection. Until then, each error says whether the
-      // request was sent.
+      // Retry the write until the remaining servers have a quorum and the writer is connected.
       const writer = await connectTestClient(
         servers.servers
           .filter((each) => each !== killed)

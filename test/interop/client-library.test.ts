@@ -170,8 +170,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the client library', () => {
     const deps = await createDeps();
     const { client } = deps;
     await client.create('/spent', null);
-    // Apache's server generates these names when the counter overflows. The new candidate is created last, but has the
-    // smallest number.
+    // Apache's server generates these sequence numbers when its counter overflows. The candidate that joins next gets a
+    // small number, but must still be last in the election.
     const names = ['2147483647', '-2147483648', '2147483647'].map(
       (number) => `/spent/_c_${createRandomUuid(nodeRandom)}-latch-${number}`,
     );

@@ -1,6 +1,6 @@
 /**
- * Provides ZooKeeper clients on real sockets that are closed after each test, watchers that record their events, and
- * polling for a condition.
+ * Provides helpers for client tests: ZooKeeper clients that are closed after each test, watchers that record events,
+ * and a polling function.
  */
 
 import { existsSync } from 'node:fs';
@@ -52,7 +52,7 @@ export async function connectTestClient(
   return client;
 }
 
-/** Polls until the condition is truthy, and throws if it is not within the timeout. */
+/** Polls until the condition is truthy. Throws if the timeout passes first. */
 export async function waitForCondition(
   description: string,
   condition: () => unknown,

@@ -31,7 +31,10 @@ import {
 const toDigestId = (pair: string): string =>
   `${pair.split(':')[0]}:${createHash('sha1').update(pair).digest('base64')}`;
 
-/** Both sizes make a reply of more than 2 MB, which is twice jute.maxbuffer. */
+/**
+ * The number of children and their name prefix for a very wide znode. In both suites the getChildren reply exceeds 2
+ * MB, which is twice jute.maxbuffer.
+ */
 const WIDE_NODE = pickForSuite({
   regular: { count: 10_000, prefix: 'long-name-'.repeat(20) },
   soak: { count: 100_000, prefix: 'child-with-a-long-name-' },
@@ -307,7 +310,7 @@ for (const topology of SERVER_TOPOLOGIES) {
         const persistent = createWatchRecorder();
         const recursive = createWatchRecorder();
         await zk.create(path, null);
-        // Use two sessions, because up to 3.8 a server keeps only one watch mode per session and path.
+        // Use two sessions, because up to ZooKeeper 3.8 a server keeps only one watch mode per session and path.
         const other = await connectTestClient(connectString);
         await other.sync(path);
         await other.addWatch(path, AddWatchMode.PERSISTENT, persistent.watcher);

@@ -14,7 +14,7 @@ import { runCliExpectingSuccess } from './transfer-support.ts';
 
 export interface ServerUnderTest {
   readonly connectString: string;
-  /** Returns evidence of each operation that the server received but does not support. */
+  /** Returns one entry, such as a log line, for each unsupported operation that the server has received. */
   listUnknownOperations(): readonly string[];
   stopAll(): Promise<void>;
 }
@@ -24,8 +24,8 @@ export interface CompatibilityTarget {
   readonly systemPath: string;
   readonly roles: readonly string[];
   /**
-   * The features that the server lacks. The caller lists them explicitly, so that the capability table is not compared
-   * with itself.
+   * The features that the server lacks. They are listed by hand, because the tests check the client's own table of
+   * server features against this list.
    */
   readonly lacks: readonly Feature[];
   start(): Promise<ServerUnderTest>;

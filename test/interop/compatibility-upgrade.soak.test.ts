@@ -33,11 +33,12 @@ function expectNoUnknownOperation(servers: ServerGroupHandle): void {
 }
 
 describeWithPrerequisites(['java', 'maven'], 'a rolling upgrade', () => {
-  test('from 3.4 to 3.5: create works through every member, and containers wait for the last one', async () => {
-    // A 3.4 member may have logs but no snapshot yet, which 3.5 otherwise refuses to load (ZOOKEEPER-3056).
+  test('from 3.4 to 3.5: create works through every member, and containers work only after the last member is upgraded', async () => {
+    // A 3.4 member may have logs but no snapshot yet. Without this option, 3.5 refuses to load such a data directory
+    // (ZOOKEEPER-3056).
     const jvm = ['-Dzookeeper.snapshot.trust.empty=true'];
     await using servers = await startApacheReleaseEnsemble('3.4.14', { servers: 3, config, jvm });
-    // With the highest id first, a 3.5 leader has a 3.4 follower in the second step.
+    // Upgrade the member with the highest id first. In the second step, a 3.5 leader then has a 3.4 follower.
     for (const [step, upgraded] of servers.servers.toReversed().entries()) {
       await upgrade(servers, upgraded, '3.5.10');
       for (const server of servers.servers) {

@@ -48,7 +48,8 @@ function generateLines(): string[] {
   const tails = EXAMPLES.flatMap((value) => [`create ID/new ${value}`, `set ID/old ${value}`]);
   tails.push(String.raw`create ID/a\u0020b x`, 'create "ID/a b" x', 'create ID/new "-s"', 'delete ID/old extra');
   while (tails.length < EXAMPLES.length * 2 + RANDOM_LINES) {
-    // zkCli 3.8 ignores a version after the value, while the console checks it as zkCli 3.4 did.
+    // Keep the line from ending in a number, which would be read as a znode version. zkCli 3.8 ignores that version,
+    // but the console checks it, as zkCli 3.4 did.
     const value = noise(7).replace(/(?<=[\s'"])1+(?=[\s'"]*$)/, 'a');
     const name = noise(3).replace(/[😀\u0085\t\f]/gu, 'c');
     tails.push([`create ID/new ${value}`, `set ID/old ${value}`, `create ID/n${name} x`][randomIntBelow(random, 3)]!);
@@ -114,7 +115,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'console quoting compared with 
     for (const line of lines) printed.push(await type(line));
     const actual = await readTree(connectionId);
     for (const [index, { notes, error }] of printed.entries()) {
-      // A line that the console refuses is not silent, and writes nothing.
+      // Skip lines that have no effect in zkCli. Also skip lines that the console rejects without writing, because the
+      // user sees an error for them.
       if (expected[index] === untouched || (error !== null && actual[index] === untouched)) continue;
       expect.soft(notes.includes('--zkcli'), JSON.stringify(lines[index])).toBe(actual[index] !== expected[index]);
     }

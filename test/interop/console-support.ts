@@ -4,7 +4,7 @@ import type { ConsoleLine } from '../../src/features/console/contract.ts';
 import type { InteropTestApp } from './services-app.ts';
 
 export interface ConsoleOutput {
-  /** The results, one per line. */
+  /** The result lines that the commands printed. */
   readonly data: string[];
   /** The notes, diffs and prompts, joined by line breaks. */
   readonly notes: string;
@@ -15,9 +15,9 @@ export interface ConsoleOutput {
 type PromptAnswer = string | (() => Promise<string>);
 
 export interface TestConsole {
-  /** Runs the text and answers its prompts in order. A prompt that has no answer is declined. */
+  /** Runs the command text, and answers its prompts with `answers` in order. Any further prompt is declined. */
   type(text: string, ...answers: PromptAnswer[]): Promise<ConsoleOutput>;
-  /** Runs the text, confirms every prompt and returns the results. Throws if a command fails. */
+  /** Runs the command text, confirms every prompt and returns the result lines. Throws if a command fails. */
   ok(text: string): Promise<string[]>;
   complete(text: string): Promise<string[]>;
   readonly events: string[];

@@ -38,7 +38,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'undo in the console', () => {
     ['cp -r /src /copy --yes', [deleted('/copy', 2)]],
     ["txn 'create /tx 1' 'set /one 7'", [restored('/', { change: 1 }), deleted('/tx', 1)]],
     ['mv /src /moved --yes', [restored('/', { create: 2 }), deleted('/moved', 2)]],
-  ])('undo --json after "%s" prints the released objects', async (command, objects) => {
+  ])('undo --json after "%s" prints the objects that scripts rely on', async (command, objects) => {
     await main.ok(command);
     expect(parseLines(await main.ok('undo --json --yes'))).toEqual(objects);
   });

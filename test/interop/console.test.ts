@@ -230,7 +230,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the console', () => {
 
   test("does not overwrite another client's change made after a read, a prompt, a preview or a write", async () => {
     const { ok, type, ids } = await open({ environment: 'production' });
-    // While it is saved as production, every other connection to this server counts as production too.
+    // Remove the production label after the test. Otherwise all other connections to this server would count as
+    // production too.
     onTestFinished(async () => {
       const connections = await app.call('connections.list', {});
       const { profileId } = connections.find(({ connectionId }) => connectionId === ids.connectionId)!;

@@ -1,6 +1,6 @@
 /**
- * Writes data directories under load and kills their servers. The tree that we rebuild at a zxid must equal the tree
- * that Apache's code rebuilds.
+ * Tests rebuilding the tree at a given zxid. Servers are killed under write load. The tree that we rebuild from their
+ * data directory must equal the tree that Apache's code rebuilds.
  */
 
 import { execFile } from 'node:child_process';
@@ -125,7 +125,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the tree at a point in time', 
         );
         const logged: bigint[] = [];
         for await (const { header } of searchTxnLogs(dir, {}, taskOptions)) logged.push(header.zxid);
-        // A snapshot is at its fuzziest right after the zxid in its file name.
+        // Always test the zxid right after the one in each snapshot's file name. At that point a fuzzy snapshot
+        // contains the most changes from later transactions.
         const zxids = new Set(dir.snapshots.map(({ zxid }) => zxid + 1n).filter((zxid) => logged.includes(zxid)));
         expect(zxids.size).toBeGreaterThan(2);
         for (const targetCount = Math.min(logged.length, zxids.size + SAMPLED_ZXIDS); zxids.size < targetCount;)

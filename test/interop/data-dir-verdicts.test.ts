@@ -23,7 +23,7 @@ import { describeWithPrerequisites, requirePrerequisites } from '../support/requ
 import { pickForSuite } from '../support/soak.ts';
 
 const INSTALLED = 'the installed release';
-/** Each entry has the release, whether its files have digests, and JVM options. */
+/** The servers to test. Each entry has the Apache release, whether its data files contain digests, and JVM options. */
 const SERVERS: readonly (readonly [string, boolean, ...string[]])[] = [
   [INSTALLED, true],
   ['3.4.14', false],
@@ -35,7 +35,8 @@ const SERVERS: readonly (readonly [string, boolean, ...string[]])[] = [
 async function startServers(release: string, jvm: readonly string[], dataDirs: readonly string[]): Promise<string[]> {
   const { java, zookeeper } = requirePrerequisites('java', 'zookeeper');
   const classpath = release === INSTALLED ? zookeeper.classpath : await resolveApacheClasspath(release);
-  // The second member never runs. The first gets new ports each time, because a failed start leaves them bound.
+  // The configuration has two members, but only the first runs. It gets new client and election ports for each
+  // directory, because a failed start leaves them bound.
   const [quorumPort, ...absent] = await freePorts(3);
   const configs: string[] = [];
   for (const dataDir of dataDirs) {
@@ -57,7 +58,7 @@ async function startServers(release: string, jvm: readonly string[], dataDirs: r
 interface Expectation {
   readonly title: string;
   readonly dataDir: string;
-  /** The result of a server that has loaded all the data. */
+  /** The result line (`starts ZXID CHILDREN`) that is expected if the server loads all the data. */
   readonly complete: string;
   /** Whether the server should start with all the data, or null if either outcome is acceptable. */
   readonly starts: boolean | null;
@@ -78,10 +79,11 @@ async function prepareDirectories(home: string, hasDigests: boolean): Promise<Ex
     });
     if (!remedies.includes('repairedCopy')) continue;
     const past = await rebuildLatestTree(dir, NEVER_CANCELLED);
-    // The repaired copy skips the zxids that the fuzzy snapshot already contains in part.
+    // A fuzzy snapshot may contain parts of later transactions, up to `horizon`. The repaired copy starts at that zxid
+    // if it is later than the last replayed one.
     const zxid = past.horizon > past.zxid ? past.horizon : past.zxid;
     const complete = `starts ${zxid} ${past.tree.children('/app')?.length ?? 0}`;
-    // A copy that is recommended without `resync` must lose nothing.
+    // If `inspect` recommends a repaired copy but no resync from the leader, the copy must contain all the data.
     if (!remedies.includes('resync')) expect(complete, title).toBe(expectations.at(-1)?.complete);
     const dataDir = `${files.dataDir}-repaired`;
     await createAppDataDirFileSystem(home).write(dataDir, await createRepairedDataDirFiles(dir, past), files.dataDir);

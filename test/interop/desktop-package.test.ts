@@ -15,8 +15,8 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 const REPOSITORY = fileURLToPath(new URL('../..', import.meta.url));
 
 /**
- * The sentinel that precedes the fuses in the Electron binary (from @electron/fuses). The fuse version and count follow
- * it.
+ * The marker text that precedes the fuses (build-time feature flags) in the Electron binary. It comes from
+ * @electron/fuses. The fuse version and the fuse count follow the marker.
  */
 const FUSE_SENTINEL = 'dL7pKGdnNz796PbbjQWNKmHXBZaB9tsX';
 const MAX_ARCHIVE_BYTES = 13_000_000;

@@ -15,7 +15,7 @@ import { readMntrMetrics, recoverDataDir } from './disk-support.ts';
 import { requestBody } from './server-scenario.ts';
 
 const NODES = 300;
-/** The values add up to more than one 32 KiB snappy block. */
+/** The data of each znode. All znodes together fill more than one 32 KiB snappy block. */
 const VALUE = 'some value that can be packed, '.repeat(20);
 
 async function createNodes(server: ServerHandle, name: string): Promise<void> {

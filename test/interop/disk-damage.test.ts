@@ -1,7 +1,7 @@
 /**
- * Gives the same damaged directory to Apache's server and to ours. Either both start with all the data, or ours reports
- * the damage where Apache's starts with less. Where Apache's refuses to start, each case states whether ours should
- * too.
+ * Gives the same damaged data directory to Apache's server and to ours. Each case states the expected outcome for both.
+ * Where Apache's server silently starts with data missing, ours must report the damage, unless only an unfinished last
+ * log entry is lost.
  */
 
 import { cpSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
@@ -22,7 +22,10 @@ type StartOutcome = string;
 const REFUSED: StartOutcome = 'refused';
 const LOGS = 3;
 const CREATES_PER_LOG = 30;
-/** Sessions in the log must not expire, because that would add a transaction. */
+/**
+ * The long tick keeps the sessions in the log from expiring. An expiry would add a transaction and change the last
+ * zxid.
+ */
 const config = { tickTime: '600000' };
 
 let baseDir = '';
@@ -107,7 +110,10 @@ async function recoverWithOurs(dataDir: string): Promise<{ readonly outcome: Sta
 interface DamageCase {
   readonly name: string;
   damage(copy: DataDirCopy): void;
-  /** `all` means every acknowledged transaction. `one less` means all except the truncated entry. */
+  /**
+   * The expected outcome for our server. `all` means that it recovers every transaction. `one less` means that it loses
+   * only the truncated last entry.
+   */
   readonly ours: 'all' | 'one less' | 'refused';
   readonly apache: 'all' | 'less' | 'refused';
   readonly says?: RegExp;
@@ -259,8 +265,9 @@ const cases: readonly DamageCase[] = [
 describeWithPrerequisites(['java', 'zookeeper'], 'a damaged data directory', () => {
   beforeAll(async () => {
     baseDir = createTemporaryDirectory();
-    // Apache writes a snapshot and starts a new log at every start, so restarts give the same layout on every run.
-    // With snapCount it picks the position at random, and the last log can be too short to have a middle.
+    // Restart the server to get several logs and snapshots, because Apache writes a snapshot and begins a new log at
+    // every start. A small snapCount would not give a fixed layout: Apache then rolls the log at a random point, and
+    // the last log could be too short.
     for (let log = 0; log < LOGS; log++) {
       await using apache = await startApacheStandalone({
         dataDir: baseDir,

@@ -1,6 +1,6 @@
 /**
- * Tests znodes whose owner is not a known session. A TTL znode becomes an ephemeral without a session when extended
- * types are disabled. Apache's server deletes such znodes when it starts (ZooKeeperServer.loadData), and so does ours.
+ * Tests znodes whose ephemeralOwner is not a known session. This happens to a TTL znode when the server restarts with
+ * extended types disabled. Apache's server deletes such znodes at startup (ZooKeeperServer.loadData), and so does ours.
  */
 
 import { cpSync } from 'node:fs';

@@ -50,7 +50,10 @@ while todo:
     todo += [path.rstrip("/") + "/" + name for name in result[path]["children"]]
 `;
 
-/** Reads the whole tree through kazoo, by path. The session needs permission to read every znode. */
+/**
+ * Reads the whole tree through kazoo, and returns the znodes keyed by path. The session needs permission to read every
+ * znode.
+ */
 export async function readTreeWithKazoo(kazoo: KazooClient): Promise<Map<string, ComparableZnode>> {
   const raw = (await kazoo.run(WALK_SCRIPT)) as Record<
     string,

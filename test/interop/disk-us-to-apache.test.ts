@@ -52,7 +52,7 @@ async function writeDirectory(dataDir: string, seed: number, compression: Snapsh
     for (let i = 0; i < 800; i++) commit(database, log, maker);
     await log.sync();
     log.roll();
-    // Commit 20 transactions between any two chunks, to make the snapshot as fuzzy as possible.
+    // Commit 20 transactions after each chunk of the snapshot is written, to make the snapshot as fuzzy as possible.
     await writeSnapshot(
       storage,
       database.snapshot(),
@@ -70,7 +70,7 @@ async function writeDirectory(dataDir: string, seed: number, compression: Snapsh
 }
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'our data directory, served by Apache', () => {
-  // In the regular suite, disk-compression.test.ts has Apache read our compressed snapshots.
+  // The regular suite skips the compressed variants, because disk-compression.test.ts already covers them.
   const variants = pickForSuite<[number, SnapshotCompression][]>({
     regular: [[1, 'none']],
     soak: [

@@ -19,8 +19,8 @@ const paths = ['/w', '/w/a', '/w/a/x', '/w/a/y', '/w/b', '/w/b/x'];
 const openAcl = jute.vector([jute.acl(31, 'world', 'anyone')]);
 
 /**
- * One step of the test: a watch that was set, or a write with the zxid up to which the log must be replayed before the
- * next step.
+ * One recorded step of the test: either a watch was set, or a write was made. For a write, the replay applies the log
+ * up to `zxid`.
  */
 type Step =
   | { readonly kind: 'watch'; readonly connection: number; readonly path: string; readonly watch: ServerWatchKind }
@@ -50,8 +50,9 @@ const WATCH_REQUESTS: Readonly<Record<ServerWatchKind, (path: string) => [number
 };
 
 /**
- * Returns the watch kinds that a connection may set on a path. No connection sets both a one-shot and a persistent
- * watch on one path. Up to 3.8 the first would replace the second, unlike in later releases and in our server.
+ * Returns the watch kinds that a connection may set on a path. A connection never mixes one-shot and persistent watches
+ * on one path. Up to ZooKeeper 3.8, the one-shot watch would replace the persistent one. Later releases and our server
+ * keep both.
  */
 function getAllowedWatchKinds(connection: number, path: string): readonly ServerWatchKind[] {
   if (connection === 0) return ['exist', 'data', 'child'];
@@ -110,7 +111,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the order of watch events', ()
         writer = await openSession(server);
       }
       steps.push({ kind: 'write', zxid });
-      // The events of a write arrive before the reply to any later read.
+      // Collect this write's watch events by sending a read on each connection. The events arrive before the reply.
       for (const [n, watcher] of watchers.entries())
         await sendRequest(watcher, apacheEvents[n] as string[], 3, Buffer.concat([jute.string('/'), jute.bool(false)]));
     }

@@ -53,8 +53,8 @@ const REQUESTS: readonly (readonly [string, number, Uint8Array])[] = [
   ['deleting the root', DELETE, requestBody.delete('/')],
   ['deleting what cannot be', DELETE, requestBody.delete('/zookeeper')],
   ['setData of nothing', SET, requestBody.setData('/none', 'x')],
-  // Leaders of later releases propose the error for a truncated request with a zxid that is already used, and their
-  // ensemble then stops answering writes.
+  // Skip the truncated request on later Apache releases. Their leader proposes the resulting error with a zxid that is
+  // already in use, and the ensemble then stops replying to writes.
   ...(installedApacheHasChange('unreadableWithoutZxid')
     ? []
     : [['cut off', SET, requestBody.setData('/closed', 'x').subarray(0, 9)] as const]),

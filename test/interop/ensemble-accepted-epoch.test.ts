@@ -1,6 +1,7 @@
 /**
- * Tests a voter whose acceptedEpoch is later than the leader's epoch, as after a failed attempt to lead. Apache's
- * leaders exclude such a voter permanently. Our leader steps down for a later epoch, which all members join.
+ * Tests a voter whose acceptedEpoch is later than the leader's epoch, as after a failed attempt to lead. An Apache
+ * leader excludes such a voter permanently. Our leader steps down instead, so that all members can join a new, later
+ * epoch.
  */
 
 import { readFileSync, writeFileSync } from 'node:fs';

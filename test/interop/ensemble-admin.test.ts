@@ -18,7 +18,7 @@ const SERVERS = 4;
 const CREATE = 1;
 const GET_DATA = 4;
 const EPHEMERAL = 1;
-/** The clients send no pings, so that the servers are idle. Their sessions must outlast all tests. */
+/** The session timeout is longer than the whole test run. The clients send no pings, so that the servers stay idle. */
 const SESSION_TIMEOUT_MS = 600_000;
 
 const ADMIN_COMMANDS = [
@@ -56,7 +56,10 @@ const FOUR_LETTER_COMMANDS = [
   'wchs',
 ];
 
-/** The metrics that 3.8.0 does not have yet, or reports only once there is something to count. */
+/**
+ * The metrics that our server reports but Apache 3.8.0 may not. That release either lacks them or omits them until
+ * their first event.
+ */
 const NEWER_METRICS: ReadonlySet<string> = new Set([
   'zk_auth_failed_count',
   'zk_ttl_node_deleted_count',
@@ -153,8 +156,8 @@ class ComparedEnsemble {
 }
 
 /**
- * Masks the paths, addresses, times, sizes and versions that always differ. The zxids come from equal histories, but
- * their epochs can differ.
+ * Patterns and replacements that mask the values that always differ between two ensembles: paths, addresses, times,
+ * sizes and versions. Zxids are masked too, because their epochs can differ.
  */
 const MASKS: readonly (readonly [RegExp, string])[] = [
   [
@@ -162,7 +165,7 @@ const MASKS: readonly (readonly [RegExp, string])[] = [
     '$1#',
   ],
   [/"(last_zxid|last_processed_zxid|zab_epoch|zab_counter|zxid)" : [^,\n]*/g, '"$1" : #'],
-  // Remove empty expiry buckets, because Apache's server keeps the ones that have passed.
+  // Remove empty session expiry buckets, because Apache's server still lists buckets whose time has passed.
   [/^ *"\d{5,}" : \[ \],?\n/gm, ''],
   [/("version" : ").*/g, '$1#'],
   [/^(dataDir|dataLogDir|dataDirSize|dataLogSize)=.*$/gm, '$1=#'],
@@ -177,7 +180,10 @@ const MASKS: readonly (readonly [RegExp, string])[] = [
   [/ip: \/127\.0\.0\.1:\d+ sessionId: /g, 'ip: # sessionId: '],
 ];
 
-/** Matches the expiry buckets. Which sessions share a bucket depends on when they started. */
+/**
+ * Matches the JSON field that groups sessions by expiry time. The grouping varies, because it depends on when each
+ * session started.
+ */
 const EXPIRY_FIELD = /"expiry_time_to_session_ids" : \{[^}]*\}/;
 
 function maskVolatileFields(text: string): string {

@@ -13,7 +13,7 @@ import { startServers, type ServerGroupHandle } from '../support/server-group.ts
 import type { ServerLauncher } from '../support/server-process.ts';
 import { expectEqualTrees, pollUntil, waitForSameZxid, createZnodesOnServer } from './ensemble-support.ts';
 
-/** How much the largest file may still grow. */
+/** The simulated free disk space: the number of KB by which the server's largest file may still grow. */
 const FREE_KB = 300;
 /** The file size limit in KB of each limited server, by config file. */
 const fileSizeLimits = new Map<string, number>();
@@ -248,7 +248,7 @@ describeWithPrerequisites(['kazoo'], 'a member of a three-server ensemble', () =
     },
   );
 
-  /** Restarts each other leader until the target server is elected. */
+  /** Restarts the current leader repeatedly until the target server is elected. */
   async function makeLeader(target: ServerHandle): Promise<void> {
     for (;;) {
       const leader = await servers.leader();

@@ -30,8 +30,8 @@ export const FAULT_SEED = Number(process.env['ZOOSCOPE_SEED'] ?? 1);
 export const getFaultRounds = (defaultRounds: number): number => Number(process.env['ZOOSCOPE_KILLS'] ?? defaultRounds);
 
 /**
- * With these settings, a dead leader is detected within a second. Long sessions are allowed, so that a client can wait
- * for a paused server.
+ * The zoo.cfg settings for fault tests. A dead leader is detected within a second. Long sessions are allowed, so that a
+ * client can wait for a paused server.
  */
 export const FAULT_TEST_CONFIG = {
   tickTime: '200',
@@ -45,11 +45,13 @@ export const FAULT_TEST_CONFIG = {
 const REGISTERS = ['/r0', '/r1', '/r2'] as const;
 const SEQUENTIAL_PARENT = '/numbered';
 const EPHEMERAL_PARENT = '/ephemerals';
-/** The pause between two requests of a client. It keeps the histories short enough to verify. */
+/** The pause between two requests of a client. It keeps the recorded operation history short enough to verify. */
 const PAUSE_MS = 4;
-/** The session timeout of clients that stay with one server, even while it is silent. */
+/** The session timeout of clients that stay connected to one server, even while that server does not reply. */
 const PINNED_SESSION_TIMEOUT_MS = 60_000;
-/** The session timeout of clients that soon move to another server. */
+/**
+ * The session timeout of clients that can switch servers. It is short, so that they soon leave an unresponsive server.
+ */
 const ROAMING_SESSION_TIMEOUT_MS = 4_000;
 const ROAMING_CLIENTS = 3;
 
@@ -60,10 +62,14 @@ export interface ContendedWorkload {
   readonly written: number;
   /** Resolves when 20 more writes have been acknowledged. */
   waitForProgress(): Promise<void>;
-  /** Makes these connected clients sync and read every register. The results are awaited only in `stopAndVerify`. */
+  /**
+   * Makes the given clients sync and then read each of the contended znodes. The results are awaited only in
+   * `stopAndVerify`.
+   */
   startSyncedReads(clients: readonly ZooKeeper[]): void;
   /**
-   * Stops the clients, abandons some sessions without closing them, and verifies the history.
+   * Stops the clients and verifies the recorded operation history. Some sessions are left to expire instead of being
+   * closed.
    *
    * @returns A readable summary of what was verified.
    */
@@ -384,8 +390,8 @@ function selectNonOverlapping(listings: readonly ChildListingRecord[]): ChildLis
 }
 
 /**
- * Checks that each acknowledged create exists exactly once, at its reported path, and that each create with an unknown
- * outcome exists at most once.
+ * Verifies the sequential znodes. An acknowledged create must have produced exactly one znode, at the reported path. A
+ * create with an unknown outcome may have produced at most one.
  */
 async function verifySequentialNodes(reader: ZooKeeper, { sequentialCreates }: OperationHistory): Promise<void> {
   const { children } = await reader.getChildren(SEQUENTIAL_PARENT);

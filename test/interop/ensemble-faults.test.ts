@@ -39,7 +39,10 @@ function startEnsemble(
 
 const printSummary = (label: string, summary: string): void => void process.stderr.write(`${label}: ${summary}\n`);
 
-/** The fault proxies between the members: one for each connecting member and each target port. */
+/**
+ * The fault proxies between the ensemble members. There is one proxy for each pair of a connecting member and a target
+ * port.
+ */
 class PeerProxies {
   readonly #proxies: { readonly from: number; readonly to: number; readonly proxy: FaultProxy }[] = [];
 

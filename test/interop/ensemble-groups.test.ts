@@ -12,9 +12,12 @@ import { expectEqualTrees, pollUntil, createZnodesOnServer } from './ensemble-su
 
 type ServerKinds = readonly ('apache' | 'embedded')[];
 
-/** A quorum needs two of servers 1, 2 and 3, and also server 4. */
+/** With these groups, a quorum needs server 4 and any two of servers 1, 2 and 3. */
 const GROUPS = { 'group.1': '1:2:3', 'group.2': '4' };
-/** Server 3 alone is a quorum, and no set without it is one. Server 2 has weight 0 and cannot lead. */
+/**
+ * With these weights, every quorum must include server 3, and server 3 alone is enough. Server 2 has weight 0 and
+ * cannot lead.
+ */
 const WEIGHTS = { 'group.1': '1:2:3', 'weight.1': '1', 'weight.2': '0', 'weight.3': '2' };
 
 const FOUR_SERVER_CASES = pickForSuite<readonly ServerKinds[]>({
@@ -60,7 +63,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a hierarchical quorum', () => 
     await servers.server(3).kill();
     await expectWriteCommits(servers, 2, '/three-of-four');
     await servers.server(3).start();
-    // A majority of the servers remains, but none of the second group.
+    // Without server 4, a majority of the servers remains, but the second group has no member left.
     await servers.server(4).kill();
     await waitUntilNoneServes(servers, [1, 2, 3]);
     await servers.server(4).start();

@@ -1,7 +1,4 @@
-/**
- * Tests that a transaction larger than the packet limit of the members does not cost the ensemble its quorum
- * (ZOOKEEPER-4306).
- */
+/** Tests that the ensemble keeps its quorum when a transaction would exceed jute.maxbuffer (ZOOKEEPER-4306). */
 
 import { expect, test } from 'vitest';
 import { startKazoo } from '../support/kazoo.ts';
@@ -11,7 +8,10 @@ import { pickForSuite } from '../support/soak.ts';
 import { expectEqualTrees, expectNoDigestMismatch, readMntrMetric, pollUntil } from './ensemble-support.ts';
 import { startEnsembleLedByServer3, type ServerImplementation } from './quorum-support.ts';
 
-/** In both suites the paths add up to about 3 MB, which is three times jute.maxbuffer. */
+/**
+ * The number of ephemeral znodes that the session creates. Their paths add up to about 3 MB, which is three times
+ * jute.maxbuffer.
+ */
 const SESSION_NODES = pickForSuite({ regular: 4_000, soak: 40_000 });
 const NAME_LENGTH = 2_800_000 / SESSION_NODES;
 const NODES_PER_MULTI = SESSION_NODES / 40;

@@ -1,7 +1,7 @@
 /**
- * Tests a snapshot that is too large for the leader to queue at one point in time. The leader sends it while the tree
- * changes, over a connection so slow that it takes longer than initLimit. The learner must end with the same tree and
- * report no digest mismatch.
+ * Tests sending a snapshot that is too large for the leader to queue in one step. The tree changes during the transfer,
+ * and the connection is so slow that the transfer exceeds initLimit. The learner must end with the same tree and report
+ * no digest mismatch.
  */
 
 import { rmSync } from 'node:fs';
@@ -20,11 +20,14 @@ const NODES = pickForSuite({ regular: 90, soak: 110 });
 const NODE_BYTES = 1_000_000;
 /** The amount of snapshot data that the leader queues in one step. */
 const MAX_QUEUED_SNAPSHOT_BYTES = 64 * 1024 * 1024;
-/** At this rate less than 64 MB pass within SLOW_MS, however fast the machine is. */
+/**
+ * The proxy settings that slow the connection down. Less than 64 MB can pass within SLOW_MS, however fast the machine
+ * is.
+ */
 const SLOW_CHUNKING = { bytes: 64 * 1024, pauseMs: 30 };
 /**
- * How long the connection is slow. It is fast again for the end of the tree, because the leader cannot see the progress
- * of bytes that wait in the proxy and in the kernel.
+ * How long the connection stays slow. The last part of the snapshot must pass at full speed. Otherwise it would wait in
+ * proxy and kernel buffers, where the leader cannot see any progress.
  */
 const SLOW_MS = 22_000;
 
@@ -37,8 +40,9 @@ describeWithPrerequisites(['kazoo'], 'a tree of more than 64 MB', () => {
       return proxy.port;
     };
     const member = { kind: 'embedded', launcher: embeddedLauncher } as const;
-    // The two limits add up to 20 s, so the learner is dropped unless the leader sees its progress. They cannot be much
-    // shorter: the leader is silent while it serializes 64 MB, which takes seconds on a busy machine.
+    // initLimit and syncLimit add up to 20 s, which is shorter than the transfer. So the leader must notice the
+    // learner's progress to keep it. Much shorter limits would fail on a busy machine, where the leader needs seconds
+    // to serialize 64 MB.
     const config = { tickTime: '100', initLimit: '100', syncLimit: '100', maxSessionTimeout: '60000' };
     await using servers = await startServers({
       name: 'three of ours',

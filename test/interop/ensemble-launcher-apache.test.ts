@@ -23,7 +23,10 @@ const start = (dir: string, engine: 'embedded' | 'apache', ...extraArgs: string[
 
 type Round = readonly [engine: 'embedded' | 'apache', prefix: string];
 
-/** The sequence of engines. The servers are killed after they write under a `/killed` prefix, and stopped otherwise. */
+/**
+ * The rounds of the test, each with a server engine and the path prefix to write under. A round ends with SIGKILL if
+ * its prefix starts with `/killed`, and with a clean stop otherwise.
+ */
 const ROUNDS = pickForSuite<readonly Round[]>({
   regular: [
     ['apache', '/from-apache'],
@@ -51,7 +54,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "zooscope ensemble wit
       if (tree !== null) expect(await readIdenticalTree(ready)).toEqual(tree);
       await writeSampleZnodes(ready.connect, prefix);
       tree = await readIdenticalTree(ready);
-      // A killed server does not close its log cleanly.
+      // Some rounds kill the servers, so that the next engine starts from a log that was not closed cleanly.
       if (!prefix.startsWith('/killed')) {
         expect(await launcher.stop()).toMatchObject({ code: 0, err: '' });
       } else {

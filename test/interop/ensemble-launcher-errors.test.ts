@@ -50,7 +50,10 @@ function expectRefused(result: LauncherExitResult, message: string, directory: s
   expect(findProcessesUsingDirectory(directory)).toEqual([]);
 }
 
-/** Returns the names and contents of all files in the directory, except the guard's files and the lock sockets. */
+/**
+ * Returns the names and contents of all files in the directory, except the lock sockets and the files of the launcher's
+ * guard process.
+ */
 function readDirectoryContents(directory: string): unknown {
   return readdirSync(directory, { recursive: true, encoding: 'utf8' })
     .sort()

@@ -22,7 +22,7 @@ export interface LaunchedServerInfo {
   readonly engine: 'embedded' | 'apache';
 }
 
-/** The line that `--json` prints when the ensemble is ready. */
+/** The JSON object that `zooscope ensemble --json` prints when the ensemble is ready. */
 export interface LauncherReadyInfo {
   readonly connect: string;
   readonly servers: readonly LaunchedServerInfo[];
@@ -114,7 +114,7 @@ export function isProcessRunning(pid: number): boolean {
 }
 
 /**
- * Returns the pids of all processes whose command line contains the directory, including the guard process.
+ * Returns the pids of all running processes whose command line contains the directory.
  *
  * @param substring Text that the command line must also contain.
  */
@@ -192,7 +192,8 @@ def tree_of(hosts):
 result = [tree_of(hosts) for hosts in args]`;
 
 /**
- * The data, stat and ACL of every znode, by path. It excludes /zookeeper/config, which each member writes for itself.
+ * The data, stat and ACL of every znode, keyed by path. /zookeeper/config is excluded, because each member writes its
+ * own version of it.
  */
 export type LaunchedEnsembleTree = Readonly<Record<string, unknown>>;
 

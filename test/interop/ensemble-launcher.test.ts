@@ -73,7 +73,7 @@ describeWithPrerequisites(['kazoo'], 'zooscope ensemble', () => {
     const ready = await first.ready();
     await writeSampleZnodes(ready.connect, '/kept', 300);
     const paused = ready.servers[1]?.pid ?? 0;
-    // A stopped process cannot handle a request to exit.
+    // Suspend one server, so that it cannot exit by itself and has to be killed.
     process.kill(paused, 'SIGSTOP');
     const launchedPids = findProcessesUsingDirectory(dir);
     expect(launchedPids.length).toBeGreaterThan(4);

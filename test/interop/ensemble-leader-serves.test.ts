@@ -16,7 +16,10 @@ const KINDS: (readonly ('apache' | 'embedded')[])[] = [
 ];
 if (isSoak) KINDS.push(['apache', 'apache', 'apache'], ['embedded', 'embedded', 'embedded']);
 
-/** Waits until all running servers but one are serving as followers, and returns that one. */
+/**
+ * Waits until exactly one running server is not serving and all others are followers. Returns the non-serving server,
+ * which is the leader.
+ */
 async function waitForNonServingLeader(servers: ServerGroupHandle): Promise<ServerHandle> {
   let notServing: ServerHandle[] = [];
   await pollUntil('all but one serve', async () => {

@@ -6,7 +6,10 @@ import { startKazoo } from '../support/kazoo.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startKazooWorkload } from './ensemble-load.ts';
 
-/** Scripts that change the tree without the workload's knowledge, each with the problem that must be reported. */
+/**
+ * Scripts that change the tree from outside the workload. Each is paired with the problem that the workload must then
+ * report.
+ */
 const TAMPERINGS: readonly (readonly [string, RegExp])[] = [
   [
     `

@@ -28,9 +28,9 @@ export interface KazooWorkload extends AsyncDisposable {
   /** Compares the tree of one server with the replies that the clients received. Call it after `stop`. */
   compare(): Promise<KazooWorkloadReport>;
   /**
-   * Stops the workload and checks one server against the clients' journals. It then checks that all servers have equal
-   * trees and digests. Finally it closes the sessions, checks that their ephemerals are deleted, and removes the other
-   * znodes.
+   * Stops the workload and verifies it. One server's tree must match the writes that the clients recorded, and all
+   * servers must have equal trees and digests. Then it closes the sessions, checks that their ephemerals are deleted,
+   * and removes the other znodes.
    */
   finish(servers: ServerGroupHandle): Promise<KazooWorkloadReport>;
 }

@@ -24,7 +24,10 @@ const GET = 4;
 const SET = 5;
 const CHILDREN = 8;
 
-/** The metrics that 3.8.0 does not have yet, or reports only once there is something to count. */
+/**
+ * The metrics that our server reports but Apache 3.8.0 may not. That release either lacks them or omits them until
+ * their first event.
+ */
 const NEWER_METRICS: ReadonlySet<string> = new Set([
   'auth_failed_count',
   'ttl_node_deleted_count',
@@ -36,7 +39,7 @@ const NEWER_METRICS: ReadonlySet<string> = new Set([
   'restore_time',
 ]);
 
-/** The metrics that docs/server-configuration.md lists as not reported, by group. */
+/** The Apache metrics that our server does not report. docs/server-configuration.md lists the same groups. */
 const OMITTED_METRICS: readonly RegExp[] = [
   // Metrics of Netty and the JVM.
   /^(netty_queued_buffer_capacity|jvm_pause_time_ms|non_mtls_(local|remote)_conn_count|cnxn_closed_without_zk_server_running|insecure_admin_count|socket_closing_time)$/,
@@ -51,8 +54,8 @@ const OMITTED_METRICS: readonly RegExp[] = [
 ];
 
 /**
- * Returns the metric names in `mntr` output. All aggregates of one distribution count as one name, and so do per-server
- * metrics.
+ * Returns the distinct metric names in `mntr` output. Aggregate prefixes such as `avg_` and server id prefixes are
+ * removed first.
  */
 function listMetricFamilies(mntr: string): Set<string> {
   const keys = mntr
@@ -79,7 +82,9 @@ function expectSameMetrics(ours: string, apache: string): void {
   expect([...own].filter((key) => OMITTED_METRICS.some((pattern) => pattern.test(key)))).toEqual([]);
 }
 
-/** The counters that must be equal for the same role after the same events. */
+/**
+ * The counters that must have the same values on Apache's server and on ours, given the same role and the same events.
+ */
 const COMPARED_COUNTERS = [
   'looking_count',
   'diff_count',
@@ -116,8 +121,8 @@ const COMPARED_COUNTERS = [
 ];
 
 /**
- * A restarted server of either kind may need a second election round, so these counters are compared only as zero or
- * non-zero.
+ * The election counters, which are compared only as zero or non-zero. Their exact values vary, because a restarted
+ * server may need a second election round.
  */
 const ELECTION_COUNTERS: ReadonlySet<string> = new Set(['looking_count', 'cnt_election_time']);
 
@@ -144,8 +149,8 @@ class ComparedEnsemble {
   }
 
   /**
-   * Starts an ensemble that sends a DIFF only from memory, because each implementation decides for itself how much of
-   * the log is worth sending.
+   * Starts an ensemble whose leader builds a DIFF only from memory, never from the log on disk. Apache's server and
+   * ours differ in how much of the log they would send.
    */
   static async start(kind: 'apache' | 'embedded'): Promise<ComparedEnsemble> {
     const group = await startEnsembleLedByServer3(createThreeVotersAndObserver(kind), {
@@ -339,7 +344,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'metrics of ensemble members, c
       const survivors = ROLES.map((role) => ensemble.context.getServer(role)).filter(({ running }) => running);
       for (const server of survivors) await server.waitServing();
       expect(leader.id).toBe(2);
-      // Each surviving server has two such periods: one from its last start, and one from this election.
+      // Each surviving server has been unavailable twice: once at its last start, and once during this election.
       for (const server of survivors) {
         expect(await readMntrMetric(server, 'zk_cnt_unavailable_time'), `${server.kind} ${server.id}`).toBe(2);
         expect(await readMntrMetric(server, 'zk_looking_count')).toBeGreaterThanOrEqual(2);

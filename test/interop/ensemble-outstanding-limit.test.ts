@@ -69,7 +69,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'globalOutstandingLimit in an e
     const ours = await countAcceptedRequests('embedded');
     for (const [role, limit] of ROLES) {
       expect(ours.get(role), role).toBe(limit + 1);
-      // Apache's first request stage can hold the same number again, which the later stages have not counted yet.
+      // Apache's server may accept up to twice as many requests. Its first processing stage can hold requests that the
+      // later stages have not counted yet.
       expect(apache.get(role), role).toBeGreaterThan(limit);
       expect(apache.get(role), role).toBeLessThanOrEqual(2 * (limit + 1));
     }

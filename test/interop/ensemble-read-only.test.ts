@@ -59,8 +59,8 @@ function maskServerDetails(text: string): string[] {
       line
         .replace(/^Zookeeper version: .*/, 'Zookeeper version: (version)')
         .replace(/^(Latency .*): .*/, '$1: (ms)')
-        // Apache's server keeps counting rejected requests as outstanding, and includes its requests from before
-        // read-only mode.
+        // Mask the request counters. Apache's server counts rejected requests as outstanding, and includes requests
+        // from before read-only mode.
         .replace(/^(Received|Sent|Outstanding): \d+/, '$1: (n)')
         .replace(/^(clientPort|dataDir|dataDirSize|dataLogDir|dataLogSize|serverId|electionPort|quorumPort)=.*/, '$1=')
         .replace(/0x[0-9a-f]{10,}/, '(session)')
@@ -68,7 +68,10 @@ function maskServerDetails(text: string): string[] {
     );
 }
 
-/** Waits until the server has dropped the connections of earlier tests. The one that remains is the query itself. */
+/**
+ * Waits until the server has dropped the connections of earlier tests. Only the connection of the `dump` command itself
+ * may remain.
+ */
 async function waitUntilIdle(server: ServerHandle): Promise<void> {
   await pollUntil(`server ${server.id} has no other connection`, async () =>
     /^Connections Sets \(\d+\)\/\(1\):$/m.test(await server.fourLetterWord('dump')),

@@ -21,9 +21,9 @@ async function readConfig(server: ServerHandle): Promise<string> {
 }
 
 /**
- * Removes a server through another one, and waits until one of the remaining voters (at most two) leads. If the
- * leader leaves, every client connection closes, and may do so just before or just after the reply. A session that is
- * opened before the handover is complete would lose its connection as well.
+ * Removes the server `leaving` with a reconfig request sent to `via`, and waits until one of the remaining voters (at
+ * most two) leads. Removing the leader closes every client connection, so the reply may be lost. New sessions are
+ * reliable only after the new leader is elected.
  */
 async function removeServer(
   leaving: ServerHandle,

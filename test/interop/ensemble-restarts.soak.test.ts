@@ -18,8 +18,8 @@ const seed = Number(process.env['ZOOSCOPE_SEED'] ?? 1);
 const soakMs = Number(process.env['ZOOSCOPE_SOAK_SECONDS'] ?? 0) * 1000;
 const MIN_ROUNDS = 4;
 /**
- * After this many rounds, the workload is verified and restarted. An unverified tree proves nothing, and a large one
- * takes long to verify.
+ * The number of rounds after which the workload is verified and restarted. Restarting keeps the tree small, because a
+ * large tree takes long to verify.
  */
 const ROUNDS_PER_WORKLOAD = 12;
 const requestedKinds = process.env['ZOOSCOPE_SOAK_KINDS']?.split(',') as ServerKinds | undefined;

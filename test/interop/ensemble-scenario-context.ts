@@ -12,16 +12,21 @@ import { readMntrMetric, pollUntil, waitForSameZxid } from './ensemble-support.t
 export type EnsembleScenarioRole = 'leader' | 'first' | 'second' | 'observer';
 
 /**
- * The timeout of a global session that a scenario uses and then lets expire. It leaves a busy machine time for the
- * requests in between. Reconnecting with a shorter timeout would not work: every Apache learner reports the timeout of
- * a new session to the leader with its next ping (LearnerSessionTracker.commitSession), which may undo the change.
+ * The timeout of a global session that a scenario uses and then lets expire. It is long enough for the scenario's
+ * requests on a busy machine.
+ *
+ * A scenario cannot start with a long timeout and reconnect with a shorter one. Each Apache learner reports the
+ * original timeout to the leader with its next ping (LearnerSessionTracker.commitSession), which may undo the change.
  */
 export const EXPIRING_SESSION_TIMEOUT_MS = 3_000;
 /** The number of xids that a resumed session skips, because its old connection may still send requests. */
 const XID_GAP = 100;
 const CREATE = 1;
 const CLOSE = -11;
-/** Selects the counter of a zxid. The epoch is dropped, because an extra election would change it. */
+/**
+ * The mask for the counter part of a zxid (its low 32 bits). Transcripts omit the epoch, because an extra election
+ * would change it.
+ */
 const ZXID_COUNTER_MASK = 0xffff_ffffn;
 const SERVER_ID_SHIFT = 56n;
 
@@ -132,7 +137,8 @@ export class EnsembleScenarioContext {
     const latest = new Map([...this.#clients.keys()].map((client) => [client.sessionId, client]));
     latest.delete(0n);
     for (const client of latest.values()) {
-      // A session that outlived its connection would expire during a later scenario and change its zxids.
+      // If the connection is gone, resume the session in order to close it. Otherwise it would expire during a later
+      // scenario and change that scenario's zxids.
       const owner = client.raw.socket.destroyed
         ? await this.resumeSession(client, this.#clients.get(client) as EnsembleScenarioRole)
         : client;
@@ -153,7 +159,8 @@ function makeZxidsRelative(line: string, base: bigint): string {
 }
 
 /**
- * Restarts each other leader until the given server is elected. Among servers with the same zxid, the highest id wins.
+ * Restarts the current leader repeatedly until the given server is elected. Among servers with the same zxid, the
+ * highest id wins.
  */
 export async function makeServerLeader(group: ServerGroupHandle, id: number): Promise<void> {
   for (;;) {

@@ -35,8 +35,9 @@ export interface EnsembleScenarioSuite {
 }
 
 /**
- * The pairs of roles that each scenario runs with. Scenarios raise the root's cversion, so the observer's pair comes
- * last: ensembles without an observer skip it. That pair also covers two learners in the regular run.
+ * The pairs of server roles that each scenario runs with. Ensembles without an observer skip the observer's pair. That
+ * pair must come last, because every run raises the root's cversion, which appears in later transcripts. In the regular
+ * suite it is also the only pair of two learners.
  */
 const ROLE_PAIRS: readonly (readonly [EnsembleScenarioRole, EnsembleScenarioRole])[] = [
   ['leader', 'first'],
@@ -48,10 +49,12 @@ const ROLE_PAIRS: readonly (readonly [EnsembleScenarioRole, EnsembleScenarioRole
 /** The transcript of each scenario, keyed by `role: name`. */
 type Transcripts = Readonly<Record<string, readonly string[]>>;
 
-/** A name and the members in id order. Server 3 is the leader. */
+/** A test title and the ensemble's members in id order. Server 3 is the leader. */
 export type NamedEnsembleLayout = readonly [string, readonly (QuorumMemberOptions | ServerImplementation)[]];
 
-/** Each implementation leads the other one, with a single JVM in each ensemble. */
+/**
+ * Two mixed ensembles that need only one JVM each. Our server leads the first, and Apache's server leads the second.
+ */
 export const SMALL_MIXED_ENSEMBLES: readonly NamedEnsembleLayout[] = [
   ['ours leads Apache’s and ours', ['apache', 'embedded', 'embedded']],
   ['Apache’s leads two of ours', ['embedded', 'embedded', 'apache']],
@@ -68,10 +71,13 @@ const EMBEDDED_ENSEMBLE: NamedEnsembleLayout = [
   createThreeVotersAndObserver('embedded'),
 ];
 
-/** No session and no follower may time out just because the machine is busy. */
+/** The timeouts are long, so that no session or follower times out on a busy machine. */
 const CONFIG = { maxSessionTimeout: '60000', syncLimit: '60' };
 
-/** Registers tests that compare each ensemble with Apache's. They mostly wait, so they run concurrently. */
+/**
+ * Registers tests that compare the transcripts of embedded and mixed ensembles with those of an Apache ensemble. The
+ * tests mostly wait, so they run concurrently.
+ */
 export function defineEnsembleComparisonTests(title: string, suite: EnsembleScenarioSuite): void {
   describeWithPrerequisites(['java', 'zookeeper'], title, () => {
     let reference: Promise<Transcripts> | undefined;

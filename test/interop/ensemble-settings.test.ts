@@ -22,7 +22,10 @@ function readElectionPort({ id, configFile }: ServerHandle): number {
   return Number(new RegExp(`^server\\.${id}=[^:]*:\\d+:(\\d+)`, 'm').exec(readFileSync(configFile, 'utf8'))?.[1]);
 }
 
-/** Server 2 is Apache's and has weight 0, so it never leads. Its log shows how it was synchronized. */
+/**
+ * The implementations of servers 1 to 3. Server 2 is Apache's and has weight 0, so it never leads. Its log shows
+ * whether it received a SNAP or a DIFF.
+ */
 const KINDS = ['embedded', 'apache', 'embedded'] as const;
 const WEIGHTS = { 'group.1': '1:2:3', 'weight.1': '1', 'weight.2': '0', 'weight.3': '1' };
 

@@ -5,7 +5,7 @@ import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
 import { PlainSession, type ZnodeSummary } from '../support/plain-session.ts';
 
-/** Reads a server's whole tree, except /zookeeper/config, which each member writes for itself. */
+/** Reads a server's whole tree. /zookeeper/config is excluded, because each member writes its own version of it. */
 export async function readServerTree(server: ServerHandle): Promise<Record<string, ZnodeSummary>> {
   await using session = await PlainSession.open(server);
   await session.sync();
@@ -20,7 +20,10 @@ export async function expectEqualTrees(servers: ServerGroupHandle): Promise<void
   await expectNoDigestMismatch(servers);
 }
 
-/** Checks that no running server has counted a digest mismatch, except where `mayReportFalseMismatch` applies. */
+/**
+ * Checks that no running server has counted a digest mismatch. Servers that may report false mismatches are skipped
+ * (see `mayReportFalseMismatch`).
+ */
 export async function expectNoDigestMismatch(servers: ServerGroupHandle): Promise<void> {
   for (const server of servers.servers) {
     if (!server.running || mayReportFalseMismatch(server, servers)) continue;
@@ -56,7 +59,10 @@ export function hasLoggedDuplicateTxn(server: ServerHandle): boolean {
   return server.kind === 'apache' && DUPLICATE_TXN_MESSAGE.test(server.log());
 }
 
-/** Checks that the servers agree on the digests that `hash` lists, which are those of every 128th transaction. */
+/**
+ * Checks that the servers agree on their tree digests. The four-letter command `hash` lists the digest after every
+ * 128th transaction.
+ */
 export async function expectEqualDigests(servers: ServerGroupHandle): Promise<void> {
   const reliable = servers.servers.filter((server) => !mayReportFalseMismatch(server, servers));
   const lists = await Promise.all(
@@ -84,8 +90,8 @@ export async function readMntrMetric(server: ServerHandle, name: string): Promis
 }
 
 /**
- * Rewrites the output of `dump` as if each expiry queue had one bucket. Whether two entries share a bucket depends on
- * whether a tick ended between them, and Apache's server also lists empty buckets.
+ * Rewrites the output of `dump` so that each session expiry queue has a single bucket. The real buckets cannot be
+ * compared: they depend on timing, and Apache's server also lists empty ones.
  */
 export function mergeExpiryBuckets(dump: string): string {
   return dump.replace(
@@ -105,7 +111,7 @@ export async function pollUntil(
   timeoutMs = 30_000,
 ): Promise<void> {
   const deadline = Date.now() + timeoutMs;
-  // Most conditions query servers, which costs them CPU time, so a long wait polls less often.
+  // Poll less often as the wait grows longer, because most conditions query the servers and use their CPU time.
   for (let pauseMs = 10; !(await condition()); pauseMs = Math.min(pauseMs * 1.5, 150)) {
     if (Date.now() > deadline) throw new Error(`not within ${timeoutMs} ms: ${description}`);
     await new Promise((resolve) => setTimeout(resolve, pauseMs));

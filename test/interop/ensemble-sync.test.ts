@@ -23,7 +23,8 @@ type ServerKinds = readonly ('apache' | 'embedded')[];
 
 /** Starts an ensemble that server 3 leads. All servers have the same zxid, so server 2 wins the next election. */
 async function startEnsemble(kinds: ServerKinds): Promise<ServerGroupHandle> {
-  // Small log files are cheap to search. An expiring session would add a transaction and turn a TRUNC into a SNAP.
+  // Keep the log files small, so that the test can search them quickly. Keep the sessions long, because an expiry would
+  // add a transaction and turn a TRUNC into a SNAP.
   const config = { preAllocSize: '64', minSessionTimeout: '200000', maxSessionTimeout: '200000' };
   const servers = await startEnsembleLedByServer3(kinds, { jvm, config });
   await createZnodesOnServer(servers.server(3), '/before', 20);
@@ -32,8 +33,9 @@ async function startEnsemble(kinds: ServerKinds): Promise<ServerGroupHandle> {
 }
 
 /**
- * Creates proposals that only the leader has logged. The other servers are paused meanwhile and then killed like the
- * leader, because they would otherwise read the proposals from their sockets and log them.
+ * Creates proposals that only the leader has logged, and kills the leader. The other servers are paused while the
+ * leader sends the proposals. They are then killed and restarted, because on resuming they would read the proposals
+ * from their sockets.
  */
 async function createUncommittedProposals(servers: ServerGroupHandle, leader: ServerHandle): Promise<void> {
   const others = servers.servers.filter((server) => server !== leader);
@@ -69,8 +71,8 @@ function hasLogged({ dataDir }: ServerHandle, path: string): boolean {
 const jvm = ['-Dorg.slf4j.simpleLogger.log.org.apache.zookeeper.server.quorum.LearnerHandler=debug'];
 
 /**
- * The log messages of Apache's server for each sync method: first the learner's (Learner), then the leader's
- * (LearnerHandler).
+ * The messages that Apache's server logs for each sync method. Each pattern matches either the learner's message
+ * (Learner) or the leader's (LearnerHandler).
  */
 const SYNC_MESSAGES = [
   ['DIFF', /Getting a diff from the leader|Sending DIFF zxid=\S+ +for peer sid: 3/g],
@@ -81,7 +83,8 @@ const SYNC_MESSAGES = [
 /**
  * Restarts server 3, which follows server 2, and waits until all trees are equal.
  *
- * @returns The sync methods in the log of whichever of the two is Apache's, or an empty list if both are ours.
+ * @returns The sync methods that the Apache server among servers 2 and 3 has logged. The list is empty if both servers
+ *   are ours.
  */
 async function restartAndReadSyncMethods(servers: ServerGroupHandle): Promise<readonly string[]> {
   const apacheServer = [servers.server(2), servers.server(3)].find(({ kind }) => kind === 'apache');
@@ -106,7 +109,10 @@ const CASES = pickForSuite({ regular: [OURS_LEADS, APACHE_LEADS], soak: [OURS, O
 const loggedSync = (kinds: ServerKinds, method: string): readonly string[] =>
   kinds.slice(1).includes('apache') ? [method] : [];
 
-/** This value makes up most of the tree, so the snapshot arrives in several chunks, and nothing larger follows it. */
+/**
+ * The data size of one large znode. It makes the snapshot arrive in several chunks, and it is larger than any packet
+ * that follows the snapshot.
+ */
 const LARGE_BYTES = 1_000_000;
 
 async function createLargeNode(server: ServerHandle, bytes: number): Promise<void> {
@@ -125,8 +131,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a returning member', () => {
       expect(leader.id).toBe(2);
       await createLargeNode(leader, LARGE_BYTES);
       rmSync(join(learner.dataDir, 'version-2'), { recursive: true });
-      // The learner must start serving without any client traffic, when only the leader's own packets follow the
-      // snapshot.
+      // The learner must start serving although no client is writing, so that few packets follow the snapshot.
       expect(await restartAndReadSyncMethods(servers)).toEqual(loggedSync(kinds, 'SNAP'));
 
       await learner.kill();
@@ -134,7 +139,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a returning member', () => {
       expect(await restartAndReadSyncMethods(servers)).toEqual(loggedSync(kinds, 'DIFF'));
 
       await learner.kill();
-      // The leader keeps 500 transactions in memory, so it must read these from its log.
+      // The leader keeps only 500 transactions in memory. With more, it must read the DIFF from its log.
       await createZnodesOnServer(leader, '/many', pickForSuite({ regular: 600, soak: 1500 }));
       expect(await restartAndReadSyncMethods(servers)).toEqual(loggedSync(kinds, 'DIFF'));
 
@@ -145,7 +150,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a returning member', () => {
 
   test.each([
     ...CASES.map(([name, kinds]) => [`${name}: what only a lost leader had is cut off`, kinds, false] as const),
-    // The leader chooses between TRUNC and SNAP. For a learner, this is a SNAP like the one in the test above.
+    // In these cases the leader must choose SNAP instead of TRUNC. The regular suite tests only our leader, because the
+    // test above already covers our learner receiving a SNAP.
     ...pickForSuite({ regular: [OURS_LEADS], soak: CASES }).map(
       ([name, kinds]) => [`${name}: what only a lost leader had gives way to what came after`, kinds, true] as const,
     ),

@@ -49,8 +49,8 @@ const createEventDroppingProxy = (port: number): Server =>
       .on('end', () => clientSocket.end(buffered));
     serverSocket.on('data', (chunk: Buffer) => {
       buffered = Buffer.concat([buffered, chunk]);
-      // The reply to a four-letter command parses as an incomplete frame, so it is forwarded whole when the connection
-      // ends.
+      // The reply to a four-letter command has no length prefix and looks like an incomplete frame. It stays in the
+      // buffer and is forwarded when the connection ends.
       for (
         let end;
         buffered.length >= 8 && buffered.length >= (end = 4 + buffered.readUInt32BE(0));

@@ -1,6 +1,6 @@
 /**
  * Packs Zooscope, installs the tarball into an empty directory, and uses it. A soak run also installs from a git URL,
- * which builds the app each time, and repeats both with npm 12, which needs a newer Node and runs no install scripts
+ * which builds the app. It then repeats both installs with npm 12, which needs a newer Node and runs no install scripts
  * by default.
  */
 
@@ -19,7 +19,7 @@ import { pickForSuite, isSoak } from '../support/soak.ts';
 
 const REPOSITORY = fileURLToPath(new URL('../..', import.meta.url));
 const NODE_22 = '22.24.0';
-/** The limit includes the bundled packages, such as those of the editor. */
+/** The size limit of the npm tarball. It includes the bundled packages, such as the Monaco editor. */
 const MAX_TARBALL_BYTES = 4_000_000;
 
 /** Simulates a machine that can neither download nor compile the optional kerberos package. */
@@ -31,14 +31,20 @@ const NO_COMPILER_ENV = {
 
 /** Disables registry requests that do not affect what is installed. */
 const QUIET_NPM_ENV = { npm_config_audit: 'false', npm_config_fund: 'false', npm_config_update_notifier: 'false' };
-/** An install from a git URL runs `npm ci`, the build and the TypeScript compiler, which takes minutes on a busy machine. */
+/**
+ * The timeout for an install from a git URL. Such an install runs `npm ci`, the build and the TypeScript compiler,
+ * which takes minutes on a busy machine.
+ */
 const GIT_INSTALL_TIMEOUT_MS = 900_000;
 
 restoreExtraCaCertificates();
 
 describeWithPrerequisites(['registry'], 'installation with npm', () => {
   let folder: string;
-  /** A copy of the files that git would commit. It is separate because `npm pack` changes files temporarily. */
+  /**
+   * The directory with a copy of the repository's files. The test packs a copy, because `npm pack` changes files
+   * temporarily.
+   */
   let checkout: string;
   let tarball: string;
   let npm12Path: string;
@@ -82,7 +88,7 @@ describeWithPrerequisites(['registry'], 'installation with npm', () => {
   });
   afterAll(() => removeTemporaryDirectory(folder));
 
-  /** Returns a PATH that finds npm 12 and the Node that it needs. */
+  /** Installs npm 12 and the Node version that it needs, and returns a PATH that finds both. */
   function installNpm12(): string {
     const newer = createEmptyDir('newer');
     writeFileSync(join(newer, 'package.json'), '{}');

@@ -33,12 +33,15 @@ const requestedSize = process.env['ZOOSCOPE_KAZOO_SERVERS'];
 /** The number of clusters that run concurrently, by server kind and cluster size. The tests mostly wait. */
 const CONCURRENCY = { apache: { 1: recording ? 6 : 1, 3: 3 }, embedded: { 1: 4, 3: 4 } } as const;
 
-/** These modules repeat test_client and test_lock with other Python event loops. The server sees the same requests. */
+/**
+ * The kazoo test modules that only repeat test_client and test_lock with other Python event loops. The server sees the
+ * same requests.
+ */
 const REPEATED_MODULES = ['test_eventlet_handler', 'test_gevent_handler'];
 
 /**
- * These tests allow a fixed 0.1 to 0.5 s for several round trips and then assert the result, so they can fail with any
- * server on a busy machine.
+ * The kazoo tests that can fail with any server on a busy machine. They allow only 0.1 to 0.5 s for several round
+ * trips.
  */
 const TIMING_DEPENDENT_TESTS = [
   'test_partitioner.KazooPartitionerTests.test_connection_loss',
@@ -49,7 +52,7 @@ const TIMING_DEPENDENT_TESTS = [
   'test_watchers.KazooPatientChildrenWatcherTests.test_watch_iterations',
 ];
 
-/** Only the soak run includes the repeated modules and the timing-dependent tests. */
+/** Whether a kazoo test runs. The repeated modules and the timing-dependent tests run only in the soak suite. */
 function isSelected(id: string): boolean {
   if (!id.includes(only)) return false;
   return isSoak || !(REPEATED_MODULES.includes(moduleOf(id)) || TIMING_DEPENDENT_TESTS.includes(id));
@@ -59,8 +62,10 @@ type ClusterSize = 1 | 3;
 type ServerKind = keyof typeof CONCURRENCY;
 
 /**
- * The settings that kazoo's harness gives its servers. kazoo's read-only test fails with three Apache servers, because
- * since 3.7 a read-only server refuses a session that started in the ensemble.
+ * The zoo.cfg settings that kazoo's test harness gives its servers.
+ *
+ * kazoo's read-only test is expected to fail on three Apache servers. Since 3.7, a read-only server refuses a session
+ * that was created while the ensemble had a quorum.
  */
 const HARNESS_CONFIG = { 'authProvider.1': 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider' };
 
@@ -122,7 +127,7 @@ function moduleOf(id: string): string {
 const NO_RESULTS: RecordedResults = { kazoo: '', zookeeper: '', tests: {} };
 const sizes: readonly ClusterSize[] = requestedSize === undefined ? [1, 3] : [requestedSize === '3' ? 3 : 1];
 
-// Recording replaces the comparison, because there are no results to compare with while they are being recorded.
+// In recording mode, only record Apache's results. The comparison tests below are skipped.
 if (recording) {
   describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "kazoo's test suite", () => {
     test.each(sizes)('is recorded with %d of Apache’s servers', recordResults, 1_200_000);
@@ -141,7 +146,8 @@ describe.each(recording ? [] : sizes)("kazoo's test suite with %d of our servers
     beforeAll(async () => {
       const tests = (await listKazooTests()).tests.filter(isSelected);
       if ((servers === 1 || requestedSize === '3') && hasPrerequisites('java', 'zookeeper')) {
-        // A test that the record lists as passed is required of our server whatever Apache does with it today.
+        // Run Apache's server only for the tests that are not recorded as passed. Our server must pass the recorded
+        // ones in any case.
         const others = tests.filter((id) => !passing.has(id));
         const apache = await runAll({ kind: 'apache', servers, tests: others, known });
         for (const { test: id, outcome } of apache.values()) if (outcome === 'passed') passing.add(id);

@@ -1,7 +1,7 @@
 /**
- * Runs kazoo's own test suite against servers of any kind, and returns the outcome of each test. kazoo_suite.py runs
- * the tests, and sends requests over its pipes to start, stop and restart servers. Several of these processes run
- * concurrently, each with its own servers, because the suite mostly waits.
+ * Runs kazoo's own test suite against Apache's servers or ours, and returns the outcome of each test. The Python script
+ * kazoo_suite.py runs the tests. It asks this module over a pipe to start and stop servers. Several Python processes
+ * run concurrently, each with its own servers, because the tests mostly wait.
  */
 
 import { spawn } from 'node:child_process';

@@ -73,7 +73,8 @@ test(
       '',
       server,
     ]);
-    // Packet loss in the proxy is seeded, so it always affects some of these 40 packets.
+    // At least one write must have been delayed. The proxy's packet loss uses a fixed seed, so it always hits some of
+    // the 40 packets of these writes.
     expect(Math.max(...steps.filter(({ text }) => writes.includes(text)).map(({ ms }) => ms))).toBeGreaterThanOrEqual(
       200,
     );

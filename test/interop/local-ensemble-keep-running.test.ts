@@ -1,7 +1,7 @@
 /**
- * Tests what happens to local ensembles, as real processes, when the app exits or is killed. An ensemble that is set to
- * keep running survives and is found again, and the others stop. A process that only looks like one of the servers is
- * not touched. Needs a build.
+ * Tests what happens to local ensembles when the app exits or is killed. An ensemble that is set to keep running
+ * survives, and the next app start finds it. Other ensembles stop. An unrelated process that reuses a server's pid is
+ * left alone. These tests use real processes and need a build.
  */
 
 import { spawn } from 'node:child_process';
@@ -106,7 +106,7 @@ test.each([
       async () => formatRoles(await findEnsemble(after, stays.labId)) === 'follower,follower,leader',
     );
 
-    // A rediscovered ensemble must support every operation of one that this app started.
+    // The restarted app must be able to control the ensemble as if it had started the ensemble itself.
     const { connectionId } = await after.call('connections.open', { profileId: stays.profileId });
     await waitForValue('connected', async () =>
       (await after.call('connections.list', {})).some(

@@ -39,8 +39,8 @@ const expectSessionCounts = async (
 };
 
 /**
- * Makes the writes of other clients visible to this client. A sync is not enough: a leader answers a sync from its own
- * client before it has applied what its followers have applied.
+ * Makes the writes of other clients visible to this client. A sync request alone is not enough on the leader, which may
+ * reply before it has applied a write that a follower has already applied.
  */
 async function catchUp(context: EnsembleScenarioContext, client: RecordingClient): Promise<void> {
   await context.waitForSync();
@@ -79,8 +79,8 @@ const EPHEMERAL_REQUESTS: readonly (readonly [string, number, Uint8Array])[] = [
   ['below nothing', CREATE, requestBody.create('/none/e', 'x', EPHEMERAL)],
   ['without an ACL', CREATE, requestBody.create('/e', 'x', EPHEMERAL, jute.vector([]))],
   ['an unknown flag', CREATE, requestBody.create('/e', 'x', 99)],
-  // Leaders of later releases propose the error for a truncated request with a zxid that is already used, and their
-  // ensemble then stops answering writes.
+  // Skip the truncated request on later Apache releases. Their leader proposes the resulting error with a zxid that is
+  // already in use, and the ensemble then stops replying to writes.
   ...(installedApacheHasChange('unreadableWithoutZxid')
     ? []
     : [['cut off', CREATE, requestBody.create('/e', 'x', EPHEMERAL).subarray(0, 12)] as const]),
@@ -109,7 +109,8 @@ const EPHEMERAL_REQUESTS: readonly (readonly [string, number, Uint8Array])[] = [
     requestBody.multi([1, requestBody.create('/e', 'x', EPHEMERAL)], [13, requestBody.delete('/none', 1)]),
   ],
   ['multi without one', MULTI, requestBody.multi([1, requestBody.create('/m', 'x')], [2, requestBody.delete('/m')])],
-  // Older releases report an unknown flag as an error of that one operation, unlike all later releases.
+  // Skip this request on older Apache releases. They fail only the operation that has the unknown flag, while later
+  // releases fail the whole multi.
   ...(installedApacheHasChange('create2InMulti')
     ? [
         [
@@ -124,8 +125,8 @@ const EPHEMERAL_REQUESTS: readonly (readonly [string, number, Uint8Array])[] = [
 const createEphemeralScenario = ([name, type, body]: (typeof EPHEMERAL_REQUESTS)[number]): EnsembleScenario => ({
   name: `an ephemeral node: ${name}`,
   async run(context, role, other) {
-    // Apache's leader runs the operations that it parsed before the error, and reports success. Our servers reject the
-    // multi in every role.
+    // Skip this case on the leader, where the results differ on purpose. Apache's leader runs the operations that
+    // precede the invalid one, and reports success. Our servers reject the whole multi in every role.
     if (name === UNREADABLE_MULTI && role === 'leader') return;
     const client = await context.openSession('a', role);
     await client.request(type, body);
@@ -145,7 +146,10 @@ const createEphemeralScenario = ([name, type, body]: (typeof EPHEMERAL_REQUESTS)
   },
 });
 
-/** Sends more requests after the one that upgrades the session, before its reply arrives. */
+/**
+ * Sends a request that upgrades the local session to a global one, and then more requests without waiting for its
+ * reply.
+ */
 async function pipelineAfterUpgrade(context: EnsembleScenarioContext, role: EnsembleScenarioRole): Promise<void> {
   const client = await context.openSession('a', role);
   const types = [CREATE, CREATE, GET, CREATE, EXISTS, CLOSE];
@@ -166,7 +170,7 @@ async function pipelineAfterUpgrade(context: EnsembleScenarioContext, role: Ense
   await after.request(DELETE, requestBody.delete('/p'));
 }
 
-/** A local session can be resumed only on the server that created it. */
+/** Shows that a local session can be resumed only on the server that created it. */
 async function resumeLocalSession(
   context: EnsembleScenarioContext,
   role: EnsembleScenarioRole,
@@ -185,7 +189,7 @@ async function resumeLocalSession(
   await takeover.request(EXISTS, requestBody.read('/'));
 }
 
-/** An upgraded session can move to another server. */
+/** Shows that a session can move to another server once it has been upgraded from local to global. */
 async function moveUpgradedSession(
   context: EnsembleScenarioContext,
   role: EnsembleScenarioRole,
@@ -221,7 +225,7 @@ async function resumeWithWrongPassword(context: EnsembleScenarioContext, role: E
   await again.request(EXISTS, requestBody.read('/'));
 }
 
-/** A local session expires on its own server, without any transaction. */
+/** Shows that a local session expires on its own server, without any transaction. */
 async function expireLocalSession(
   context: EnsembleScenarioContext,
   role: EnsembleScenarioRole,
@@ -242,7 +246,7 @@ async function expireLocalSession(
   await expectSessionCounts(context, other, 0, 0);
 }
 
-/** The leader expires an upgraded session and deletes its ephemerals. */
+/** Shows that the leader expires a session that was upgraded to global, and deletes its ephemerals. */
 async function expireUpgradedSession(
   context: EnsembleScenarioContext,
   role: EnsembleScenarioRole,

@@ -1,6 +1,7 @@
 /**
- * Tests the inspection of locks and other recipes that kazoo and Curator create on an Apache server. The reported
- * holders must match the clients' own view while they change. Also covers a deadlock and a killed holder.
+ * Tests the inspection of locks and other recipes that kazoo and Curator create on an Apache server. As locks are
+ * acquired and released, the app must report the same holders as the clients do. The tests also cover a deadlock and a
+ * killed holder.
  */
 
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';

@@ -1,5 +1,5 @@
 /**
- * Runs every code block of the README and docs/ according to its language, and also the tables of examples.
+ * Runs the examples in the README and docs/: every code block, according to its language, and every table of examples.
  * MANUAL_EXPECTATIONS lists the commands that cannot run here, each with its reason.
  */
 
@@ -110,7 +110,10 @@ const createFileRunner =
     return sandbox.run(line, { says: expectedOutput });
   };
 
-/** The runners, keyed by language, or by language and page where the language alone is ambiguous. */
+/**
+ * The function that runs each kind of code block. The key is the block's language, plus its page if the language alone
+ * is ambiguous.
+ */
 const RUNNERS: Readonly<Record<string, BlockRunner>> = {
   sh: runCommands,
   yaml: runCommands,
@@ -119,7 +122,8 @@ const RUNNERS: Readonly<Record<string, BlockRunner>> = {
   'jaas docs/tls.md': (sandbox) =>
     runZooCfg(sandbox, MANUAL_CODE_BLOCKS.find(({ text }) => text.includes('quorum.auth.serverRequireSasl'))!.text),
   connect: createFileRunner('hosts', 'zooscope sh "$(cat hosts)" ls /', /\[config\]/),
-  // No test znode is a month old, so the second command inverts that condition to find the znode.
+  // The example filter needs a znode that is a month old, and no test znode is. The second command removes `not` from
+  // the filter, so that it finds a znode.
   filter: createFileRunner(
     'filter',
     'zooscope find zk1 / "$(cat filter)" --quiet; zooscope find zk1 / "$(sed "s/ not / /" filter)" --quiet',
@@ -142,7 +146,7 @@ const RUNNERS: Readonly<Record<string, BlockRunner>> = {
     'zooscope connections import a.json; zooscope connections export -o b.json; cat b.json',
     /"namespace": "orders"/,
   ),
-  // Pass the text as base64, because replacing its host names would break its checksum.
+  // Pass the text as base64. Otherwise the sandbox would replace the host names in it, which would break its checksum.
   jsonl: (sandbox, { text }) =>
     sandbox.run(`base64 -d <<< ${btoa(text)} | zooscope import - zk9 /example`, {
       check: 'zooscope sh zk9 ls /example',
@@ -153,7 +157,7 @@ const RUNNERS: Readonly<Record<string, BlockRunner>> = {
     await sandbox.run('zooscope watch zk1 --rules a.rules --test');
     expect(sandbox.standIns.posted).toContain('/hooks/abc');
   },
-  // These addresses point to other machines, so only parse them as the dialog does.
+  // These addresses point to other machines, so do not connect. Only parse them as the connection dialog does.
   addresses(_sandbox, { text }) {
     expect(
       toAccessForm(formToAccessSettings({ ...toAccessForm(createDirectAccess()), addresses: text })).addresses,
@@ -171,7 +175,7 @@ describeWithPrerequisites(
     });
     afterAll(() => fixtures?.stop());
 
-    // A synopsis cannot be run. The manual's tooling test checks its options.
+    // Skip the command synopses, which cannot be run. A separate test checks their options.
     const blocks = MANUAL_CODE_BLOCKS.filter(({ language }) => language !== 'synopsis');
     test.each(blocks.map((block) => [block.page, block.text.split('\n')[0]!.slice(0, 50), block] as const))(
       '%s: %s',

@@ -28,7 +28,10 @@ interface ElectionFixture {
   [Symbol.asyncDispose](): Promise<void>;
 }
 
-/** Creates a membership with these ids. Every member but ours is an Apache server that is prepared but not started. */
+/**
+ * Creates an ensemble configuration with the given server ids. Each member except `ours` gets an Apache server that is
+ * configured but not started.
+ */
 async function prepareFixture(
   sids: readonly bigint[],
   ours: bigint,
@@ -190,7 +193,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'our voter among Apache servers
       const info = { kind: 'info', observer: false, acceptedEpoch: 0, protocolVersion: 0x1_0000, configVersion: 0n };
       expect(infos).toContainEqual({ ...info, sid: 1n });
       expect(infos).toContainEqual({ ...info, sid: 33n });
-      // Both implementations must list ids that share a bucket of Java's HashMap in the same order.
+      // Apache's servers must send exactly the configuration text that we format. Ids 1, 17 and 33 share a bucket in
+      // Java's HashMap, so this also checks the order of the members.
       expect(machine.heard.length).toBeGreaterThan(0);
       const text = formatMembership(parseMembershipText(formatMembership(fixture.membership)));
       for (const { config } of machine.heard) expect(config).toBe(text);

@@ -46,8 +46,8 @@ export function startQuorumMembers(
 }
 
 /**
- * Starts an ensemble of three voters, plus any observers, in which server 3 is the leader. Server 2 is paused until
- * the election is over. Servers 1 and 3 are then the only quorum, and the higher id wins however slowly they start.
+ * Starts an ensemble of three voters, plus any observers, in which server 3 is the leader. Server 2 is paused until the
+ * election is over. So only servers 1 and 3 vote, and the higher id wins regardless of timing.
  */
 export async function startEnsembleLedByServer3(
   members: readonly (QuorumMemberOptions | ServerImplementation)[],

@@ -26,7 +26,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS between members
     ca = new TestCertificateAuthority();
   });
 
-  // Our server leads Apache's in the tests below.
+  // The regular suite has only an Apache leader here, because later tests cover our server leading Apache's.
   const mixtures: [ServerImplementation, readonly ServerImplementation[]][] = [
     ['apache', ['embedded', 'embedded', 'apache']],
   ];

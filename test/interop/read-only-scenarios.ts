@@ -73,7 +73,10 @@ export async function tryReadOnlyHandshakes(recorder: ScenarioRecorder, lastZxid
   await tryToConnect(recorder, 'unknown session', { readOnly: true, sessionId: 0x1234n });
 }
 
-/** Resumes a read-only session on another connection, with a wrong password, and after it has been closed. */
+/**
+ * Tries to resume a read-only session three ways: on another connection, with a wrong password, and after the session
+ * is closed.
+ */
 export async function resumeReadOnlySession(recorder: ScenarioRecorder): Promise<void> {
   const first = await recorder.openSession('first', { readOnly: true, timeoutMs: 4_000 });
   const { sessionId, password } = first;

@@ -1,4 +1,4 @@
-/** Tests the library's recipes on Apache ZooKeeper, behind a proxy that drops replies and connections. */
+/** Tests the recipes of `zooscope/client` on Apache ZooKeeper, behind a proxy that drops replies and connections. */
 
 import { setImmediate } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
@@ -51,7 +51,9 @@ describeWithPrerequisites(['java', 'zookeeper'], 'recipes after a lost reply or 
     await waitForCondition('the client notices the disconnect', () => proxied.state === 'connecting');
   }
 
-  /** Drops the reply to a put, and lets a worker finish the entry before the producer reconnects. */
+  /**
+   * Puts an entry into a queue and drops the reply. A worker then finishes the entry before the producer reconnects.
+   */
   async function putWithLostReply(path: string): Promise<string> {
     proxy.blackhole('toClient');
     const outcome = getErrorCode(openQueue(depsFor(proxied), path).put(toUtf8Bytes('job')));
@@ -81,7 +83,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'recipes after a lost reply or 
     await openQueue(depsFor(proxied), '/no-receipt').put(toUtf8Bytes('first'));
     await (await openQueue(depsFor(direct), '/no-receipt').take()).done();
 
-    // The first reply refuses the receipt, so the reply to drop is that of the second transaction.
+    // `put` first tries a multi that also creates a receipt znode, which the ACL rejects. It then retries without the
+    // receipt. Drop only the reply to that retry.
     const multi = proxied.multi.bind(proxied);
     proxied.multi = (operations, options) => {
       if (operations.length === 1) proxy.blackhole('toClient');
@@ -99,7 +102,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'recipes after a lost reply or 
     await direct.create('/counter', null, { acl: [{ perms: Perms.ALL & ~Perms.DELETE, id: WORLD_ANYONE_ID }] });
     const add = () => addToCounter(depsFor(proxied), '/counter', 1n);
     expect(await add()).toBe(1n);
-    // The receipt is deleted in the background. This round trip waits for the server to refuse that.
+    // The client tries to delete its receipt znode in the background. Wait until the server has rejected that delete.
     await proxied.sync('/');
     await setImmediate();
     expect([await add(), await add()]).toEqual([2n, 3n]);

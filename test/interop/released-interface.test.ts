@@ -1,4 +1,7 @@
-/** Scripts and programs written against commit 30fd990d get the same exit codes, JSON keys and object members. */
+/**
+ * Tests backward compatibility. Scripts and programs written for the released version (commit 30fd990d) must get the
+ * same exit codes, JSON keys and object members.
+ */
 
 import { execFile } from 'node:child_process';
 import { cpSync, writeFileSync } from 'node:fs';
@@ -13,8 +16,8 @@ import { findMissingFacts, listJsonFacts } from '../support/released-interface/r
 const REPOSITORY = join(import.meta.dirname, '../..');
 
 /**
- * The commands run in order. ZK is the server, CLOSED is a closed port, and an argument in backticks may contain
- * spaces.
+ * The CLI commands to run, in order. ZK stands for the server's address, and CLOSED for a closed port. Backticks
+ * enclose an argument that contains spaces.
  */
 const COMMANDS = [
   'export ZK /app -o app.jsonl --json',

@@ -89,7 +89,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'creating znodes', () => {
       expect([await readAcl('/new'), await readAcl('/new/secret')]).toEqual(['world,anyone:cdrwa', 'bob:cdrwa']);
     });
 
-    test('a masked digest that must be the session’s own is written with its real hash', async () => {
+    test('a masked digest that can only be the session’s own is written with its real hash', async () => {
       await app.call('node.create', createParams('/limited/a/b'));
       const { data } = await app.call('node.read', { connectionId, path: '/limited/a/b', watch: false });
       expect(data).toEqual(toBytes('x'));
@@ -195,7 +195,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'creating znodes', () => {
       expect((await admin.type('stat /own/p')).error).toContain('does not exist');
     });
 
-    test('create -p asks if the ACL is masked, and refuses if it has nothing to offer', async () => {
+    test('create -p asks for confirmation if the ACL is masked, and fails if the ACL cannot be read at all', async () => {
       expect((await bob.type('create -p /shared/p/q x', 'n')).notes).toContain('may lock out other users');
       expect((await admin.type('stat /shared/p')).error).toContain('does not exist');
       const anonymous = openTestConsole(app, await app.open(apache.connectString, { name: 'anonymous' }));

@@ -70,9 +70,9 @@ const VOLATILE_FIELDS =
   /^(\s*"(?:client_port|data_dir|data_log_dir|remote_socket_address|established|last_response_time|last_latency|min_latency|avg_latency|max_latency|datadir_size|logdir_size|timestamp|version|data_dir_size|log_dir_size|uptime|initial_configuration|last_buffer_size|min_buffer_size|max_buffer_size|session_id|packets_sent|packets_received|max_client_cnxns|digest|fsync_threshold_exceed_count)" : ).*?(,?)$/gm;
 
 /**
- * The commands whose output is sorted before the comparison, because Jackson writes a bean's fields in the order that
- * the JVM returns them. For `dump`, empty expiry buckets are also removed, which Apache's server keeps until they have
- * passed.
+ * The commands whose output lines are sorted before the comparison. Apache's JSON library (Jackson) writes their fields
+ * in no fixed order. For `dump`, empty session expiry buckets are also removed, because only Apache's server lists
+ * them.
  */
 const UNORDERED_COMMANDS: ReadonlySet<string> = new Set(['dump', 'server_stats', 'srvr', 'stats', 'stat', 'hash']);
 const maskAndSort = (text: string): string =>
@@ -110,7 +110,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the AdminServer compa
       await kazoo.watch('/a', 'data');
       await kazoo.watch('/', 'children');
       for (let i = 0; i < 260; i++) await kazoo.set('/a', 'x');
-      // Set the watch again, because Apache's server still counts a connection whose watches have all fired.
+      // Set the watch again, so that both servers count this connection. Only Apache's server counts a connection whose
+      // watches have all fired.
       await kazoo.watch('/a', 'data');
       sides.push({ name, servers, kazoo, url: `http://127.0.0.1:${port}/commands` });
     }
@@ -132,8 +133,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the AdminServer compa
   const fetchFromBoth = async (command: string) => Promise.all(sides.map((side) => fetchCommand(side, command)));
 
   test.each(COMMANDS)('%s gives the same response', async (command) => {
-    // These commands show the last operation, which would otherwise be a ping from whichever client was idle long
-    // enough.
+    // These commands show each connection's last operation. Send a read first, because otherwise that operation could
+    // be a ping on only one of the servers.
     if (command === 'connections' || command === 'cons') await Promise.all(sides.map(({ kazoo }) => kazoo.get('/a')));
     const [apache, ours] = await fetchFromBoth(command);
     expect(ours?.status).toBe(apache?.status);
@@ -206,7 +207,7 @@ const STATE_COUNTERS = [
   ...['avg', 'min', 'max', 'cnt', 'sum'].map((aggregate) => `${aggregate}_restore_time`),
 ];
 
-/** The counters that 3.8.0 does not have yet, or reports only elsewhere. */
+/** The metrics that our `monitor` command reports but that of Apache 3.8.0 does not. */
 const NEWER_METRICS: ReadonlySet<string> = new Set([
   'auth_failed_count',
   'ttl_node_deleted_count',

@@ -60,7 +60,10 @@ const malformedQuotas: ServerScenario = {
   },
 };
 
-/** Only unit tests cover the size limit: the small Apache server of these tests closes the connection at 64 MiB. */
+/**
+ * Tests the limit on the number of operations in a multiRead. The limit on the reply size is covered only by unit
+ * tests, because the small Apache server used here closes the connection at 64 MiB.
+ */
 const largeMultiReads: ServerScenario = {
   name: 'multiReads with too many operations',
   async run(recorder) {

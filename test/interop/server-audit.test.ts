@@ -83,7 +83,10 @@ async function runOperations(servers: ServerGroupHandle): Promise<void> {
   await recorder.closeAll();
 }
 
-/** Returns the text after the logger's name in each audit line. Debian's server prints these lines to its console. */
+/**
+ * Returns the message of each audit line, which is the text after the logger's name. Debian's build of Apache ZooKeeper
+ * prints these lines to its console.
+ */
 const extractAuditLines = (text: string): string[] =>
   text.split('\n').flatMap((line) => /Slf4jAuditLogger(?: -|:) (.*)$/.exec(line)?.[1] ?? []);
 

@@ -11,7 +11,10 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 import { ScenarioRecorder } from './server-scenario.ts';
 import { SELECTED_SERVER_SCENARIOS, runSelectedScenarios, SCENARIO_TICK_MS } from './server-scenarios.ts';
 
-/** Debian's 3.8.0 checks READ for live watch events, but not for exists or for replayed events. */
+/**
+ * The options that make our server check READ permission in the same cases as the installed Apache release. Debian's
+ * 3.8.0 checks it for live watch events, but not for exists or for events replayed by setWatches.
+ */
 const MATCH_APACHE_OPTIONS = (['existsNeedsRead', 'replayedEventsNeedRead'] as const).map(
   (change) => `-Dzookeeper.zooscope.${change}=${installedApacheHasChange(change)}`,
 );
@@ -25,8 +28,8 @@ describeWithPrerequisites(
     let embedded = new Map<string, readonly string[]>();
 
     beforeAll(async () => {
-      // Nothing may expire during the run. Each server would log the expiry at a different point in the scenarios, and
-      // all later zxids would differ. Containers are checked hourly, and the shortest session lasts 20 minutes.
+      // Nothing may expire during the run, so containers are checked hourly and the shortest session lasts 20 minutes.
+      // An expiry would happen at a different point on each server, and all later zxids would differ.
       const jvm = ['-Dzookeeper.extendedTypesEnabled=true', '-Dznode.container.checkIntervalMs=3600000'];
       const config = { enforceQuota: 'true', tickTime: String(SCENARIO_TICK_MS) };
       running = await Promise.all([

@@ -10,7 +10,10 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 import { requestBody, ScenarioRecorder, type RecordingClient } from './server-scenario.ts';
 
 const jvm = ['-Dzookeeper.extendedTypesEnabled=true', '-Dznode.container.checkIntervalMs=100'];
-/** Only the session that is meant to expire may do so; the watcher sends no pings. */
+/**
+ * Allow both very short and very long sessions. One session must expire quickly, while the others must survive without
+ * sending pings.
+ */
 const config = { tickTime: '300', minSessionTimeout: '600', maxSessionTimeout: '240000' };
 const RECURSIVE = 1;
 
@@ -35,7 +38,7 @@ async function runScenario(recorder: ScenarioRecorder): Promise<void> {
   await readEvents(b, 2);
   await a.request(21, requestBody.createTtl('/e/t', 100n));
   await readEvents(b, 2);
-  // One transaction creates both, so the TTL cannot run out before the child exists.
+  // Create the TTL znode and its child in one transaction, so that the TTL cannot run out before the child exists.
   await a.request(
     14,
     requestBody.multi([21, requestBody.createTtl('/e/parent', 1000n)], [1, requestBody.create('/e/parent/c', 'x')]),
@@ -46,7 +49,8 @@ async function runScenario(recorder: ScenarioRecorder): Promise<void> {
   await a.request(2, requestBody.delete('/e/parent/c'));
   await readEvents(b, 2);
   await a.request(12, requestBody.read('/e'));
-  // When a client disappears, its ephemeral is deleted with its session, and then the empty container.
+  // When a client disappears, its session expires and its ephemeral is deleted. The container is then empty and is
+  // deleted too.
   const c = await recorder.openSession('c');
   await a.request(19, requestBody.create('/e/of-c', 'x', 4));
   await c.request(1, requestBody.create('/e/of-c/e', 'x', 1));

@@ -13,7 +13,10 @@ import { getFrameBytes, loadCapturedFrames } from '../unit/core/wire/vectors.ts'
 import { readMntrMetrics } from './disk-support.ts';
 import { requestBody } from './server-scenario.ts';
 
-/** The number of frames that the server must parse. Frames sent after one that closed the connection do not count. */
+/**
+ * The number of mutated frames that the server must receive. Frames that are sent after the server has closed the
+ * connection do not count.
+ */
 const FRAMES = Number(process.env['ZOOSCOPE_FRAMES'] ?? 10_000);
 const TIMEOUT_MS_PER_FRAME = 5;
 const FRAMES_PER_CONNECTION = 25;

@@ -1,8 +1,7 @@
 /**
- * Tests durability. Writers keep many writes in flight while the server is killed, sometimes again during startup.
- * Every acknowledged write must survive, and no unrequested znode may appear. Apache's server must load the same tree
- * from the directory, and ours must load what Apache's leaves. ZOOSCOPE_KILLS sets the number of kills, and
- * ZOOSCOPE_SEED varies their timing.
+ * Tests durability. The server is killed while many writes are in flight, and sometimes again during startup. Every
+ * acknowledged write must survive, and no unrequested znode may appear. Apache's server and ours must each load the
+ * directory that the other left. ZOOSCOPE_KILLS sets the number of kills, and ZOOSCOPE_SEED varies their timing.
  */
 
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
@@ -23,12 +22,12 @@ const IN_FLIGHT = 40;
 const ROUNDS = Number(process.env['ZOOSCOPE_KILLS'] ?? 4);
 const SEED = Number(process.env['ZOOSCOPE_SEED'] ?? 1);
 const SECONDS_PER_ROUND = 20;
-/** One in this many starts is killed too, within MAX_START_KILL_DELAY_MS. */
+/** On average, one in this many server starts is interrupted by another kill, within MAX_START_KILL_DELAY_MS. */
 const STARTS_KILLED_ONE_IN = 4;
 const MAX_START_KILL_DELAY_MS = 120;
 /**
- * Snapshots and log rolls happen during the writes, and each start purges old files. Logs are kept small, because the
- * test copies them.
+ * These settings make the server write snapshots and roll its log during the test, and purge old files at each start.
+ * Logs are kept small, because the test copies them.
  */
 const config = { snapCount: '400', 'autopurge.purgeInterval': '1', preAllocSize: '64' };
 
@@ -156,7 +155,7 @@ async function writeAndKill(server: ServerHandle, states: readonly WriterState[]
   await ends;
 }
 
-/** Starts the server. Some starts are first killed at a random point before the server answers. */
+/** Starts the server. At random, it first starts the server and kills it again during startup. */
 async function startWithRandomKills(server: ServerHandle, random: Random): Promise<void> {
   while (randomIntBelow(random, STARTS_KILLED_ONE_IN) === 0) {
     await server.start({ waitServing: false });
@@ -167,8 +166,7 @@ async function startWithRandomKills(server: ServerHandle, random: Random): Promi
 }
 
 /**
- * Checks that Apache's server loads exactly the same tree from a killed server's directory as our recovery loads from a
- * copy.
+ * Checks that Apache's server and our recovery code load exactly the same tree from the directory of a killed server.
  */
 async function expectApacheLoadsSameTree(dataDir: string): Promise<void> {
   const copy = createDirectory();

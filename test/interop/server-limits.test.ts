@@ -162,8 +162,8 @@ describeWithPrerequisites(
 
     test('both limit the number of outstanding TLS handshakes', async () => {
       const jvm = ['-Dzookeeper.netty.server.outstandingHandshake.limit=2'];
-      // Without port unification, Apache's server reads the limit before it knows that a port is secure, and then ignores
-      // it.
+      // Enable port unification, because Apache's server otherwise ignores the handshake limit. It reads the limit
+      // before it knows that the port is secure.
       const config = { ...createPemStoreConfig(ca, serverCertificate), 'client.portUnification': 'true' };
       const results = await expectSameOnBoth({ config, jvm }, async (server) => {
         const tryTlsSession = (): Promise<string> => describeSessionAttempt(server, toTlsClientOptions(alice));

@@ -79,7 +79,7 @@ class RandomRequestGenerator extends ScenarioRandom {
    * Returns a random request of any kind.
    *
    * @param usesPersistentWatches Whether this connection sets persistent instead of one-shot watches. No connection
-   *   mixes them, because up to 3.8 one kind replaces the other on the same path.
+   *   mixes them, because up to ZooKeeper 3.8 one kind replaces the other on the same path.
    */
   any(usesPersistentWatches: boolean): OpcodeAndBody {
     const path = this.path();
@@ -95,7 +95,7 @@ class RandomRequestGenerator extends ScenarioRandom {
       case 3:
         return [this.pick([3, 4, 8, 12]), requestBody.read(path)];
       case 4:
-        // Avoid checkWatches (17), because up to 3.8 it also succeeds for the watches of other connections.
+        // Avoid checkWatches (17), because up to ZooKeeper 3.8 it also succeeds for the watches of other connections.
         return [18, requestBody.pathInt(path.startsWith('/') ? path : '/', 3)];
       case 5:
         return [this.pick([6, 9, 103]), requestBody.path(path)];
@@ -106,7 +106,8 @@ class RandomRequestGenerator extends ScenarioRandom {
         return [22, requestBody.multi([4, requestBody.read(path)], [8, requestBody.read(this.path())])];
       default: {
         const write = this.write();
-        // A check outside a multi corrupts the log of older servers.
+        // Replace a check operation (13) with createContainer (19). A check outside a multi corrupts the log of older
+        // servers.
         return write[0] === 13 ? [19, requestBody.create(path, 'c', 4)] : write;
       }
     }

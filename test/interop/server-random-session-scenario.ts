@@ -36,7 +36,7 @@ const PING = 11;
 /** The index of the client that sets persistent watches. The others set one-shot watches. */
 const PERSISTENT_WATCHER = 2;
 
-/** Returns a fixed addWatch mode for each path, because up to 3.8 one mode replaces the other. */
+/** Returns a fixed addWatch mode for each path, because up to ZooKeeper 3.8 one mode replaces the other. */
 const getPersistentMode = (path: string): number => path.length % 2;
 
 class RandomSessionDriver {
@@ -94,12 +94,15 @@ class RandomSessionDriver {
     return this.#clients[clientIndex] as RecordingClient;
   }
 
-  /** Resumes a session after its connection is closed or taken over, and registers watches again. */
+  /**
+   * Resumes a client's session on a new connection, and registers random watches. With `takeOver`, the old connection
+   * is left open for the server to close.
+   */
   async #reconnect(clientIndex: number, takeOver: boolean): Promise<void> {
     const before = this.#client(clientIndex);
     if (!takeOver) {
-      // Wait for the close. Apache's server forgets the session's owner if it sees the old connection end after the new
-      // one starts.
+      // Wait until the old connection is closed before opening the new one. In the opposite order, Apache's server
+      // forgets which server owns the session.
       before.raw.socket.end();
       await before.raw.closed;
     }

@@ -1,6 +1,6 @@
 /**
- * Compares SASL DIGEST-MD5 on Apache's server and ours. Valid and invalid logins must get the same replies and
- * identities, and must keep or lose the connection alike.
+ * Compares SASL DIGEST-MD5 on Apache's server and ours. For each valid or invalid login, both servers must send the
+ * same replies, grant the same identities, and agree on whether to close the connection.
  */
 
 import { createHash } from 'node:crypto';
@@ -45,7 +45,10 @@ interface LoginAttempt {
   readonly name: string;
   readonly user: string;
   readonly password: string;
-  /** Changes the directives before they are sent, but after the response value has been computed. */
+  /**
+   * Changes the DIGEST-MD5 directives (key-value pairs) before they are sent. The `response` hash has already been
+   * computed by then.
+   */
   readonly change?: (fields: Directives) => Directives;
   /** Returns the text to send in place of the directives. */
   readonly raw?: (fields: Directives) => string;
@@ -310,8 +313,9 @@ describeWithPrerequisites(['java', 'zookeeper'], 'SASL with Apache ZooKeeper and
       expect(embedded).toEqual(apache);
     });
 
-    // Apache's servers share one callback handler among all connections. They check an unknown user against the
-    // password of the previous login, and an empty name causes an exception and a closed connection.
+    // These logins are tested only on our server. Apache's server shares one callback handler among all connections, so
+    // it checks an unknown user against the password of the previous login. An empty user name makes it throw and close
+    // the connection.
     const unknownUsers = [
       ['nobody', 'plain'],
       ['', 'plain'],

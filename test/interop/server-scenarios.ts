@@ -16,7 +16,10 @@ import {
   type RecordingClient,
 } from './server-scenario.ts';
 
-/** The servers' tickTime. They limit session timeouts to between 2 and 20 ticks, which outlasts any run. */
+/**
+ * The tickTime of the servers that run the scenarios. A session lasts at least two ticks, so no session expires during
+ * a test run.
+ */
 export const SCENARIO_TICK_MS = 600_000;
 
 const UNUSUAL_PATHS = [
@@ -452,7 +455,8 @@ export const FIXED_SERVER_SCENARIOS: readonly ServerScenario[] = [
       for (const zxid of [0n, 1_000_000n]) {
         await a.request(101, requestBody.setWatches(zxid, old, old, old));
         await a.request(101, requestBody.setWatches(zxid, old, old, old), -8);
-        // Use different paths for the two persistent modes, because up to 3.8 the second mode replaces the first.
+        // Use different paths for the two persistent modes, because up to ZooKeeper 3.8 the second mode replaces the
+        // first.
         await a.request(105, requestBody.setWatches(zxid, old, old, old, ['/r'], ['/gone']));
         await a.request(5, requestBody.setData('/r', 'x'));
         await a.request(1, requestBody.create('/gone', ''));

@@ -19,8 +19,8 @@ const READ_AFTERWARDS = 30;
 const IDLE_CLIENTS = 300;
 const PING = 11;
 /**
- * Each slow client may hold one mebibyte plus the reply that exceeds it. The limit doubles that to allow for garbage
- * collection.
+ * The limit on the server's memory growth. The server may buffer 1 MiB plus one reply for each slow client. The rest of
+ * the limit allows for memory that is not yet garbage-collected.
  */
 const MAX_GROWTH_BYTES = 120 * MIB;
 

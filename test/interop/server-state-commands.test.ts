@@ -36,7 +36,8 @@ async function startServer(config: Record<string, string> = {}): Promise<AdminTe
       ...config,
     },
   });
-  // Snapshots carry this session to servers where nothing renews it, and its ephemeral node must outlast the test.
+  // Use a long session timeout. A snapshot copies this session to servers where no client renews it, and its ephemeral
+  // znode must outlast the test.
   const kazoo = await startKazoo(servers.connectString, { timeoutSeconds: 120 });
   return { servers, kazoo, url: `http://127.0.0.1:${port}/commands` };
 }
@@ -94,7 +95,7 @@ describeWithPrerequisites(['kazoo'], 'snapshot and restore', () => {
       } = JSON.parse(await restoreResponse.text()) as Record<string, unknown>;
       expect([command, error]).toEqual(['restore', null]);
       expect(BigInt(lastZxid as number) >= zxid && BigInt(lastZxid as number) > BigInt(seen as number)).toBe(true);
-      // The other server's session is in the snapshot and holds its ephemeral until it expires.
+      // The trees are equal including the ephemeral znode, because the snapshot also contains the session that owns it.
       expect(await readTree(to.servers.connectString)).toEqual(sourceTree);
       const again = await startKazoo(to.servers.connectString);
       await again.create('/after', 'x');
@@ -161,7 +162,8 @@ result = zk.retry(zk.exists, "/later")
       sender.write(
         `POST /commands/restore HTTP/1.1\r\nHost: x\r\nAuthorization: ${AUTH.authorization}\r\nContent-Length: 1000\r\n\r\nZKSN`,
       );
-      // Once this later request is answered, the restore is waiting for the rest of its body.
+      // Wait for the reply to a later request. By then, the server has started the restore and is waiting for the rest
+      // of its body.
       expect((await fetch(`${server.url}/ruok`)).status).toBe(200);
       await server.kazoo.kill();
       await server.servers.server(1).stop();

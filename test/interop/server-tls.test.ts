@@ -69,8 +69,8 @@ describeWithPrerequisites(
           'admin.enableServer': 'true',
           'admin.serverAddress': '127.0.0.1',
           'admin.serverPort': String(adminPorts[name === 'apache' ? 0 : 1]),
-          // TLS 1.2 is the default of 3.8.0. Release 3.9.5 offers only TLS 1.3 by default, but one test resumes a TLS 1.2
-          // session.
+          // Make Apache's server offer TLS 1.2, because one test resumes a TLS 1.2 session. Release 3.8.0 offers it by
+          // default, but 3.9.5 offers only TLS 1.3.
           ...(name === 'apache' ? { 'ssl.enabledProtocols': 'TLSv1.2' } : {}),
         }),
         // `stat` reports the zxid, so the sessions that earlier tests abandon must not expire during the run.

@@ -45,7 +45,7 @@ export interface InteropTestApp {
   getEvents<N extends EventName>(name: N): EventPayload<N>[];
   /** Saves and opens a new profile, waits until it is connected, and returns the connection id. */
   open(connectString: string, draft?: Partial<ProfileDraft>): Promise<string>;
-  /** Returns the operation names of all requests of a connection, except the read of the ensemble's configuration. */
+  /** Returns the operation name of each request that a connection has sent. Reads of /zookeeper/config are left out. */
   listOperations(connectionId: string): Promise<string[]>;
   close(): Promise<void>;
   [Symbol.asyncDispose](): Promise<void>;
@@ -71,9 +71,10 @@ export async function waitForValue<T>(
 }
 
 /**
- * Starts the services, with fakes for the ports that are not given.
+ * Starts the app's services. Any platform dependency that is not passed in is replaced by a default or a fake.
  *
- * @param openStore Provides the stores that an earlier app left. By default, the stores are empty.
+ * @param openStore Opens a document store. Pass an earlier app's function to reuse its data. By default, the stores are
+ *   empty.
  */
 export function startInteropApp(
   localServers: LocalServerManager = createFakeLocalServers(),

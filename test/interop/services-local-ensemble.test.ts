@@ -44,7 +44,7 @@ test('a three-server ensemble keeps a session when its leader is killed, restart
   const { labId, profileId, dataDir } = created;
   expect(created).toMatchObject({ state: 'running', phase: null, failure: null });
   expect(created.servers.every(({ pid }) => isAlive(pid))).toBe(true);
-  // The call returns after the first successful write, so the third server may still be catching up.
+  // `localEnsemble.create` returns as soon as a write succeeds, so the third server may still be catching up.
   await waitForValue('every role', async () =>
     (await findEnsemble(labId)).servers.every(({ role }) => role === 'leader' || role === 'follower'),
   );

@@ -67,8 +67,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the app on an ensem
   test.each(['apache', 'ours'] as const)(
     '%s: reports read-only mode, allows reads and refuses writes until the quorum returns',
     async (kind) => {
-      // Apache's servers use TLS and host names that only this connection maps, so the search for a writable server
-      // must use the same route.
+      // The Apache case uses TLS and host names that only this connection can resolve. This checks that the client also
+      // uses these settings when it searches for a writable server.
       const { config, nameOf, access } = kind === 'apache' ? await createTlsSetup() : plain;
       const member = KINDS[kind];
       const members = [1, 2, 3].map((id) => ({

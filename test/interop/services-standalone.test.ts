@@ -290,7 +290,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
   });
 
   test('a wide znode is listed only on request, and 5,000 znodes are deleted with a bounded pipeline', async () => {
-    // Both sizes make a listing that is longer than jute.maxbuffer.
+    // In both suites, the list of child names is longer than jute.maxbuffer.
     const wide = pickForSuite({ regular: { count: 21_000, digits: 48 }, soak: { count: 100_000, digits: 8 } });
     const { transport, clock } = app.ports;
     const writer = connectZooKeeper({
@@ -552,8 +552,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
     });
     await app.call('connections.close', { connectionId });
     await app.call('connections.close', { connectionId: withoutAccess });
-    // A server closes the connection when it rejects credentials, so that one session must time out. All others are
-    // closed.
+    // Wait for the session with the rejected credentials to time out. The server dropped its connection, so the client
+    // could not close it. All other sessions are already closed.
     await waitForValue('the sessions are over', async () => (await countSessions()) === before);
   });
 });

@@ -23,12 +23,14 @@ const CLOSE = -11;
 const PING = 11;
 const EPHEMERAL = 1;
 const PING_INTERVAL_MS = 200;
-/** Without pings the session would expire within its timeout plus one tick. */
+/**
+ * How long the client sends pings. Without them, the session would expire within this time (its timeout plus one tick).
+ */
 const PING_DURATION_MS = EXPIRING_SESSION_TIMEOUT_MS + 1_000;
 
 /**
- * Makes the writes of other clients visible to this client. A sync is not enough: a leader answers a sync from its own
- * client before it has applied what its followers have applied.
+ * Makes the writes of other clients visible to this client. A sync request alone is not enough on the leader, which may
+ * reply before it has applied a write that a follower has already applied.
  */
 async function catchUp(context: EnsembleScenarioContext, client: RecordingClient): Promise<void> {
   await context.waitForSync();
@@ -82,8 +84,8 @@ async function moveAndMoveBack(
 }
 
 /**
- * The requests to send on the old connection after the session has moved. For reads, a learner does not know that the
- * session has moved.
+ * The requests to send on the old connection after the session has moved. A follower or observer still serves reads
+ * there, because it does not know about the move.
  */
 const STALE_CONNECTION_REQUESTS: readonly (readonly [string, number, Uint8Array])[] = [
   ['a read', EXISTS, requestBody.read('/')],
@@ -121,7 +123,7 @@ const createStaleConnectionScenario = ([
   },
 });
 
-/** Closing a session also closes its old connection on another server. */
+/** Shows that closing a session also closes its old connection on another server. */
 async function closeOnNewConnection(
   context: EnsembleScenarioContext,
   role: EnsembleScenarioRole,
@@ -139,7 +141,10 @@ async function closeOnNewConnection(
   await closedSession.waitForClose();
 }
 
-/** A session can be closed on its old connection, because closeSession does not check the owner. */
+/**
+ * Shows that a moved session can be closed on its old connection, because closeSession does not check which server owns
+ * the session.
+ */
 async function closeOnStaleConnection(
   context: EnsembleScenarioContext,
   role: EnsembleScenarioRole,
@@ -173,7 +178,8 @@ async function resumeWithWrongPassword(
 }
 
 /**
- * Only the leader expires sessions. A connected but silent client gets no notification, and its connection is closed.
+ * Shows how the leader expires the session of a connected but silent client. The client gets no notification, and its
+ * connection is closed.
  */
 async function expireSilentSession(
   context: EnsembleScenarioContext,
@@ -194,7 +200,7 @@ async function expireSilentSession(
   await back.waitForClose();
 }
 
-/** Pings through a learner keep a session alive for longer than its timeout. */
+/** Shows that pings keep a session alive beyond its timeout, also through a follower or observer. */
 async function keepAliveWithPings(
   context: EnsembleScenarioContext,
   role: EnsembleScenarioRole,
@@ -249,7 +255,7 @@ async function resumeAfterServerKill(
   await late.waitForClose();
 }
 
-/** A client can negotiate a new timeout on each server that it moves to. */
+/** Shows that a client can negotiate a new session timeout on each server that it moves to. */
 async function renegotiateTimeout(
   context: EnsembleScenarioContext,
   role: EnsembleScenarioRole,

@@ -30,7 +30,9 @@ import { BACKEND_FEATURES } from '../../src/hosts/features.ts';
 const getSampleDir = (commit: string): string => join(import.meta.dirname, '../vectors/stored', commit);
 
 describe('stored by commit 55e0064', () => {
-  /** The original location of the folder, which its files refer to. */
+  /**
+   * The path where the sample home folder was originally created. Its files contain this path, so the test replaces it.
+   */
   const ORIGINAL_HOME = '/tmp/zs-released/home';
   let folder: string;
   let app: ComposedApp;

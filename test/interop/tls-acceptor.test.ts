@@ -140,8 +140,8 @@ describeWithPrerequisites(['openssl'], 'the TLS acceptor', () => {
   const SHARED_SUBJECT = '/O=Zooscope tests/CN=everybody';
 
   /**
-   * Issues a certificate as Apache's gencerts.sh does: with one shared subject, an RSA key, and X.509 version 1 unless
-   * it has extensions.
+   * Issues a certificate as Apache's gencerts.sh does. All such certificates have the same subject and an RSA key. They
+   * use X.509 version 1 unless they have extensions.
    */
   function issueWithSharedSubject(file: string, signer: string | null, extensions = ''): { key: Buffer; cert: Buffer } {
     const [key = '', request = '', certificate = ''] = ['key', 'csr', 'crt'].map((end) => ca.file(`${file}.${end}`));
@@ -199,7 +199,7 @@ describeWithPrerequisites(['openssl'], 'the TLS acceptor', () => {
   test('rejects a client that does not start with TLS, and reports the reason', async () => {
     const acceptor = await startListener();
     const plain = connectClient(acceptor.port, null);
-    // BoringSSL replies with an alert, and a socket with unread data does not close.
+    // Read and discard the reply. BoringSSL sends a TLS alert, and a socket with unread data does not close.
     plain.resume();
     plain.write('\0\0\0\x2d and so on');
     await waitForClose(plain);

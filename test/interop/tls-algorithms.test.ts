@@ -1,6 +1,6 @@
 /**
- * Tests certificate types and cipher suites against OpenSSL's, Apache's and the embedded server. Whatever works on Node
- * must also work in Electron, or fail with the real reason.
+ * Tests the TLS client's certificate types and cipher suites against three servers: OpenSSL's, Apache's and ours.
+ * Whatever works on Node must also work in Electron, or fail there with the real reason.
  */
 
 import { spawn } from 'node:child_process';
@@ -24,7 +24,7 @@ import {
 } from './tls-support.ts';
 
 const SERVER = { subject: '/CN=server', names: 'IP:127.0.0.1' };
-/** `openssl s_server -rev` replies with the reversed line. */
+/** The expected reply to `ruok`, because `openssl s_server -rev` reverses each line. */
 const REVERSED = 'kour';
 const NO_COMMON_ALGORITHM = 'TlsCiphers: the server and the desktop app have no cipher suite or certificate type';
 
@@ -164,7 +164,7 @@ describeWithPrerequisites(
       const pair = await startTlsServerPair({
         config: {
           ...createPemStoreConfig(ca, certificate),
-          // Apache's PEM reader does not know Ed25519 keys.
+          // Use a PKCS#12 key store, because Apache's PEM reader does not support Ed25519 keys.
           'ssl.keyStore.location': ca.pkcs12(certificate, 'secret', 'key'),
           'ssl.keyStore.password': 'secret',
         },

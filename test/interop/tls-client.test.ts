@@ -307,7 +307,8 @@ describeWithPrerequisites(['openssl'], 'the TLS client', () => {
       null,
     );
     expect([reason, failure]).toEqual([null, undefined]);
-    // Simulate a unified port on a server without a quorum, which answers four-letter commands but opens no session.
+    // Simulate a port that accepts both TLS and plaintext, on a server without a quorum. It replies to four-letter
+    // commands but opens no session.
     const both = await startPlainServer((socket) =>
       socket.once('data', (bytes: Buffer) => {
         socket.end(

@@ -1,4 +1,7 @@
-/** Every key encryption that OpenSSL writes is either read, or rejected with the name of the missing algorithm. */
+/**
+ * Tests encrypted private keys. Every encryption that OpenSSL can write must either be read, or be rejected with the
+ * name of the missing algorithm.
+ */
 
 import { getCiphers, getHashes } from 'node:crypto';
 import { readFileSync } from 'node:fs';

@@ -75,8 +75,8 @@ describeWithPrerequisites(['openssl'], 'the algorithms of the embedded server', 
     });
 
     /**
-     * Starts a server with these suites. The returned `negotiate` gives the suite that OpenSSL's client gets with the
-     * given options.
+     * Starts a server with these cipher suites. The returned `negotiate` function connects with OpenSSL's client and
+     * returns the agreed suite.
      */
     async function startWithSuites(suites: string) {
       const port = await freePort();
@@ -110,7 +110,7 @@ describeWithPrerequisites(['openssl'], 'the algorithms of the embedded server', 
 
     test('a DHE suite is served on Node, and causes a warning in Electron', async () => {
       const { port, warnings } = await startWithSuites(`${DHE},${ECDHE}`);
-      // Some builds of the openssl command lack DHE, so the client is the runtime's own.
+      // Connect with the runtime's own TLS client, because some builds of the openssl command lack DHE.
       const ciphers = 'DHE-RSA-AES128-GCM-SHA256:ECDHE-RSA-AES128-GCM-SHA256';
       const socket = connect({ host: '127.0.0.1', port, ciphers, rejectUnauthorized: false });
       onTestFinished(() => void socket.destroy());

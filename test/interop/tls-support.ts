@@ -8,7 +8,7 @@ import { connectRaw, connectRawTls, jute, type RawClient } from '../support/raw-
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ConnectionOptions } from 'node:tls';
 
-/** Selects Netty, the only connection factory of Apache's server that supports TLS. */
+/** The zoo.cfg entry that selects Netty, the only connection factory of Apache's server that supports TLS. */
 export const NETTY_FACTORY_CONFIG = {
   serverCnxnFactory: 'org.apache.zookeeper.server.NettyServerCnxnFactory',
 } as const;
@@ -43,7 +43,8 @@ export function startTlsServerPair(options: TlsServerPairOptions): Promise<TlsTe
       };
       const start = name === 'apache' ? startApacheStandalone : startEmbeddedStandalone;
       const group = await start({ config, jvm: options.jvm ?? [] });
-      // Servers open the secure port after the plaintext port, which is the only one that the startup check uses.
+      // Wait for the secure port too. It opens after the plaintext port, and the startup check tests only the plaintext
+      // port.
       if (options.securePort !== false) await waitForOpenPort(group.server(1).host, securePort);
       return { name, group, host: group.server(1).host, plainPort: group.server(1).clientPort, securePort };
     }),

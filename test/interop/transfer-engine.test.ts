@@ -149,7 +149,10 @@ async function createEdgeCaseTree(client: ZooKeeper, root: string): Promise<void
 const CUTS = 6;
 const WRITE_OPTIONS = { policy: 'skip', removeExtra: false, only: null } as const;
 
-/** The regular suite has transfers on an Apache ensemble in transfer-roundtrip.test.ts. */
+/**
+ * The Apache topology to test. The regular suite uses a standalone server, because transfer-roundtrip.test.ts already
+ * covers an ensemble.
+ */
 const APACHE = pickForSuite({ regular: 'Apache standalone', soak: 'Apache 3 nodes' });
 
 for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'embedded' || name === APACHE)) {
@@ -157,7 +160,7 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
     let servers: ServerGroupHandle;
     let folder: string;
     let client: ZooKeeper;
-    /** The contents of /ugly. The first test restores them, and only the last one moves them away. */
+    /** The original contents of the edge-case tree at /ugly. Every test but the last leaves that tree as it was. */
     let before: Map<string, string>;
     const createUserSource = (): JobSessionProvider =>
       createEndpointSource(servers.connectString, { identities: [USER] });
@@ -277,11 +280,11 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
       const port = servers.servers[0]?.clientPort as number;
       await using proxy = await startFaultProxy({ port });
       const proxiedSource = (): JobSessionProvider => createEndpointSource(proxy.connectString, { identities: [USER] });
-      // The cuts come faster than a job can progress, so their number is limited. Otherwise the test would take
-      // minutes.
+      // Limit the number of connection cuts. They come so fast that the job barely progresses, so the test would
+      // otherwise take minutes.
       let cutsLeft = CUTS;
       const cutting = setInterval(() => {
-        // Only a cut that hits a connection counts, so that a slow reconnect does not use them up.
+        // Count a cut only if it hit a connection. Otherwise a slow reconnect would use up the cuts.
         if (cutsLeft > 0 && proxy.cut() > 0) cutsLeft--;
       }, 60);
       try {

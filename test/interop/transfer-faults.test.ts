@@ -37,8 +37,8 @@ import {
 
 const NODES = pickForSuite({ regular: 1_000, soak: 3_000 });
 /**
- * A throttled job takes five seconds, and reports its progress about once a second. A fault that is due at 50% or
- * earlier therefore has at least a second to arrive before the job ends.
+ * The CLI options that slow a job down to five seconds. The job reports progress about once a second, so a fault
+ * triggered in its first half arrives before it ends.
  */
 const RATE = ['--rate', String(NODES / 5)];
 
@@ -69,7 +69,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
     removeTemporaryDirectory(home);
   });
 
-  /** No test changes /ugly, so all import tests share one export. */
+  /** The cached export of the test tree. No test changes that tree, so all import tests share one export. */
   let exportBytes: Buffer | undefined;
   async function writeExportFile(): Promise<void> {
     if (exportBytes !== undefined) return writeFileSync(file, exportBytes);
@@ -77,7 +77,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
     exportBytes = readFileSync(file);
   }
 
-  /** Runs a command with --json, and calls each fault's action once, when its number of znodes has been processed. */
+  /**
+   * Runs a CLI command with --json and injects faults. Each fault runs once, when the command reports that it has
+   * processed the given number of znodes.
+   */
   async function runWithFaults(
     options: CliProcessOptions,
     args: readonly string[],
@@ -290,8 +293,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
         currentServer = await startServer('other');
         upstreamProxy.setUpstream('127.0.0.1', currentServer.servers[0]?.clientPort ?? 0);
       };
-      // Import over existing znodes, because the job keeps its own access to the znodes that it creates until it
-      // finishes.
+      // Import over existing znodes. The password change would not affect new znodes, because the job keeps access to
+      // those until it finishes.
       await createEdgeCaseTreeOnServer(currentServer, { nodes: NODES, ...FAULT_TREE_SHAPE, seed: 2 });
       const overwriteArgs = ['--policy', 'overwrite', '--remove-extra'];
       const partial = await runWithFaults(
@@ -365,7 +368,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
     test('a second identical command on the same machine is refused', async () => {
       await writeExportFile();
       const first = spawnCliCommand({ home }, 'import', file, connect, '/once', '--rate', '150', '--json');
-      // A run is resumable from its first checkpoint, which follows the 500th znode.
+      // Wait until the run is resumable. Its first checkpoint is written after 500 znodes.
       await new Promise<void>((resolve) => {
         first.child.stdout?.on('data', (chunk: Buffer) => {
           if (Number(/"phase":"running","nodes":(\d+)/.exec(String(chunk))?.[1]) > 550) resolve();

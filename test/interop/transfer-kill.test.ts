@@ -27,17 +27,20 @@ interface KillPlan {
   readonly nodes: number;
   /** The rate limit in znodes per second. It leaves at least a second between a kill point and the end of the job. */
   readonly rate: number;
-  /** The command is killed when it reports that this many znodes are done. */
+  /** The numbers of processed znodes at which the command is killed. */
   readonly killPoints: readonly number[];
 }
 
 const SOAK: KillPlan = { nodes: 4_000, rate: 1_200, killPoints: [1, 1_500, 2_500] };
 /**
- * This plan also kills a resumed run. An export writes its first checkpoint after 1,000 znodes, which is also where an
- * import starts batching.
+ * The kill plan for export and import. Its second kill hits a resumed run after 1,000 znodes. By then an export has
+ * written its first checkpoint, and an import has started batching.
  */
 const LARGE = pickForSuite<KillPlan>({ regular: { nodes: 1_800, rate: 300, killPoints: [550, 1_100] }, soak: SOAK });
-/** A job that changes znodes writes a checkpoint after every 500 znodes. */
+/**
+ * The kill plan for the other commands. Its kill comes after 500 znodes, when a job that changes znodes has written its
+ * first checkpoint.
+ */
 const SMALL = pickForSuite<KillPlan>({ regular: { nodes: 800, rate: 100, killPoints: [530] }, soak: SOAK });
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a killed command gives the same result after --resume', () => {
@@ -46,7 +49,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a killed command give
   let folder: string;
   let before: string[];
   let small: string[];
-  /** An uninterrupted export of /ugly, which no test changes. */
+  /** The file of an uninterrupted export of the test tree. No test changes that tree. */
   let referenceExport: string;
   beforeAll(async () => {
     folder = createTemporaryDirectory();

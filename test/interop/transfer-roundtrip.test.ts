@@ -30,8 +30,8 @@ const MINUTE_MS = 60_000;
 const TIMEOUT_MS = 3 * MINUTE_MS + (NODES / 1000) * 6_000;
 
 /**
- * Returns counts and a digest of an export's znode lines. The digest includes the kinds but not the stats, which the
- * server assigns again.
+ * Returns counts and a digest of the znode lines in an export file. The digest covers the znode kinds but not the
+ * stats, because an import produces new stats.
  */
 function summarizeExport(file: string): { readonly count: number; readonly kinds: number; readonly digest: string } {
   const lines = readFileSync(file, 'utf8')
@@ -49,8 +49,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a tree of edge cases 
   let servers: ServerGroupHandle;
   let connect: string;
   /**
-   * The address of one server. When kazoo and the command both use it, kazoo cannot read from a follower that lags
-   * behind.
+   * The address of one ensemble member. Tests in which kazoo and the CLI both write use only this member, so that
+   * neither reads from a lagging follower.
    */
   let member: string;
   let home: string;
@@ -149,7 +149,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a tree of edge cases 
       expect(diffTreeDumps(before, await dumpSubtreeWithKazoo(connect, '/ugly'))).toStrictEqual([]);
     });
 
-    // Otherwise the move would find every znode at the target already, and then delete the source.
+    // Without this check, the move would find that every znode already exists at the target, and would then delete the
+    // source.
     test('a move onto itself through another server of the same ensemble is refused', async () => {
       const [first = '', second = ''] = connect.split(',');
       await using zk = await startKazoo(connect, { auth: [['digest', 'super:secret']] });

@@ -16,7 +16,10 @@ import { pickForSuite } from '../support/soak.ts';
 const resolvePath = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 const CLI = process.env['ZOOSCOPE_CLI'] ?? resolvePath('../../bin/zooscope.js');
 
-/** The credentials of the super user, who can read every znode and unmasked ACLs, as a backup needs to. */
+/**
+ * The credentials of the super user. A complete export needs them, because this user can read every znode and sees ACLs
+ * unmasked.
+ */
 export const SUPER_USER_AUTH = 'digest:super:secret';
 
 /**
@@ -31,7 +34,10 @@ export const getEdgeCaseJvmOptions = (password = 'secret'): string[] => [
   '-Dzookeeper.authProvider.2=org.apache.zookeeper.server.auth.X509AuthenticationProvider',
 ];
 
-/** No test simulates a power loss, so the servers need not wait for fsync. */
+/**
+ * The zoo.cfg entry that turns off fsync, which makes the servers faster. It is safe because no test simulates a power
+ * loss.
+ */
 export const NO_FSYNC_CONFIG = { forceSync: 'no' };
 
 export const startEdgeCaseEnsemble = (servers = 3): Promise<ServerGroupHandle> =>
@@ -144,8 +150,9 @@ export interface EdgeCaseTreeOptions {
 }
 
 /**
- * The deep chain and the 1 MB values make up half the cost of a transfer. transfer-roundtrip.test.ts always has them,
- * while the tests of faults have them only in a soak run.
+ * The depth and the number of 1 MB values of the tree that the fault tests transfer. Deep paths and large values double
+ * the cost of a transfer, so the fault tests include them only in a soak run. transfer-roundtrip.test.ts always
+ * includes them.
  */
 export const FAULT_TREE_SHAPE = pickForSuite({ regular: { depth: 20, big: 0 }, soak: { depth: 200, big: 2 } });
 

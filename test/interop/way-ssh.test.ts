@@ -154,7 +154,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'sshd'], 'servers behind a basti
     await waitForConnected();
   });
 
-  test('uses an answer that arrives after the host has disconnected for the next login', async () => {
+  test('when the host disconnects during a prompt, uses the late response for the next login', async () => {
     await using shortGraceBastion = Object.assign(await startBastion('LoginGraceTime 2'), {
       [Symbol.asyncDispose]: () => shortGraceBastion.stop(),
     });
@@ -304,7 +304,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'sshd'], 'servers behind a basti
   test.each(MODES)('a saved password goes to the destination, never to a jump host: %s', async (_, sharesLogin) => {
     startAppWithTunnels(sharesLogin);
     const hostKey = join(bastion.folder, 'host');
-    // Both hosts have the same user and address, so ssh words their prompts identically.
+    // Both hosts have the same user and address, so their password prompts have identical text.
     const jump = await startPasswordBastion(hostKey, 'for-jump', null);
     const target = await startPasswordBastion(hostKey, 'for-target', null);
     try {

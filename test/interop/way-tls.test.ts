@@ -222,7 +222,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the TLS route to a 
           draft: createProfileDraft(`localhost:${securePort}`, { access, connectTimeoutMs: 30_000 }),
         })
       ).find(({ outcome }) => outcome === 'failed');
-    // With a connect timeout of 30 seconds, retrying would exceed this test's time limit.
+    // The connection test must fail without retrying. With a connect timeout of 30 seconds, retries would exceed this
+    // test's time limit.
     expect(await findFailedStep(createDirectAccess())).toMatchObject({
       step: 'session',
       failure: { code: 'SpeaksTls' },

@@ -132,8 +132,8 @@ describeWithPrerequisites(['wine'], 'shells on Windows', () => {
     ]);
     expect(fs.existsSync(workFile('written.txt'))).toBe(false);
 
-    // The same ssh process prompts again after a wrong answer, so only its pid shows that the first answer was
-    // rejected.
+    // After a wrong password, the same ssh process repeats its prompt. Only the unchanged pid tells the app that the
+    // first password was rejected.
     const second = await logIn(app, { jump: [password, password], target: [password] }, 'second.log');
     expect(second.questions).toMatchObject([{ refused: false }, { refused: true }]);
     expect(second.answers).toEqual([

@@ -16,7 +16,10 @@ import { runZkCliOnce, runZkCliCommands, type ZkCliReport } from './zkcli.ts';
  */
 const MATCH_APACHE_OPTIONS = [`-Dzookeeper.zooscope.existsNeedsRead=${installedApacheHasChange('existsNeedsRead')}`];
 
-/** Each one-shot command starts a JVM, and none of them behaves differently on an ensemble. */
+/**
+ * Returns the commands to pass to zkCli as arguments. The regular suite skips them on an ensemble, because each starts
+ * a JVM and none behaves differently there.
+ */
 const selectOneShots = (members: number): typeof ZKCLI_ONE_SHOT_COMMANDS =>
   members === 1 ? ZKCLI_ONE_SHOT_COMMANDS : pickForSuite({ regular: [], soak: ZKCLI_ONE_SHOT_COMMANDS });
 

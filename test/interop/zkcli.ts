@@ -1,7 +1,7 @@
 /**
  * Runs commands in Apache's zkCli (org.apache.zookeeper.ZooKeeperMain), and collects the output of each command and the
- * watch events. Each command is followed by `printwatches`, which zkCli answers locally even when disconnected, so its
- * output marks the end of the previous command's.
+ * watch events. To find where a command's output ends, each command is followed by `printwatches`. zkCli prints a known
+ * line for that command, even when disconnected.
  */
 
 import { spawn } from 'node:child_process';
@@ -109,7 +109,7 @@ async function spawnZkCli(
     server,
     ...command,
   ];
-  // Errors go where results go, in the order in which they are printed.
+  // Merge stderr into stdout, so that errors and results stay in the order in which they were printed.
   const child = spawn('/bin/sh', ['-c', 'exec "$0" "$@" 2>&1', java.command, ...args], {
     stdio: ['pipe', 'pipe', 'ignore'],
   });

@@ -61,7 +61,7 @@ async function record(scenario: string, problems: readonly string[]): Promise<vo
   await recorder.waitForProblems(problems, LONG_WAIT_MS);
   await delay(5_000);
   await recorder.record(scenario, problems, await cluster.listReplicas());
-  // An ON CLUSTER query names the machine on which it was issued.
+  // Remove this machine's host name from the recording. ClickHouse stores it with each ON CLUSTER query.
   const file = `${RECORDINGS_FOLDER}/clickhouse-${scenario}.jsonl`;
   writeFileSync(file, readFileSync(file, 'utf8').replace(/initiator: [^:]*/g, 'initiator: localhost'));
 }
@@ -139,7 +139,7 @@ test('a replica that does not fetch is behind after 5 minutes', async () => {
   await insert('ch1', 'events', 3);
   await record('queued', ['behind']);
   expect(await cluster.sql('ch2', await waitForSuggestedCommand(recorder, 'behind'))).toContain('GET_PART');
-  // The finding oldMutation needs a day to appear, so only its query is run here.
+  // The lens reports `oldMutation` only after a day, so this test only runs the query that the finding suggests.
   await cluster.sql('ch1', 'ALTER TABLE events DELETE WHERE id = 0');
   const listMutations = () => cluster.sql('ch2', 'SELECT * FROM system.mutations WHERE NOT is_done');
   expect(await waitFor('an unfinished mutation', listMutations)).toContain('DELETE WHERE id = 0');
@@ -168,7 +168,8 @@ test('the suggested SYSTEM DROP REPLICA removes a lost replica and keeps the tab
   await cluster.stop('ch2');
   await insert('ch1', 'visits', 12);
   const command = await waitForSuggestedCommand(recorder, 'lost');
-  // The statement must run on a server that has the table. chDB refuses to join while an old release is the leader.
+  // chDB must join the table as a replica to run the statement. It refuses to join while an old release is the leader,
+  // so stop ch1 first.
   await cluster.stop('ch1');
   const options = 'SETTINGS index_granularity_bytes = 0';
   await chdb.sql(formatCreate('visits', { replica: 'chdb', options }));
@@ -190,7 +191,7 @@ test('a table whose metadata znode is missing is reported, and cannot be used af
   const use = cluster.sql('ch1', 'ATTACH TABLE notes').then(() => insert('ch1', 'notes', 1));
   await expect(use).rejects.toThrow(/readonly|No node/);
   await chdb.sql(`SYSTEM DROP REPLICA 'ch1' FROM ZKPATH '${TABLES}/notes'`);
-  // Dropping the last replica deletes the whole table, which is why an offline table has no such advice.
+  // Dropping the last replica deletes the whole table. The lens therefore never suggests it for an offline table.
   expect((await recorder.client.exists(`${TABLES}/notes`)).stat).toBeNull();
 });
 
@@ -203,8 +204,8 @@ test('the suggested statements restore missing metadata', async () => {
     await current.client.delete(`${root}/orders/${path}`, -1);
     const commands = listSuggestedCommands(await waitForFinding(current, 'metadataMissing'));
     expect(commands).toHaveLength(2);
-    // A replica writes its table's name only when it first becomes active, so these commands contain a placeholder for
-    // the name.
+    // The commands contain a placeholder for the table's name. A replica stores that name only when it becomes active,
+    // which chDB never does.
     for (const command of commands) await chdb.sql(command.replaceAll('DATABASE.TABLE', 'default.orders'));
     await current.waitForProblems([]);
   }

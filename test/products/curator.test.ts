@@ -117,7 +117,8 @@ test('contention between shared sessions, and clean restarts of clients, cause n
   }
   const rounds = await curator.run('stop', '-', '-');
   expect(Math.min(...rounds.map(Number))).toBeGreaterThan(10);
-  // The threads of d and e never deadlock, but their sessions form a cycle whenever each holds one of the locks.
+  // Clients d and e never really deadlock. Their sessions only appear to wait for each other whenever each holds one of
+  // the locks.
   expect([...seen]).toEqual(['deadlock note inferred open']);
 });
 

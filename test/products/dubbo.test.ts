@@ -13,7 +13,9 @@ import { compileJava } from './support/processes.ts';
 import { ProductRecorder } from './support/recorder.ts';
 
 const VERSION = '3.3.5';
-/** Dubbo replaces a loopback address with 0.0.0.0, but it accepts a name that resolves to one. */
+/**
+ * A host name that resolves to 127.0.0.1. The address itself cannot be used, because Dubbo replaces it with 0.0.0.0.
+ */
 const HOST = 'dubbo.test';
 const ORDERS = '/dubbo/com.shop.OrderService';
 

@@ -121,7 +121,7 @@ describe('HBase 2.6', () => {
   });
 
   test('WALs pile up for a peer that is unreachable or disabled', async () => {
-    // No cluster runs at this path.
+    // The replication peer is unreachable, because no HBase cluster runs at /standby.
     await hbase.run(`add_peer ${hbase.connectString}:/standby`);
     await hbase.run('roll 10');
     await record('backlog', ['replicationBacklog'], await followAdvice('replicationBacklog'));
@@ -152,7 +152,8 @@ describe('HBase 2.6', () => {
 
   test('without region servers, hbase:meta stays unavailable until one starts', async () => {
     for (const server of await list('rs')) await hbase.run(`stop ${server}`);
-    // Depending on timing, the master does or does not begin to move hbase:meta off the last server.
+    // The finding for hbase:meta depends on timing, because the master may already have started to move it off the last
+    // server.
     const problems = await waitFor('the outage to be reported', async () => {
       const codes = listProblems(await hbase.recorder.readLive());
       return /^meta(NotOpen|OnDeadServer),noRegionServers$/.test(codes.join()) ? codes : null;

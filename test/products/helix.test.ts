@@ -41,7 +41,7 @@ async function runSuggestedCommand(code: string): Promise<void> {
 
 async function record(scenario: string, problems: readonly string[]): Promise<void> {
   await recorder.record(scenario, problems, await readViews());
-  // Helix writes the machine's host name into its records.
+  // Remove this machine's host name from the recording. Helix writes it into its records.
   const file = `${RECORDINGS_FOLDER}/helix-${scenario}.jsonl`;
   writeFileSync(file, readFileSync(file, 'utf8').replace(/(?<=\d@|HOST=)[\w.-]+/g, 'localhost'));
 }

@@ -29,7 +29,7 @@ const waitUntilHealthy = () => waitForLastingProblems([]);
 const record = async (scenario: string, findings: readonly string[]) =>
   recorder.record(scenario, findings, await kafka.describePartitions());
 
-/** A new leader rejects the first writes until it has received its metadata. */
+/** Waits until the topic's leader serves requests. A new leader rejects writes until it has received its metadata. */
 const waitUntilWritable = (topic: string) =>
   waitFor(`a leader for ${topic}`, async () => (await kafka.countMessages(topic)) >= 0);
 
@@ -160,7 +160,7 @@ test('a lost broker blocks deletions and reassignments to it, and an empty repla
   await waitForLastingProblems(['brokerGone', 'deletionBlocked', 'moveStuck', 'underReplicated']);
   await recorder.record('broker-lost', []);
 
-  // Moving a partition away from the lost broker is not stuck.
+  // Only the reassignment to the lost broker is stuck. The reassignment away from it can continue.
   const report = await read(LATER);
   expect(getFindingByCode(report, 'moveStuck').paths).toEqual([`${ROOT}/brokers/topics/arriving/partitions/0/state`]);
   const [list, cancel] = listCommandsOfFinding(report, 'moveStuck');

@@ -69,7 +69,10 @@ async function switchOverTo(name: PatroniMemberName, ...replicas: PatroniMemberN
   await waitForStreaming(...replicas);
 }
 
-/** Runs `work` while writing 400 kB of WAL per second, which is twice maximum_lag_on_failover per loop_wait. */
+/**
+ * Runs `work` while writing 400 kB of WAL per second. In each loop_wait, that amounts to about twice
+ * maximum_lag_on_failover.
+ */
 async function underLoad(work: () => Promise<void>): Promise<void> {
   const progress = { isDone: false, writes: 0 };
   const write = async (): Promise<void> => {
@@ -83,7 +86,10 @@ async function underLoad(work: () => Promise<void>): Promise<void> {
   expect(progress.writes).toBeGreaterThan(50);
 }
 
-/** Waits for a moment at which comparing the reported positions would wrongly show a replica as lagging. */
+/**
+ * Waits until a replica's last reported WAL position is over 1 MiB behind the leader's. The replica only seems to lag,
+ * because its report is outdated.
+ */
 async function waitForOutdatedReport(): Promise<void> {
   await waitFor('an outdated report', async () => {
     await cluster.writeWal(1_100_000);

@@ -29,7 +29,10 @@ const waitUntilHealthy = () => waitForLastingProblems([]);
 const record = async (scenario: string, findings: readonly string[]) =>
   recorder.record(scenario, findings, await solr.listReplicas());
 
-/** A replica can be active although its term is behind. Stopping its leader then leaves the shard without one. */
+/**
+ * Waits until both replicas of each shard have the same Solr term. A replica can be active while its term is behind,
+ * and it then cannot take over as the leader.
+ */
 async function waitUntilInSync(): Promise<void> {
   const shards = ['products/terms/shard1', 'products/terms/shard2', 'reviews/terms/shard1'];
   await waitFor('equal terms', async () => {
@@ -44,7 +47,9 @@ async function restart(node: number): Promise<void> {
   await solr.start(node);
 }
 
-/** Writes a document that only node 2 gets, and then leaves only node 3's replica running. */
+/**
+ * Writes a document that only Solr node 2 receives. It then stops node 2, and starts node 3 with its outdated replica.
+ */
 async function leaveOnlyOutdatedReplica(id: string): Promise<void> {
   await solr.stop(3);
   await waitForLastingProblems(['nodeGone']);
@@ -89,7 +94,8 @@ test('a rolling restart under load causes only notes', async () => {
   const load = { node: 3, acknowledged: 0, isDone: false };
   const writing = (async () => {
     for (let id = 0; !load.isDone; id++) {
-      // Like a load balancer, the load avoids the stopped node. A write can still fail during a leader election.
+      // The writer avoids the stopped Solr node, as a load balancer would. A write can still fail during a leader
+      // election.
       await solr.index(id % 2 === 0 ? 'products' : 'reviews', String(id), load.node).then(
         () => load.acknowledged++,
         () => undefined,
@@ -105,7 +111,8 @@ test('a rolling restart under load causes only notes', async () => {
       if (node === 3) await record('restarting', []);
       await solr.start(node);
       await waitUntilHealthy();
-      // A write that the leader accepts before it sees the restarted replica puts that replica behind again.
+      // The restarted replica can fall behind again if the leader accepts a write before it notices the replica. Wait
+      // for more writes, and check again.
       const { acknowledged } = load;
       await waitFor('more writes', () => load.acknowledged >= acknowledged + 4);
       await waitUntilInSync();
@@ -185,7 +192,7 @@ test('the suggested commands move a replica, repair an alias and restore a confi
 test('a hung node blocks the overseer election, and its replica is replaced after it is killed', async () => {
   const jvm = solr.startJvm('solr-killed', 60_000);
   onTestFinished(() => jvm.process.stop('SIGKILL'));
-  // Restarting the other nodes puts node 4 directly behind the overseer, node 3, in the election.
+  // Restart the other Solr nodes, so that node 3 becomes the overseer and node 4 is next in the election queue.
   await solr.start(4, jvm);
   await solr.stop(2);
   await restart(1);
@@ -198,7 +205,7 @@ test('a hung node blocks the overseer election, and its replica is replaced afte
   await solr.stop(3);
   for (let id = 0; id < 101; id++) await solr.call('DELETEALIAS', `name=unused${id}&async=${id}`);
   await waitForLastingProblems(['longQueue', 'noOverseer']);
-  // For the first minute, this looks like a normal election.
+  // No problem is reported yet, because in its first minute a missing overseer looks like a normal election.
   await recorder.record('no-overseer', []);
 
   await jvm.process.stop('SIGKILL');

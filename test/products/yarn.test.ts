@@ -217,7 +217,7 @@ test('a large application is harmless, and one above the limit is rejected', asy
   await stop('rm1');
   await start('rm1');
   await waitForStates('active', 'Failed');
-  // The final state no longer contains the launch context.
+  // Killing the application shrinks its znode, because YARN stores no launch context for a finished application.
   await hadoop.run(`kill ${id} 60000`);
   expect(await readFindingCodes(recorder)).toEqual([]);
   await stop('rm1');

@@ -54,7 +54,10 @@ test.each([
   TIMEOUT_MS,
 );
 
-/** Checks that the exported election query evaluates to `value` for these successive `mntr` replies of each server. */
+/**
+ * Checks with promtool that the exported Prometheus query for elections evaluates to `value`. `readings` holds the
+ * servers' `mntr` replies at successive times.
+ */
 function expectElections(release: string, readings: readonly (readonly string[])[], value: number): void {
   const rules = formatPrometheusRules(DEFAULT_ALERT_RULES, { release, job: 'zk', packetBytesMax: 1e6 });
   const expr = /ZooKeeperElections\n +expr: '(.*) > 3'/.exec(rules)?.[1];

@@ -1,4 +1,4 @@
-/** Runs the simulation of a standalone server with a planted fault, to show that the simulation detects it. */
+/** Runs the simulation of a standalone server with an injected fault, to show that the simulation detects it. */
 
 import { InvariantViolation } from './oracle.ts';
 import { runStandaloneSimulation, type StandaloneSimulationOptions } from './world.ts';

@@ -1,4 +1,4 @@
-/** Checks that the simulation can fail at all: it must detect each of these deliberately injected faults. */
+/** Tests the simulation itself: it must detect each of these deliberately injected faults. */
 
 import { describe, expect, test } from 'vitest';
 import { ANY_VIOLATION, findViolationsBySeed } from './find-violations.ts';

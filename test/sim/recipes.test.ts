@@ -15,7 +15,7 @@ import { retryOnConnectionLoss } from '../../src/core/recipes/client/retry.ts';
 import { pickForSuite } from '../support/soak.ts';
 import { RecipesSimulation, type RecipeActor } from './recipes-world.ts';
 
-// The number of seeds decides how long a simulation takes. This limit only ends one that hangs.
+// The run time depends on the number of seeds, so this timeout is only meant to stop a simulation that hangs.
 vi.setConfig({ testTimeout: 3_600_000 });
 
 const only = process.env['ZOOSCOPE_SEED'];
@@ -90,7 +90,7 @@ test('every queue entry is enqueued once and finished, even when replies and wor
     const world = new RecipesSimulation(seed);
     const put: string[] = [];
     const done = new Set<string>();
-    /** The znode that each name was delivered in. A second znode with the same name means that `put` ran twice. */
+    /** The znode path of each queue entry, by the entry's name. Two paths for one name mean that `put` ran twice. */
     const paths = new Map<string, string>();
     const checkUnique = (entry: DistributedQueueEntry): void => {
       expect(paths.get(nameOf(entry)) ?? entry.path).toBe(entry.path);
@@ -120,8 +120,8 @@ test('every queue entry is enqueued once and finished, even when replies and wor
       done.add(nameOf(entry));
       await entry.done();
     };
-    // A final client takes the entries that the workers left. No entry may be lost, and an entry whose producer lost
-    // its session may or may not exist.
+    // A final client takes the remaining entries. Every entry whose `put` succeeded must be delivered. If the producer
+    // lost its session during `put`, the entry may or may not exist.
     const drain: RecipeActor = async (parts) => {
       const queue = openQueue(parts, '/queue');
       while ((await parts.client.getChildren('/queue/entries')).children.length > 0) {

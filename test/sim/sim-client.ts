@@ -34,8 +34,8 @@ export class SimClient {
   /** The time at which the client last sent a request to the server. */
   #lastActivityMs = 0;
   /**
-   * The time at which the client sent its connect request. The server counts the session timeout from then, however
-   * long its response takes.
+   * The time at which the client sent its connect request. The server starts the session timeout then, even if its
+   * reply is delayed.
    */
   #connectSentMs = 0;
   #hasSentClose = false;
@@ -178,8 +178,8 @@ export class SimClient {
       this.#lastActivityMs = this.#connectSentMs;
       return;
     }
-    // A session may be reported as expired only if it was closed, the client asked to close it, or the client was
-    // silent for a whole timeout.
+    // The server reports the session as expired. That is valid only if the session was closed, or the client asked to
+    // close it, or the client was silent for a whole timeout.
     const silentMs = this.#nowMs() - this.#lastActivityMs;
     if (
       this.#session !== null &&

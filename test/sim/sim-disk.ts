@@ -64,7 +64,7 @@ export class SimDisk {
     this.onProcessKilled();
     for (const file of this.files.values()) file.powerCut(this.#random);
     const logs = [...this.files.keys()].filter((name) => name.startsWith('log.'));
-    // Never delete the newest log that has entries, because recovery cannot detect that it ever existed.
+    // The two newest logs are never deleted, because recovery cannot detect the loss of the last log that has entries.
     if (this.#faults.losesLogs === true && logs.length > 2)
       this.files.delete(logs[randomIntBelow(this.#random, logs.length - 2)] as string);
   }

@@ -74,8 +74,8 @@ export class SimFile {
     const length = keepLength ? this.view.length : this.durable.length;
     const next = new Uint8Array(length);
     next.set(this.durable.subarray(0, length));
-    // The loss rate, in sixteenths, varies from none to all. Low rates matter most, because a single lost sector is the
-    // worst case.
+    // The fraction of dirty sectors that is lost, in sixteenths. Low fractions matter most, because a single lost
+    // sector is the worst case.
     const loss = [0, 1, 4, 8, 15, 16][randomIntBelow(random, 6)] as number;
     for (const sector of this.#dirty) {
       if (randomIntBelow(random, 16) < loss) continue;

@@ -10,7 +10,7 @@ import { expect, test, vi } from 'vitest';
 import { pickForSuite } from '../support/soak.ts';
 import { runStandaloneSimulation } from './world.ts';
 
-// The number of seeds decides how long a simulation takes. This limit only ends one that hangs.
+// The run time depends on the number of seeds, so this timeout is only meant to stop a simulation that hangs.
 vi.setConfig({ testTimeout: 3_600_000 });
 
 const onlySeed = process.env['ZOOSCOPE_SEED'];

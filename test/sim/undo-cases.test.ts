@@ -174,6 +174,7 @@ test('an undo whose create is lost does not claim an identical znode that was al
   await create('/t');
   world.beforeWrite = () => 'loseReply';
   expect(await undo(operationId)).toEqual([]);
-  // The undo wrote nothing, so History has no operation that could delete the other client's znode.
+  // The undo wrote nothing, so it must not add an operation to History. Undoing such an operation would delete the
+  // other client's znode.
   expect(await newest()).toBe(operationId);
 });

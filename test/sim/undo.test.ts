@@ -1,6 +1,6 @@
 /**
- * Runs every write path with lost replies and an interfering second client, and then undoes it. UndoModel holds the
- * rules that are checked. ZOOSCOPE_SEEDS sets the number of runs, and ZOOSCOPE_SEED replays one.
+ * Runs every kind of write that the app offers, and then undoes it. Replies get lost, and a second client interferes.
+ * UndoModel holds the rules that are checked. ZOOSCOPE_SEEDS sets the number of runs, and ZOOSCOPE_SEED replays one.
  */
 
 import { expect, test } from 'vitest';

@@ -1,8 +1,9 @@
 /**
- * Checks that a simulated week of use leaks no resources. One connection stays open and monitored. Every two hours a
- * window opens, works on that connection and a second one, loses the network, and closes. The machine then sleeps until
- * the next visit, which expires the sessions. ZOOSCOPE_AWAKE_MINUTES sets the minimum time that the machine stays awake
- * for each visit.
+ * Checks that a simulated week of use leaks no resources. One connection stays open and monitored all week.
+ *
+ * The week consists of two-hour cycles. In each cycle, a window opens and works on two connections. The network then
+ * fails, and the window closes. The machine sleeps until the next cycle, which expires the sessions.
+ * ZOOSCOPE_AWAKE_MINUTES sets the minimum time that the machine stays awake in each cycle.
  */
 
 import { setMaxListeners } from 'node:events';
@@ -15,8 +16,8 @@ import { LongRunSimulation, type SimulatedWindow } from './week-world.ts';
 const AWAKE_MS = Number(process.env['ZOOSCOPE_AWAKE_MINUTES'] ?? 0) * MS_PER_MINUTE;
 const VISITS_PER_DAY = 12;
 /**
- * Allows for compiled code, the event feed and request log (which are not full yet), and the downsampled metrics, whose
- * files are on the heap in this test.
+ * The heap growth that does not count as a leak. Compiled code grows, and the event feed and request log are not full
+ * yet. The files of downsampled metrics are also on the heap in this test.
  */
 const MAX_HEAP_GROWTH_BYTES = 4_000_000;
 const CREATE_OPTIONS = { kind: 'persistent', acl: null, ttlMs: null, parents: true } as const;
@@ -114,7 +115,7 @@ async function simulateVisit(visit: number, monitoredConnectionId: string, profi
 }
 
 test('a week of use does not increase the number of timers, connections or files, or the memory', async () => {
-  // The hosts raise the listener limit in the same way.
+  // Raise the limit on event listeners, as the real app does.
   setMaxListeners(1_000);
   const server = await world.startServer();
   const window = world.openWindow();
@@ -129,7 +130,8 @@ test('a week of use does not increase the number of timers, connections or files
     for (let visit = from * VISITS_PER_DAY; visit < to * VISITS_PER_DAY; visit++)
       await simulateVisit(visit, connectionId, temporaryProfileId);
     await expectConnected(window, connectionId);
-    // History is meant to grow, up to limits that a week does not reach. The journal's own tests cover those limits.
+    // Clear History, because it is meant to grow. A week does not reach its limits, which the journal's own tests
+    // cover.
     await window.call('history.forget', { operationIds: null });
     return { handles: world.countHandles(), heap: world.measureHeap(), files: await world.listFiles() };
   };
@@ -146,7 +148,7 @@ test('a week of use does not increase the number of timers, connections or files
   // Session records and each connection's downsampled metrics and events are stored in daily files, which are retained
   // for one or five weeks.
   expect(countAddedFiles(/^sessions|^health/)).toBeLessThanOrEqual(4 * 5);
-  // Allow fewer than one additional object per day. A leak would add at least one per visit.
+  // Allow fewer than one additional object per day. A leak would add at least one in every two-hour cycle.
   expect(late.heap.functions - early.heap.functions).toBeLessThan(4);
   expect(late.heap.promises - early.heap.promises).toBeLessThan(4);
   expect(late.heap.bytes - early.heap.bytes).toBeLessThan(MAX_HEAP_GROWTH_BYTES);

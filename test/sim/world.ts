@@ -258,7 +258,11 @@ class StandaloneSimulation {
   }
 }
 
-/** @throws InvariantViolation with the seed in its message if the server violates a guarantee. */
+/**
+ * Runs one simulation of a standalone server, and returns its report.
+ *
+ * @throws InvariantViolation with the seed in its message if the server violates a guarantee.
+ */
 export async function runStandaloneSimulation(
   options: StandaloneSimulationOptions,
 ): Promise<StandaloneSimulationReport> {

@@ -9,7 +9,7 @@ import type { WebAppProcess } from '../e2e/support/app.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
 
 const appDirectory = createTemporaryDirectory();
-// These modules read the variable when they are loaded.
+// The modules below read ZOOSCOPE_CLI when they are loaded, so they are imported after it is set.
 process.env['ZOOSCOPE_CLI'] = join(appDirectory, 'out', 'main', 'cli.js');
 const { spawnCli } = await import('../e2e/cli-process.ts');
 const { startWebApp } = await import('../e2e/support/app.ts');

@@ -1,4 +1,7 @@
-/** With ZOOKEEPER_VERSION set, points ZOOKEEPER_HOME at that release from Maven Central for the whole run. */
+/**
+ * Global setup for Vitest. If ZOOKEEPER_VERSION is set, it downloads that release from Maven Central and points
+ * ZOOKEEPER_HOME at it.
+ */
 
 import { copyFileSync, mkdirSync } from 'node:fs';
 import { basename, delimiter, join } from 'node:path';

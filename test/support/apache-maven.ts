@@ -12,8 +12,8 @@ import { startServers, type ServerGroupHandle } from './server-group.ts';
 import type { ServerEngine } from './server-process.ts';
 
 /**
- * The server's POM marks these libraries as provided. `from` and `to` are the first and last minor versions that ship
- * each one.
+ * The libraries that must be added to the classpath, because the server's POM gives them the scope `provided`. `from`
+ * and `to` are the first and last minor versions of ZooKeeper that ship each library.
  */
 const PROVIDED_LIBRARIES: readonly { readonly artifact: string; readonly from: number; readonly to?: number }[] = [
   { artifact: 'commons-cli:commons-cli', from: 5 },
@@ -36,7 +36,8 @@ export function resolveApacheClasspath(version: string): Promise<string> {
   const artifacts = [`org.apache.zookeeper:zookeeper:${version}`, ...libraries.map(({ artifact }) => artifact)];
   // The POMs of 3.5 to 3.7 include no logging backend.
   if (minor >= 5 && minor <= 7) artifacts.push('org.slf4j:slf4j-simple:1.7.36');
-  // The parent POM holds the library versions of the release. 3.4 needs none of the libraries.
+  // The parent POM defines the versions of the libraries. ZooKeeper 3.4 needs none of these libraries, and so needs no
+  // parent POM.
   const boms = libraries.length === 0 ? [] : [`org.apache.zookeeper:parent:${version}`];
   return resolveClasspath(artifacts, { boms, exclusions: ['jline:jline'] });
 }

@@ -11,11 +11,14 @@ const APACHE_CHANGES = {
   zxidInEvents: { since: ['3.9.0'], by: 'WatchedEvent' },
   /** `exists` requires the READ permission. */
   existsNeedsRead: { since: ['3.8.4', '3.9.2'], by: 'FinalRequestProcessor' },
-  /** The events that setWatches replays require READ (CVE-2026-59739). Ours checks this too. */
+  /**
+   * The watch events that setWatches replays require the READ permission (CVE-2026-59739). The embedded server checks
+   * this too.
+   */
   replayedEventsNeedRead: { since: ['3.8.7', '3.9.6'], by: 'DataTree' },
-  /** Malformed quota znodes are rejected (CVE-2026-100300). Ours rejects them too. */
+  /** The server rejects malformed quota znodes (CVE-2026-100300). The embedded server rejects them too. */
   validatesQuotas: { since: ['3.8.8', '3.9.7'], by: 'PrepRequestProcessor' },
-  /** A multiRead has limits (CVE-2026-100302). Ours has them too. */
+  /** The server enforces limits on a multiRead request (CVE-2026-100302). The embedded server enforces them too. */
   multiReadLimits: { since: ['3.8.8', '3.9.7'], by: 'FinalRequestProcessor' },
   /** The reply to a create2 within a multi includes the stat, and invalid create flags make the whole multi fail. */
   create2InMulti: { since: ['3.8.2', '3.9.0'], by: 'MultiOperationRecord' },
@@ -36,12 +39,16 @@ const APACHE_CHANGES = {
 
 export type ApacheBehaviorChange = keyof typeof APACHE_CHANGES;
 
-/** Whether the Apache server that is installed on this machine has the change. */
+/** Whether the Apache server that is installed on this machine has the given behavior change. */
 export function installedApacheHasChange(change: ApacheBehaviorChange): boolean {
   return releaseHasChange(findPrerequisite('zookeeper')?.version ?? '', change);
 }
 
-/** @param release A version such as `3.8.0`. Any suffix after a dash is ignored. */
+/**
+ * Whether an Apache release has the given behavior change.
+ *
+ * @param release A version such as `3.8.0`. Any suffix after a dash is ignored.
+ */
 export function releaseHasChange(release: string, change: ApacheBehaviorChange): boolean {
   const { since } = APACHE_CHANGES[change];
   const [line, patch] = parseRelease(release);

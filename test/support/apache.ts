@@ -17,7 +17,7 @@ export interface TestStandaloneOptions {
   readonly jvm?: readonly string[];
   /** A data directory that the caller owns. It is not deleted afterwards. */
   readonly dataDir?: string;
-  /** If false, the start returns as soon as the process is running, without waiting until it serves clients. */
+  /** Whether starting waits until the server serves clients. If false, it waits only until the process is running. */
   readonly waitServing?: boolean;
 }
 
@@ -29,7 +29,9 @@ export interface TestEnsembleOptions {
   readonly jvm?: readonly string[];
   /** The data directory of each server, in id order. Servers without one get a temporary directory. */
   readonly dataDirs?: readonly string[];
-  /** If false, the start returns as soon as the processes are running, without waiting for a quorum. */
+  /**
+   * Whether starting waits until the ensemble serves clients. If false, it waits only until the processes are running.
+   */
   readonly waitServing?: boolean;
 }
 
@@ -66,7 +68,8 @@ export function createApacheLauncher(classpath: string): ServerLauncher {
       '-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS',
       `-Dlogback.configurationFile=${fileURLToPath(new URL('apache-logback.xml', import.meta.url))}`,
       `-Dlog4j.configuration=${new URL('apache-log4j.properties', import.meta.url).href}`,
-      // After 3.9.5, a server rejects DIGEST-MD5 logins in FIPS mode, which is its default.
+      // Releases after 3.9.5 enable FIPS mode by default, and FIPS mode rejects DIGEST-MD5 logins. It is therefore
+      // disabled when a JAAS file is given.
       ...(jvm.some((option) => option.includes('auth.login.config')) ? ['-Dzookeeper.fips-mode=false'] : []),
       ...jvm,
       '-cp',
@@ -115,7 +118,7 @@ export function createMemberSpecs(
   });
 }
 
-/** Returns the fields of a server group's specification that come directly from the options. */
+/** Returns the settings that all servers of a group share, with defaults for the options that are missing. */
 export function toCommonGroupSpec(options: TestStandaloneOptions | TestEnsembleOptions): {
   config: Readonly<Record<string, string>>;
   jvm: readonly string[];

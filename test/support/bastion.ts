@@ -42,7 +42,11 @@ export interface BastionServer {
   stop(): Promise<void>;
 }
 
-/** @param more Additional lines for sshd_config. */
+/**
+ * Starts sshd on a free loopback port.
+ *
+ * @param extraLines Additional lines for sshd_config.
+ */
 export async function startBastion(...more: readonly string[]): Promise<BastionServer> {
   const { sshd } = requirePrerequisites('sshd');
   const folder = mkdtempSync(join(tmpdir(), 'bastion-'));

@@ -4,7 +4,8 @@ import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 
 export function setup(): void {
-  // In a checkout, the launcher builds what is out of date before it runs any command.
+  // In a source checkout, the launcher rebuilds outdated files before it runs any command. Running `--version`
+  // therefore builds the app.
   const launcher = fileURLToPath(new URL('../../bin/zooscope.js', import.meta.url));
   // Vitest sets NODE_ENV to "test", which would produce a development build of the UI.
   const env = { ...process.env, NODE_ENV: 'production' };

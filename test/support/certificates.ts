@@ -48,7 +48,7 @@ export interface CertificateIssueOptions {
   readonly usage?: string;
   /** The password that encrypts the private key. */
   readonly password?: string;
-  /** The default is P-256. */
+  /** The algorithm or curve of the private key. The default is P-256. */
   readonly keyType?: KeyType;
   /** Options of `openssl x509` for the signature. */
   readonly signature?: readonly string[];
@@ -66,7 +66,11 @@ export class TestCertificateAuthority {
   readonly own: TestCertificate;
   #count = 0;
 
-  /** @param parent The CA that signs this CA's certificate. Without it, the certificate is self-signed. */
+  /**
+   * Creates a CA in a new temporary directory.
+   *
+   * @param parent The CA that signs this CA's certificate. Without it, the certificate is self-signed.
+   */
   constructor(
     subject = '/O=Zooscope tests/CN=Authority',
     parent?: TestCertificateAuthority,
@@ -114,7 +118,7 @@ export class TestCertificateAuthority {
   /**
    * Creates a PKCS#12 file with a key and its certificate, or with certificates only, and returns its path.
    *
-   * @param more Additional options for `openssl pkcs12`.
+   * @param extraArgs Additional options for `openssl pkcs12`.
    */
   pkcs12(
     certificate: TestCertificate,

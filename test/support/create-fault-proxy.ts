@@ -7,7 +7,7 @@ const CREATE_OPCODES = [1, 15, 19, 21];
 
 interface Fault {
   readonly lose: 'request' | 'reply';
-  /** Runs before the client notices the cut. */
+  /** A callback that runs just before the proxy closes the client's connection. */
   readonly meanwhile: (() => Promise<unknown>) | undefined;
 }
 

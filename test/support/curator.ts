@@ -2,7 +2,7 @@
 
 import { startJavaProgram, type JavaProgram } from './java-program.ts';
 
-/** A Java process whose commands each name an action, the client that performs it, and a path. */
+/** A Java process that runs Curator clients. Each command that it receives names an action, a client and a path. */
 export type CuratorProgram = JavaProgram;
 
 export const startCuratorProgram = (connectString: string): CuratorProgram =>

@@ -18,11 +18,14 @@ export interface DataDirCase {
   readonly title: string;
   readonly damage: (files: DataDirFixture) => void;
   /**
-   * The expected verdict as text: `starts` or `fails`, then the confidence, then the reasons of the problems, and after
-   * `>` the remedies.
+   * The expected verdict, such as `fails confirmed gap > resync`. It lists whether a server starts, the confidence and
+   * the problem codes. The remedies follow the `>`.
    */
   readonly expected: string;
-  /** The result depends on the release or on jute.maxbuffer, so a server with default settings may differ. */
+  /**
+   * Set if the verdict depends on the ZooKeeper release or on jute.maxbuffer. A real server may then behave differently
+   * from `expected`.
+   */
   readonly varies?: true;
 }
 

@@ -27,8 +27,8 @@ export const buildCreateTxnBody = (path: string, bytes = 600): TxnBody => ({
 });
 
 /**
- * Also encodes a check outside a multi, which Apache's servers before 3.8.5 write but the regular encoder rejects. A
- * check has the layout of a delete followed by a version.
+ * Encodes a transaction, including a `check` outside a multi. Apache servers before 3.8.5 write such checks, but the
+ * regular encoder rejects them. A check is encoded like a delete, followed by a version.
  */
 function encodeAnyTransaction({ header, body, digest }: Transaction): Uint8Array {
   if (body.type !== 13) return encodeTransaction({ header, body, digest });
@@ -70,7 +70,11 @@ export class DataDirFixture {
   readonly #database: ZkDatabase;
   readonly #hasDigests: boolean;
 
-  /** @param hasDigests False writes the format of ZooKeeper 3.4 and 3.5. */
+  /**
+   * Writes the files into `dataDir`.
+   *
+   * @param hasDigests If false, the files have no digests, as in ZooKeeper 3.4 and 3.5.
+   */
   constructor(dataDir: string, hasDigests = true) {
     this.dataDir = dataDir;
     this.#hasDigests = hasDigests;

@@ -10,7 +10,10 @@ class ElectronWorker extends ForksPoolWorker {
     this.#executable = executable;
   }
 
-  /** Vitest has no option for the executable. It calls fork() synchronously, which defaults to process.execPath. */
+  /**
+   * Starts the worker in Electron. Vitest has no option for the executable and forks process.execPath, so that value is
+   * replaced during the call.
+   */
   override start(): Promise<void> {
     const node = process.execPath;
     process.execPath = this.#executable;
@@ -22,7 +25,10 @@ class ElectronWorker extends ForksPoolWorker {
   }
 }
 
-/** Tests start the CLI and the embedded server with process.execPath, so those run in Electron too. */
+/**
+ * Creates a Vitest pool that runs tests in Electron. The CLI and the embedded server also run in Electron, because
+ * tests start them with process.execPath.
+ */
 export function createElectronPool(executable: string): PoolRunnerInitializer {
   return { name: 'electron', createPoolWorker: (options) => new ElectronWorker(options, executable) };
 }

@@ -8,7 +8,10 @@ export interface ElectronRelease {
   readonly version: string;
 }
 
-/** Loads the script only when it is called, because the bundled simulator includes this file but not the script. */
+/**
+ * Returns the installed Electron release, if any. The helper script is loaded lazily, because the simulator bundle
+ * includes this file but not the script.
+ */
 export function findElectron(): ElectronRelease | undefined {
   const script = createRequire(import.meta.url)('../../scripts/lib/find-electron.mjs') as {
     findElectron(): ElectronRelease | undefined;

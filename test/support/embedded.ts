@@ -64,7 +64,7 @@ export function startEmbeddedEnsemble(options: TestEnsembleOptions): Promise<Ser
   });
 }
 
-/** The Apache and the embedded implementation by kind, for tests that switch a server from one to the other. */
+/** The Apache and embedded server implementations, for tests that switch a server between them. */
 export const SERVER_ENGINES: Readonly<Record<ServerEngine['kind'], ServerEngine>> = {
   apache: { kind: 'apache', launcher: apacheLauncher },
   embedded: { kind: 'embedded', launcher: embeddedLauncher },

@@ -76,8 +76,8 @@ export class ProxyLink {
   }
 
   #watch(socket: Socket): void {
-    // A reset on one side is forwarded to the other side, unless that direction is on hold. In that case the other side
-    // is not notified.
+    // When one socket is reset, the proxy resets the other socket too. It does not do so while that direction is on
+    // hold.
     socket.on('error', () => {});
     socket.once('close', (hadError) => {
       const lane = socket === this.#client ? this.#lanes.toServer : this.#lanes.toClient;
@@ -147,7 +147,7 @@ class OneWayQueue {
 
   release(): void {
     this.held = false;
-    // Releasing also ends the latency, so all queued chunks are due immediately.
+    // The queued chunks are sent immediately, without their remaining latency.
     for (const [index, chunk] of this.#queue.entries()) this.#queue[index] = { bytes: chunk.bytes, dueAt: 0 };
     clearTimeout(this.#timer);
     this.#timer = undefined;

@@ -1,4 +1,7 @@
-/** The backend with its features, on ports that a test supplies. src/hosts/features.ts is the list for real hosts. */
+/**
+ * Creates the backend with all its features, using platform interfaces (ports) that a test supplies. The real hosts
+ * have their own list of features.
+ */
 
 import type { LogFolder, PlatformPorts } from '../../src/app/service/ports.ts';
 import { createServices, type AppServices } from '../../src/app/service/services.ts';
@@ -23,7 +26,7 @@ import type { DataDirFileSystem } from '../../src/features/data-dir/core/ports.t
 import type { MonitoringPorts } from '../../src/features/health/service/ports.ts';
 import type { LocalEnsemblePorts } from '../../src/features/local-ensemble/service/ports.ts';
 
-/** The ports of the app and of the features. */
+/** The platform interfaces that the app and its features depend on. */
 export interface TestPorts extends PlatformPorts, LocalEnsemblePorts {
   readonly consoleMachine: ConsoleEnvironment;
   readonly sessionsFolder: LogFolder;

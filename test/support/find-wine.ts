@@ -8,7 +8,7 @@ import { join } from 'node:path';
 export interface WineInstallation {
   /** The folder of node.exe and npm.cmd. */
   readonly nodeDirectory: string;
-  /** Where the initialised prefix of this Wine version is cached. It may not exist yet. */
+  /** The directory that caches an initialized Wine prefix for this Wine version. It may not exist yet. */
   readonly templateDirectory: string;
 }
 

@@ -8,7 +8,11 @@ import { DataDir } from '../../src/features/data-dir/core/data-dir.ts';
 
 export const NEVER_CANCELLED = { signal: new AbortController().signal };
 
-/** @param home The folder in which indexes are stored. */
+/**
+ * Opens a data directory for reading.
+ *
+ * @param home The folder in which indexes are stored.
+ */
 export async function openTestDataDir(home: string, path: string): Promise<DataDir> {
   return DataDir.open(
     await createAppDataDirFileSystem(home).open(path, NEVER_CANCELLED.signal),
@@ -28,7 +32,7 @@ export function writeZooCfg(dataDir: string, ...more: readonly string[]): string
   return file;
 }
 
-/** Formats the result of an inspection in the form of DataDirCase.expected. */
+/** Formats the result of an inspection as one line, such as `fails confirmed gap > resync`. */
 export function summarizeVerdict({ starts, confidence, problems, remedies }: DataDirInspection): string {
   const words = [starts ? 'starts' : 'fails', confidence, ...problems.map(({ reason }) => reason)];
   return [...words, ...(remedies.length === 0 ? [] : ['>', ...remedies])].join(' ');

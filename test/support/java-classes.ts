@@ -1,7 +1,7 @@
 /**
- * Global setup for runs with CI=true. It saves the classes that a leader has loaded in a class data sharing archive,
- * which the suite's hundreds of Apache servers then map. That saves a quarter of each server's start time, but does not
- * pay off for a single test file.
+ * Global setup for runs with CI=true. It starts an Apache leader once and saves the loaded classes in a JVM class data
+ * sharing archive. Later Apache servers use the archive and start about 25% faster. For a single test file, creating
+ * the archive costs more time than it saves.
  */
 
 import { join } from 'node:path';
@@ -11,7 +11,7 @@ import { hasPrerequisites, arePrerequisitesMandatory } from './requirements.ts';
 import { startServers } from './server-group.ts';
 
 export async function setup(): Promise<void> {
-  // Two suites of one run share the archive.
+  // Another suite of this run may have created the archive already.
   if (process.env['ZOOSCOPE_JAVA_CLASSES'] !== undefined) return;
   if (!arePrerequisitesMandatory() || !hasPrerequisites('java', 'zookeeper')) return;
   const archive = join(createTemporaryDirectory(), 'zookeeper.jsa');

@@ -155,7 +155,8 @@ export class FakeKeeperCluster {
       onUnknownOperation: (opcode) => this.unknownOperations.push(getOperationName(opcode)),
     });
     this.#sessions.add(session);
-    // A real Keeper keeps the ephemeral znodes of a broken connection until the session timeout has passed.
+    // The fake deletes the ephemeral znodes as soon as the connection closes. A real Keeper waits for the session
+    // timeout.
     socket.on('close', () => this.#endSession(session));
     return session;
   }

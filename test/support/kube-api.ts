@@ -85,7 +85,11 @@ function getResponse(path: string, pods: FakeKubeApi['pods']): ApiResponse {
   return found === undefined ? createErrorResponse(404, 'NotFound', `${kind} "${name}" not found`) : [200, found];
 }
 
-/** @param ports One port on 127.0.0.1 for each pod. */
+/**
+ * Starts the fake API and writes its kubeconfig.
+ *
+ * @param ports One port on 127.0.0.1 for each pod.
+ */
 export async function startFakeKubeApi(ports: readonly number[]): Promise<FakeKubeApi> {
   const pods: FakeKubeApi['pods'] = new Map(ports.map((port, index) => [`zk-${index}`, port]));
   const forwards = new Map<Duplex, string>();

@@ -19,7 +19,11 @@ const ZLIB_START = Buffer.from('7801', 'hex');
 const NO_HEADERS = Buffer.from('000400fbff00000000' + '000000ffff', 'hex');
 const REFUSED = 'error forwarding port 2181 to pod: dial tcp4 127.0.0.1:2181: connect: connection refused';
 
-/** @param port The target port on 127.0.0.1, or null to simulate a pod in which nothing listens. */
+/**
+ * Serves one `kubectl port-forward` connection.
+ *
+ * @param port The target port on 127.0.0.1, or null to simulate a pod in which nothing listens.
+ */
 export function servePortForward(socket: Duplex, port: number | null): void {
   const streams = new Map<number, Socket>();
   let start = ZLIB_START;

@@ -66,7 +66,7 @@ export function readFilesRecursively(folder: string): CapturedOutput[] {
  */
 export function captureProcessInfo(exemptCommands: RegExp): { stop(): CapturedOutput[] } {
   const seen = new Map<string, Buffer>();
-  // A descendant stays in this set after its parent has exited.
+  // The ids of this process and its known descendants. A descendant stays in the set after its parent has exited.
   const pids = new Set([String(process.pid)]);
   const poll = (): void => {
     for (const pid of pids) {
@@ -92,7 +92,10 @@ export function captureProcessInfo(exemptCommands: RegExp): { stop(): CapturedOu
   };
 }
 
-/** Node and OpenSSH start child processes from their main thread, so only that thread's list is read. */
+/**
+ * Returns the ids of a process's children. Only the main thread is checked, because Node and OpenSSH start child
+ * processes from it.
+ */
 function listChildren(pid: string): string[] {
   return readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').match(/\d+/g) ?? [];
 }

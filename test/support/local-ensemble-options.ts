@@ -9,7 +9,8 @@ import type { LocalServerManager } from '../../src/features/local-ensemble/servi
 import { getEmbeddedServerEntry } from './embedded.ts';
 
 /**
- * By default, describes one standalone embedded server on any port, which has no sample tree and stops with the app.
+ * Returns the options for a local ensemble. The defaults are one embedded server on any free port, which has no sample
+ * tree and stops with the app.
  */
 export function createLocalEnsembleOptions(options: Partial<LocalEnsembleOptions> = {}): LocalEnsembleOptions {
   return {

@@ -1,10 +1,10 @@
-/** The complete messages of both languages: those of the app and of every feature. No component is loaded. */
+/** Loads all English and Chinese UI messages of the app and its features, without loading any Vue component. */
 
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { catalogs, type Messages } from '../../src/app/view/i18n/messages.ts';
 import type { TranslationOf } from '../../src/app/view/i18n/message-types.ts';
-// This import brings in the namespaces that the features declare.
+// This import adds the types of the message namespaces that the features declare.
 import type {} from '../../src/hosts/renderer/features.ts';
 
 const FEATURES = join(import.meta.dirname, '../../src/features');

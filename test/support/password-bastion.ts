@@ -15,6 +15,8 @@ export interface PasswordBastion {
 }
 
 /**
+ * Starts the SSH server on a free loopback port.
+ *
  * @param keyFile The file with the host key.
  * @param code The verification code, or null if the password alone is enough.
  */

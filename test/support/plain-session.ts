@@ -36,7 +36,7 @@ export class PlainSession implements AsyncDisposable {
     this.#raw = raw;
   }
 
-  /** Opens a session. Like any client, it keeps connecting while the server is starting or in an election. */
+  /** Opens a session. It retries while the server is starting or in an election. */
   static async open(server: ServerHandle): Promise<PlainSession> {
     const deadline = Date.now() + TIMEOUT_MS;
     for (;;) {

@@ -10,7 +10,10 @@ import { randomInt } from 'node:crypto';
 import { createSocket } from 'node:dgram';
 import { createServer } from 'node:net';
 
-/** The range ends below the ports that Zooscope picks for local ensembles (20000 and up) and below ephemeral ports. */
+/**
+ * The port range for tests. It ends below the ports of local ensembles (20000 and up) and below the system's ephemeral
+ * ports.
+ */
 const FIRST_PORT = 12_000;
 const END_PORT = 20_000;
 const BLOCK_SIZE = 40;
@@ -18,14 +21,14 @@ const BLOCK_COUNT = (END_PORT - FIRST_PORT) / BLOCK_SIZE;
 
 const reservedPorts: number[] = [];
 
-/** Picks this many different free ports. */
+/** Returns `count` different free ports. */
 export async function freePorts(count: number): Promise<number[]> {
   const ports: number[] = [];
   while (ports.length < count) ports.push(await freePort());
   return ports;
 }
 
-/** Picks one free port. */
+/** Returns a free port that no other test process will pick. */
 export async function freePort(): Promise<number> {
   for (;;) {
     const port = reservedPorts.shift();
@@ -46,8 +49,8 @@ async function reserveBlock(): Promise<void> {
 }
 
 /**
- * Locks a block by binding a UDP socket to its first port. The operating system releases this lock however the process
- * ends.
+ * Locks a block of ports by binding a UDP socket to its first port. The operating system releases the lock even if the
+ * process crashes.
  */
 function tryLock(port: number): Promise<boolean> {
   return new Promise((resolve) => {

@@ -64,7 +64,7 @@ export interface RawSession {
   readonly timeoutMs: number;
   readonly sessionId: bigint;
   readonly password: Buffer;
-  /** Undefined if the server's response has no readOnly byte. */
+  /** Whether the session is read-only, or undefined if the server's reply has no readOnly byte. */
   readonly readOnly: boolean | undefined;
 }
 

@@ -38,7 +38,9 @@ export interface ReconfigurableEnsemble {
   [Symbol.asyncDispose](): Promise<void>;
 }
 
-/** Writes the servers' files. The caller must start the servers. */
+/**
+ * Writes the configuration files and data directories of a reconfigurable ensemble. The caller must start the servers.
+ */
 export async function prepareReconfigurableEnsemble({
   kinds,
   members,

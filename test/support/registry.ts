@@ -1,8 +1,11 @@
 /** Prepares a test file that uses the npm registry. */
 
 /**
- * Tests run without NODE_EXTRA_CA_CERTS, because loading the certificates costs every Node process 0.1 s. npm may need
- * them to reach its registry, so call this before `describeWithPrerequisites(['registry'], …)`.
+ * Restores NODE_EXTRA_CA_CERTS, which npm may need to reach its registry. Call this before
+ * `describeWithPrerequisites(['registry'], …)`.
+ *
+ * Tests normally run without the variable, because loading the certificates slows the start of every Node process by
+ * 0.1 s.
  */
 export function restoreExtraCaCertificates(): void {
   const file = process.env['ZOOSCOPE_EXTRA_CA_CERTS'];

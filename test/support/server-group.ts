@@ -36,9 +36,12 @@ export interface ServerGroupMemberSpec {
   readonly observer?: boolean;
   /** Settings for this server's zoo.cfg that override those of the group. */
   readonly config?: Readonly<Record<string, string>>;
-  /** JVM options for this server that follow, and so override, those of the group. */
+  /** Additional JVM options for this server. They override the options of the group. */
   readonly jvm?: readonly string[];
-  /** The host at which the other members reach this server. The default is 127.0.0.1, which clients always use. */
+  /**
+   * The host name that the other members use to reach this server. The default is 127.0.0.1. Clients always use
+   * 127.0.0.1.
+   */
   readonly quorumHost?: string;
   /** A data directory that the caller owns and that is not deleted afterwards. The default is a temporary directory. */
   readonly dataDir?: string;
@@ -51,7 +54,9 @@ export interface ServerGroupSpec {
   readonly quorum: boolean;
   readonly config?: Readonly<Record<string, string>>;
   readonly jvm?: readonly string[];
-  /** If false, the start returns as soon as the processes are running. The default is true. */
+  /**
+   * Whether starting waits until the servers serve clients (the default), or only until their processes are running.
+   */
   readonly waitServing?: boolean;
   /**
    * Returns the port through which member `from` reaches `port` of member `to`, so that a test can put a proxy between
@@ -114,9 +119,10 @@ async function withPorts(members: readonly ServerGroupMemberSpec[]): Promise<Mem
 }
 
 /**
- * Returns the `server.N` lines for one member's zoo.cfg. Behind a proxy, a member lists itself as 0.0.0.0. Otherwise
- * its initial election message would announce its real address, and peers would connect back past the proxy. Peers
- * ignore a wildcard address.
+ * Returns the `server.N` lines for one member's zoo.cfg.
+ *
+ * A member announces its own address in its first election message, and peers could use that address to bypass a proxy.
+ * With proxies, the member therefore lists itself as 0.0.0.0, which peers ignore.
  */
 function serverLines(
   { between }: ServerGroupSpec,

@@ -22,8 +22,8 @@ export interface LaunchCommand {
 
 export interface ServerStartOptions {
   /**
-   * If false, the start returns as soon as the process is running. Use that for a server without a quorum, which never
-   * serves. The default is true.
+   * Whether starting waits until the server serves clients. The default is true. Pass false for a server without a
+   * quorum, which never serves.
    */
   readonly waitServing?: boolean;
   readonly timeoutMs?: number;

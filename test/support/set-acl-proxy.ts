@@ -8,18 +8,21 @@ export interface SetAclFault {
   readonly lose: 'request' | 'reply';
   /** The number of setACL requests that pass before the one that fails. */
   readonly after?: number;
-  /** Runs while the client is disconnected. */
+  /** A callback that runs after the request or reply is lost, just before the proxy closes the connection. */
   readonly meanwhile?: () => Promise<unknown>;
 }
 
 export interface SetAclProxy {
   readonly connectString: string;
-  /** Arms one fault. The connection is cut when it occurs. */
+  /** Makes the proxy lose one setACL request or reply, and then close the connection. */
   failOnce(fault: SetAclFault): void;
   close(): Promise<void>;
 }
 
-/** Calls `onFrame` for each length-prefixed frame after the handshake, and `onHandshake` for the first one. */
+/**
+ * Splits a socket's data into length-prefixed frames. Calls `onHandshake` for the first frame, and `onFrame` for each
+ * later one.
+ */
 function readFrames(socket: Socket, onHandshake: (frame: Buffer) => void, onFrame: (frame: Buffer) => void): void {
   let buffer = Buffer.alloc(0);
   let handle = onHandshake;

@@ -6,7 +6,7 @@
 /** Whether this is a soak run. Register a soak-only test with `if (isSoak)`, so that it is not reported as skipped. */
 export const isSoak = process.env['ZOOSCOPE_SOAK'] === '1';
 
-/** Picks a size, a number of seeds or a list of variants for the kind of run. */
+/** Returns `values.soak` in a soak run, and `values.regular` otherwise. */
 export function pickForSuite<T>(values: { readonly regular: T; readonly soak: T }): T {
   return isSoak ? values.soak : values.regular;
 }

@@ -14,9 +14,9 @@ export interface TextValueSample {
   /** Whether all lines end with LF, or all with CRLF. The UI edits only such values as text. */
   readonly hasUniformLineEndings: boolean;
   readonly endsWithLineEnding: boolean;
-  /** The bytes inside the compression layers after the final `port=2181` has become `port=2182`. */
+  /** The expected bytes, decompressed, after a test has changed the last line from `port=2181` to `port=2182`. */
   readonly expected: Buffer;
-  /** Removes the compression layers that the value must still have. */
+  /** Decompresses a stored value. It throws if the value no longer has its original compression layers. */
   decompress(stored: Uint8Array): Buffer;
 }
 
@@ -24,7 +24,7 @@ interface Encoding {
   readonly name: string;
   readonly encode: (text: string) => Buffer;
   readonly markCounts: readonly number[];
-  /** The first word appears in every line, so that the encoding can be recognized. */
+  /** Sample words in this encoding. The first word appears in every line, so that the encoding can be detected. */
   readonly words: readonly Buffer[];
 }
 
@@ -41,7 +41,7 @@ const ENCODINGS: readonly Encoding[] = [
   createUnicodeEncoding('UTF-8', (text) => Buffer.from(text), [2, 3]),
   createUnicodeEncoding('UTF-16LE', (text) => Buffer.from(text, 'utf16le'), [0, 1, 2, 3]),
   createUnicodeEncoding('UTF-16BE', (text) => Buffer.from(text, 'utf16le').swap16(), [0, 1, 2, 3]),
-  // Each of the next three lists ends with two codes that decode to the same character.
+  // For GBK, Big5 and Shift_JIS, the last two words are different byte sequences that decode to the same character.
   { name: 'GBK', encode: latin1, markCounts: [0], words: hex('b6a9b5a5b7fecef1', 'c5e4d6c3', '80', 'a2e3') },
   { name: 'Big5', encode: latin1, markCounts: [0], words: hex('ad71b3e6aa41b0c8', 'b35d', 'a451', 'a2cc') },
   { name: 'Shift_JIS', encode: latin1, markCounts: [0], words: hex('8354815b83728358', '955c', '81e0', '8790') },
@@ -69,7 +69,10 @@ function compress(bytes: Buffer, name: ValueLayerName): Buffer {
   return name === 'base64' ? Buffer.from(bytes.toString('base64')) : Buffer.from(encodeValueLayers([name], bytes));
 }
 
-/** Consecutive seeds cycle through the encodings. The last line is `port=2181`, with or without a line ending. */
+/**
+ * Creates a random text value whose last line is `port=2181`, with or without a line ending. Consecutive seeds cycle
+ * through the encodings.
+ */
 export function createRandomTextValue(seed: number): TextValueSample {
   const random = createSeededRandom(seed);
   const { name, encode, markCounts, words } = ENCODINGS[seed % ENCODINGS.length] as Encoding;

@@ -13,11 +13,11 @@ import type { WebSocketLinkOptions } from '../../src/app/view/api/websocket-link
 export interface WebCredentials {
   /** The cookie in the form of a header value: `name=value`. */
   readonly cookie: string;
-  /** The key that the page keeps in the storage of its origin. */
+  /** The authentication key that the page keeps in browser storage. */
   readonly key: string;
 }
 
-/** Opens a URL that contains a login token, and fetches the page's key. */
+/** Opens a URL that contains a login token, and returns the resulting cookie and authentication key. */
 export async function logInToWebHost(address: string): Promise<WebCredentials> {
   const { origin } = new URL(address);
   const redirect = await fetch(address, { redirect: 'manual' });

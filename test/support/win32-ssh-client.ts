@@ -1,6 +1,7 @@
 /**
- * Opens one SSH tunnel to the mock of Microsoft's ssh, and prints the questions that the user was asked. It is bundled
- * and run on Node for Windows. Its arguments are the mock's file and the Node executable that answers the prompts.
+ * Opens one SSH tunnel through a mock of Microsoft's ssh, and prints the prompts that were shown to the user. The
+ * program is bundled and run on Node for Windows. Its arguments are the mock's file and the Node executable for the
+ * askpass helper.
  */
 
 import childProcess from 'node:child_process';
@@ -12,7 +13,7 @@ import type { RoutePromptRequest } from '../../src/app/service/ports.ts';
 
 const [mock = '', askpassNode = ''] = process.argv.slice(2);
 
-// A Windows program must be an executable, so `ssh ARGS` is redirected to `node MOCK ARGS`.
+// Windows cannot start a script as a program, so `ssh ARGS` is redirected to `node MOCK ARGS`.
 for (const name of ['spawn', 'execFile'] as const) {
   const start = childProcess[name] as (program: string, args: string[], ...rest: unknown[]) => unknown;
   const redirect: typeof start = (program, args, ...rest) =>

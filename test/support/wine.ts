@@ -17,7 +17,10 @@ const REPOSITORY = join(import.meta.dirname, '../..');
 const APP_FILES = ['package.json', 'bin', 'resources', 'out/main', 'out/renderer'];
 
 export const WINDOWS_NODE_PATH = 'C:\\nodejs\\node.exe';
-/** The space and the Chinese characters are deliberate: they break code that quotes or decodes paths wrongly. */
+/**
+ * The directory in which the app is installed. The space and the Chinese characters are deliberate: they break code
+ * that quotes or decodes paths wrongly.
+ */
 export const WINDOWS_APP_DIR = 'C:\\应用 程序\\zooscope';
 export const WINDOWS_LAUNCHER_PATH = `${WINDOWS_APP_DIR}\\bin\\zooscope.js`;
 /** The default working directory. The app's data folder is `home` inside it. */
@@ -54,7 +57,7 @@ export interface WineEnvironment {
   node(args: readonly string[], options?: WineOptions): Promise<WineResult>;
   /** Runs `zooscope ARGS` to completion. */
   zooscope(args: readonly string[], options?: WineOptions): Promise<WineResult>;
-  /** Ends every process of the prefix and deletes it. Call it in `afterAll`. */
+  /** Ends every process in the Wine prefix, and deletes the prefix. Call this in `afterAll`. */
   stop(): Promise<void>;
 }
 
@@ -93,7 +96,10 @@ export async function startWine(): Promise<WineEnvironment> {
   };
 }
 
-/** Nothing else is inherited, so that the Unix SHELL, EDITOR and DISPLAY do not reach Windows programs. */
+/**
+ * Returns the environment for Wine. It inherits only PATH, so that the Unix SHELL, EDITOR and DISPLAY do not reach
+ * Windows programs.
+ */
 function createEnvironment(prefix: string): NodeJS.ProcessEnv {
   return {
     PATH: process.env['PATH'],
@@ -108,13 +114,18 @@ function createEnvironment(prefix: string): NodeJS.ProcessEnv {
   };
 }
 
-/** Starts a wineserver that stays between commands, which saves a boot for each. @returns a function that stops it */
+/**
+ * Starts a persistent wineserver, so that Wine does not have to boot for each command.
+ *
+ * @returns A function that stops the wineserver.
+ */
 async function startServer(prefix: string): Promise<() => Promise<void>> {
   const env = createEnvironment(prefix);
   const server = spawn('wineserver', ['--foreground', '--persistent'], { env, stdio: 'ignore' });
   guardProcess(server);
   const exited = once(server, 'exit');
-  // Signal 0 succeeds once the server holds the prefix. A program that ran earlier would start a second server.
+  // Wait until the wineserver is ready, because a program that ran before then would start a second one. `--kill=0`
+  // only checks whether it is running.
   const isUp = (): Promise<boolean> =>
     execute('wineserver', ['--kill=0'], { env }).then(
       () => true,
@@ -127,14 +138,17 @@ async function startServer(prefix: string): Promise<() => Promise<void>> {
   };
 }
 
-/** Initialising a prefix takes many seconds, so it is done once per Wine version. */
+/**
+ * Initializes a Wine prefix as a template for later tests. This takes many seconds, so it is done once per Wine
+ * version.
+ */
 async function createTemplate(template: string): Promise<void> {
   fs.mkdirSync(dirname(template), { recursive: true });
   const prefix = fs.mkdtempSync(`${template}.new-`);
   try {
     const stop = await startServer(prefix);
     try {
-      // Node needs Windows 10, and Wine 8 pretends to be Windows 7.
+      // Node needs Windows 10, but Wine 8 reports Windows 7 by default.
       const options = { input: '', streams: join(prefix, 'setup'), cwd: prefix, env: createEnvironment(prefix) };
       const { code, stderr } = await startProgram(['winecfg', '-v', 'win10'], options).exited;
       if (code !== 0) throw new Error(`winecfg exited with ${code}: ${stderr}`);
@@ -150,7 +164,9 @@ async function createTemplate(template: string): Promise<void> {
   }
 }
 
-/** Copies the registry, and links the large system folder. */
+/**
+ * Copies the template prefix, including its Windows registry. The large `windows` folder is linked instead of copied.
+ */
 function copyTemplate(template: string, prefix: string): void {
   const system = join('drive_c', 'windows');
   const filter = (source: string): boolean => source !== join(template, system);

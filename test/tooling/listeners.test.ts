@@ -1,4 +1,7 @@
-/** A listener that bypasses listenExclusively could take over another program's port on macOS and Windows. */
+/**
+ * Checks that all TCP listeners use listenExclusively. Any other listener could take over another program's port on
+ * macOS and Windows.
+ */
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,6 +1,6 @@
 /**
- * Checks that the public interface of commit 30fd990d still exists. The interop test of the same name runs the
- * commands.
+ * Checks that the released public interface (commit 30fd990d) still exists. The interop test of the same name also runs
+ * the commands.
  */
 
 import { expect, expectTypeOf, test } from 'vitest';

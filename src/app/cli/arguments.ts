@@ -9,7 +9,7 @@ import { describeInvalidPath } from '../../core/model/znode-path.ts';
 import { readPasswordFileLines } from '../node/password-file.ts';
 import { looksLikeDataDirPath } from './server-files/data-dir-arguments.ts';
 
-/** Takes the place of the connect string in the arguments when a saved connection is used. */
+/** Replaces the `<connect>` argument when the command uses a saved connection. */
 export const SAVED = '(saved)';
 
 /** Credentials in the form that ZooKeeper's auth packet uses. */
@@ -21,7 +21,8 @@ export interface AuthArgument {
 const MAX_REQUEST_BYTES = 0x7fff_ffff;
 
 /**
- * Parses a connect string. Its chroot may contain the escapes that Zooscope uses for display.
+ * Parses a connect string. Its chroot may contain escapes such as `\u202e`, which Zooscope prints for invisible
+ * characters.
  *
  * @returns The connect string in the form that every ZooKeeper client accepts.
  * @throws InvalidArgumentError if the connect string is invalid.
@@ -33,8 +34,8 @@ export function parseConnectArgument(text: string): string {
 }
 
 /**
- * Parses the source of znodes: a connect string, the placeholder for a saved connection, or the path of a server's data
- * files, which is made absolute.
+ * Parses the `<connect>` argument of a command that reads znodes. It can be a connect string, the placeholder for a
+ * saved connection, or the path of a server's data files. A path is made absolute.
  *
  * @throws InvalidArgumentError if the connect string is invalid.
  */
@@ -117,7 +118,11 @@ export function parseSecondsToMs(text: string): number {
   return Math.round(seconds * 1000);
 }
 
-/** @throws InvalidArgumentError if the text is not the name of a conflict policy. */
+/**
+ * Parses a request size limit in bytes.
+ *
+ * @throws InvalidArgumentError if the text is not an integer from 1024 to 2^31 - 1.
+ */
 export function parseByteLimitArgument(text: string): number {
   const bytes = Number(text);
   if (!/^\d{1,10}$/.test(text) || bytes < 1024 || bytes > MAX_REQUEST_BYTES)
@@ -125,7 +130,11 @@ export function parseByteLimitArgument(text: string): number {
   return bytes;
 }
 
-/** Accepts 0, which stands for any free port. @throws InvalidArgumentError */
+/**
+ * Parses a TCP port. Port 0 means any free port.
+ *
+ * @throws InvalidArgumentError if the text is not an integer from 0 to 65535.
+ */
 export function parsePort(text: string): number {
   const port = Number(text);
   if (!/^\d{1,5}$/.test(text) || port > 65_535) throw new InvalidArgumentError('It must be a number from 0 to 65535.');

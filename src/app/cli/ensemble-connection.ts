@@ -46,7 +46,7 @@ export interface CliEnsembleConnection {
   readonly connect: string;
   /** The saved connection, if the command named one. */
   readonly profile?: ConnectionProfile | undefined;
-  /** The route to the servers. Absent for a server's files. */
+  /** The settings for reaching the servers. Absent if the command reads a data directory. */
   readonly access?: AccessSettings;
   readonly client: ZooKeeper;
   /** Whether the session was established before the timeout. */
@@ -84,8 +84,9 @@ export function describeSessionFailure(ensemble: CliEnsembleConnection): string 
 }
 
 /**
- * Connects to the ensemble and sends one probe request. Servers that require a login give every client a session but
- * reject its first request, which a command would otherwise mistake for an empty tree.
+ * Connects to the ensemble and sends one request to check that no login is missing. A server that requires a login
+ * grants a session but rejects the first request. Without this check, a command would mistake that error for an empty
+ * tree.
  *
  * @throws The same errors as `connectEnsemble`.
  */

@@ -111,7 +111,10 @@ export async function createEnsembleSource(options: EnsembleSourceOptions, logge
   };
 }
 
-/** A single server keeps the client's default, because there is no other server to try. */
+/**
+ * Returns the `connectTimeoutMs` option that divides the wait among the servers. With a single server, the client's
+ * default applies.
+ */
 function limitAttempts(
   servers: readonly unknown[],
   waitMs: number | undefined,
@@ -121,7 +124,10 @@ function limitAttempts(
   return { connectTimeoutMs: computeAttemptTimeoutMs(servers, waitMs, sessionTimeoutMs) };
 }
 
-/** Returns the chroot if that znode does not exist. An error or a timeout counts as present. */
+/**
+ * Returns the chroot path if that znode does not exist, and otherwise null. Also returns null if the check fails or
+ * times out.
+ */
 async function findMissingChroot(options: Parameters<typeof connectZooKeeper>[0]): Promise<string | null> {
   const { chroot, servers } = parseConnectString(options.connectString);
   if (chroot === '') return null;

@@ -1,12 +1,15 @@
 /**
- * Keeps the password of an argument such as `user:password@host` out of messages and logs. Such an argument can be
- * quoted as a bad connect string, a missing file or an unknown command, so it is masked on the stream itself.
+ * Hides passwords that appear in command-line arguments such as `user:password@host`. Many different error messages
+ * quote arguments, so the masking is applied to the output stream itself.
  */
 
 import { maskEmbeddedPasswords } from '../../core/model/connect-string.ts';
 import { maskCredentials, maskUnknownOption } from '../../core/model/mask-credentials.ts';
 
-/** Lists each password with its delimiters, because a short password alone also occurs in ordinary words. */
+/**
+ * Lists the strings to mask, each with its replacement. Each string includes the password's delimiters, because a short
+ * password could also occur inside ordinary words.
+ */
 function listReplacements(argv: readonly string[]): (readonly [secret: string, mask: string])[] {
   return argv.flatMap((argument) => {
     if (maskEmbeddedPasswords(argument) === argument) return [];
@@ -25,7 +28,7 @@ export function createArgumentMask(argv: readonly string[]): (text: string) => s
   return (text) => replacements.reduce((rest, [from, to]) => rest.replaceAll(from, to), text);
 }
 
-/** Masks credentials, and the value of an unknown option, in a usage error that quotes these arguments. */
+/** Masks the secrets in a usage error message: credentials from `argv`, and the value of an unknown option. */
 export function maskUsageError(text: string, argv: readonly string[]): string {
   let masked = text.replace(/(?<=unknown option ')[^]*(?=')/, maskUnknownOption);
   for (const argument of argv) {

@@ -27,7 +27,7 @@ export interface EnsembleTargetArguments {
   readonly connect: string;
   /** The point in time at which to read a server's files. If omitted, the latest state is read. */
   readonly moment?: PointInTimeArgument;
-  /** Null: by plain TCP. */
+  /** The TLS, SASL and tunnel options, or null for plain TCP. */
   readonly access: AccessArguments | null;
   readonly auth: readonly AuthArgument[];
   /** The connection timeout. */
@@ -56,7 +56,11 @@ export const createEnsembleTargetOptions = (): Option[] => [
   new Option('--json', 'print JSON, one object a line'),
 ];
 
-/** @throws InvalidArgumentError if the text is not an integer from 1024 to 2^31 - 1. */
+/**
+ * Parses the `<connect>` argument and the connection options of a command.
+ *
+ * @throws InvalidArgumentError if a value is invalid or the options conflict.
+ */
 export function lookTextOf(
   connect: string,
   options: OneEnsembleOptions,

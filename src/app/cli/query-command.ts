@@ -1,4 +1,4 @@
-/** Declares a query: a command that reads from one ensemble, prints an answer and changes nothing. */
+/** Declares query commands. A query command reads from one ensemble, prints the result and changes nothing. */
 
 import { InvalidArgumentError, type Command, type Option } from 'commander';
 import { hasConnectionOption } from './access/access-options.ts';
@@ -24,11 +24,20 @@ export interface QueryDefinition<Options, Task> {
   readonly options: readonly Option[];
   /** Whether a server's data directory may replace the connect string. */
   readonly acceptsFiles?: boolean;
-  /** @param argument empty if it was omitted @throws InvalidArgumentError */
+  /**
+   * Converts the argument and options to the task that the command runs.
+   *
+   * @param argument The argument after `<connect>`, or an empty string if it was omitted.
+   * @throws InvalidArgumentError if a value is invalid.
+   */
   readTask(argument: string, options: Options): Task;
 }
 
-/** @param argv a saved connection in it replaces the `<connect>` argument */
+/**
+ * Adds a query command to the program.
+ *
+ * @param argv All arguments. If they contain `--connection`, the command takes no `<connect>` argument.
+ */
 export function addQueryCommand<Options extends OneEnsembleOptions, Task>(
   program: Command,
   choose: (task: Task, at: EnsembleTargetArguments) => void,

@@ -1,4 +1,4 @@
-/** What a feature's cli/register.ts exports. src/hosts/cli/features.ts lists these registrations. */
+/** Defines the types with which a feature registers its CLI commands. */
 
 import type { Command } from 'commander';
 import type { EnvironmentVariables } from './access/passwords.ts';
@@ -18,31 +18,37 @@ export interface ParsedCommand {
 
 /** The syntax and help of one or more commands. */
 export interface CommandSyntax<Parsed extends ParsedCommand> {
-  /** The commands that `define` adds. */
+  /** The names of the commands that `define` adds. */
   readonly names: readonly string[];
-  /** Their heading in `zooscope --help`. */
+  /** The heading under which `zooscope --help` lists these commands. */
   readonly group: string;
-  /** Their position in the help, lowest first. A heading appears at the position of its first command. */
+  /**
+   * The sort position of these commands in the help, lowest first. A heading appears at the position of its first
+   * command.
+   */
   readonly order: number;
   /**
-   * Adds the commands to the program. Their actions only validate the arguments and call `choose`.
+   * Adds the commands to the program. A command's action only validates the arguments and calls `onParsed`.
    *
-   * @param argv all arguments, for a command whose positional arguments depend on its options
+   * @param argv All arguments. Some commands need them, because their positional arguments depend on their options.
    */
   define(program: Command, choose: (command: Parsed) => void, argv: readonly string[], env: EnvironmentVariables): void;
-  /** Rewrites the arguments before they are parsed, if they begin with one of `names`. */
+  /** Rewrites the arguments before they are parsed. It is called only if the first argument is one of `names`. */
   rewriteArguments?(argv: readonly string[]): readonly string[];
-  /** Returns what to type instead of an unknown command, if this feature offers it in another form. */
+  /**
+   * Returns a suggestion for an unknown command name, if this feature offers the same function under another command.
+   */
   suggestAlternative?(unknown: string): string | undefined;
 }
 
 export interface CliRegistration<Parsed extends ParsedCommand> extends CommandSyntax<Parsed> {
-  /** The `kind` of what `define` chooses. It must be unique, because it selects the `run` method. */
+  /** The `kind` of the parsed commands that `run` handles. It must be unique among all registrations. */
   readonly kind: Parsed['kind'];
   /**
-   * Runs the command. It loads the implementation with `import()`, because every registration is loaded at each start.
+   * Runs the command. Every registration is loaded at startup, so this method should load its implementation lazily
+   * with `import()`.
    *
-   * @returns the exit code
+   * @returns The exit code.
    */
   run(command: Parsed, context: RunContext): Promise<number>;
 }

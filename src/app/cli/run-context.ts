@@ -1,4 +1,4 @@
-/** What a command receives from the process that runs it. */
+/** Defines the context in which a CLI command runs: output streams, environment, logger and data directory. */
 
 import { homedir } from 'node:os';
 import type { Logger } from '../../core/base/logger.ts';
@@ -20,7 +20,9 @@ interface CommandDeps {
 export interface RunContext {
   readonly deps: CommandDeps;
   readonly files: AppFilePaths;
-  /** The environment including its passwords, which have been removed from `process.env`. */
+  /**
+   * A copy of the environment that still includes the password variables. They have been removed from `process.env`.
+   */
   readonly env: EnvironmentVariables;
 }
 
@@ -46,7 +48,10 @@ interface ClientDeps extends CommandDeps {
   readonly terminal: Terminal;
 }
 
-/** The dependencies of a command that connects to an ensemble, and may therefore need passwords or prompt for them. */
+/**
+ * Creates the dependencies of a command that connects to an ensemble. They include the environment and the terminal,
+ * which supply passwords.
+ */
 export const createClientDeps = ({ deps, env }: RunContext): ClientDeps => ({
   ...deps,
   env,

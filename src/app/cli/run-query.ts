@@ -1,4 +1,7 @@
-/** Runs a query (see query-command.ts): opens the ensemble, closes it, and turns failures into exit codes. */
+/**
+ * Runs a read-only CLI command. It connects to the ensemble, runs the query, disconnects, and converts failures to exit
+ * codes.
+ */
 
 import { setMaxListeners } from 'node:events';
 import { znodeExists } from '../../core/client/znode-existence.ts';
@@ -23,15 +26,20 @@ export interface QueryDeps extends OpenEnsembleDeps {
 }
 
 interface Query<Ensemble> {
-  /** The znode that the user named, for the message if it does not exist. */
+  /** The znode path that the user named. It appears in the error message if the znode does not exist. */
   readonly path: string | null;
   readonly readsNodes: boolean;
   open(): Promise<Ensemble>;
-  /** @param say prints one line on standard error @returns the exit code */
+  /**
+   * Runs the query and prints its result.
+   *
+   * @param printMessage Prints one line on standard error.
+   * @returns The exit code.
+   */
   answer(ensemble: Ensemble, say: PrintMessage): Promise<number>;
 }
 
-/** @returns the exit code */
+/** Opens the ensemble, runs the query and returns the exit code. */
 export async function runQuery<Ensemble extends CliEnsembleConnection>(
   { stderr, signal }: QueryDeps,
   query: Query<Ensemble>,
@@ -66,8 +74,8 @@ export async function runQuery<Ensemble extends CliEnsembleConnection>(
 }
 
 /**
- * Returns whether the task reads znodes and the chroot does not exist. Without this check, the empty result would look
- * like a valid one. Listing sessions does not depend on the chroot.
+ * Returns whether the connect string has a chroot that does not exist. Without this check, a query would report an
+ * empty result as if it were valid.
  */
 async function lacksChroot({ client, stands }: CliEnsembleConnection, signal: AbortSignal): Promise<boolean> {
   return stands && client.chroot !== '' && !(await znodeExists(client, '/', { signal }));

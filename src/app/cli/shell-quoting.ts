@@ -3,7 +3,10 @@
 import { quoteCommandArgument } from '../../core/model/command-tokenizer.ts';
 import { escapeForDisplay } from '../../core/model/display-escape.ts';
 
-/** Double quotes work in every shell, but POSIX shells still expand `$`, backticks and `!` inside them. */
+/**
+ * Quotes a file name for the user's shell. Double quotes are preferred, because every shell accepts them. POSIX shells
+ * still expand `$`, backticks and `!` inside them, so such names get other quoting.
+ */
 export function quoteFileName(name: string, platform: string = process.platform): string {
   // A Windows program reads a backslash before the closing quote as an escape.
   if (platform === 'win32') return `"${name.replace(/\\$/, '\\.')}"`;
@@ -17,8 +20,9 @@ export function quoteFileArgument(name: string, platform: string = process.platf
 }
 
 /**
- * Quotes the path of a znode, whose name any client may have chosen. cmd and PowerShell share only double quotes, and
- * no quoting of their special characters is safe in both, so such a path is left for the user to fill in.
+ * Quotes a znode path for the user's shell. The path is untrusted, because any client can name a znode. On Windows, no
+ * quoting of special characters is safe in both cmd and PowerShell. A path with such characters is replaced by the
+ * placeholder `PATH`.
  */
 export function quoteZnodePath(path: string, platform: string = process.platform): string {
   if (isPlain(path)) return path;

@@ -22,7 +22,11 @@ export function groupCommandsInHelp(program: Command, syntaxes: readonly Command
     .addHelpText('after', '\n"zooscope help COMMAND" tells of one.');
 }
 
-/** @param known The names of all commands. */
+/**
+ * Formats the error for an unknown command, with a suggestion or the list of valid commands.
+ *
+ * @param known The syntax of every registered command.
+ */
 export function formatUnknownCommandError(name: string, known: readonly CommandSyntax<ParsedCommand>[]): string {
   const [alternative] = known.flatMap((syntax) => syntax.suggestAlternative?.(name) ?? []);
   const advice = alternative ?? `there are ${known.flatMap(({ names }) => names).join(', ')}`;

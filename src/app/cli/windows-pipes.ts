@@ -31,7 +31,10 @@ export function guessPipePeer(platform: string, env: Environment): WindowsPipePe
   return folders.some((folder) => /\\WindowsPowerShell\\Modules\\?$/i.test(folder)) ? 'powershell5' : 'unknown';
 }
 
-/** @returns null unless the stream is a pipe on Windows. The `<` and `>` of cmd pass the file itself, not a pipe. */
+/**
+ * Returns the shell that is probably at the other end of the stream, or null if the stream is not a pipe on Windows.
+ * Redirection with `<` and `>` in cmd does not create a pipe.
+ */
 export function findPipePeer(stream: { readonly isTTY?: boolean }): WindowsPipePeer | null {
   return stream.isTTY !== true && stream instanceof Socket ? guessPipePeer(process.platform, process.env) : null;
 }
@@ -48,8 +51,8 @@ function isJson(text: string): boolean {
 }
 
 /**
- * Creates a filter for each chunk of output. JSON reports are escaped to ASCII, which every code page preserves and
- * every parser reads as the same data. Text and raw values cannot be escaped, so they cause one warning in PowerShell.
+ * Creates a filter for output that goes to a pipe on Windows. JSON is escaped to ASCII, which every code page
+ * preserves. Other non-ASCII output cannot be escaped, so it causes one warning in PowerShell.
  */
 export function createOutputFilter(peer: WindowsPipePeer, warn = printWarning): <T>(chunk: T) => T | string {
   let shouldWarn = peer !== 'unknown';
@@ -63,7 +66,7 @@ export function createOutputFilter(peer: WindowsPipePeer, warn = printWarning): 
   };
 }
 
-/** Applies `createOutputFilter` to standard output if that is a pipe on Windows. */
+/** Applies `createWindowsPipeFilter` to standard output if that is a pipe on Windows. */
 export function protectStandardOutput(): void {
   const { stdout } = process;
   const peer = findPipePeer(stdout);

@@ -1,4 +1,7 @@
-/** Writes a file that an option names. A failed write leaves the previous file, or no file if there was none. */
+/**
+ * Writes the output file of a command. If the write fails, any existing file stays unchanged and no partial file
+ * remains.
+ */
 
 import { open, rm, writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
@@ -22,7 +25,10 @@ export async function writeOutputFile(name: string, content: string | Uint8Array
   }
 }
 
-/** Unlike `saveFile`, this gives a new file the default permissions, because these files are meant to be shared. */
+/**
+ * Creates a new file, and fails if it exists. The file gets the default permissions, because output files are meant to
+ * be shared.
+ */
 async function createFile(file: string, data: Uint8Array): Promise<void> {
   const handle = await open(file, 'wx');
   try {

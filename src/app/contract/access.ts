@@ -71,9 +71,9 @@ export const AccessSettings = v.object({
   sasl: v.nullable(SaslAccess),
   ssh: v.nullable(SshAccess),
   addresses: v.array(AddressOverride),
-  /** Used instead of `sasl`. */
+  /** The Kerberos login settings. They are used instead of `sasl`. */
   kerberos: v.optional(KerberosAccess),
-  /** Used instead of `ssh`. */
+  /** The settings for connecting through kubectl. They are used instead of `ssh`. */
   kubernetes: v.optional(KubernetesAccess),
 });
 export type AccessSettings = v.InferOutput<typeof AccessSettings>;
@@ -81,7 +81,7 @@ export type AccessSettings = v.InferOutput<typeof AccessSettings>;
 /** Returns the access settings for a plain TCP connection. */
 export const createDirectAccess = (): AccessSettings => ({ tls: null, sasl: null, ssh: null, addresses: [] });
 
-/** Returns whether the connection goes through SSH or kubectl, so that its server names belong to another network. */
+/** Returns whether the connection goes through SSH or kubectl. Its server names then belong to the remote network. */
 export const isTunnelled = ({ ssh, kubernetes }: AccessSettings): boolean => ssh !== null || kubernetes !== undefined;
 
 /** Returns a key that identifies the Kubernetes cluster and namespace, or undefined if Kubernetes is not used. */

@@ -22,7 +22,10 @@ export const AclScanResult = v.object({
   masked: PathSample,
   /** Znodes whose ACL or children the session cannot read. Their descendants are not scanned. */
   unreadable: PathSample,
-  /** Znodes in excluded subtrees, in total and for each path. They belong to no other group. */
+  /**
+   * The number of znodes in excluded subtrees, in total and for each excluded path. These znodes are not counted in any
+   * group.
+   */
   excluded: v.object({ count: CountSchema, subtrees: v.array(v.object({ path: NodePathSchema, count: CountSchema })) }),
   /** The limit that ended the scan early, or null if the scan is complete. */
   exceeded: v.nullable(v.picklist(['nodes', 'groups'])),

@@ -16,7 +16,7 @@ export const ServerStatus = v.object({
    * - `down`: the connection failed.
    */
   reach: v.picklist(['up', 'silent', 'down', 'unknown']),
-  /** Why a silent server reported no status. Absent if it refused `srvr` or has no leader. */
+  /** Why the server reported no status when `reach` is `silent`. Absent if it refused `srvr` or has no leader. */
   silence: v.optional(v.picklist(['timeout', 'closed', 'unparsed'])),
   product: v.optional(ServerProductSchema),
   role: v.nullable(v.picklist(['leader', 'follower', 'observer', 'standalone', 'read-only'])),
@@ -28,16 +28,16 @@ export const ServerStatus = v.object({
   epoch: v.nullable(v.number()),
   counter: v.nullable(v.number()),
   /**
-   * The number of transactions by which the server trails the ensemble's zxid from the previous poll. The first poll
-   * compares with the highest zxid seen. Null if the epochs differ, because their counters are not comparable.
-   * ClickHouse Keeper reports its own lag, in Raft log entries.
+   * The number of transactions by which this server is behind the ensemble. The reference is the ensemble's zxid in the
+   * previous poll, or the highest zxid in the first poll. Null if the epochs differ. ClickHouse Keeper reports its own
+   * lag, in Raft log entries.
    */
   lag: v.nullable(v.number()),
   /** The request latency since the server started, in ms, as the server reports it. */
   latencyMs: v.nullable(v.object({ min: v.number(), avg: v.number(), max: v.number() })),
   /** The mean latency since the previous poll, in ms. Null if the server handled too few requests. */
   recentLatencyMs: v.optional(v.nullable(v.number())),
-  /** The time that the server took to answer this poll, measured on this machine, in ms. */
+  /** The time that the server took to reply to this poll, measured on this machine, in ms. */
   roundTripMs: v.nullable(v.number()),
   connections: v.nullable(v.number()),
   outstanding: v.nullable(v.number()),

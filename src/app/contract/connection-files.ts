@@ -44,8 +44,8 @@ export const connectionFileCommands = {
     ConnectionImportPreview,
   ),
   /**
-   * Saves the new connections among `chosen`, which holds indexes into the preview. It neither changes existing
-   * profiles nor opens a connection.
+   * Saves the selected connections that are not saved yet. `chosen` holds their indexes in the preview. Existing
+   * profiles are not changed, and no connection is opened.
    */
   'connectionFiles.import': defineCommand(
     'admin',

@@ -44,9 +44,9 @@ export const ConnectionProfile = v.object({
   /** The servers' jute.maxbuffer, in bytes. */
   juteMaxBuffer: v.pipe(v.number(), v.integer(), v.minValue(1024)),
   auth: v.array(AuthEntrySchema),
-  /** Profiles saved by older releases lack this field, and default to plain TCP. */
+  /** The TLS, SASL and tunnel settings. Profiles saved by older releases lack this field, and default to plain TCP. */
   access: v.optional(AccessSettings, createDirectAccess),
-  /** The passwords of the access settings that are stored. */
+  /** The names of the access passwords (TLS, SASL, SSH) that are stored for this profile. */
   keptSecrets: v.optional(v.array(AccessSecretName), () => []),
   /** The ID of the local ensemble that this profile connects to, or null for any other profile. */
   labId: v.nullable(v.string()),
@@ -101,9 +101,7 @@ export const SessionStateSchema = v.picklist([
 export const EnsembleMembershipDiff = v.object({
   /** A connect string for the current members. Null if the saved one is up to date or the members are unknown. */
   connectString: v.nullable(v.string()),
-  /**
-   * The servers (`host:port`) that the saved connect string lacks. `removed` lists those that have left the ensemble.
-   */
+  /** The servers (`host:port`) that are in the ensemble but not in the saved connect string. */
   added: v.array(v.string()),
   removed: v.array(v.string()),
   /** The member host names that do not resolve on this machine and have no address override. */
@@ -115,9 +113,8 @@ export type EnsembleMembershipDiff = v.InferOutput<typeof EnsembleMembershipDiff
 const EphemeralSampleSchema = v.object({ count: CountSchema, first: v.array(v.string()) });
 
 /**
- * The state of an open connection or an open file, both of which support the same read calls. An expired session is
- * replaced automatically if it owned no ephemeral znodes. Otherwise the connection stays expired until it is reopened
- * or closed.
+ * The state of an open connection to an ensemble or to a file. If a session expires and owned no ephemeral znodes, it
+ * is replaced automatically. Otherwise the connection stays expired until the user reopens or closes it.
  */
 export const ConnectionState = v.object({
   connectionId: v.string(),
@@ -155,8 +152,8 @@ export const ConnectionState = v.object({
   /** Whether the saved profile has changed since the session opened. The changes apply to the next session. */
   outdated: v.boolean(),
   /**
-   * Whether reconnecting cannot succeed until the user acts, by changing the settings, answering a prompt or fixing the
-   * server.
+   * Whether the user must act before the connection can succeed, for example by changing the settings or answering a
+   * prompt.
    */
   needsPerson: v.boolean(),
   /** The ephemeral znodes that were created through this connection and deleted when its session expired. */
@@ -169,8 +166,8 @@ export type ConnectionState = v.InferOutput<typeof ConnectionState>;
 /** Describes what is lost if the session is closed. A new session does not restore it. */
 export const SessionCloseImpact = v.object({
   /**
-   * The session's ephemeral znodes. Servers before 3.6 cannot list them, so only those created through this connection
-   * are counted there.
+   * The session's ephemeral znodes. Servers before 3.6 cannot list them. For those servers, only the znodes created
+   * through this connection are counted.
    */
   ephemerals: EphemeralSampleSchema,
   outdated: v.boolean(),
@@ -217,7 +214,7 @@ export const ConnectionTestStep = v.object({
   step: v.picklist(CONNECTION_TEST_STEPS),
   server: v.nullable(v.string()),
   outcome: v.picklist(['running', 'ok', 'warning', 'failed', 'skipped']),
-  /** Null while the step is running, or if `detail` is the whole message. */
+  /** The translatable message of the step. Null while the step is running, or if `detail` is the whole message. */
   said: v.nullable(ConnectionTestMessage),
   /** Text that is not translated: addresses, a protocol name, or an external program's error message. */
   detail: v.string(),
@@ -272,8 +269,7 @@ export const connectionCommands = {
   ),
   /**
    * Opens a connection and resolves immediately, in state `connecting` or `connected`. Later states arrive as events.
-   * Like every call that opens a session, it fails with SecretsMissing, which names the profile, if a required secret
-   * is missing.
+   * Fails with SecretsMissing if the profile needs a secret that has not been supplied.
    */
   'connections.open': defineCommand('admin', v.object({ profileId: v.string() }), ConnectionState),
   'connections.close': defineCommand('admin', ConnectionRefSchema, v.null()),

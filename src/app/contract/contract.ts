@@ -16,7 +16,7 @@ import { transferCommands, transferEvents } from './jobs.ts';
 import { watchCommands, watchEvents } from './watches.ts';
 import { windowCommands, windowEvents } from './window.ts';
 
-/** The calls of the app itself. A feature passes its own to `defineFeature`. */
+/** The calls of the app itself, without those of the features. Each feature passes its calls to `defineFeature`. */
 export const APP_COMMANDS = {
   ...appCommands,
   ...connectionCommands,

@@ -16,17 +16,25 @@ export const ExpectedNodeVersion = v.object({
 });
 export type ExpectedNodeVersion = v.InferOutput<typeof ExpectedNodeVersion>;
 
-/** How a plan differs from the selection that it was made for. Paths are absolute. */
+/**
+ * The differences between the znodes that the user selected and the znodes that will be deleted. Paths are absolute.
+ */
 export const DeleteSelectionSummary = v.object({
-  /** Selected znodes that are skipped because they differ from `expected`. */
+  /** Selected znodes that are skipped because they changed after the user selected them. */
   changed: v.array(v.string()),
   /** Selected znodes that are skipped because a descendant is not deleted. */
   blocked: v.array(v.string()),
-  /** Whether a blocked znode has unselected descendants, which `descendants: true` would add to the plan. */
+  /**
+   * Whether some znode in `blocked` has descendants that are not selected. A preview with `descendants: true` would
+   * delete them too.
+   */
   canIncludeDescendants: v.boolean(),
   /** How many selected znodes no longer exist. */
   missing: CountSchema,
-  /** The number of planned znodes that are unselected descendants. `unselectedSample` lists the first few. */
+  /**
+   * The number of znodes that were not selected but will be deleted with a selected ancestor. `unselectedSample` lists
+   * the first few.
+   */
   unselected: CountSchema,
   unselectedSample: v.array(v.string()),
 });
@@ -43,15 +51,18 @@ export const DeletePreview = v.object({
   nodes: CountSchema,
   bytes: CountSchema,
   ephemerals: CountSchema,
-  /** The number of znodes that will remain because their children, or a descendant's children, cannot be listed. */
+  /** The number of znodes that will not be deleted, because the session cannot list their whole subtree. */
   staying: CountSchema,
   /**
    * The number of planned znodes whose version cannot be read. They are deleted even if they change after the preview.
    */
   unseen: CountSchema,
-  /** How many of the planned znodes cannot be read, so that History cannot record them. Absent if none. */
+  /** The number of planned znodes that History cannot record for undo, because they are unreadable. Absent if none. */
   unrecorded: v.optional(CountSchema),
-  /** How many of the planned znodes have masked digest hashes, so that History lacks their ACL. Absent if none. */
+  /**
+   * The number of planned znodes whose ACL History cannot record, because the server masks its digest hashes. Absent if
+   * none.
+   */
   maskedAcls: v.optional(CountSchema),
   /** The znodes whose children could not be listed. */
   unreadable: v.array(v.string()),
@@ -80,7 +91,8 @@ export const DeleteOutcome = v.object({
   /** How many planned znodes another client deleted first. Absent if none. */
   alreadyGone: v.optional(CountSchema),
   /**
-   * Znodes whose reply was lost and that could not be checked afterwards. They may have been deleted. Absent if none.
+   * The znodes that may or may not have been deleted. The reply to the delete request was lost, and a later check
+   * failed. Absent if none.
    */
   unconfirmed: v.optional(v.array(v.string())),
 });

@@ -1,4 +1,4 @@
-/** How a feature describes its own failure codes. */
+/** Defines the types with which a feature describes its own error codes. */
 
 import type { FailureLayer } from './shapes.ts';
 
@@ -8,5 +8,5 @@ export interface FailureAdvice {
   readonly hint: `hint.${string}` | null;
 }
 
-/** The layer and the hint of each code. */
+/** Maps each error code to the layer in which it occurs and the hint to show. */
 export type FailureTable = Readonly<Record<string, FailureAdvice>>;

@@ -19,13 +19,16 @@ export const Finding = v.object({
     v.object({ kind: v.literal('server'), server: v.string() }),
   ]),
   /**
-   * The parameters of the message. A name that ends in `AtMs` is a Unix time, and any other that ends in `Ms` is a
-   * duration.
+   * The parameters of the message. A name that ends in `AtMs` holds a Unix time. Any other name that ends in `Ms` holds
+   * a duration.
    */
   facts: v.record(v.string(), v.union([v.string(), v.number()])),
   /** The related znodes. The meaning of their order depends on `code`. */
   paths: v.array(NodePathSchema),
-  /** The offered action: `open` shows the subject. `delete` deletes it, and only a confirmed finding may offer it. */
+  /**
+   * The action offered to the user. `open` shows the subject, and `delete` deletes it. Only a confirmed finding may
+   * offer `delete`.
+   */
   repair: v.nullable(v.picklist(['delete', 'open'])),
 });
 export type Finding = v.InferOutput<typeof Finding>;

@@ -1,7 +1,6 @@
 /**
- * What a failure may tell people to try: the keys of the view's messages that `Failure.hint` takes its value from,
- * as they stand there, `hint.` included. Every language has a text for each. A feature names its own hints in its
- * `FailureTable`.
+ * Lists the message keys of the hints that tell the user what to try after a failure. Every language has a text for
+ * each key. A feature declares additional hints in its `FailureAdviceByCode` table.
  */
 
 export const FAILURE_HINT_KEYS = [

@@ -27,6 +27,7 @@ export const HistoryOperation = v.object({
   nodes: CountSchema,
   bytes: CountSchema,
   /**
+   * The state of the operation.
    * - `kept`: the operation was journaled, but it is unknown whether it ran, for example after a crash.
    * - `partly`: an undo restored only some of its znodes.
    */
@@ -72,9 +73,8 @@ export const historyCommands = {
   /** Returns a znode as it was before the operation. */
   'history.value': defineCommand('read', v.object({ operationId: v.string(), index: CountSchema }), TransferNode),
   /**
-   * Starts a job that undoes the entries in `indexes`, or all entries if it is null. A znode that has changed since the
-   * operation is skipped and reported if `conflicts` is `leave`. With `overwrite`, it is overwritten using its current
-   * version.
+   * Starts a job that undoes the entries in `indexes`, or all entries if it is null. `conflicts` applies to znodes that
+   * have changed since the operation: `leave` skips and reports them, and `overwrite` overwrites them.
    */
   'history.undo': defineCommand(
     'write',

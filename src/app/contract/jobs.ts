@@ -61,7 +61,7 @@ export const ExportJobSpecSchema = v.object({
   file: v.string(),
   compression: v.picklist(['none', 'gzip', 'zstd']),
   overwriteFile: v.boolean(),
-  /** The backend sets this field if `connectionId` refers to a data directory. */
+  /** The data directory to export from. The backend sets it if `connectionId` refers to one. */
   from: v.optional(FileSideSchema),
   /** The file format. The default is Zooscope's own format, which is lossless. */
   format: v.optional(v.picklist(['zkui'])),
@@ -227,7 +227,7 @@ export const TransferJob = v.object({
       }),
     ),
   ),
-  /** Effects on access and on undo that the user should know about; see JobWarning. */
+  /** Warnings that the job may restrict access to znodes or cannot be fully undone. */
   warnings: v.optional(v.array(TransferWarningSchema)),
   failure: v.nullable(FailureSchema),
   resumable: v.boolean(),
@@ -345,7 +345,7 @@ export const transferCommands = {
     v.object({
       supported: v.boolean(),
       file: v.nullable(v.string()),
-      /** The file to save to exists, and the user agreed to replace it. */
+      /** Whether the selected file exists and the user agreed to replace it. */
       replace: v.optional(v.boolean()),
     }),
   ),

@@ -150,20 +150,20 @@ export const NodeCreatePlan = v.object({
   ancestor: NodePathSchema,
   /** The ACL of `ancestor`, or null if the session may not read it. */
   ancestorAcl: v.nullable(v.array(AclSchema)),
-  /** The missing parents, topmost first. */
+  /** The ancestors that do not exist yet, topmost first. */
   missing: v.array(NodePathSchema),
   /** The identities of the session. `SessionIdentities` describes the fields. */
   identities: v.object({ own: v.array(AclSchema.entries.id), reported: v.nullable(v.array(AclSchema.entries.id)) }),
-  /** The ACL of the deleted znode when it was last read. */
+  /** The last known ACL of the deleted znode that is being recreated, or null if none is known. */
   lastKnown: v.nullable(v.object({ acl: v.array(AclSchema), czxid: Int64Schema, aversion: NodeVersionSchema })),
-  /** The last ACLs that were read from the missing parents of the deleted znode. */
+  /** The last known ACLs of the deleted znode's ancestors that are now missing too. */
   previousParents: v.optional(ParentAclsSchema),
 });
 export type NodeCreatePlan = v.InferOutput<typeof NodeCreatePlan>;
 
 /**
- * Identifies the znode that the user saw. A version alone cannot distinguish it from a recreated znode or from one on
- * another ensemble.
+ * Identifies the exact znode that the user saw. A version number is not enough, because a recreated znode or a znode on
+ * another ensemble can have the same version.
  */
 const NodeIdentitySchema = v.optional(v.object({ czxid: Int64Schema, ctime: Int64Schema }));
 
@@ -233,12 +233,18 @@ export const nodeCommands = {
       path: CreatePathSchema,
       kind: v.picklist(NODE_CREATE_MODES),
       data: NodeDataSchema,
-      /** Null inherits the ACL of the nearest existing ancestor, and fails if that is masked or unreadable. */
+      /**
+       * The ACL of the new znode. If null, the ACL of the nearest existing ancestor is copied. The call then fails if
+       * that ACL is masked or unreadable.
+       */
       acl: v.nullable(v.pipe(v.array(AclSchema), v.minLength(1))),
       ttlMs: v.nullable(v.bigint()),
       /** Creates missing parents first, as persistent znodes with the ACL that `inheritAcl` gives. */
       parents: v.boolean(),
-      /** The user has agreed to the fallback ACL for parents whose inherited ACL is masked or unreadable. */
+      /**
+       * Whether the user accepts a fallback ACL for new parents. It is needed if the ancestor's ACL is masked or
+       * unreadable.
+       */
       acceptParentFallback: v.optional(v.boolean()),
       /** The ACLs to restore on missing parents. See `restoreParentAcls`. */
       previousParents: v.optional(ParentAclsSchema),
@@ -248,11 +254,14 @@ export const nodeCommands = {
       stat: StatSchema,
       read: ReadOrigin,
       createdParents: v.array(v.string()),
-      /** The reply was lost, and a matching znode was found afterwards. */
+      /** Whether the reply to the create request was lost, and a later check found the znode. */
       recovered: v.optional(v.boolean()),
     }),
   ),
-  /** Reads what decides the ACLs of a new child of `parent`. `deleted` names a child that is being recreated. */
+  /**
+   * Reads the information needed to choose the ACL for a new child of `parent`. `deleted` names a child that is being
+   * recreated.
+   */
   'node.createPlan': defineCommand(
     'read',
     v.object({ connectionId: v.string(), parent: NodePathSchema, deleted: v.optional(NodePathSchema) }),

@@ -4,14 +4,21 @@ import type { TranslatableMessage } from '../../core/model/errors.ts';
 
 export const FAILURE_REASON_NAMES = ['secretsMissing', 'ancestorAclUnknown'] as const;
 
-/** The names of the reasons by their owner. A feature adds its own by declaration merging, under its namespace. */
+/**
+ * Maps the app and each feature to the names of its translatable failure messages. A feature adds its entry by
+ * declaration merging.
+ */
 export interface ReasonsByOwner {
   app: (typeof FAILURE_REASON_NAMES)[number];
 }
 
 export type FailureReasonName = ReasonsByOwner[keyof ReasonsByOwner];
 
-/** @param params The values for the message's placeholders. */
+/**
+ * Creates the translatable message for a failure.
+ *
+ * @param params The values for the message's placeholders.
+ */
 export function createFailureReason(
   name: FailureReasonName,
   params: TranslatableMessage['params'],

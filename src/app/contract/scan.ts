@@ -1,4 +1,4 @@
-/** The counters of a scan of a subtree. */
+/** Defines the counters that a subtree scan reports. */
 
 import * as v from 'valibot';
 import { CountSchema } from './shapes.ts';

@@ -28,11 +28,11 @@ export const SecretStorageState = v.object({
   kind: v.picklist(SECRET_STORAGE_KINDS),
   place: v.picklist(SECRET_STORAGE_LOCATIONS),
   /**
-   * False if there is no keychain and the user has not chosen an alternative yet. Until then, passwords are held in
-   * memory.
+   * Whether a storage kind is in effect. It is false if there is no keychain and the user has not chosen an
+   * alternative. Passwords are then held in memory.
    */
   chosen: v.boolean(),
-  /** Whether the passphrase has not been entered since the app started. */
+  /** Whether the store is still waiting to be unlocked with its passphrase. */
   locked: v.boolean(),
   /** Whether an operation is waiting for the passphrase. */
   asked: v.boolean(),

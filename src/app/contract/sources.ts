@@ -44,7 +44,7 @@ export const FileSourceInfo = v.object({
       logs: CountSchema,
       precision: ReconstructionPrecision,
       openedMs: v.number(),
-      /** Logs that may be from another server or ensemble. */
+      /** The transaction logs that may belong to another server or ensemble. */
       suspectLogs: v.array(
         v.object({
           name: v.string(),
@@ -54,15 +54,12 @@ export const FileSourceInfo = v.object({
           confidence: v.picklist(CONFIDENCE_LEVELS),
         }),
       ),
-      /** The name of the first suspect log that contributed to the displayed tree. */
+      /** The name of the first log in `suspectLogs` that was used to build the displayed tree. */
       suspectSource: v.nullable(v.string()),
     }),
   ),
   nodes: CountSchema,
-  /**
-   * The ensemble from which the file was exported, and in `root` the exported path. Each is null if the file does not
-   * record it.
-   */
+  /** The ensemble from which the file was exported, or null if the file does not record it. */
   from: v.nullable(v.string()),
   root: v.nullable(v.string()),
   atMs: v.nullable(v.number()),

@@ -16,7 +16,7 @@ export const WatchInfo = v.object({
   setAtMs: v.number(),
   events: CountSchema,
   /**
-   * Why the watch has ended, although it is still listed: its session expired, or it was a one-shot watch and fired.
+   * Why the watch has ended: its session expired, or it was a one-shot watch and fired. Ended watches stay in the list.
    */
   ended: v.optional(v.nullable(v.picklist(['expired', 'fired']))),
   endedAtMs: v.optional(v.nullable(v.number())),
@@ -104,7 +104,10 @@ export const watchEvents = {
   'feed.entries': v.array(EventFeedEntry),
   'requests.entries': v.array(RequestLogEntry),
   'watches.changed': v.object({ connectionId: v.string(), watches: v.array(WatchInfo) }),
-  /** Tells the UI to read a znode again. Emitted when a watch fires that was set by a read call with `watch`. */
+  /**
+   * Tells the UI that a displayed znode has changed and must be read again. Emitted for watches that a read call set
+   * with `watch: true`.
+   */
   'tree.stale': v.object({
     connectionId: v.string(),
     path: NodePathSchema,

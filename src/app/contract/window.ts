@@ -5,7 +5,7 @@ import { defineCommand } from './define.ts';
 import { BytesSchema, CountSchema } from './shapes.ts';
 
 /**
- * A request to show something that came from outside the renderer, such as a URL or a file. The renderer displays it
+ * An external request to show something, such as a URL or a file from the operating system. The renderer displays it
  * but takes no action without the user.
  */
 export const OpenRequest = v.variant('kind', [

@@ -27,7 +27,7 @@ export const WEBSOCKET_URL_PATH = '/socket';
 /** The URL path at which a page checks its access key. The web host responds with 204, or 401 if the key is unknown. */
 export const SESSION_CHECK_URL_PATH = '/session';
 
-/** The URL path at which a newly admitted page exchanges the one-time code in its URL fragment for an access key. */
+/** The URL path at which a page exchanges the one-time code from its URL fragment for an access key. */
 export const KEY_EXCHANGE_URL_PATH = '/key';
 
 /**

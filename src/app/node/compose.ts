@@ -65,8 +65,8 @@ export interface StartupOptions {
   readonly connection?: string;
   readonly access?: AccessSettings;
   /**
-   * The environment to assign if the connect string has no saved connection yet. If omitted, the services choose the
-   * default.
+   * The environment label, such as production, for a saved connection that is created for the connect string. If
+   * omitted, a default is chosen.
    */
   readonly environment?: ProfileEnvironment;
   /** Called on the first run of the app, before the sample local ensemble is created. */
@@ -83,8 +83,8 @@ export interface ComposedApp {
   /** The default folder for exports. */
   readonly exportFolder: string;
   /**
-   * Selects what the UI opens at startup. Other failures than those listed are logged, and the UI then starts empty. On
-   * the first run this does not wait for the local servers, so the window loads while they start.
+   * Selects what the UI opens at startup. On the first run, it does not wait for the local servers, so the window can
+   * load while they start. Errors other than those below are logged, and the UI then starts empty.
    *
    * @param connect The connect string to open. If null, the first run creates a local ensemble with the sample tree.
    * @throws UsageError UnknownProfile or AmbiguousProfile if the named connection cannot be identified.
@@ -139,8 +139,8 @@ export async function composeApp(options: ComposeAppOptions): Promise<ComposedAp
 }
 
 /**
- * Local servers cannot outlive an AppImage, because its executable is on a file system that is unmounted when the app
- * exits.
+ * Returns whether local servers can keep running after the app exits. They cannot in an AppImage, whose executable is
+ * unmounted when the app exits.
  */
 const canServersOutliveApp = (env: Readonly<Record<string, string | undefined>>): boolean =>
   (env['APPIMAGE'] ?? '') === '';

@@ -37,8 +37,7 @@ export interface CallDispatcherOptions {
 }
 
 /**
- * Creates the dispatcher for one renderer. Renderers that share a dispatcher count as one caller for resources that are
- * tied to a caller's lifetime.
+ * Creates the dispatcher for one renderer. Resources that its calls acquire are released when the dispatcher closes.
  */
 export function createCallDispatcher(services: AppServices, options: CallDispatcherOptions = {}): CallDispatcher {
   const maxConcurrentCalls = options.callsAtOnceMax ?? MAX_CONCURRENT_CALLS;

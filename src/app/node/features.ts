@@ -5,7 +5,7 @@ import type { BackendFeature } from '../service/feature.ts';
 import type { AppRuntimeInfo } from '../service/ports.ts';
 import type { AppFilePaths } from './app-files.ts';
 
-/** What a feature needs to know about the host to create its Node adapters. */
+/** The information about the host that a feature needs to create its Node.js adapters. */
 export interface NodeContext {
   readonly host: AppRuntimeInfo['host'];
   readonly files: AppFilePaths;

@@ -43,8 +43,8 @@ export function watchStandardOutput(): (exitCode: number) => Promise<number> {
 }
 
 /**
- * Node writes each chunk to a file once and ignores the byte count, so a chunk that fits only partly on the disk is
- * truncated without an error. Writing the remainder raises that error.
+ * Makes writes to a redirected standard output retry until the whole chunk is written. Node ignores a partial write to
+ * a file, so a full disk would truncate the output silently. Writing the remainder raises the error.
  */
 function completeShortWrites(): void {
   if (!isFileOrDevice()) return;

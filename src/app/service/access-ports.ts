@@ -9,8 +9,10 @@ export type { KerberosAccess, KerberosIdentity, KubeContext, KubernetesAccess, K
 
 export interface KerberosPort {
   /**
-   * @param foreignNames Whether the local DNS cannot resolve the server names. If so, the names are used exactly as
-   *   written.
+   * Creates a SASL login that uses Kerberos.
+   *
+   * @param foreignNames Whether the server names belong to another network. If so, they are used exactly as written,
+   *   without a DNS lookup.
    */
   login(access: KerberosAccess, foreignNames: boolean): SaslLogin;
   identity(access: KerberosAccess): Promise<KerberosIdentity>;

@@ -180,7 +180,7 @@ const ADVICE_BY_CODE: Readonly<Record<BuiltInFailureCode, Row>> = {
   NotUndoable: advice('request', null),
 };
 
-/** Reasons that allow a more specific hint than their error code. */
+/** The advice for failure reasons that need a more specific hint than their error code gives. */
 const ADVICE_BY_REASON: Readonly<Record<string, Row>> = {
   'reason.file.missing': advice('request', 'hint.otherFile'),
   'reason.file.path': advice('request', 'hint.otherFile'),
@@ -192,9 +192,7 @@ const ADVICE_BY_REASON: Readonly<Record<string, Row>> = {
   'reason.noParent': advice('node', 'hint.makeParent'),
 };
 
-/**
- * The fallback for codes that are not listed above, such as those of newer servers or those used only outside the UI.
- */
+/** The default advice for an error code that has no entry above, such as a code from a newer server. */
 const ADVICE_BY_KIND: Readonly<Record<ZooError['kind'], Row>> = {
   answer: advice('request', null),
   usage: advice('request', null),
@@ -204,7 +202,10 @@ const ADVICE_BY_KIND: Readonly<Record<ZooError['kind'], Row>> = {
 
 const adviceByCode = new Map<string, FailureAdvice>(Object.entries(ADVICE_BY_CODE));
 
-/** Adds the codes of a feature. The tables are constants, so every backend in the process may register them again. */
+/**
+ * Registers the error codes of a feature. Registering the same table again is allowed, because one process can create
+ * several backends.
+ */
 export function registerFailures(table: FailureTable): void {
   for (const [code, advice] of Object.entries(table)) {
     if ((adviceByCode.get(code) ?? advice) !== advice) throw new Error(`The failure code ${code} is already in use.`);
@@ -227,8 +228,8 @@ export function toFailure(error: unknown, path: string | null = null): Failure {
     code: error.code,
     message: error.message,
     layer,
-    // A request that certainly had no effect can be retried without checking first. An unsupported request needs no
-    // hint, because its reason already says what is required.
+    // If the request certainly had no effect, advise a plain retry. An unsupported request gets no hint, because its
+    // message already says what is required.
     hint:
       error instanceof UnsupportedError ? null : hint === 'hint.lookThenRetry' && error.retrySafe ? 'hint.retry' : hint,
     path: error instanceof KeeperError && error.path !== null ? error.path : path,

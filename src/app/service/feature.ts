@@ -1,4 +1,4 @@
-/** How a feature adds its calls, events and services to the backend. */
+/** Defines how a feature adds its calls, events and services to the backend. */
 
 import type { CommandName, Commands, Events } from '../contract/contract.ts';
 import type { FailureTable } from '../contract/failures.ts';
@@ -22,6 +22,6 @@ interface FeatureDefinition<N extends CommandName> {
   readonly activate: (app: ServiceGraph) => NoInfer<HandlersOf<N>>;
 }
 
-/** Checks at compile time that the feature handles every call that it declares. */
+/** Defines the backend of a feature, and checks at compile time that it handles every call that it declares. */
 export const defineFeature = <N extends CommandName>(feature: FeatureDefinition<N>): BackendFeature =>
   feature as BackendFeature;

@@ -13,17 +13,22 @@ export class AppHooks {
   readonly #shutdownTasks: { readonly phase: ShutdownPhase; readonly run: () => Promise<void> }[] = [];
   #firstRun: FirstRunHook | null = null;
 
-  /** The hook runs before a session is opened. It returns the profile to connect with, which it may have updated. */
+  /**
+   * Adds a hook that runs before a session is opened. The hook returns the profile to connect with, which it may have
+   * updated.
+   */
   onBeforeConnect(hook: BeforeConnectHook): void {
     this.#beforeConnect.push(hook);
   }
 
-  /** The hook runs if the app starts with no saved connection. It returns the id of the profile to open. */
+  /**
+   * Sets the hook that runs if the app starts with no saved connection. The hook returns the ID of the profile to open.
+   */
   setFirstRun(hook: FirstRunHook): void {
     this.#firstRun = hook;
   }
 
-  /** The task must be idempotent, because the app may be closed twice. */
+  /** Adds a task that runs at shutdown. The task must be idempotent, because the app may be closed twice. */
   onShutdown(phase: ShutdownPhase, run: () => Promise<void>): void {
     this.#shutdownTasks.push({ phase, run });
   }

@@ -56,7 +56,7 @@ export interface SecretStore {
   set(key: string, secret: string): Promise<void>;
   /** Deletes a secret. A missing key is ignored. */
   remove(key: string): Promise<void>;
-  /** Omitted if secrets are only held in memory, so that there is nothing to configure. */
+  /** Controls where secrets are stored. Omitted if they are only held in memory. */
   readonly keeping?: SecretStorageControl;
 }
 
@@ -67,13 +67,17 @@ export interface SecretStorageControl {
   readonly changed: Event<SecretStorageState>;
   /** Unlocks the secrets for this run. Null declines the prompt. @throws UsageError WrongPassphrase. */
   unlock(passphrase: string | null): Promise<SecretStorageState>;
-  /** Moves all secrets or none. @throws UsageError WrongPassphrase, SecretsLocked, KeychainFailed, StoreFailed. */
+  /**
+   * Moves the secrets to another kind of storage, either all or none.
+   *
+   * @throws UsageError WrongPassphrase, SecretsLocked, KeychainFailed or StoreFailed.
+   */
   keep(request: SecretStorageRequest): Promise<SecretStorageState>;
 }
 
 export type DnsLookupResult =
   | { readonly ok: true; readonly addresses: readonly string[] }
-  /** @property code The system's error code, such as ENOTFOUND. */
+  /** The lookup failed. `code` is the system's error code, such as ENOTFOUND. */
   | { readonly ok: false; readonly code: string; readonly reason: string };
 
 /** Resolves host names to addresses through the operating system. A lookup never rejects. */
@@ -101,7 +105,7 @@ export interface ExportFileSystem {
   /** The default folder for exports. */
   readonly folder: string;
   input(file: string): ExportInput;
-  /** @param options `overwrite` allows an existing file to be replaced. */
+  /** Returns a writer for an export file. An existing file is replaced only if `overwrite` is true. */
   output(options: {
     readonly file: string;
     readonly compression: ExportCompression;

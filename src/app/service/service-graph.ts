@@ -64,7 +64,7 @@ export function createServiceGraph(ports: PlatformPorts, events: Emitter<Service
     pastTree: (...side) => sources.files.pastTree(...side),
   });
   const cluster = createClusterService({ ports, askServer, connections, settings, emit });
-  // A change of the session makes the cluster service poll before its next round is due.
+  // When a session's state changes, poll the servers immediately instead of waiting for the next interval.
   events.on((event) => {
     if (event.name === 'connections.changed') cluster.onConnectionStateChanged(event.payload);
   });

@@ -4,7 +4,7 @@ import { InvariantError } from '../../core/base/invariant.ts';
 
 /** Identifies a service of type `T`. The providing feature exports the key next to the service's type. */
 export class ServiceKey<T> {
-  /** Carries the type only. It has no value at run time. */
+  /** Exists only so that the compiler can infer `T`. It has no value at run time. */
   declare readonly type: T;
   readonly name: string;
 

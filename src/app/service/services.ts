@@ -40,11 +40,11 @@ export interface AppServices {
   /** Returns the guard for a connection, or null if the connection is not open. */
   guard(connectionId: string): ConnectionGuard | null;
   /**
-   * Runs the first-run hook if no connection is saved yet.
+   * Creates the sample local ensemble if no connection is saved yet.
    *
-   * @param onStarting called before it does
-   * @returns the profile to open, or null when there are saved connections
-   * @throws UsageError LocalServerFailed, ...
+   * @param onStarting Called just before the ensemble is created.
+   * @returns The ID of the profile to open, or null if there are saved connections.
+   * @throws UsageError such as LocalServerFailed.
    */
   createFirstRunEnsemble(onStarting?: () => void): Promise<string | null>;
   /**
@@ -115,7 +115,10 @@ export function createServices(ports: PlatformPorts, features: readonly BackendF
   };
 }
 
-/** The result is typed as complete. If a host leaves a feature out, the dispatcher rejects its calls as unknown. */
+/**
+ * Merges the tables of the app and its features, and throws if a name occurs twice. The result is typed as complete
+ * even if a host omits a feature. The dispatcher then rejects that feature's calls as unknown.
+ */
 function merge<T>(tables: readonly Partial<T>[]): T {
   const entries = tables.flatMap((table) => Object.entries(table));
   const merged = new Map<string, unknown>();

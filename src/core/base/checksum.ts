@@ -53,7 +53,7 @@ function makeCrcTables(): Int32Array {
 }
 
 type Crc32 = (bytes: Uint8Array, start: number) => number;
-/** For inputs shorter than this, the overhead of the native call outweighs its speed. */
+/** The minimum input size for the native CRC-32. For shorter inputs, the native call costs more than it saves. */
 const MIN_NATIVE_CRC_BYTES = 192;
 let nativeCrc32: Crc32 | null = null;
 

@@ -3,7 +3,10 @@
 import type { Logger } from './logger.ts';
 
 const REPEAT_INTERVAL_MS = 60_000;
-/** This limit leaves room for all ensemble members plus some hosts that connect by mistake. */
+/**
+ * The maximum number of subjects (such as peer addresses) whose last warning is remembered. It leaves room for all
+ * ensemble members plus some hosts that connect by mistake.
+ */
 const MAX_SUBJECTS = 256;
 
 export class DeduplicatingLogger {

@@ -4,6 +4,8 @@ export type LogLevel = 'debug' | 'info' | 'warn' | 'error';
 
 export interface Logger {
   /**
+   * Writes one log entry.
+   *
    * @param message A single sentence.
    * @param fields Structured values for the entry. Pass ids as strings or bigints.
    */

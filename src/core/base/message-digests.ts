@@ -2,6 +2,8 @@
 
 export interface MessageDigests {
   /**
+   * Hashes the bytes.
+   *
    * @param algorithm The Java name of the algorithm, such as SHA1, SHA-256 or SHA3-256.
    * @returns The hash, or null if the algorithm is unknown.
    */

@@ -1,16 +1,21 @@
-/** SHA-3 (FIPS 202), because Electron's cryptography library lacks it. */
+/** Implements SHA-3 (FIPS 202), because Electron's cryptography library lacks it. */
 
 const LANES = 25;
 const STATE_BYTES = LANES * 8;
 const ROUNDS = 24;
 
-/** A state holds the 64-bit lane (x, y) as two 32-bit words from index 2(x + 5y), the low word first. */
+/**
+ * The Keccak state. Each 64-bit lane (x, y) is stored as two 32-bit words, starting at index 2(x + 5y) with the low
+ * word.
+ */
 type State = Int32Array;
 
 const getWord = (state: State, x: number, y: number, half: number): number =>
   state[2 * ((x % 5) + 5 * y) + half] as number;
 
-/** Returns one half of the lane (x, y) rotated to the left. */
+/**
+ * Rotates the 64-bit lane (x, y) left by `bits`, and returns its low word (`half` is 0) or its high word (`half` is 1).
+ */
 function getRotatedWord(state: State, x: number, y: number, half: number, bits: number): number {
   const source = bits < 32 ? half : 1 - half;
   const shift = bits % 32;
@@ -70,7 +75,11 @@ function permute(state: State): void {
   }
 }
 
-/** @param bits the length of the digest: 224, 256, 384 or 512 */
+/**
+ * Computes the SHA-3 hash of a message.
+ *
+ * @param bits The length of the digest: 224, 256, 384 or 512.
+ */
 export function computeSha3(bits: number, message: Uint8Array): Uint8Array {
   const rate = STATE_BYTES - bits / 4;
   const state = new Int32Array(2 * LANES);

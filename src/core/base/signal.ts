@@ -1,4 +1,7 @@
-/** A cancellation signal that is compatible with AbortSignal. The platform-independent layers cannot use that type. */
+/**
+ * A cancellation signal that is compatible with AbortSignal. Platform-independent code is compiled without the DOM and
+ * Node types, so it cannot use AbortSignal itself.
+ */
 
 export interface CancelSignal {
   readonly aborted: boolean;

@@ -115,7 +115,8 @@ class BlockWriter {
 
   constructor(from: Uint8Array) {
     this.#from = from;
-    // Allocate for the worst case: each literal adds a tag of up to three bytes, and the next copy saves at least one.
+    // Allocate for the worst case, in which the data is incompressible and the tags make the output longer than the
+    // input.
     this.#out = new Uint8Array(32 + from.length + Math.ceil(from.length / 6));
     let rest = from.length;
     for (; rest >= 0x80; rest >>>= 7) this.#put((rest & 0x7f) | 0x80);

@@ -14,7 +14,10 @@ export interface Utf8Codec {
 }
 
 const REPLACEMENT = 0xfffd;
-/** Up to this length, a plain loop is faster than a call to the native codec. */
+/**
+ * The maximum length of text that is converted in JavaScript. Up to this length, a plain loop is faster than the native
+ * codec.
+ */
 const MAX_SHORT_TEXT_BYTES = 48;
 
 let nativeCodec: Utf8Codec | null = null;
@@ -44,7 +47,10 @@ const CODE_UNIT_BUFFERS = Array.from({ length: MAX_SHORT_TEXT_BYTES + 1 }, (_, l
   Array.from({ length }, () => 0),
 );
 
-/** Builds the string in a single call, because appending characters one by one allocates an object for each of them. */
+/**
+ * Decodes a short ASCII string, or returns null if a byte is not ASCII. The string is built in a single call, because
+ * appending characters one by one would allocate an object for each.
+ */
 function decodeShortAscii(bytes: Uint8Array, start: number, end: number): string | null {
   const units = CODE_UNIT_BUFFERS[Math.max(0, end - start)] as number[];
   for (let i = 0; i < units.length; i++) {
@@ -73,8 +79,8 @@ function decodeSlow(bytes: Uint8Array, start: number, end: number): string {
 }
 
 /**
- * Decodes one sequence of two to four bytes. Returns the code point and the sequence length or, for a malformed
- * sequence, U+FFFD and the length of the valid prefix.
+ * Decodes one sequence of two to four bytes, and returns the code point and the sequence length. For a malformed
+ * sequence, it returns U+FFFD and the length of the valid prefix.
  */
 function decodeCodePoint(bytes: Uint8Array, at: number, end: number): [number, number] {
   const lead = bytes[at] as number;

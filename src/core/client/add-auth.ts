@@ -19,7 +19,7 @@ import { encodeRequestFrame } from './request-frame.ts';
 export function addAuth(engine: ClientEngine, info: AuthInfo, options: CallOptions): Promise<void> {
   return new Promise((resolve, reject) => {
     checkAuthArgument(info);
-    // This frame only validates the request size. AuthList builds the frame that is sent.
+    // Encode a frame only to validate the request size. SessionCredentialList builds the frame that is actually sent.
     encodeRequestFrame(authOperation.code, AuthPacket, { type: 0, ...info }, engine.requestBytesMax);
     if (options.signal?.aborted === true) throw new CancelledError();
     let removeAbortListener = (): void => undefined;

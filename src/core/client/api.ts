@@ -51,7 +51,9 @@ export interface ClientOptions {
   readonly session?: { readonly id: bigint; readonly password: Uint8Array };
   /** Whether to try the servers in the given order instead of a random order. Defaults to false. */
   readonly keepServerOrder?: boolean;
-  /** Describes a server that the caller implements itself, so that the client does not probe it. */
+  /**
+   * The known product and version of the server. Set this for an embedded server, so that the client does not probe it.
+   */
   readonly knownServer?: ServerProbeInfo | undefined;
   readonly transport: Transport;
   readonly clock: Clock;

@@ -73,12 +73,15 @@ export function checkOptionsArgument(options: object): void {
     throw badArgumentError('options are an object, such as { mode }, { acl } or { watch }', options);
 }
 
-/** Also accepts a Uint8Array from another realm, such as Jest's sandbox, where `instanceof` fails. */
+/**
+ * Returns whether the value is a Uint8Array. It may come from another realm, such as Jest's sandbox, where `instanceof`
+ * fails.
+ */
 function isBytes(value: unknown): boolean {
   return value instanceof Uint8Array || Object.prototype.toString.call(value) === '[object Uint8Array]';
 }
 
-/** The message includes only the type of the value, because the value may be a secret. */
+/** Creates a BadArguments error. Its message includes only the type of the value, because the value may be a secret. */
 function badArgumentError(rule: string, value: unknown): UsageError {
   return new UsageError('BadArguments', `${rule}; given: ${Array.isArray(value) ? 'array' : typeof value}`);
 }

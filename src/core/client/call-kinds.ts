@@ -61,7 +61,7 @@ export const REQUIRED_FEATURE_BY_OPCODE: Readonly<Partial<Record<number, Feature
   [OpCode.whoAmI]: 'whoAmI',
 };
 
-/** Defines a call whose reply body is decoded with the operation's response codec. */
+/** Defines a request whose reply body is decoded with the operation's response codec. */
 function defineCallKind<Req, Res, Out>(
   operation: WireOperation<Req, Res>,
   finish: (response: Res, call: ClientCall, reply: ReplyInfo) => Out,
@@ -72,7 +72,7 @@ function defineCallKind<Req, Res, Out>(
   return defineRawCallKind(operation, (reader, call, reply) => finish(response.read(reader), call, reply), recover);
 }
 
-/** Defines a call whose `finish` function decodes the reply body itself, or ignores the body. */
+/** Defines a request whose `finish` function decodes the reply body itself, or ignores the body. */
 function defineRawCallKind<Req, Out>(
   { name, code, request }: WireOperation<Req>,
   finish: CallKind<Out>['finish'],
@@ -125,7 +125,10 @@ export const RECONFIG_CALL = defineCallKind(RECONFIG_OPERATION, ({ data, stat },
 }));
 export const SET_DATA_CALL = defineCallKind(SET_DATA_OPERATION, withStat);
 export const SET_ACL_CALL = defineCallKind(SET_ACL_OPERATION, withStat);
-/** ClickHouse Keeper reports the ACL of an open znode as an empty list, which no server accepts in a write. */
+/**
+ * ClickHouse Keeper reports the open ACL as an empty list. No server accepts an empty ACL in a write, so it is replaced
+ * with OPEN_ACL.
+ */
 export const GET_ACL_CALL = defineCallKind(GET_ACL_OPERATION, ({ acl, stat }, _call, reply) => ({
   acl: acl.length === 0 ? OPEN_ACL : acl,
   stat,

@@ -71,7 +71,7 @@ export class ClientCall {
   readonly partPaths: readonly string[] | null;
   frame: Uint8Array | null;
   readonly bytesOut: number;
-  /** The xid is 0 until the request is sent. */
+  /** The xid of the request, or 0 until the request is sent. */
   xid = 0;
   sentAtMs = 0;
   /** The waiting caller, or null once the call is settled. */

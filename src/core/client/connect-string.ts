@@ -1,4 +1,7 @@
-/** Wraps the model's connect string parser for the client, which reports an invalid string by throwing. */
+/**
+ * Parses and formats connect strings for the client. Unlike `tryParseConnectString`, this parser throws if a string is
+ * invalid.
+ */
 
 import {
   formatConnectStringProblem,

@@ -305,7 +305,7 @@ export class ClientEngine {
     this.#step(end);
   }
 
-  /** Sends credentials first, as watches are checked against them, then watches, so that events precede replies. */
+  /** Restores the session: credentials first (watches need them), then watches, so events precede replies. */
   #attach(): void {
     const link = this.#link as FramedConnection;
     this.exchange.attach(link.server, (bytes) => link.write(bytes));
@@ -316,7 +316,7 @@ export class ClientEngine {
     this.#flush();
   }
 
-  /** Leaves a removed server once no requests are pending. Apache's client leaves immediately and loses them. */
+  /** Leaves a server that is no longer in the list, once no requests are pending. Apache's client does not wait. */
   #switchServerIfIdle(): void {
     const { inFlight, queued } = this.exchange.pending;
     if (this.session.leaves && isConnectedPhase(this.session.phase) && inFlight + queued === 0)
@@ -348,7 +348,7 @@ export class ClientEngine {
       () => new ConnectionLostError(`the connection was lost before the reply came: ${lost.reason}`, true),
     );
     if (!lost.unsent) return;
-    // As in Apache's client, a request must not take effect after an earlier request was lost.
+    // Reject queued requests too, as Apache's client does, so that none takes effect after an earlier one was lost.
     this.exchange.rejectAllQueued(() =>
       isFinalPhase(this.session.phase)
         ? this.#endError()

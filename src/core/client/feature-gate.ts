@@ -14,7 +14,7 @@ export class FeatureGate {
   readonly #pipeline: RequestPipeline;
   readonly #identifier: ServerIdentifier;
   readonly #resume: () => void;
-  /** The request that is waiting for the running probe. */
+  /** The request that is waiting until the server is identified, or null if there is none. */
   #waiting: ClientCall | null = null;
 
   /** @param resume Flushes the queue again if the client is still connected. */
@@ -49,7 +49,8 @@ export class FeatureGate {
   };
 
   /**
-   * A feature with unknown support is not treated as missing: the caller requested it, and the server is 3.5 or later.
+   * Returns a required feature that the server is known to lack. A feature whose support is still unknown is allowed,
+   * because the caller asked for it and the server is 3.5 or later.
    */
   #findMissing(call: ClientCall) {
     const { features } = this.#identifier.capabilities;

@@ -7,7 +7,10 @@
 import type { CancelTimer, Clock } from '../base/clock.ts';
 import type { PendingCalls } from './pending-calls.ts';
 
-/** With this many outstanding requests, the server stays busy while new requests are delayed. */
+/**
+ * The minimum number of outstanding requests at which a write may be delayed. With this many, the server stays busy
+ * during the delay.
+ */
 export const MIN_IN_FLIGHT_TO_DELAY_FLUSH = 16;
 /** Delayed requests are flushed once their number reaches this fraction of the outstanding requests. */
 const FLUSH_RATIO = 1 / 3;

@@ -9,7 +9,10 @@ import { runOneShotRequest, type OneShotOptions } from './one-shot.ts';
 import type { ServerAddress, Transport } from './transport.ts';
 
 const DEFAULT_TIMEOUT_MS = 3_000;
-/** The limit is generous because `dump` and `wchp` return long responses on a busy server. */
+/**
+ * The default size limit for the reply to a four-letter or AdminServer command. It is generous because `dump` and
+ * `wchp` return long replies on a busy server.
+ */
 export const DEFAULT_MAX_COMMAND_RESPONSE_BYTES = 8 * 1024 * 1024;
 
 export interface FourLetterOptions extends Partial<OneShotOptions> {

@@ -9,9 +9,12 @@ import { FrameDecoder } from '../wire/framing.ts';
 import { formatServer } from './connect-string.ts';
 import type { Connection, ServerAddress, Transport } from './transport.ts';
 
-/** A valid handshake response has 36 or 37 bytes. */
+/** The size limit for the first frame from a server. A valid handshake response has 36 or 37 bytes. */
 export const MAX_HANDSHAKE_FRAME_BYTES = 1_024;
-/** This limit fits five million child names of 40 characters each. A longer reply would only exhaust memory. */
+/**
+ * The size limit for a reply. It fits five million child names of 40 characters each, and it keeps a longer reply from
+ * exhausting memory.
+ */
 export const MAX_REPLY_BYTES = 256 * 1024 * 1024;
 /** The first bytes of a TLS alert record and a TLS handshake record. Both are followed by the major version 3. */
 const TLS_RECORD_TYPES: readonly number[] = [0x15, 0x16];

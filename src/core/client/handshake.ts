@@ -8,7 +8,7 @@ import { ReplyHeader } from '../wire/records/headers.ts';
 
 export type HandshakeResult =
   | { readonly kind: 'welcome'; readonly response: ConnectResponse; readonly product: ServerProduct }
-  /** @property reason A short, human-readable explanation. */
+  /** The server refused to create a session. `reason` is a short, human-readable explanation. */
   | { readonly kind: 'refused'; readonly reason: string };
 
 const HEADER_BYTES = 16;
@@ -31,7 +31,7 @@ export function readHandshake(payload: Uint8Array): HandshakeResult {
   if (response.protocolVersion === KEEPER_REJECTION) {
     return { kind: 'refused', reason: 'ClickHouse Keeper refused the session because it has no leader' };
   }
-  // ZooKeeper echoes the read-only flag and generates a password. Keeper does neither.
+  // Detect ClickHouse Keeper: unlike ZooKeeper, it omits the read-only flag and returns a password of all zeros.
   const isKeeper = response.readOnly === null && response.password?.every((byte) => byte === 0) === true;
   return { kind: 'welcome', response, product: isKeeper ? 'keeper' : 'zookeeper' };
 }

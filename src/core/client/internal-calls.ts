@@ -39,10 +39,11 @@ export function createWatchRenewalCalls(
 }
 
 /**
- * Registers all watches on a new connection.
+ * Registers all watches again on a new connection.
  *
- * @param mayBeOldServer Whether the persistent watches must wait in the queue until the server is identified.
- * @returns The calls to add to the queue.
+ * @param mayBeOldServer Whether the server may lack persistent watches. If so, they are renewed only after the server
+ *   is identified.
+ * @returns The deferred requests, which the caller must add to the queue.
  */
 export function renewWatches(deps: WatchRenewalDeps, mayBeOldServer: boolean): ClientCall[] {
   const select = (deferred: boolean): WatchedPaths => ({
@@ -64,7 +65,11 @@ export function readSystemZnode(exchange: RequestPipeline, path: string): Promis
   });
 }
 
-/** @param onClosed Called when the server confirms that the session is closed. */
+/**
+ * Creates the closeSession request.
+ *
+ * @param onClosed Called when the server confirms that the session is closed.
+ */
 export function createCloseSessionCall(onClosed: () => void): ClientCall {
   const frame = encodeRequestFrame(CLOSE_SESSION_CALL.code, null, null, Infinity);
   return createInternalCall(CLOSE_SESSION_CALL, frame, { resolve: onClosed, reject: () => undefined });

@@ -3,7 +3,10 @@
 import { KeeperError } from '../model/errors.ts';
 import type { MultiResult } from './api.ts';
 
-/** The error code is that of the failed operation. In `results`, earlier operations have code 0 and later ones -2. */
+/**
+ * Reports a failed multi, with the error code of the operation that failed. In `results`, the operations before it have
+ * code 0 (Ok), and the operations after it have code -2 (RuntimeInconsistency).
+ */
 export class MultiError extends KeeperError {
   readonly results: readonly MultiResult[];
   /** The zero-based index of the operation that failed. */

@@ -8,7 +8,7 @@ import { UsageError, WireError } from '../model/errors.ts';
 import type { ClientCall } from './call.ts';
 import { FifoQueue } from './fifo.ts';
 
-/** After this value the xid wraps around to 1, as in Apache's client. */
+/** The largest xid. After this value the xid wraps around to 1, as in Apache's client. */
 const MAX_XID = 0x7fff_ffff;
 /** The number of cancelled calls that may stay in the queue before it is compacted. */
 const MAX_CANCELLED_IN_QUEUE = 256;
@@ -87,7 +87,7 @@ export class PendingCalls {
   /**
    * Removes and returns the call that a reply belongs to.
    *
-   * @throws WireError if the xid is not that of the oldest outstanding call.
+   * @throws WireError if the xid does not match the oldest outstanding call.
    */
   takeForReply(xid: number): ClientCall {
     const call = this.#sent.peek();

@@ -1,10 +1,10 @@
 /**
- * Implements ZooKeeper.removeWatches. The server keeps one watch of each kind for all of a session's watchers on a
- * path. So the client sends removeWatches when the last watcher is removed, and only checkWatches otherwise.
+ * Implements ZooKeeper.removeWatches. Several client watchers on one path share a single watch on the server. So the
+ * client sends removeWatches only when the last watcher is removed, and checkWatches otherwise.
  *
  * Since 3.9, persistent watches are removed with their own watcher types. Older servers do not know these types and
- * keep a single watch per path. There the client removes all watches on the path and registers the remaining ones
- * again.
+ * keep a single watch per path. On such a server, the client removes all watches on the path and registers the
+ * remaining ones again.
  *
  * If the server does not support removeWatches, the watch is removed only in the client, and its event is ignored.
  */
@@ -119,7 +119,10 @@ function planRemovalRequests(
   return [{ kind: CHECK_WATCHES_CALL, type: type >= WatcherType.Persistent ? WatcherType.Any : type }];
 }
 
-/** Servers before 3.9 cannot decode the watcher types of persistent watches (Watcher.WatcherType.fromInt). */
+/**
+ * Returns whether the server failed to decode the watcher type. Servers before 3.9 do not know the types of persistent
+ * watches (Watcher.WatcherType.fromInt).
+ */
 function isUnknownType(error: Error, { type }: RemovalRequest): boolean {
   return type >= WatcherType.Persistent && error instanceof KeeperError && error.number === ErrorCode.MarshallingError;
 }

@@ -5,8 +5,8 @@ import type { JuteCodec } from '../wire/jute/codec.ts';
 import { JuteWriter } from '../wire/jute/jute-writer.ts';
 
 /**
- * Frames are written consecutively into a shared page and sent from there, because allocating a buffer costs more than
- * encoding a frame. A page is never overwritten.
+ * The size of the shared buffer (page) that request frames are written into, one after another. Sharing is faster than
+ * allocating a buffer for each frame. A full page is replaced and never overwritten.
  */
 const PAGE_BYTES = 16 * 1024;
 /** A new page is allocated when the current one has less free space than this. */

@@ -1,6 +1,6 @@
 /**
- * Runs the SASL login on each connection of a session. A step that the mechanism completes after its connection has
- * closed is ignored.
+ * Runs the SASL login on each connection of a session. If a connection closes while the mechanism is still computing a
+ * step, the result of that step is ignored.
  */
 
 import { ErrorCode, describeErrorCode } from '../model/error-code.ts';
@@ -109,8 +109,8 @@ export class SaslAuthenticator {
   }
 
   /**
-   * Decides whether to retry a rejected login. Each server is tried once. Only a session that has logged in before
-   * retries later; a new session reports the failure immediately.
+   * Decides whether to retry a rejected login. If another server may accept the login, each server is tried once. If a
+   * later attempt may succeed, the login is retried only if this session has logged in before.
    */
   #onRejected(
     { server, serverCount }: LoginAttempt,

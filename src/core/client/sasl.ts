@@ -15,6 +15,8 @@ export type SaslStep =
   /** The server has authenticated the client and has provided any proof that the mechanism requires. */
   | { readonly kind: 'done' }
   /**
+   * The login was rejected.
+   *
    * @property reason A short, human-readable explanation.
    * @property retry Whether a retry may succeed on another server or at a later time. If absent, no retry will help.
    */
@@ -72,7 +74,8 @@ export function createDigestMd5Login({ digests, random, user, password }: Digest
       return {
         first: () => ({ kind: 'response', token: new Uint8Array(0) }),
         next(token) {
-          // With allowSaslFailedClients, a wrong password only yields a null token and an unauthenticated session.
+          // A server with allowSaslFailedClients does not reject a wrong password. It sends a null token and leaves the
+          // session unauthenticated.
           if (token === null)
             return challenged ? badCredentials : { kind: 'refused', reason: describeMissingMechanism(mechanism) };
           challenged = true;

@@ -23,10 +23,16 @@ import { sendFourLetterCommand } from './four-letter.ts';
 import type { ServerAddress, Transport } from './transport.ts';
 
 const SRVR_TIMEOUT_MS = 2_000;
-/** This timeout is short because a write is waiting for the probe, and one of the other servers may be down. */
+/**
+ * The timeout for `srvr` on the other ensemble members. It is short because a write is waiting for the result, and a
+ * member may be down.
+ */
 const PEER_TIMEOUT_MS = 1_000;
 const MAX_PEERS = 16;
-/** How long an outdated peer version is cached. The peer is then queried again, because it may have been upgraded. */
+/**
+ * How long the client remembers that an ensemble member runs an old version. After that it queries the members again,
+ * because they may have been upgraded.
+ */
 const OLD_PEER_TTL_MS = 60_000;
 
 type Probe = 'srvr' | 'configZnode' | 'keeperFlags' | 'peers';
@@ -40,7 +46,8 @@ export function chooseCapabilityProbe(feature: Feature, evidence: ServerProbeInf
     return keeperSince !== undefined && version === undefined ? 'srvr' : null;
   }
   if (since === undefined || standalone === true) return null;
-  // One read in the session is cheaper than a second connection, and it is enough for a standalone server.
+  // Try the config znode first. Reading it is cheaper than opening a connection for `srvr`, and it is enough to
+  // identify a standalone server.
   if (since === '3.5' && configZnode === undefined) return 'configZnode';
   if (since === '3.5' && configZnode === 'empty') return null;
   if (version === undefined) return 'srvr';
@@ -61,7 +68,10 @@ export interface ServerIdentifierDeps {
   readonly knownServer?: ServerProbeInfo | undefined;
 }
 
-/** The state of one connection. A probe that finishes after the connection has ended changes only this object. */
+/**
+ * The probe results for one connection. Each connection has its own object, so a late result cannot affect the next
+ * connection.
+ */
 class Identification {
   readonly server: ServerAddress | null;
   readonly running = new Map<Probe, Promise<void>>();
@@ -87,7 +97,10 @@ class Identification {
 export class ServerIdentifier {
   readonly #deps: ServerIdentifierDeps;
   #current: Identification;
-  /** This cache outlives connections, so that the client queries an up-to-date ensemble only once. */
+  /**
+   * The oldest version among the other ensemble members. It is cached across connections, so that an up-to-date
+   * ensemble is queried only once.
+   */
   #peers: { readonly oldestPeerVersion: string | null; readonly atMs: number } | null = null;
 
   constructor(deps: ServerIdentifierDeps) {
@@ -110,7 +123,7 @@ export class ServerIdentifier {
     return oldest !== null && compareVersions(oldest, FEATURE_SUPPORT_RULES.persistentWatches.since as string) < 0;
   }
 
-  /** Resets the evidence, because a new connection may lead to a different or upgraded server. */
+  /** Discards the previous probe results, because a new connection may lead to a different or upgraded server. */
   begin(server: ServerAddress, product: ServerProduct): void {
     const peers = this.#peers === null || this.hasOldPeer ? {} : { oldestPeerVersion: this.#peers.oldestPeerVersion };
     this.#current = new Identification(server, this.#deps.knownServer ?? { product, ...peers });
@@ -198,7 +211,8 @@ export class ServerIdentifier {
   }
 
   /**
-   * Returns the `srvr` output, or null if it did not arrive in time. Here the timeout includes waiting for a tunnel.
+   * Returns the `srvr` output, or null if it did not arrive in time. The timeout includes any time spent waiting for a
+   * tunnel.
    */
   async #querySrvr(target: Identification, server: ServerAddress, timeoutMs: number): Promise<string | null> {
     const { transport, clock } = this.#deps;

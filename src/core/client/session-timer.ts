@@ -3,7 +3,7 @@
 import type { CancelTimer, Clock } from '../base/clock.ts';
 
 /**
- * A timer that fires this late indicates that the process or machine was suspended. The tick is then delayed briefly,
+ * The lateness above which the process or machine is assumed to have been suspended. The tick is then delayed briefly,
  * so that data received in the meantime is read first.
  */
 const LATE_MS = 500;
@@ -23,7 +23,8 @@ export class SessionTimer {
 
   /** Schedules a tick at or before the given monotonic time. Infinity cancels the timer. */
   arm(dueMs: number): void {
-    // Traffic only postpones the deadlines, so keep an earlier timer. The session rechecks them when it fires.
+    // Keep a timer that is due earlier. It may fire too soon, but the session then just checks its deadlines and sets a
+    // new one.
     if (this.#cancel !== null && this.#atMs <= dueMs && dueMs !== Infinity) return;
     this.#cancel?.();
     this.#cancel = null;

@@ -264,7 +264,7 @@ export class SessionStateMachine {
     if (this.#confirmed && response.sessionId !== this.#sessionId)
       return this.#end('expired', 'the server has given another session in its place');
     if (this.#isProbing) {
-      // The probe has renewed the session, so wait until the session can have expired before probing again.
+      // This probe has renewed the session. Do not probe again until the session has had time to expire.
       this.#nextProbeAtMs = nowMs + getCertainExpiryMs(this.#timeoutMs);
       return this.#onLoss('a server that has the session may be behind what this client has seen', nowMs, true);
     }
@@ -279,7 +279,7 @@ export class SessionStateMachine {
   }
 
   #serve(nowMs: number): SessionEffects {
-    // Confirm only after login: a failed login may close the session, which the next server reports as expired.
+    // Confirm the session only after the login, because the server may close a session whose login has failed.
     this.#confirmed ||= !this.#readOnly;
     this.#connectedAtMs = nowMs;
     this.#receivedAtMs = nowMs;
@@ -312,9 +312,9 @@ export class SessionStateMachine {
   }
 
   /**
-   * A server that has lost its data disconnects any client with a higher zxid before it checks the session
-   * (ZooKeeperServer.processConnectRequest), so the client would never learn that its session is gone. The client
-   * therefore probes once more with zxid 0. It never uses that connection, because the data could be stale.
+   * Returns whether to retry the handshake with zxid 0, only to learn if the session still exists. A server that has
+   * lost its data drops clients with a higher zxid before it checks their session
+   * (ZooKeeperServer.processConnectRequest). The probe connection serves no requests, as its data may be stale.
    */
   #shouldProbe(nowMs: number): boolean {
     return (

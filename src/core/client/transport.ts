@@ -16,13 +16,13 @@ export interface Connection {
  */
 export type RouteStep =
   /**
-   * @property waits Set while the tunnel waits for a login or a user prompt, which has its own timeout. The caller's
-   *   timeout restarts at the next step.
+   * The tunnel (SSH or kubectl) has made progress. `waits` is set while it waits for a login or a user prompt, which
+   * has its own timeout. The caller's timeout restarts at the next step.
    */
   | { readonly layer: 'tunnel'; readonly detail: string; readonly waits?: true }
-  /** @property addresses The addresses of the host name, from this machine's resolver or the connection's host map. */
+  /** The host name was resolved to `addresses`, by this machine's resolver or by the connection's host map. */
   | { readonly layer: 'name'; readonly addresses: readonly string[] }
-  /** @property address The address that accepted the connection. */
+  /** The TCP connection was accepted at `address`. */
   | { readonly layer: 'socket'; readonly address: string }
   | { readonly layer: 'tls'; readonly report: TlsHandshakeReport };
 
@@ -34,7 +34,7 @@ export interface RouteFailure {
 }
 
 export interface ConnectionEvents {
-  /** Reports connection progress. Only transports that know more than a plain socket call it. */
+  /** Reports connection progress. A plain socket transport does not call it. */
   onStep?(step: RouteStep): void;
   onOpen(): void;
   /** The transport may reuse the chunk's memory after this call returns. */

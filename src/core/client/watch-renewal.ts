@@ -3,7 +3,7 @@
 import type { SetWatches2Request } from '../wire/operations/watches.ts';
 import type { WatchKind, WatchedPaths } from './zk-watch-manager.ts';
 
-/** A setWatches request is split when its paths reach this size, which is far below any server's limit. */
+/** The maximum total size of the paths in one setWatches request. It is far below any server's limit. */
 export const MAX_SET_WATCHES_BYTES = 128 * 1024;
 
 export interface WatchRenewalBatch {

@@ -8,7 +8,10 @@ import { sendFourLetterCommand } from './four-letter.ts';
 import type { ServerAddress, Transport } from './transport.ts';
 
 const INITIAL_DELAY_MS = 100;
-/** Apache's clients wait up to a minute. This limit is shorter because an interactive user is waiting to write. */
+/**
+ * The maximum delay between probes. Apache's clients wait up to a minute, which is too long for an interactive user who
+ * wants to write.
+ */
 const MAX_DELAY_MS = 10_000;
 const PROBE_TIMEOUT_MS = 3_000;
 const MAX_RESPONSE_BYTES = 16;

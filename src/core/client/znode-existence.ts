@@ -11,7 +11,11 @@ import type { CallOptions, ReplyInfo, ZooKeeper } from './api.ts';
 
 type ExistsClient = Pick<ZooKeeper, 'exists'>;
 
-/** @returns The stat, null if the znode does not exist, or undefined if it exists but the session may not read it. */
+/**
+ * Reads a znode's stat without failing on NoAuth.
+ *
+ * @returns The stat, null if the znode does not exist, or undefined if it exists but the session may not read it.
+ */
 export async function getStatIfReadable(
   client: ExistsClient,
   path: string,

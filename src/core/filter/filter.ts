@@ -33,22 +33,22 @@ export interface NumericComparison {
 }
 
 /**
- * A time relative to the start of the search, or an absolute date. If `local` is true, `atMs` was computed as if the
- * user's time zone were UTC, so the zone offset must still be applied.
+ * A point in time in a filter: either relative to the start of the search, or an absolute date. If `local` is true, the
+ * date is in the user's time zone, and the zone offset has not been subtracted from `atMs` yet.
  */
 export type FilterTimePoint = { readonly agoMs: number } | { readonly atMs: number; readonly local: boolean };
 
 export type FilterCondition =
   | { readonly on: 'name' | 'path' | 'value'; readonly pattern: TextPattern }
   | { readonly on: 'below'; readonly path: string }
-  /** If `test` is null, the condition only requires that the field exists. */
+  /** A condition on a JSON field in the znode data. If `test` is null, the field only has to exist. */
   | { readonly on: 'field'; readonly path: JsonPath; readonly test: TextPattern | NumericComparison | null }
   | { readonly on: 'kind'; readonly kind: (typeof FILTER_NODE_KINDS)[number] }
   | { readonly on: 'dataLength' | 'numChildren' | 'version'; readonly bound: NumericComparison }
   | { readonly on: 'ctime' | 'mtime'; readonly before: boolean; readonly moment: FilterTimePoint }
   | { readonly on: 'session'; readonly session: bigint }
   | { readonly on: 'machine'; readonly address: string }
-  /** `perms` holds the permission bits that the ACL entry must have. */
+  /** A condition on the ACL. It matches if an entry for the identity `who` has all permission bits in `perms`. */
   | { readonly on: 'acl'; readonly who: string; readonly perms: number };
 
 export type NodeFilter =
@@ -67,12 +67,12 @@ export function listFilterConditions(filter: NodeFilter, skipNegated = false): F
   return skipNegated && filter.on === 'not' ? [] : filter.of.flatMap((each) => listFilterConditions(each, skipNegated));
 }
 
-/** Whether the filter has at least one `name` condition, and otherwise only `below` conditions. */
+/** Whether the filter searches only by znode name. It may also limit the search to a subtree with `below`. */
 export function isNameOnlyFilter(filter: NodeFilter): boolean {
   const conditions = listFilterConditions(filter).filter(({ on }) => on !== 'below');
   return conditions.length > 0 && conditions.every(({ on }) => on === 'name');
 }
 
-/** Whether evaluating the filter may require reading znode values. */
+/** Whether evaluating the filter may require reading znode data. */
 export const filterNeedsValues = (filter: NodeFilter): boolean =>
   listFilterConditions(filter).some(({ on }) => on === 'value' || on === 'field');

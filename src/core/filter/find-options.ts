@@ -4,7 +4,7 @@
 
 import { quoteFilterText } from './tokenizer.ts';
 
-/** Follows Unix `find`: +5 means more than 5, and -5 means less than 5. */
+/** Converts an option value to a comparison. As in Unix `find`, +5 means more than 5, and -5 means less than 5. */
 const toComparisonCondition =
   (keyword: string) =>
   (text: string): string =>

@@ -8,7 +8,7 @@ import { parseTree, type Node, type ParseError } from 'jsonc-parser';
 export type JsonNode = Node;
 
 export interface JsonPathStep {
-  /** Null selects every field or array item. */
+  /** The property name or array index to select, or null to select all of them. */
   readonly key: string | number | null;
   /** Whether the step matches at any depth (`..`). */
   readonly deep: boolean;
@@ -17,7 +17,8 @@ export type JsonPath = readonly JsonPathStep[];
 
 const QUOTED_KEY = String.raw`"(?<double>[^"]*)"|'(?<single>[^']*)'`;
 /**
- * Rejects a name that starts with a quote or ends with a backslash, because that is a failed attempt to escape a dot.
+ * Matches an unquoted field name. It must not start with a quote or end with a backslash, because those usually come
+ * from a failed attempt to escape a dot.
  */
 const NAME = String.raw`(?<name>(?![\s"'])[^.[\]]+(?<![\s\\]))`;
 const DOT_STEP = new RegExp(String.raw`(?<dots>\.\.?)(?:${QUOTED_KEY}|${NAME})`, 'y');
@@ -68,7 +69,10 @@ export function parseJsonTree(text: string): JsonNode | null {
   }
 }
 
-/** `hosts.0` and `hosts[0]` are the same step: an index in an array, and a key in an object. */
+/**
+ * Returns the children of a JSON node that match the key. A numeric key is an index in an array and a property name in
+ * an object, so `hosts.0` equals `hosts[0]`.
+ */
 function selectChildren({ type, children = [] }: JsonNode, key: JsonPathStep['key']): JsonNode[] {
   const text = String(key);
   if (type === 'array') {

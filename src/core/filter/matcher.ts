@@ -16,7 +16,7 @@ import { listFilterConditions, type NumericComparison, type FilterCondition, typ
 import { selectJsonFields, getJsonFieldText, parseJsonTree } from './json-path.ts';
 import type { TextRange } from './text-pattern.ts';
 
-/** Null means that the result depends on data that has not been read. */
+/** Whether a znode matches a filter, or null if that depends on data that has not been read. */
 export type FilterMatchResult = boolean | null;
 
 /** A znode to test against a filter. A null field is unknown. */
@@ -25,11 +25,11 @@ export interface FilterCandidateNode {
   readonly kind: 'persistent' | 'ephemeral' | 'container' | 'ttl' | null;
   readonly stat: Stat | null;
   readonly acl: readonly Acl[] | null;
-  /** The znode's value as text. It is empty if the znode has no data. */
+  /** The znode data as text. It is empty if the znode has no data. */
   readonly text: string | null;
-  /** The value before decoding, if the stored form is also text, such as base64. */
+  /** The znode data before decoding, if the stored form is also text, such as base64. */
   readonly storedText?: string | undefined;
-  /** The size of the value, for sources that provide no stat. */
+  /** The size of the znode data, for sources that provide no stat. */
   readonly bytes?: number | undefined;
 }
 
@@ -39,7 +39,10 @@ export interface FilterContext {
   readonly zoneMinutes: number;
   /** The session ids of each client IP address that the filter mentions. */
   readonly sessionsOf: ReadonlyMap<string, ReadonlySet<bigint>>;
-  /** Set if the servers' connection lists may be incomplete. The machine of any other session is then unknown. */
+  /**
+   * The ids of all sessions that the servers listed. It is set only if the lists may be incomplete, in which case the
+   * client IP address of an unlisted session is unknown.
+   */
   readonly listedSessions?: ReadonlySet<bigint> | undefined;
 }
 
@@ -85,7 +88,7 @@ export function getFilterRootPath(filter: NodeFilter): string {
     : '/';
 }
 
-/** Returns the range in a value that matches the filter, or null if there is none. */
+/** Returns the range of the znode data that matches the filter, or null if there is none. */
 export function findValueMatchRange(filter: NodeFilter, text: string): TextRange | null {
   for (const condition of listFilterConditions(filter, true)) {
     const range = findInValue(condition, text);

@@ -41,8 +41,8 @@ import { tokenizeFilter, type FilterToken } from './tokenizer.ts';
 export const MAX_FILTER_LENGTH = 2_000;
 const KEYWORDS = Object.keys(FILTER_KEYWORD_EXAMPLES) as FilterKeyword[];
 /**
- * Keywords and operators of other search tools. The parser rejects them, because as znode names they would silently
- * match nothing.
+ * Matches keywords of other search tools. The parser rejects them, because it would otherwise treat them as znode names
+ * and silently find nothing.
  */
 const UNSUPPORTED_KEYWORD = /^(?:data|content|text|contains|type|grep|regex|modified|mtime|ctime|older|newer)$/i;
 const UNSUPPORTED_OPERATOR = /^(?:[|&]+$|!)/;
@@ -155,7 +155,7 @@ class Parser {
   #parseBareText(): FilterCondition {
     const token = this.#next;
     if (token === undefined || token.kind === 'sign' || this.#peek(['or', 'and'])) this.#fail('condition');
-    // Other tools use the syntax `name:x`, which would silently match nothing here.
+    // Reject the `name:x` syntax of other tools, which would otherwise silently match nothing.
     const keywordWithColon =
       token.kind === 'plain' ? KEYWORDS.find((word) => token.text.toLowerCase().startsWith(`${word}:`)) : undefined;
     if (keywordWithColon !== undefined) this.#fail('condition');

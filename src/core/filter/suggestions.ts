@@ -31,8 +31,8 @@ const COMPLETIONS: Readonly<Partial<Record<ExpectedFilterToken, readonly string[
 };
 
 /**
- * Returns a filter that searches for the same text anywhere in a value. Returns null unless the given filter searches
- * only names or paths, or compares the whole value.
+ * Suggests a filter that searches for the same text anywhere in the znode data. This applies to a single condition that
+ * searches names or paths, or that requires the data to equal the text. Returns null for any other filter.
  */
 export function suggestBroaderFilter(filter: NodeFilter): string | null {
   const [only, second] = listFilterConditions(filter, true).filter(({ on }) => on !== 'below');
@@ -47,7 +47,11 @@ export function suggestBroaderFilter(filter: NodeFilter): string | null {
   return `${root === '/' ? '' : `below ${quoteFilterTextIfNeeded(escapeForDisplay(root))} `}value ${quoteFilterTextIfNeeded(only.pattern.text)}`;
 }
 
-/** @param typed The filter text up to the caret. */
+/**
+ * Returns the completions for the word at the caret.
+ *
+ * @param typed The filter text up to the caret.
+ */
 export function getFilterCompletions(typed: string): FilterCompletions {
   const last = tokenizeFilter(typed).at(-1);
   const start = last?.end === typed.length && last.kind !== 'sign' ? last.start : typed.length;

@@ -60,7 +60,7 @@ export function compileRe2Regex(text: string, flags = RE2JS.MULTILINE): RE2JS | 
   }
 }
 
-/** @returns Null if the text is not valid RE2 syntax. */
+/** Creates a pattern from a regular expression. Returns null if the text is not valid RE2 syntax. */
 export function createRegexPattern(text: string): TextPattern | null {
   const expression = compileRe2Regex(text);
   return (
@@ -76,8 +76,8 @@ export function createRegexPattern(text: string): TextPattern | null {
 }
 
 /**
- * Decodes the `\uXXXX` escapes with which znode names are displayed. A decoded backslash is doubled, so that it does
- * not escape the next character of the glob.
+ * Decodes the `\uXXXX` escapes in a glob. The UI displays special characters in znode names with these escapes. A
+ * decoded backslash is doubled, so that it does not escape the next character of the glob.
  */
 export function unescapeDisplayedGlob(typed: string): string {
   return typed.replace(/\\u[\da-f]{4}|\\[^]/gi, (piece) => {

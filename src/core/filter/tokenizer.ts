@@ -12,11 +12,14 @@ export interface FilterToken {
   readonly end: number;
 }
 
-/** Curly quotes are accepted, because chat apps and Chinese input methods produce them. */
+/**
+ * Maps each opening quote to its closing quote. Curly quotes are included, because chat apps and Chinese input methods
+ * produce them.
+ */
 const CLOSING_QUOTES: Readonly<Record<string, string>> = { '"': '"', "'": "'", '“': '”', '‘': '’' };
 const OPERATOR = /[<>!]=|==|[<>=~()]/y;
 /**
- * These keywords end at an operator even without whitespace, as in `size>1kB`. Other text, such as `port=2181`, stays
+ * Matches a keyword that is directly followed by an operator, as in `size>1kB`. Other text, such as `port=2181`, stays
  * one token.
  */
 const KEYWORD_BEFORE_OPERATOR =

@@ -14,7 +14,10 @@ export function splitAclEntries(text: string): { readonly entries: string[]; rea
   return { entries: text.trim().split(/(?<=:[cdrwa]*)[,\s]+(?=\w+:)/), explicit: false };
 }
 
-/** Whether an entry seems to contain a second one, because the first lacks its permissions or has invalid ones. */
+/**
+ * Whether a parsed entry looks like two entries that were not split. This happens when the first one has missing or
+ * invalid permissions.
+ */
 export function looksLikeTwoAclEntries({ id }: Acl): boolean {
   return id.scheme !== 'x509' && /,\w+:/.test(id.id);
 }

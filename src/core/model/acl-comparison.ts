@@ -29,7 +29,7 @@ export function getGrantedPerms(acl: readonly Acl[], id: Id): number {
   return effectiveEntries(acl).reduce((perms, entry) => (covers(entry.id, id) ? perms | entry.perms : perms), 0);
 }
 
-/** A server treats an empty ACL as open (ZooKeeperServer.checkACL). */
+/** Returns the entries that a server enforces. It treats an empty ACL as open (ZooKeeperServer.checkACL). */
 function effectiveEntries(acl: readonly Acl[]): readonly Acl[] {
   return acl.length === 0 ? [{ perms: Perms.ALL, id: WORLD_ANYONE_ID }] : acl;
 }

@@ -77,8 +77,8 @@ function hasIdentity(id: Id, identities: SessionIdentities): boolean | null {
 }
 
 /**
- * Returns null if the session has a digest for the same user, because the hash may be masked or may use an algorithm
- * other than SHA-1.
+ * Checks a digest identity that has no exact match among the session's own. Returns null (unknown) if the session has a
+ * digest for the same user, because the hash in the ACL may be masked or may not be SHA-1.
  */
 function hasDigestIdentity(id: Id, identities: SessionIdentities): boolean | null {
   const user = userOf(id.id);

@@ -1,13 +1,14 @@
 /**
- * What each kind of server supports. ZooKeeper and ClickHouse Keeper both close the connection when they receive an
- * operation that they do not know, so support is derived from evidence and never found by trying.
+ * Describes what each kind of server supports. ZooKeeper and ClickHouse Keeper both close the connection when they
+ * receive an unknown operation. So support is derived from the version and other server information, and never found by
+ * trying.
  */
 
 import { Perms, type Acl } from './acl.ts';
 import { ErrorCode } from './error-code.ts';
 import { KeeperError, type TranslatableMessage } from './errors.ts';
 
-/** `zookeeper` includes the embedded server. `keeper` is ClickHouse Keeper. */
+/** The kind of server. `zookeeper` is Apache ZooKeeper or the embedded server, and `keeper` is ClickHouse Keeper. */
 export type ServerProduct = 'zookeeper' | 'keeper';
 
 export type Support = 'yes' | 'no' | 'unknown';
@@ -54,7 +55,7 @@ export const SERVER_TRAITS: Readonly<Record<ServerProduct, ServerTraits>> = {
 export const KEEPER_FLAGS_PATH = '/keeper/feature_flags';
 
 export interface FeatureSupportRule {
-  /** Completes the sentence "The server does not support …". */
+  /** The name of the feature in error messages. It completes the sentence "The server does not support …". */
   readonly label: string;
   /** The first ZooKeeper release with this feature. Absent if every supported release has it. */
   readonly since?: string;
@@ -84,7 +85,7 @@ const RULES = {
   mixedWatchModes: { label: 'watches of different modes on one znode', since: '3.9', keeperFlag: 7 },
   sasl: { label: 'SASL authentication' },
   quotas: { label: 'quotas' },
-  // An older server stores a hard limit, but does not enforce it.
+  // A server before 3.7 stores a hard quota, but does not enforce it.
   hardQuotas: { label: 'hard quotas', since: '3.7' },
   // Keeper accepts the following ACLs, but drops entries from them (fixupACL; ClickHouse pull requests 82755, 120265).
   otherAclSchemes: { label: 'ACL schemes other than world, auth and digest' },
@@ -103,7 +104,10 @@ export interface ServerProbeInfo {
   readonly version?: string | null;
   /** Whether `srvr` reported standalone mode. */
   readonly standalone?: boolean;
-  /** The state of `/zookeeper/config`. From 3.5 on, it is empty on a standalone server and lists an ensemble. */
+  /**
+   * The state of `/zookeeper/config`. Since 3.5, this znode is empty on a standalone server, and lists the members in
+   * an ensemble.
+   */
   readonly configZnode?: 'missing' | 'empty' | 'present';
   /** The value of `/keeper/feature_flags`. Empty if that znode does not exist. */
   readonly keeperFlags?: Uint8Array;
@@ -153,12 +157,13 @@ export function deriveCapabilities(evidence: ServerProbeInfo): ServerCapabilitie
 function deriveZooKeeperSupport({ since, replicated }: FeatureSupportRule, evidence: ServerProbeInfo): Support {
   const { version = null, standalone = false, configZnode, oldestPeerVersion } = evidence;
   if (since === undefined) return 'yes';
-  // The config znode is read through the session, so it is more reliable than `srvr`, which a load balancer may route
-  // to another server. A server newer than 3.4 lacks the znode only if it is standalone and still has its 3.4 data.
+  // A missing config znode means 3.4, except on a standalone server that was upgraded and kept its 3.4 data. This check
+  // comes before the version from `srvr`, because a load balancer may route `srvr` to another server.
   if (configZnode === 'missing' && !standalone) return 'no';
   if (replicated === true && isBefore(oldestPeerVersion, since)) return 'no';
   if (version !== null) return isBefore(version, since) ? 'no' : 'yes';
-  // A list of members proves nothing, because a 3.4 follower receives it in the snapshot of a newer leader.
+  // Only an empty config znode proves 3.5 or later. A 3.4 follower can have a non-empty one, from the snapshot of a
+  // newer leader.
   return configZnode === 'empty' && since === '3.5' ? 'yes' : 'unknown';
 }
 

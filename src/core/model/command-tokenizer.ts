@@ -8,7 +8,7 @@ export interface CommandToken {
   readonly text: string;
   /** Whether the token starts unquoted. Only such a token can be a flag or a file reference. */
   readonly plain: boolean;
-  /** The word as a Windows file name, if that differs from `text`. See windows-words.ts. */
+  /** The token as a Windows file name, in which backslashes are path separators. It is absent if it equals `text`. */
   readonly windowsText?: string;
   readonly start: number;
   readonly end: number;
@@ -91,12 +91,13 @@ function readWord(text: string, start: number): TokenFragment {
   return { text: word, end: at, open: null };
 }
 
-/** What may precede a file name within a word: `@file`, `-o=file` or `file://file`. */
+/** Matches the prefixes that may precede a file name within a word, as in `@file`, `-o=file` or `file://file`. */
 const BEFORE_FILE_NAME = /^(?:@|[-\w.]+=|[a-z]+:\/\/)?$/;
 
 /**
- * Reads a word with its backslashes as separators. A backslash still escapes a space, a quote and another backslash,
- * so that names which were already escaped keep their meaning, except for the two that begin a UNC path.
+ * Reads a word as a Windows file name, in which a backslash is a path separator. A backslash still escapes a space, a
+ * quote or another backslash, so an already escaped name keeps its meaning. The two backslashes that begin a UNC path
+ * are both kept.
  */
 function readWindowsWord(source: string): string {
   let word = '';
@@ -144,7 +145,11 @@ function readFragment(text: string, at: number): TokenFragment {
     : { text: next === '\n' ? '' : next, end: at + 2, open: null };
 }
 
-/** @param unescape Decodes the escapes in the quoted text. Null means that a backslash is an ordinary character. */
+/**
+ * Reads quoted text up to the closing quote.
+ *
+ * @param unescape Decodes the escapes in the quoted text. Null means that a backslash is an ordinary character.
+ */
 function readQuoted(
   text: string,
   start: number,

@@ -1,9 +1,10 @@
 /** Defines the confidence levels that every finding, view and command uses. docs/findings.md explains them to users. */
 
 /**
- * From the strongest to the weakest:
+ * The confidence levels, from the strongest to the weakest.
  * - `confirmed`: the statement follows from data that was read completely.
- * - `inferred`: the data suggests it, but another explanation is possible. It is labelled wherever it is shown.
+ * - `inferred`: the data suggests the statement, but another explanation is possible. It is labelled wherever it is
+ *   shown.
  * - `unknown`: the data could not be read or parsed, or may be incomplete. It never means "no".
  */
 export const CONFIDENCE_LEVELS = ['confirmed', 'inferred', 'unknown'] as const;
@@ -17,7 +18,10 @@ export function weakestConfidence(levels: readonly Confidence[]): Confidence {
   return CONFIDENCE_LEVELS.findLast((level) => levels.includes(level)) ?? 'confirmed';
 }
 
-/** Whether Zooscope may recommend an action that deletes data, or that can lose writes or break mutual exclusion. */
+/**
+ * Whether a finding is certain enough to recommend a dangerous action, such as one that deletes data, loses writes or
+ * breaks mutual exclusion.
+ */
 export function allowsDestructiveAdvice(confidence: Confidence): boolean {
   return confidence === 'confirmed';
 }

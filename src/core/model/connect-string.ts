@@ -1,7 +1,7 @@
 /**
  * Parses a typed or pasted connect string (`host:port,host:port/chroot`) into servers and a chroot. docs/connections.md
- * lists the rules. The result matches Apache's ConnectStringParser, except when the chroot contains more servers, which
- * is never intended. Ambiguous input is rejected, and parsing takes linear time.
+ * lists the rules. The result matches Apache's ConnectStringParser, with one exception: servers listed after the chroot
+ * are never treated as part of it. Ambiguous input is rejected, and parsing takes linear time.
  */
 
 import { parseIpAddress } from './ip-address.ts';
@@ -10,8 +10,8 @@ import { findPathViolation, describeInvalidPath } from './znode-path.ts';
 
 export const DEFAULT_CLIENT_PORT = 2181;
 /**
- * The limit in characters. It allows hundreds of servers with long names; longer input is probably a file that was
- * pasted by mistake.
+ * The maximum length of a connect string, in characters. It allows hundreds of servers with long names. Longer input is
+ * probably a file that was pasted by mistake.
  */
 export const MAX_CONNECT_STRING_LENGTH = 16_384;
 
@@ -52,8 +52,8 @@ export type ConnectStringParseResult =
   | { readonly ok: false; readonly fault: ConnectStringProblem };
 
 /**
- * Matches the separators between servers, including full-width Chinese punctuation. A znode name may contain all of
- * them except line breaks.
+ * Matches the separators between servers, including full-width Chinese punctuation. Except for line breaks, these
+ * characters are also valid in a znode name.
  */
 const SERVER_SEPARATORS = /[\s,;，；、]+/;
 /** Matches zero-width characters, which get copied unnoticed from web pages and chats. */
@@ -91,7 +91,8 @@ export function tryParseConnectString(input: string): ConnectStringParseResult {
   } catch (error) {
     if (!(error instanceof InvalidConnectString)) throw error;
     const { what, entry } = error.fault;
-    // Other problems quote the input, which would print all or part of the password.
+    // If the input contains credentials, report only that. Any other error message would quote the input and reveal the
+    // password.
     if (what !== 'tooLong' && hasLogin(input)) return { ok: false, fault: { what: 'login', entry: '' } };
     return { ok: false, fault: { what, entry: maskPasswordParameters(entry) } };
   }
@@ -108,7 +109,7 @@ function hasLogin(input: string): boolean {
   return start.includes(':') && (!/:\d+$/.test(start) || /^[^/]*:\d/.test(text.slice(at)));
 }
 
-/** Dubbo's URLs carry credentials as query parameters. */
+/** Masks the value of a `password=` query parameter, which Dubbo's URLs use for credentials. */
 const maskPasswordParameters = (text: string): string => text.replace(/([?&]password=)[^&\s'"]+/gi, '$1***');
 
 /** Masks the password of `user:password@host`, and of a `password=` parameter, in one argument or line. */

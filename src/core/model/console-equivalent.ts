@@ -10,22 +10,29 @@ import { QUOTA_FLAGS } from './quota-nodes.ts';
 import { escapeForDisplay } from './display-escape.ts';
 import { nodeName } from './znode-path.ts';
 
-/** A longer value is shown as a file reference, because the activity feed holds thousands of these commands. */
+/**
+ * The maximum size of znode data that is written inline in a command. Longer data is shown as a file reference, because
+ * the activity feed holds thousands of these commands.
+ */
 const MAX_INLINE_BYTES = 4_096;
 
 /**
- * The console decodes `\uXXXX` escapes in a path even inside quotes, so the path is written in its escaped display
- * form.
+ * Formats a znode path as a command argument. The path is escaped as for display, because the console decodes `\uXXXX`
+ * in a path even inside quotes.
  */
 const formatPathArgument = (path: string): string => quoteCommandArgument(escapeForDisplay(path));
 
 /**
- * The console does not decode `\uXXXX` escapes in a file name such as `json://FILE`, so only znode paths are escaped.
+ * Formats a znode path or a file location such as `json://FILE`. Only a znode path is escaped, because the console does
+ * not decode `\uXXXX` in file names.
  */
 const formatLocationArgument = (end: string): string =>
   end.startsWith('/') ? formatPathArgument(end) : quoteCommandArgument(end);
 
-/** `@-` would read standard input, and `@` alone would be stored as the value. */
+/**
+ * Formats an `@file` reference named after the znode. The names `-` and the empty name are replaced, because `@-` means
+ * standard input and `@` alone is literal data.
+ */
 function formatFileArgument(path: string): string {
   const name = nodeName(path);
   return `@${quoteCommandArgument(name === '' || name === '-' ? 'value' : name)}`;
@@ -68,6 +75,8 @@ export const consoleCommandFormatters = {
   setAcl: (path: string, acl: readonly Acl[], recursive = false): string =>
     `setAcl ${recursive ? '-R ' : ''}${formatPathArgument(path)} ${formatAclArgument(acl)}`,
   /**
+   * Formats the commands that set a quota.
+   *
    * @param replaces Whether the path already has a quota. It is deleted first, because `setquota` would keep its other
    *   limits.
    */

@@ -42,8 +42,8 @@ export function escapeForDisplay(text: string): string {
 }
 
 /**
- * Escapes a value for a table cell. Unlike `escapeForDisplay`, it leaves spaces alone, because users do not need to
- * retype values.
+ * Escapes znode data for a table cell. Unlike `escapeForDisplay`, it leaves spaces unchanged, because users do not need
+ * to retype data.
  */
 export const escapeValueForDisplay = (text: string): string => text.split(' ').map(escapeForDisplay).join(' ');
 
@@ -69,7 +69,7 @@ export function escapeControlCharacters(message: string): string {
   return message.replace(UNSAFE_IN_MESSAGE, toUnicodeEscapes);
 }
 
-/** Joins the lines of a message with ` | `, so that external text takes only one line of our output. */
+/** Joins the lines of a message with ` | `, so that text from an external source takes only one line of output. */
 export function toSingleLine(message: string): string {
   return message.replace(/\s*[\r\n]+\s*/g, ' | ');
 }

@@ -97,9 +97,9 @@ const UNKNOWN: Assessment = {
   notes: [],
 };
 
-/** These verdicts say that the state could not be determined. */
+/** The verdicts whose confidence is always `unknown`, because the state could not be determined. */
 const UNDETERMINED: readonly EnsembleHealthVerdict[] = ['unknown', 'mute', 'singleMute', 'member'];
-/** These verdicts only repeat what the servers replied, and draw no conclusion about the quorum. */
+/** The verdicts that are always `confirmed`, because they only repeat what the servers replied. */
 const OBSERVED: readonly EnsembleHealthVerdict[] = ['single', 'singleDown', 'singleHangs', 'apart', 'none'];
 
 /** Assesses the health of an ensemble from one poll of its servers. */
@@ -130,7 +130,7 @@ function rateConfidence(
   if (poll.members === null || verdict === 'adrift') return 'inferred';
   if (up === all || verdict === 'seen' || verdict === 'atLeast') return 'confirmed';
   if (counted !== null) return counted > up ? 'inferred' : 'confirmed';
-  // Without the leader's count, a server that times out may only be cut off from this machine.
+  // The leader reported no follower count. A server that times out may be up, but unreachable from this machine.
   return gone.every(({ answer, isObserver }) => answer === 'refuses' || isObserver) ? 'confirmed' : 'inferred';
 }
 
@@ -169,7 +169,8 @@ function groupServersByState({ servers, members }: EnsemblePollResult): ServerGr
   const gone = answered('hangs', 'closes', 'refuses', 'unreachable', 'unknown');
   const counts = quorum.flatMap(({ inSync }) => inSync ?? []);
   const counted = counts.length === 0 ? null : Math.max(...counts);
-  // Without a member list, the leader's count or its absence can still show that the connect string is incomplete.
+  // Without a member list, estimate the number of voters. If only followers and observers replied, add one for the
+  // leader.
   const lacksLeader = serving('follower').length + observers.length === servers.length;
   const assumed = Math.max(mayVote - (quorum.length > 0 ? alone.length : 0) + Number(lacksLeader), counted ?? 0);
   const all = members?.filter(({ votes }) => votes).length || assumed;
@@ -241,7 +242,7 @@ function assessLeaderless(
 /** Assesses an ensemble in which at least one server has a leader. */
 function assessServing(poll: EnsemblePollResult, groups: ServerGroups): Assessment {
   const { quorum, mute, leaderless, outside, gone, counted, all, unasked } = groups;
-  // A leader counts a follower shortly before that follower serves clients, and keeps counting a hung follower until
+  // The leader's in-sync count can be too high: it includes a follower that is not serving yet, and a hung one until
   // syncLimit.
   const hung = gone.filter(({ answer, isObserver }) => answer === 'hangs' && !isObserver);
   const up = Math.min(all, Math.max(quorum.length, Math.min(counted ?? 0, all - leaderless.length - hung.length)));
@@ -250,7 +251,7 @@ function assessServing(poll: EnsemblePollResult, groups: ServerGroups): Assessme
   const hasNoNotes = notes.length === 0;
   if (poll.members === null && poll.servers.length === 1)
     return { ...base, up: 1, all: 1, verdict: 'member', tone: 'unknown' };
-  // The leader's count covers the whole ensemble. Without it, only the polled servers are known.
+  // Only the leader's in-sync count covers all voters. Without it, some voters have an unknown state.
   if (counted === null && up < all && mute.length + unasked > 0) {
     const answering = Math.min(all, up + mute.length);
     // A server that has a leader proves that at least a quorum is up.
@@ -345,5 +346,5 @@ function countToleratedFailures(verifier: QuorumVerifier, ids: ReadonlySet<bigin
   return tolerated;
 }
 
-/** Counting stops here, because higher values are of little use and the number of combinations grows quickly. */
+/** The upper limit for `countToleratedFailures`. Higher values are of little use, and are expensive to compute. */
 const MAX_TOLERATED_FAILURES = 3;

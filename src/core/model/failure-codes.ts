@@ -1,7 +1,7 @@
 /**
- * The codes of failures: one word each, for programs, logs and whoever writes to us. Each code that the UI can show has a
- * layer and a hint, in `app/service/failure.ts` or in its feature's contract, and a text in every language. A missing
- * one does not compile.
+ * Defines Zooscope's error codes, which identify a failure in scripts, logs and bug reports. Each code that the UI can
+ * show needs a layer, a hint and a message in every language. The app or the owning feature declares these, and the
+ * compiler reports any that are missing.
  */
 
 import type { ErrorCodeName } from './error-code.ts';
@@ -9,13 +9,16 @@ import type { ErrorCodeName } from './error-code.ts';
 /** The error codes that the UI can show. */
 export type FailureCode = BuiltInFailureCode | FeatureFailureCode;
 
-/** A feature adds the table of its own codes by declaration merging, under its namespace. */
+/**
+ * The error code tables of all features. Each feature adds its own table by declaration merging, with its namespace as
+ * the key.
+ */
 // eslint-disable-next-line @typescript-eslint/no-empty-object-type -- Features add the members.
 export interface FeatureFailures {}
 
 type FeatureFailureCode = { [Feature in keyof FeatureFailures]: keyof FeatureFailures[Feature] }[keyof FeatureFailures];
 
-/** The codes of the core and the app, and those that unrelated features share. */
+/** The error codes that belong to the core or the app, or that several unrelated features share. */
 export type BuiltInFailureCode =
   | Exclude<ErrorCodeName, 'Ok'>
   | ConnectionCode

@@ -5,10 +5,10 @@ import { isAuthenticatedIdentity } from './acl-rights.ts';
 import { WORLD_ANYONE_ID, OPEN_ACL, Perms, equalIds, hasMaskedDigest, type Acl, type Id } from './acl.ts';
 
 /**
- * An ACL that is safe to write, or the reason why there is none.
+ * The ACL that a new znode inherits, or the reason why it is not known.
  *
- * `masked` means that the server hid digest hashes, and `unreadable` that it refused to show the ACL. The `fallback`
- * omits what is unknown, so it may lock other users out: write it only after the user has agreed to it.
+ * `masked` means that the server hid digest hashes. `unreadable` means that the server refused to show the ACL. The
+ * `fallback` ACL omits the unknown entries, so it may lock other users out. Write it only after the user has agreed.
  */
 export type InheritedAcl =
   | { readonly kind: 'known'; readonly acl: readonly Acl[] }
@@ -25,7 +25,8 @@ export type InheritedAcl =
  */
 export function inheritAcl(ancestor: readonly Acl[] | null, identities: readonly Id[]): InheritedAcl {
   if (ancestor === null) return { kind: 'unreadable', fallback: suggestAcl([], identities) };
-  // Reading the ACL took READ, and the server accepts the create only if the session has CREATE.
+  // The session must have READ, because it could read this ACL. It must also have CREATE, or the create request will
+  // fail anyway.
   const acl = unmaskAcl(ancestor.length === 0 ? OPEN_ACL : ancestor, identities, [Perms.READ, Perms.CREATE]);
   return hasMaskedDigest(acl) ? { kind: 'masked', fallback: suggestAcl(acl, identities) } : { kind: 'known', acl };
 }
@@ -36,9 +37,10 @@ export interface ParentAcl {
 }
 
 /**
- * The ACL of each missing parent of a znode that is being recreated, topmost first.
+ * Returns the ACL for each missing parent of a znode that is being recreated, topmost first.
  *
- * A parent gets its previous ACL if that is complete and grants nothing beyond the ACL above it. Otherwise it inherits.
+ * A parent gets its previous ACL back, unless that ACL has masked digests or grants more access than the ACL one level
+ * up. In those cases it inherits the ACL one level up.
  */
 export function restoreParentAcls(
   missing: readonly string[],
@@ -57,13 +59,20 @@ export function restoreParentAcls(
 export interface ParentAclRisks {
   /** The users, as `digest:name`, who lose access because their hashes are masked. Empty if the ACL is unreadable. */
   readonly droppedUsers: readonly string[];
-  /** No client can change the ACL of the parents. */
+  /** Whether no client could change the ACL of the new parents. */
   readonly lacksAdmin: boolean;
-  /** No client can delete the children of the parents. Together with `lacksAdmin`, that is permanent. */
+  /**
+   * Whether no client could delete the children of the new parents. If `lacksAdmin` is also true, this can never be
+   * fixed.
+   */
   readonly lacksDelete: boolean;
 }
 
-/** @param parentAcl The ACL or the fallback that `inheritAcl` returns for `ancestor`. */
+/**
+ * Finds the risks of creating missing parents with `parentAcl`.
+ *
+ * @param parentAcl The ACL or the fallback that `inheritAcl` returns for `ancestor`.
+ */
 export function findParentAclRisks(
   ancestor: readonly Acl[] | null,
   parentAcl: readonly Acl[],
@@ -81,10 +90,10 @@ export function findParentAclRisks(
 }
 
 /**
- * Replaces a masked digest (`user:x`) with the session's own hash where that is certain, and leaves the others masked.
+ * Replaces a masked digest (`user:x`) with the session's own digest if the two are certainly the same.
  *
- * An equal user name proves nothing, because any client can log in under any name with a password of its own. The hash
- * is certain if the session has a permission that no other entry could have granted to it.
+ * A matching user name is not enough, because any client can log in under any name with its own password. The entry
+ * must also be the only possible source of a permission that the session is known to have.
  *
  * @param provenPerms The permissions that the session is known to have on the znode.
  */
@@ -126,7 +135,10 @@ export function intersectAcls(first: readonly Acl[], second: readonly Acl[]): Ac
   return entries;
 }
 
-/** Drops the masked entries of other users, and makes sure that the session can create children if it has a login. */
+/**
+ * Builds a fallback ACL without the masked entries of other users. If that leaves the session without CREATE, its
+ * authenticated identities get all permissions.
+ */
 function suggestAcl(acl: readonly Acl[], identities: readonly Id[]): readonly Acl[] | null {
   const entries = acl.flatMap((entry) =>
     hasMaskedDigest([entry]) ? findOwnDigests(entry.id, identities).map((id) => ({ perms: entry.perms, id })) : [entry],
@@ -137,14 +149,17 @@ function suggestAcl(acl: readonly Acl[], identities: readonly Id[]): readonly Ac
   return entries.length === 0 ? null : entries;
 }
 
-/** The permissions that the session certainly has. An empty list grants nothing here. */
+/**
+ * Returns the permissions that the ACL certainly grants to the session. Unlike on a server, an empty ACL grants
+ * nothing.
+ */
 function getSessionPerms(acl: readonly Acl[], identities: readonly Id[]): number {
   return acl.length === 0
     ? 0
     : [WORLD_ANYONE_ID, ...identities].reduce((perms, id) => perms | getGrantedPerms(acl, id), 0);
 }
 
-/** The distinct digests of the session that have the user name of `id`. */
+/** Returns the session's digest identities that have the same user name as `id`, without duplicates. */
 function findOwnDigests(id: Id, identities: readonly Id[]): Id[] {
   const prefix = id.id.slice(0, id.id.indexOf(':') + 1);
   const matches = identities.filter((own) => own.scheme === 'digest' && own.id.startsWith(prefix));

@@ -3,7 +3,7 @@
  * both sides (IPAuthenticationProvider).
  */
 
-/** @returns Null if the address or the pattern cannot be parsed. */
+/** Returns whether an address is in the range `address[/bits]`, or null if either cannot be parsed. */
 export function matchesIpPattern(address: string, pattern: string): boolean | null {
   const [base = '', bitsText] = pattern.split('/');
   const patternBytes = parseIpAddress(base);

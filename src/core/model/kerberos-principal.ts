@@ -6,18 +6,25 @@
 /** The default value of `zookeeper.sasl.client.username` in Apache's client. */
 export const DEFAULT_KERBEROS_SERVICE = 'zookeeper';
 
-/** The components are written to a krb5.conf, so they must not contain that file's special characters. */
+/**
+ * Matches `service[/host][@REALM]`. The components are written to a krb5.conf, so they must not contain that file's
+ * special characters.
+ */
 export const SERVER_PRINCIPAL_PATTERN = /^([\w.$-]+)(?:\/([\w.-]+))?(?:@([\w.-]+))?$/;
 
 export interface ServerPrincipal {
   readonly service: string;
-  /** Null means each server's own host name, which can also be written as `_HOST`. */
+  /** The host component, or null for each server's own host name (also written as `_HOST`). */
   readonly host: string | null;
-  /** Null means the realm that krb5.conf or the KDC assigns to the host. */
+  /** The realm, or null for the realm that krb5.conf or the KDC assigns to the host. */
   readonly realm: string | null;
 }
 
-/** @param text A text that matches SERVER_PRINCIPAL_PATTERN, or null for the default principal. */
+/**
+ * Splits a server principal into its components.
+ *
+ * @param text A text that matches SERVER_PRINCIPAL_PATTERN, or null for the default principal.
+ */
 export function parseServerPrincipal(text: string | null): ServerPrincipal {
   const [, service = DEFAULT_KERBEROS_SERVICE, host = null, realm = null] =
     SERVER_PRINCIPAL_PATTERN.exec(text ?? '') ?? [];

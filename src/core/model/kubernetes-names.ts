@@ -6,7 +6,7 @@ export const DNS_LABEL_PATTERN = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
 export interface KubernetesTarget {
   readonly kind: 'service' | 'pod';
   readonly name: string;
-  /** Null means the namespace that is configured for the connection. */
+  /** The namespace, or null for the one that is configured for the connection. */
   readonly namespace: string | null;
 }
 

@@ -2,19 +2,25 @@
 
 import { diffArrays, type ArrayChange } from 'diff';
 
-/** Texts with at most this many pairs of lines are always compared exactly. */
+/** Two texts are always compared exactly if the product of their line counts does not exceed this limit. */
 const MAX_EXACT_PAIRS = 250_000;
-/** The Myers algorithm takes up to lines × edits steps, so larger texts have a limit on both edits and steps. */
+/**
+ * The limits for comparing larger texts. The Myers diff algorithm takes up to lines × edits steps, so both the edits
+ * and the steps are capped.
+ */
 const MAX_EDITS = 1_000;
 const MAX_STEPS = 20_000_000;
 
-/** Zero-based line numbers, in ascending order. */
+/** The zero-based numbers of the changed lines in the old and the new text, in ascending order. */
 export interface ChangedLines {
   readonly before: ReadonlySet<number>;
   readonly after: ReadonlySet<number>;
 }
 
-/** If two large texts differ too much, all lines between their common prefix and suffix count as changed. */
+/**
+ * Finds the lines that differ between two texts. If large texts differ too much, all lines between their common prefix
+ * and suffix count as changed.
+ */
 export function findChangedLines(before: readonly string[], after: readonly string[]): ChangedLines {
   let start = 0;
   while (start < before.length && start < after.length && before[start] === after[start]) start++;
@@ -44,7 +50,11 @@ function diffWithinLimits(before: string[], after: string[]): readonly Change[] 
   );
 }
 
-/** @param changes The unchanged and changed runs of one text, beginning at line `start`. */
+/**
+ * Returns the numbers of the changed lines.
+ *
+ * @param changes The unchanged and changed runs of one text, beginning at line `start`.
+ */
 function collectLineNumbers(changes: readonly Change[], start: number): Set<number> {
   const numbers = new Set<number>();
   let line = start;

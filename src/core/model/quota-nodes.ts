@@ -39,8 +39,8 @@ export function parseQuotaStatsPath(nodePath: string): string | null {
 }
 
 /**
- * Returns the path whose quota is meant when the user selects a znode. A limits or stats znode stands for the path that
- * it describes; any other znode stands for itself.
+ * Returns the path whose quota to show for a selected znode. For a `zookeeper_limits` or `zookeeper_stats` znode, this
+ * is the path that it describes. Any other path is returned unchanged.
  */
 export const resolveQuotaTargetPath = (nodePath: string): string =>
   parseQuotaLimitsPath(nodePath) ?? parseQuotaStatsPath(nodePath) ?? nodePath;

@@ -2,7 +2,10 @@
 
 import { formatHexId } from './zxid.ts';
 
-/** Znode names may contain these characters, which Node's readline and Python's splitlines treat as line breaks. */
+/**
+ * Matches U+2028 and U+2029. Znode names may contain them, but Node's readline and Python's splitlines treat them as
+ * line breaks.
+ */
 const UNICODE_LINE_SEPARATORS = /[\u2028\u2029]/g;
 
 /** Writes the non-ASCII characters of a JSON text as escapes, which does not change the data. */

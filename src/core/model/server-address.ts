@@ -18,7 +18,7 @@ export interface HostAddressOverride {
   readonly address: string;
 }
 
-/** A server as listed in /zookeeper/config (QuorumPeer.QuorumServer.toString). Host names are lowercase. */
+/** A host name or IP address with a port. An IPv6 address is stored without brackets. */
 export interface EnsembleMember {
   readonly id: bigint;
   readonly votes: boolean;

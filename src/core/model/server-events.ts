@@ -18,8 +18,8 @@ export interface OperationSummary {
 export interface QuorumPacketSummary extends OperationSummary {
   readonly packet: string;
   /**
-   * For a NOTIFICATION, the proposed leader. `round` is the election round, and `settled` is true if the sender already
-   * has a leader.
+   * For a NOTIFICATION packet, the id of the proposed leader. Such a packet also has `round` (the election round) and
+   * `settled` (whether the sender already has a leader).
    */
   readonly leader?: number;
   readonly round?: number;
@@ -30,7 +30,7 @@ export type MemberRole = 'leader' | 'follower' | 'observer';
 
 /**
  * The reason for a vote. `own` means that the server knows no better candidate than itself. The other values name the
- * field in which the new candidate beat the previous one (`over`).
+ * field that made the new candidate win over the previous one.
  */
 export type VoteReason = 'own' | 'epoch' | 'zxid' | 'id';
 

@@ -20,7 +20,7 @@ export function getJobWarningMessageParams({ kind, path, others = [], more }: Jo
   };
 }
 
-/** The English sentences, which the console and the command line share. */
+/** The English warning messages, which the console and the CLI share. */
 export const CAUTION_ENGLISH = {
   'caution.secrets': 'The file holds what looks like secrets, in {paths}. It is not encrypted: mind who gets it.',
   'caution.moreSecrets':

@@ -1,21 +1,28 @@
 /**
- * Local file names in commands on Windows, where a backslash separates folders. The console's usual rules would turn
- * `D:\out\_v.txt` into `D:\out_v.txt`, and `\\server\share` into `\server\share`.
+ * Handles local file names in console commands on Windows, where a backslash separates folders. The console's usual
+ * escape rules would turn `D:\out\_v.txt` into `D:\out_v.txt`, and `\\server\share` into `\server\share`.
  */
 
 import type { CommandToken } from './command-tokenizer.ts';
 
-/** A drive, a UNC path or a relative path, possibly as the value of an option. */
+/** Matches the start of a Windows path: a drive, a UNC path or a relative path. It may follow `option=` or `@`. */
 const WINDOWS_PATH = /^(?:[-\w.]+=|@)?(?:[A-Za-z]:\\|\\\\|[\p{L}\p{N}_.-]+\\)/u;
 
-/** The text of a word that names a local file. @param platform as in `process.platform` */
+/**
+ * Returns the local file name that a token denotes.
+ *
+ * @param platform The operating system, as in `process.platform`.
+ */
 export const toFileName = (word: CommandToken, platform: string): string =>
   platform === 'win32' ? (word.windowsText ?? word.text) : word.text;
 
-/** Whether an argument of another program has the form of a Windows path. */
+/** Whether a token has the form of a Windows path. This is used for the arguments of external programs. */
 export const isWindowsPath = (word: CommandToken): boolean => WINDOWS_PATH.test(word.windowsText ?? word.text);
 
-/** Removes a prefix without backslashes, such as `@` or `-o=`, from both readings of a word. */
+/**
+ * Removes a prefix, such as `@` or `-o=`, from both `text` and `windowsText` of a token. The prefix must not contain
+ * backslashes.
+ */
 export function dropPrefix(word: CommandToken, length: number): CommandToken {
   const { text, windowsText } = word;
   return {

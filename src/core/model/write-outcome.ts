@@ -1,4 +1,6 @@
-/** Decides from a znode's current state whether a versioned `setData` whose reply was lost took effect. */
+/**
+ * Determines whether a versioned `setData` took effect after its reply was lost, based on the znode's current state.
+ */
 
 import type { Stat } from './stat.ts';
 
@@ -18,7 +20,11 @@ export interface WriteAttempt {
  */
 export type UnconfirmedWriteOutcome = 'unchanged' | 'applied' | 'superseded' | 'unknown';
 
-/** @param current The znode's current state, or null if the znode does not exist or cannot be read. */
+/**
+ * Determines the outcome of a write whose reply was lost.
+ *
+ * @param current The znode's current state, or null if the znode does not exist or cannot be read.
+ */
 export function determineWriteOutcome(
   attempt: WriteAttempt,
   current: { readonly stat: Pick<Stat, 'czxid' | 'version'>; readonly data: Uint8Array | null } | null,

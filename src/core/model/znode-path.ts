@@ -116,9 +116,9 @@ export function isInSubtree(path: string, ancestor: string): boolean {
 }
 
 /**
- * Splits a name into its prefix and its sequence number, or returns null if it has none. The suffix is ten digits.
- * After the parent's counter overflows, it is a minus sign with nine or ten digits. If a dash before ten digits could
- * be either, it is treated as part of the prefix.
+ * Splits a name into its prefix and its sequence number, or returns null if it has none. The suffix is normally ten
+ * digits. After the parent's counter overflows, it is a minus sign with nine or ten digits. An ambiguous dash is
+ * treated as part of the prefix, not as a minus sign.
  */
 export function splitSequenceSuffix(name: string): { readonly prefix: string; readonly sequence: number } | null {
   const digits = /\d{10}$/.exec(name)?.[0];

@@ -8,9 +8,9 @@ export interface SequentialNodeInfo {
 }
 
 /**
- * Whether the number comes from an exhausted counter, and so no longer reflects creation order. A server never lowers a
- * parent's counter (DataTree.createNode). It repeats the highest number, and assigns negative numbers to concurrent
- * creates.
+ * Whether the parent's 32-bit sequence counter has overflowed, so that the number no longer reflects creation order.
+ * After an overflow, the server repeats the highest number, and assigns negative numbers to concurrent creates
+ * (DataTree.createNode).
  */
 export const hasOverflowedSequence = ({ sequence }: SequentialNodeInfo): boolean =>
   sequence < 0 || sequence === 0x7fff_ffff;

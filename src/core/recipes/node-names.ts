@@ -14,7 +14,7 @@ export type RecipeNodeRole =
   | 'candidate'
   | 'read'
   | 'write'
-  /** A holder or member, regardless of how many others there are. */
+  /** A semaphore lease or a group member. Neither has to wait for its siblings. */
   | 'lease'
   | 'member'
   /** A work item in a queue. */
@@ -25,19 +25,19 @@ export type RecipeNodeRole =
   | 'id';
 
 export interface RecipeNamingRule {
-  /** The library or product that uses this name. Null if many do. */
+  /** The library or product that uses this naming convention, or null if many do. */
   readonly madeBy: string | null;
   readonly role: RecipeNodeRole;
   /**
-   * Matches the name without its sequence number and without Curator's protection prefix. In a queue, the captured
-   * group is sorted before the sequence number.
+   * Matches the znode name without its sequence number and without Curator's protection prefix. For a queue, the first
+   * capture group is the priority or due time.
    */
   readonly stem: RegExp;
   readonly sequential: boolean;
   readonly ephemeral: boolean;
   /**
-   * Clients only respect znodes with the same naming scheme. A znode with another scheme under the same parent does not
-   * block them.
+   * Identifies the clients that recognize each other's znodes. A znode with a different scheme under the same parent
+   * does not block them.
    */
   readonly namingScheme: string;
   /** Whether the name alone identifies the recipe. A name such as `lock-` or `n_` may also be used for other things. */
@@ -64,7 +64,8 @@ const genericRule = (...args: Parameters<typeof row>): RecipeNamingRule => ({ ..
 
 const NAMING_RULES: readonly RecipeNamingRule[] = [
   genericRule('Curator InterProcessMutex', 'exclusive', /^lock-$/, true, 'lock-'),
-  // Curator looks for the last `lock-` in a name, and sorts by the rest. ClickHouse's `block-` is not a lock.
+  // Curator accepts any name that ends in `lock-` as a contender. Exclude `block-`, which ClickHouse uses, and
+  // `clock-`.
   genericRule(null, 'exclusive', /(?<!(?:^|[^a-z])[bc])lock-$/, true, 'lock-'),
   row('Curator InterProcessReadWriteLock', 'read', /^__READ__$/, true),
   row('Curator InterProcessReadWriteLock', 'write', /^__WRIT__$/, true),
@@ -92,9 +93,7 @@ const NAMING_RULES: readonly RecipeNamingRule[] = [
   row('Dubbo', 'provider', /^\w+%3A%2F%2F/i, false),
 ];
 
-/**
- * Elections that consist of a single znode, whose creator is the leader. They are identified by the end of the path.
- */
+/** The paths of elections that use a single znode. The client that creates the znode is the leader. */
 export const LEADER_NODE_PATTERNS: readonly { readonly madeBy: string; readonly path: RegExp }[] = [
   { madeBy: 'Hadoop ActiveStandbyElector', path: /\/ActiveStandbyElectorLock$/ },
   { madeBy: 'Kafka', path: /\/controller$/ },
@@ -108,7 +107,10 @@ export const LEADER_NODE_PATTERNS: readonly { readonly madeBy: string; readonly 
  */
 const PROTECTION_PREFIX = /^_c_[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}-/;
 
-/** A time in milliseconds, such as the start code in HBase's `host,16020,1700000000001`, is not a sequence number. */
+/**
+ * Matches a millisecond timestamp at the end of a name, as in HBase's `host,16020,1700000000001`. It must not be
+ * mistaken for a sequence number.
+ */
 const TIMESTAMP_SUFFIX = /(?<!\d)1\d{12}$/;
 
 /** Whether the name identifies a library's recipe, even if the znode is not ephemeral. */
@@ -122,7 +124,7 @@ export interface ParsedRecipeNodeName {
   readonly row: RecipeNamingRule | null;
   /** The sequence number, or null if the name has none. It is negative after the parent's counter has overflowed. */
   readonly sequence: number | null;
-  /** A queue item's priority or due time, which is sorted before the sequence number. */
+  /** A queue item's priority or due time. Items are sorted by this value first, and then by sequence number. */
   readonly rank: string;
 }
 

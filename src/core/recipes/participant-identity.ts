@@ -1,22 +1,22 @@
 /**
- * Extracts the identity of a recipe participant from its znode's value: a name, an address, a JSON field or a Hadoop
+ * Extracts the identity of a recipe participant from its znode data: a name, an address, a JSON field or a Hadoop
  * protobuf record.
  */
 
 import { decodeUtf8 } from '../base/utf8.ts';
 
-/** A longer text is probably not just a name. */
+/** The maximum length of an identity. A longer text is probably more than a name. */
 const MAX_IDENTITY_LENGTH = 60;
 const MAX_VALUE_BYTES = 4_096;
 /** The JSON fields that may identify a participant, in order of preference. */
 const IDENTITY_FIELDS = ['holder', 'name', 'hostname', 'host', 'address', 'id'] as const;
 
-/** Returns null if the value contains no short, printable identity. */
+/** Returns the identity in a participant's znode data, or null if the data contains no short, printable identity. */
 export function extractParticipantIdentity(value: Uint8Array | null | undefined): string | null {
   if (value == null || value.length === 0 || value.length > MAX_VALUE_BYTES) return null;
   const text = decodeUtf8(value).trim();
   if (text.startsWith('{')) return extractIdentityFromJson(text);
-  // kazoo's Semaphore stores the identifier in its sibling lock as a Python bytes literal (`b'…'`).
+  // Strip a Python bytes literal (`b'…'`), which kazoo's Semaphore writes into its lock znodes.
   return toShortIdentity(text.replace(/^b'(.*)'$/, '$1')) ?? extractIdentityFromProtobuf(value);
 }
 
@@ -37,8 +37,8 @@ function extractIdentityFromJson(text: string): string | null {
 const LEADER_ROLE = /^(?:leader|master|primary)$/i;
 
 /**
- * Whether a member's value says that it is the leader, either as a single word or as a JSON field such as Patroni's
- * `role`.
+ * Whether a member's znode data says that it is the leader, either as a single word or as a JSON field such as
+ * Patroni's `role`.
  */
 export function valueClaimsLeadership(value: Uint8Array | null | undefined): boolean {
   if (value == null || value.length > MAX_VALUE_BYTES) return false;

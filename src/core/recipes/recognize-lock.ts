@@ -23,7 +23,10 @@ export const pathSuggestsLock = (path: string): boolean => LOCK.test(path) || EL
 export const isKnownEphemeral = ({ stat }: RecipeChildNode): boolean =>
   stat !== undefined && stat.ephemeralOwner !== 0n;
 
-/** A recipe is confirmed by a name that only a library uses, or by a conventional name on an ephemeral znode. */
+/**
+ * Returns `confirmed` if any of the znodes is ephemeral or has a name that only a recipe library uses, and `inferred`
+ * otherwise.
+ */
 export const rateRecipeConfidence = (nodes: readonly RecipeChildNode[]): Confidence =>
   nodes.some((node) => isKnownEphemeral(node) || isDistinctiveRecipeName(node.name)) ? 'confirmed' : 'inferred';
 
@@ -43,7 +46,11 @@ export const toRecognizedParticipant = (
 export const isKnownPersistent = ({ stat }: RecipeChildNode | RecognizedParticipant): boolean =>
   stat != null && stat.ephemeralOwner === 0n;
 
-/** @param limit The maximum number of concurrent holders, or null if it is unknown. */
+/**
+ * Recognizes a lock or an election from the children of a znode, or returns null.
+ *
+ * @param limit The maximum number of concurrent holders, or null if it is unknown.
+ */
 export function recognizeLockOrElection(folder: RecipeParentNode, limit: number | null): RecognizedRecipe | null {
   const read = folder.children.flatMap((node): ContenderNode[] => {
     const parsedName = parseRecipeNodeName(node.name);
@@ -74,7 +81,8 @@ export function recognizeLockOrElection(folder: RecipeParentNode, limit: number 
   const libraries = [...new Set(contenders.flatMap(({ row }) => row?.madeBy ?? []))];
   return {
     kind: inferRecipeKind(folder, contenders, shared, limit),
-    // A client may be configured to respect another library's znodes, so the holders are uncertain then.
+    // With several naming schemes the holders are uncertain, because a client may be configured to respect another
+    // library's znodes.
     confidence: schemes.length > 1 ? 'inferred' : confidence,
     madeBy: libraries.length === 0 ? null : libraries.join(', '),
     holders: contenders.filter((node) => holderNodes.has(node)).map(toParticipant),
@@ -109,7 +117,10 @@ function inferRecipeKind(
   return ELECTION.test(path) && !LOCK.test(path.slice(path.lastIndexOf('/'))) ? 'election' : 'lock';
 }
 
-/** Sequential ephemeral znodes alone do not make a lock, because registries use them too. The path must suggest one. */
+/**
+ * Whether the children look like the wait queue of a lock. If their names match no rule, the path must suggest a lock,
+ * because service registries use sequential znodes too.
+ */
 function resemblesLockQueue(
   { path, children }: RecipeParentNode,
   sequential: readonly ContenderNode[],

@@ -14,10 +14,13 @@ export const NAME_TABLE_PARENT_NAMES = ['dns', 'DNS', 'ddns', 'DDNS', 'names', '
 export const ID_SEQUENCE_PARENT_NAMES = ['ids', 'sequence', 'sequences'] as const;
 
 const NAMING_ANCESTOR = new RegExp(`/(?:${[...NAME_TABLE_PARENT_NAMES, ...ID_SEQUENCE_PARENT_NAMES].join('|')})/`);
-/** Matches only at the top level, because Kafka's `brokers/ids` is not an id generator. */
+/**
+ * Matches the path of an id generator. It matches only at the top level, because Kafka's `/brokers/ids` is not an id
+ * generator.
+ */
 const TOP_LEVEL_SEQUENCE_PATH = new RegExp(`^/(?:${ID_SEQUENCE_PARENT_NAMES.join('|')})(?:/|$)`);
 const MAX_ADDRESS_LIST_BYTES = 4_096;
-/** A host name must have a port, because it could otherwise be any word. */
+/** Matches an IP address, or a host name with a port. Without the port, any word would count as a host name. */
 const ADDRESS =
   /^(?:(?:\d{1,3}(?:\.\d{1,3}){3}|\[[\da-f:.]+\])(?::\d{1,5})?|[a-z][\w.-]*:\d{1,5}|(?:[\da-f]{1,4}:){7}[\da-f]{1,4}|(?=.*::)[\da-f:]{3,39})$/i;
 
@@ -58,9 +61,11 @@ export function recognizeNameTable({ children }: RecipeParentNode): RecognizedRe
 }
 
 /**
- * Recognizes an id generator: persistent sequential children that match no library, listed newest first. If the path
- * contains `queue`, the result is a queue instead. Many clients delete the znode once they have its number, so an empty
- * parent is recognized by its path and its cversion.
+ * Recognizes an id generator: persistent sequential children whose names match no known recipe. They are listed newest
+ * first. If the path contains `queue`, the result is a queue instead.
+ *
+ * Many clients delete the znode once they have its number. So a parent without children is recognized by its path and
+ * its cversion.
  */
 export function recognizeIdSequence({ path, stat, children }: RecipeParentNode): RecognizedRecipe | null {
   const base = { ...RECIPE_DEFAULTS, kind: 'sequence', ephemeral: false } as const;

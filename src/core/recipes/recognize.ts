@@ -1,7 +1,7 @@
 /**
  * Determines which recipe a znode implements, who holds it and who is waiting. The input is the names of its children,
- * plus any stats and values that were read. Participants are ordered by sequence number, never by name. Unread data is
- * treated as unknown, and `wants` lists what else the caller should read.
+ * plus any stats and data that were read. Participants are ordered by sequence number, never by name. If more znodes
+ * must be read, the result lists them in `wants`.
  */
 
 import { decodeUtf8 } from '../base/utf8.ts';
@@ -26,8 +26,8 @@ import { parseJsonObject, extractParticipantIdentity } from './participant-ident
 
 export interface RecognizeRecipeOptions {
   /**
-   * The maximum number of concurrent holders, if the user knows it. Curator's original InterProcessSemaphore otherwise
-   * looks like a lock.
+   * The maximum number of concurrent holders, if the user knows it. Without it, Curator's original
+   * InterProcessSemaphore cannot be distinguished from a lock.
    */
   readonly limit?: number | null;
 }
@@ -55,15 +55,15 @@ export function recognizeRecipe(
 
 function recognizeLeaderNode({ path, stat, value }: RecipeParentNode): RecognizedRecipe | null {
   const found = LEADER_NODE_PATTERNS.find((each) => each.path.test(path));
-  // A znode that has ever had children is an ordinary parent that happens to have this name.
+  // A leader znode never has children. If this znode has had any, it only happens to have the same name.
   if (found === undefined || (stat?.cversion ?? 0) !== 0) return null;
   return {
     ...RECIPE_DEFAULTS,
     kind: 'election',
     madeBy: found.madeBy,
     limit: 1,
-    // Only the product's lens can decide whether a persistent znode is a problem. Kafka's /controller is persistent
-    // during a KRaft migration.
+    // Do not report a persistent leader znode as a leftover. For example, Kafka's /controller is persistent during a
+    // KRaft migration.
     ephemeral: false,
     holders: [{ node: '', mode: null, stat: stat ?? null, who: extractParticipantIdentity(value), claimsLead: false }],
   };
@@ -119,9 +119,9 @@ const sortBySequence = (nodes: readonly RecipeChildNode[]): RecipeChildNode[] =>
   );
 
 /**
- * Recognizes Curator's InterProcessSemaphoreV2. An acquiring client holds the mutex in `locks`, and creates its znode
- * in `leases` before a lease is free. So if there are waiters and more than one lease znode, the last lease znode
- * belongs to the first waiter.
+ * Recognizes Curator's InterProcessSemaphoreV2. A client first takes the mutex in `locks`. It then creates its znode in
+ * `leases`, even if no lease is free yet. So when clients are waiting, the newest of several lease znodes belongs to a
+ * waiter, not to a holder.
  */
 function recognizeCuratorSemaphore({ children, beside }: RecipeParentNode): RecognizedRecipe | null {
   // `locks` is a container, which the server removes when no client waits.
@@ -146,7 +146,9 @@ function recognizeCuratorSemaphore({ children, beside }: RecipeParentNode): Reco
   };
 }
 
-/** Matches the short-lived receipt znode that our own `queue.put` creates next to `entries`. */
+/**
+ * Matches the short-lived receipt znode that Zooscope's queue recipe creates next to `entries` when it adds an entry.
+ */
 const PUT_RECEIPT = /^_c_[-0-9a-f]{36}-put$/;
 
 /** Recognizes kazoo's LockingQueue, which has a znode in `taken` for each claimed entry. */
@@ -228,12 +230,13 @@ function recognizeKazooSemaphore({ children, value, beside, missing }: RecipePar
   if (value !== undefined && !(Number.isInteger(limit) && limit > 0)) return null;
   const waiters = beside?.['-__lock__'];
   const hasLock = waiters !== undefined && missing?.includes('-__lock__') !== true;
-  // The holder of the sibling lock is itself waiting for a free lease.
+  // Every contender for the sibling `-__lock__` znode is waiting for a lease, including the one that holds that lock.
   const waiting = sortBySequence(waiters ?? []).map((node) => toRecognizedParticipant(node, '-__lock__'));
   return {
     ...RECIPE_DEFAULTS,
     kind: 'semaphore',
-    // Any registry may use 32 hexadecimal digits as names, so only the sibling lock proves the recipe.
+    // Other software also uses 32 hex digits as names, so only the sibling `-__lock__` znode proves that this is a
+    // kazoo Semaphore.
     confidence: hasLock ? 'confirmed' : 'inferred',
     madeBy: 'kazoo Semaphore',
     limit: Number.isInteger(limit) ? limit : null,
@@ -266,8 +269,8 @@ function recognizeDubboInterface({ path, children, beside }: RecipeParentNode): 
 }
 
 /**
- * Recognizes the instances of a service. Their names may be sequential, so only their values distinguish them from lock
- * contenders.
+ * Recognizes the instances of a service. Their names may be sequential, so only their znode data distinguishes them
+ * from lock contenders.
  */
 function recognizeService({ path, children }: RecipeParentNode): RecognizedRecipe | null {
   const instance = children.map(parseServiceInstance).find((each) => each !== null);

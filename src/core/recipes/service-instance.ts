@@ -15,7 +15,7 @@ export interface DiscoveredServiceInstance {
   readonly framework?: 'Spring Cloud' | 'Dubbo' | undefined;
   /** The instance id. Dubbo URLs have none, so the application name is used. */
   readonly id: string;
-  /** The address as `host:port`. A part that the registration omits is missing here too. */
+  /** The address as `host:port`. The host or the port is missing if the registration omits it. */
   readonly address: string;
   /** Whether the instance currently accepts requests. */
   readonly enabled: boolean;
@@ -25,7 +25,7 @@ export interface DiscoveredServiceInstance {
   readonly says: readonly (readonly [name: string, value: string])[];
 }
 
-/** Returns null if the znode is not a service registration. */
+/** Parses a znode as a service instance. Returns null if it is not a service registration. */
 export function parseServiceInstance({ name, value }: RecipeChildNode): DiscoveredServiceInstance | null {
   if (/^\w+%3A%2F%2F/i.test(name)) return parseDubboUrl(name);
   if (value == null) return null;
@@ -46,7 +46,7 @@ export function parseServiceInstance({ name, value }: RecipeChildNode): Discover
     framework,
     id,
     address: `${typeof address === 'string' ? address : ''}${typeof displayPort === 'number' ? `:${displayPort}` : ''}`,
-    // Only Curator's own ServiceProvider reads `enabled`.
+    // Spring Cloud and Dubbo ignore the `enabled` field. Only Curator's own ServiceProvider reads it.
     enabled: framework === 'Spring Cloud' ? isUp(attributes) : framework === 'Dubbo' || enabled !== false,
     registeredMs: typeof at === 'number' ? at : null,
     says: attributes,
@@ -60,7 +60,10 @@ function identifyFramework(payload: unknown): DiscoveredServiceInstance['framewo
   return type.startsWith('org.apache.dubbo.') ? 'Dubbo' : undefined;
 }
 
-/** Spring Cloud's ZookeeperServiceInstanceListSupplier skips an instance with any status other than UP. */
+/**
+ * Whether a Spring Cloud instance accepts requests. ZookeeperServiceInstanceListSupplier skips an instance with any
+ * status other than UP.
+ */
 function isUp(attributes: DiscoveredServiceInstance['says']): boolean {
   const [, status = ''] = attributes.find(([name]) => name === 'metadata.instance_status') ?? [];
   return status.trim() === '' || status.toUpperCase() === 'UP';

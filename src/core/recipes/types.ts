@@ -11,7 +11,9 @@ export interface RecipeChildNode {
 }
 
 export interface RecipeParentNode {
-  /** The path also distinguishes an election from a lock when both use the same child names. */
+  /**
+   * The path of the parent znode. It helps to distinguish an election from a lock when both use the same child names.
+   */
   readonly path: string;
   readonly stat?: Stat | undefined;
   readonly value?: Uint8Array | null | undefined;
@@ -49,9 +51,9 @@ export interface RecognizedParticipant {
   /** The access mode in a read-write lock. Null for all other recipes. */
   readonly mode: 'read' | 'write' | null;
   readonly stat: Stat | null;
-  /** The participant's identity as stored in its value, or null if the value has no short, readable name. */
+  /** The participant's identity from its znode data, or null if the data has no short, readable name. */
   readonly who: string | null;
-  /** Whether the participant's value says that it is the leader. */
+  /** Whether the participant's znode data says that it is the leader. */
   readonly claimsLead: boolean;
 }
 

@@ -10,7 +10,11 @@ export interface CancelSource {
   cancel(reason?: unknown): void;
 }
 
-/** @param parent A signal that also cancels the new source. Call `release` to detach from it. */
+/**
+ * Creates a cancel signal and the function that aborts it, like AbortController.
+ *
+ * @param parent A signal that also cancels the new source. Call `release` to detach from it.
+ */
 export function createCancelSource(parent?: CancelSignal): CancelSource & { readonly release: () => void } {
   let isAborted = false;
   let reason: unknown;

@@ -13,7 +13,11 @@ export interface Throttle {
   stop(): void;
 }
 
-/** @param intervalMs The minimum time between the starts of two runs. */
+/**
+ * Creates a throttle for `run`.
+ *
+ * @param intervalMs The minimum time between the starts of two runs.
+ */
 export function createThrottle(clock: Clock, intervalMs: number, run: () => void): Throttle {
   let lastMs = Number.NEGATIVE_INFINITY;
   let timer: CancelTimer | null = null;

@@ -51,7 +51,9 @@ export type ConflictPolicy = (typeof CONFLICT_POLICIES)[number];
 export interface NodeSelection {
   readonly path: string;
   readonly below: boolean;
-  /** The znode is only needed as an ancestor: it is created if it is missing, and never modified. */
+  /**
+   * If true, the znode is selected only as an ancestor of another. It is created if it is missing, and never modified.
+   */
   readonly ifMissing?: boolean | undefined;
 }
 
@@ -114,7 +116,7 @@ export interface JobOptions {
   readonly ephemerals: boolean;
   /** Whether ACLs are read, written and compared. */
   readonly acl: boolean;
-  /** New znodes get `world:anyone:cdrwa` instead of their parent's ACL. It applies only if `acl` is false. */
+  /** Whether new znodes get `world:anyone:cdrwa` instead of their parent's ACL. It applies only if `acl` is false. */
   readonly openAcl?: boolean;
   /** The rate limit in znodes per second, or null for no limit. It can be changed while the job runs. */
   readonly nodesPerSecondMax: number | null;
@@ -179,7 +181,10 @@ export interface JobProgress {
   /** The total size of the processed znode data. */
   readonly bytes: number;
   readonly counts: JobCounts;
-  /** The number of znodes skipped by rule, for each reason. They are also included in `counts.leave`. */
+  /**
+   * The number of znodes skipped by a fixed rule (such as ephemeral or system znodes), for each reason. They are also
+   * included in `counts.leave`.
+   */
   readonly leftOut: Readonly<Record<string, number>>;
   /** The rate over the last few seconds. */
   readonly nodesPerSecond: number;
@@ -195,10 +200,10 @@ export interface JobProgress {
 }
 
 /**
- * Something that the user should know although nothing failed.
- * - secrets: the export contains values that look like secrets.
- * - sequence: a newly created parent will assign sequence numbers that are not higher than those of its copied
- *   children.
+ * A notice that the user should see although nothing failed.
+ * - secrets: the export contains data that looks like secrets.
+ * - sequence: sequence counters cannot be copied, so new sequential znodes will sort before the copied ones or clash
+ *   with them.
  */
 export interface JobNotice {
   readonly kind: 'secrets' | 'sequence';
@@ -229,27 +234,26 @@ export interface BeforeImage {
   /** The absolute path, without the chroot. */
   readonly path: string;
   /**
-   * `create` means that the znode did not exist. That image is saved after the write, with the new znode's Stat and no
-   * data.
+   * The write that the job makes. For `create`, the znode did not exist before. Its image is saved after the write,
+   * with the new Stat and no data.
    */
   readonly action: 'delete' | 'setData' | 'setAcl' | 'create';
-  /** Null for a job that only sets ACLs, because such a job does not read data. */
+  /** The previous znode data. It is null for a job that only sets ACLs, because such a job does not read data. */
   readonly data: Uint8Array | null;
-  /** Null if the ACL could not be read. */
+  /** The previous ACL, or null if it could not be read. */
   readonly acl: readonly Acl[] | null;
   readonly aclMasked: boolean;
   readonly kind: NodeKind;
   readonly ttlMs: bigint | null;
   /**
-   * Undo requires the znode to have the same czxid. If `after` is unknown, it also requires the version to be exactly
-   * one higher.
+   * The previous Stat. Undo requires the znode to still have this czxid. If the `after` hash is unknown, undo also
+   * requires the version to be exactly one higher.
    */
   readonly stat: Stat;
   /** The hash of the data or ACL that the job writes. Null or absent if it is unknown. */
   readonly after?: string | null;
   /**
-   * Set if the job had already saved an image of this znode, and then found that another client had changed it. This
-   * image replaces the earlier one.
+   * Set if this image replaces an earlier image of the same znode, because another client changed the znode in between.
    */
   readonly again?: true | undefined;
 }
@@ -270,7 +274,7 @@ export interface JobDeps {
   readonly before: BeforeImageSink | null;
   /**
    * Receives the per-znode results in batches. Unchanged znodes are reported only in a dry run or a comparison. A
-   * resumed job first repeats the results from its log: those that were skipped, failed or have a reason.
+   * resumed job first reports the results that it had logged, such as skipped and failed znodes.
    */
   readonly onItems: (items: readonly JobNodeResult[]) => void;
   /** How long to wait for an unreachable ensemble. The default is DEFAULT_RECONNECT_TIMEOUT_MS. */
@@ -286,7 +290,7 @@ export interface JobHandle {
    * in `failure`.
    */
   run(): Promise<JobResult>;
-  /** Starts no further znodes until `resume` is called. Requests in flight are completed. */
+  /** Pauses the job until `resume` is called. Requests in flight are completed. */
   pause(): void;
   resume(): void;
   /** Stops the job after completing the requests in flight, so that the resulting state is known. */

@@ -1,12 +1,14 @@
 /**
- * Limits the number of requests in flight with the TCP Vegas algorithm. The window grows while the server responds at
- * its best latency, and shrinks when requests start to queue. The queue is estimated as the requests in flight times
- * the fraction of the latency spent waiting. Keeping it short protects other clients, which wait in the same queue.
+ * Limits the number of requests in flight (the window) with the TCP Vegas algorithm. The window grows while the server
+ * replies at its best latency, and shrinks when requests start to queue on the server. A short server queue protects
+ * other clients, whose requests wait in it too.
+ *
+ * The queue length is estimated as the requests in flight times the fraction of the latency spent waiting.
  */
 
 import type { Clock } from '../base/clock.ts';
 
-/** Groups requests that have similar latency. */
+/** The class of a request. Latency is tracked separately for each class. */
 export type RequestLatencyClass = 'read' | 'bulk' | 'write';
 
 const MIN_WINDOW = 4;
@@ -19,7 +21,7 @@ const QUEUE_HIGH = 96;
 const MIN_LATENCY_LIFETIME_MS = 10_000;
 /** The weight of a new sample in the moving average. */
 const EWMA_WEIGHT = 0.05;
-/** Allows for clock resolution and garbage collection, which should not count as queueing. */
+/** The extra latency that does not count as queueing. It allows for clock resolution and garbage collection. */
 const NOISE_MS = 1;
 /** The minimum time between two reductions of the window. */
 const MIN_SHRINK_INTERVAL_MS = 100;

@@ -8,7 +8,10 @@ import type { CancelSignal } from '../base/signal.ts';
 import { CancelledError } from '../model/errors.ts';
 import { createCancelSource } from '../tasks/cancel.ts';
 
-/** The token bucket holds this much time's worth of permits. That keeps a low rate smooth and a high rate cheap. */
+/**
+ * The size of the rate limiter's token bucket, as a duration at the configured rate. It keeps a low rate smooth, and
+ * avoids a timer for each znode at a high rate.
+ */
 const BURST_WINDOW_MS = 250;
 
 export class JobController {

@@ -47,7 +47,10 @@ export interface JobSessionProvider {
 /** How long a transfer waits for an unreachable ensemble before it gives up. */
 export const DEFAULT_RECONNECT_TIMEOUT_MS = 60_000;
 const RETRY_DELAY_MS = 200;
-/** If a read loses the connection this many times, the read itself is probably the cause. */
+/**
+ * The maximum number of attempts for one read. If it loses the connection this many times, the read itself is probably
+ * the cause.
+ */
 const MAX_ATTEMPTS = 8;
 
 export interface TransferEndpointOptions {

@@ -31,7 +31,7 @@ export interface DeferredNodeAction {
   readonly czxid: string;
   /** The ACL to set, for `setAcl`. */
   readonly acl: NodeRecord['acl'];
-  /** Whether the znode has already been counted in the report. */
+  /** Whether the znode has already been counted in the job's report, so that this action must not count it again. */
   readonly second: boolean;
   /** Whether a descendant was skipped, so that the znode cannot be removed. */
   readonly blocked: boolean;
@@ -39,7 +39,10 @@ export interface DeferredNodeAction {
 
 export interface JobCheckpoint extends JobReportState {
   readonly phase: JobPhase;
-  /** Every znode up to this one in traversal order is complete. Null if none is. */
+  /**
+   * The path of the last completed znode in traversal order, or null if none is complete. All earlier znodes are
+   * complete too.
+   */
   readonly at: string | null;
   readonly nodes: number;
   readonly bytes: number;
@@ -52,11 +55,11 @@ export interface JobCheckpoint extends JobReportState {
 /** Records that the job is about to change a znode, together with the znode's versions at that time. */
 export interface JobWriteIntent {
   readonly path: string;
-  /** Null if the job creates the znode. */
+  /** The znode's czxid in hex, or null if the job creates the znode. */
   readonly czxid: string | null;
   readonly version: number;
   readonly aversion: number;
-  /** The job gives the znode an interim ACL before its final one. */
+  /** Set if the job gives the znode a temporary ACL before its final one. */
   readonly interim?: true;
 }
 
@@ -86,8 +89,8 @@ export class JobResumeLog {
   #failure: { readonly error: unknown } | null = null;
 
   /**
-   * @param log Null disables logging.
-   * @param work The job's fingerprint, which is equal for identical jobs.
+   * @param log The log file, or null to disable logging.
+   * @param fingerprint A text that is equal for identical jobs.
    */
   constructor(log: AppendOnlyLog | null, work: string) {
     this.#log = log;
@@ -124,8 +127,8 @@ export class JobResumeLog {
   }
 
   /**
-   * Whether the job itself had begun to change a znode, and no other client has changed it since. A change by the job
-   * leads to the desired state, so any other change must come from another client.
+   * Whether the only change to a znode is this job's own logged write. Such a write raises each version by at most one
+   * and results in the desired state. Any other change must come from another client.
    */
   isOwnChange(path: string, current: NodeRecord, desired: NodeRecord): boolean {
     const intent = this.#intents.get(path);
@@ -138,7 +141,7 @@ export class JobResumeLog {
     if (data > 1 || acl > 1 || (data === 1 && !isSameNodeData(current.data, desired.data))) return false;
     if (acl !== 1) return true;
     if (current.acl === null || desired.acl === null) return false;
-    // An interim ACL starts with the wanted entries (buildInterimAcl).
+    // A temporary ACL starts with the desired entries (see buildInterimAcl), so also compare only that prefix.
     const start = { ...current, acl: current.acl.slice(0, desired.acl.length) };
     return (
       matchesWrittenAcl(current, desired.acl) || (intent.interim === true && matchesWrittenAcl(start, desired.acl))

@@ -15,7 +15,7 @@ export interface JobReportState {
   readonly counts: JobCounts;
   readonly leftOut: Readonly<Record<string, number>>;
   readonly changed: number;
-  /** Absent in logs from earlier releases. */
+  /** The warnings so far. They are absent in logs from earlier releases. */
   readonly warnings?: readonly JobWarning[];
 }
 
@@ -38,7 +38,7 @@ export class JobReport {
     return { ...this.#counts };
   }
 
-  /** The number of znodes skipped by rule, for each reason. */
+  /** The number of znodes skipped by a fixed rule (such as ephemeral or system znodes), for each reason. */
   get leftOut(): Readonly<Record<string, number>> {
     return { ...this.#leftOut };
   }
@@ -46,7 +46,7 @@ export class JobReport {
   /**
    * Counts a znode and queues its result for `onItems`.
    *
-   * @param leftOut Whether a general rule skipped the znode, as opposed to its own state.
+   * @param leftOut Whether the znode was skipped by a fixed rule, for example because it is ephemeral.
    */
   add(item: JobNodeResult, leftOut = false): void {
     this.count(item.action, leftOut ? item.reason : null);

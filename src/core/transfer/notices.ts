@@ -9,7 +9,10 @@ import type { JobNotice } from './api.ts';
 import { toAbsolutePath, isInRelativeSubtree, getRelativeParent } from './relative-path.ts';
 import type { NodeRecord } from './record.ts';
 
-/** Only the start of each value is scanned for secrets, so that the scan does not slow down an export. */
+/**
+ * The number of bytes at the start of each znode's data that are scanned for secrets. The limit keeps the scan from
+ * slowing down an export.
+ */
 const MAX_SCANNED_BYTES = 4_096;
 const MAX_LISTED_SECRETS = 5;
 /**
@@ -26,10 +29,13 @@ interface NewParent {
 }
 
 export class JobNoticeCollector {
-  /** Holds up to one path more than is listed, to detect that there are more. */
+  /**
+   * The paths of znodes that seem to contain secrets. One more path is kept than a notice lists, to detect that the
+   * list is incomplete.
+   */
   readonly #secrets: string[] = [];
   #sequence: string | null = null;
-  /** The newly created znodes on the path to the most recently created one. */
+  /** The stack of created znodes that may still get children, from the topmost to the most recently created. */
   readonly #parents: NewParent[] = [];
 
   /**

@@ -12,7 +12,7 @@ export interface Sha256Hasher {
 /** The platform's native Base64 implementation (RFC 4648, with padding). */
 export interface Base64Codec {
   encode(bytes: Uint8Array): string;
-  /** @returns Null if any part of the text is not valid base64. */
+  /** Decodes base64. Returns null if any part of the text is invalid. */
   decode(text: string): Uint8Array | null;
 }
 
@@ -44,7 +44,7 @@ export interface ExportInput {
 /** An export that is being written. It has a temporary name until it is complete. */
 export interface ExportOutput {
   readonly name: string;
-  /** The destination may convert the encoding, so JSON is written with escapes for everything but ASCII. */
+  /** Whether to escape all non-ASCII characters in the JSON, because the destination may convert the encoding. */
   readonly prefersAscii?: boolean | undefined;
   /**
    * Streams the output of an interrupted run, which may end in a partial line. The stream is empty if there is no

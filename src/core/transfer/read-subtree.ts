@@ -18,7 +18,7 @@ export interface SubtreeReadOptions {
   readonly data: boolean;
   readonly acl: boolean;
   readonly ephemerals: boolean;
-  /** If true, the root must exist and be readable. If `unread`, it only has to exist. */
+  /** Whether the subtree's root must exist and be readable. With `unread`, it must exist but may be unreadable. */
   readonly needsRoot: boolean | 'unread';
   /** Znodes modified after this zxid are marked as changed. The default is the current last zxid. */
   readonly since?: bigint | null;
@@ -122,7 +122,8 @@ export async function* filterSelectedEntries(
   const shouldVisit = createSelectionWalkFilter(selection);
   const implied = new Set(selection.filter(({ ifMissing }) => ifMissing).map(({ path }) => path));
   for await (const batch of batches) {
-    // Keep a skipped ancestor of selected znodes, so that those znodes are not mistaken for missing ones.
+    // Keep a skipped entry that is an ancestor of selected znodes. Otherwise those znodes would appear to be missing,
+    // not skipped.
     const out = batch.filter(
       (entry) => isSelected(entry.path) || (isSkippedEntry(entry) && shouldVisit?.(entry.path) === true),
     );

@@ -19,11 +19,11 @@ export interface NodeRecord extends NodeKindInfo {
   readonly path: string;
   /** The znode's data. Null is distinct from empty data. */
   readonly data: Uint8Array | null;
-  /** Null if the ACL is unknown. */
+  /** The znode's ACL, or null if it is unknown. */
   readonly acl: readonly Acl[] | null;
   /** Whether the server masked digest ids because the session lacks ADMIN. Writing such an ACL would lock users out. */
   readonly aclMasked: boolean;
-  /** Null if the source has no stat, as in exports from other tools. */
+  /** The znode's stat, or null if the source has none, as in exports from other tools. */
   readonly stat: Stat | null;
   /** Whether the znode changed while it was being read. */
   readonly changed: boolean;
@@ -32,7 +32,10 @@ export interface NodeRecord extends NodeKindInfo {
    * existing one is left unchanged and compares as equal.
    */
   readonly implied?: true;
-  /** The file specifies no ACL for this znode, and `acl` is only its format's default. It is never written. */
+  /**
+   * Set if the file specifies no ACL for this znode. `acl` is then only the default of the file format, and never
+   * overwrites an existing ACL.
+   */
   readonly defaultAcl?: true;
 }
 

@@ -197,9 +197,10 @@ export class JobRunContext {
 }
 
 /**
- * Passes the entries through, but fails if the root is missing, or is unreadable while `readable` is true.
+ * Passes the entries through, and checks the subtree's root.
  *
- * @throws KeeperError NoNode or NoAuth.
+ * @param readable Whether the root must also be readable.
+ * @throws KeeperError NoNode if the root is missing, or NoAuth if it must be readable and is not.
  */
 export async function* requireSubtreeRoot(
   entries: AsyncIterable<readonly NodeStreamEntry[]>,

@@ -1,6 +1,6 @@
 /**
- * Determines whether two connect strings lead to the same ensemble, even if they use different servers or host names. A
- * move that mistook its source for the copy would delete the data, so any doubt must result in "same ensemble".
+ * Determines whether two connect strings lead to the same ensemble, even if they use different servers or host names.
+ * If in doubt, the result is "same ensemble", because moving a subtree onto itself would delete the data.
  */
 
 import { getStatIfReadable } from '../client/znode-existence.ts';
@@ -17,10 +17,13 @@ export interface ConnectedSubtree {
 }
 
 /**
- * Connects `from` and checks whether it reaches the same ensemble as `to`. Creating a session is a transaction. So in
- * one ensemble, the synced zxids of `to`, `from` and `to` again must increase in that order. If sessions are not
- * transactions (localSessionsEnabled), a znode that both can see is compared instead. Throws the same errors as
- * `TransferEndpoint.prepare`.
+ * Connects `from` and checks whether it reaches the same ensemble as `to`.
+ *
+ * The check reads the zxid of `to`, opens the session of `from` and reads its zxid, and then reads the zxid of `to`
+ * again. Opening a session is a transaction, so in a single ensemble these zxids must increase in that order. With
+ * localSessionsEnabled it is not a transaction, so the stat of a znode is compared instead.
+ *
+ * Throws the same errors as `TransferEndpoint.prepare`.
  *
  * @param from Must not be connected yet, unless it shares the session of `to`.
  */
@@ -32,8 +35,8 @@ export async function isSameEnsemble(from: ConnectedSubtree, to: ConnectedSubtre
   const between = await readSyncedZxid(from);
   const after = await readSyncedZxid(to);
   if (between !== before) return before < between && between <= after;
-  // The zxids are equal, either by coincidence or because sessions are not transactions. Opening another session shows
-  // which.
+  // The zxids are equal, either by coincidence or because opening a session is not a transaction here. Open another
+  // session to see if the zxid advances.
   await openTemporarySession(from);
   const now = await readSyncedZxid(from);
   return now === between ? seeSameNode(from, to) : now <= (await readSyncedZxid(to));

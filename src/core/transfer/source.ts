@@ -41,7 +41,10 @@ export function isSkippedEntry(entry: NodeStreamEntry): entry is SkippedNodeEntr
   return 'left' in entry;
 }
 
-/** Replaces null values with empty ones, as a server that does not store null would. Otherwise they never compare equal. */
+/**
+ * Replaces null znode data with empty data. A server that does not store null does the same, so the source and the
+ * target would otherwise never be equal.
+ */
 export async function* replaceNullData(
   batches: AsyncIterable<readonly NodeStreamEntry[]>,
 ): AsyncGenerator<readonly NodeStreamEntry[]> {
@@ -111,8 +114,9 @@ export type ExportFileValidator = (
 /** Provides the znode kinds that the protocol does not reveal, for example from a local data directory. */
 export interface NodeKindResolver {
   /**
+   * Returns the kind of a znode, or null if the znode is unknown.
+   *
    * @param path The absolute path, including the chroot.
-   * @returns Null if the znode is unknown.
    */
   kindOf(path: string, czxid: bigint): { readonly kind: NodeKind; readonly ttlMs: bigint | null } | null;
 }

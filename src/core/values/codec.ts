@@ -40,7 +40,11 @@ export interface ValueLayerCodec {
    * For a character encoding, scores how plausible non-UTF-8 bytes are in that encoding. Ordinary text scores about 1.
    */
   readonly scoreLikelihood?: (bytes: Uint8Array) => number;
-  /** @throws ValueError if the bytes are malformed or the result exceeds `maxBytes`. */
+  /**
+   * Decodes this layer.
+   *
+   * @throws ValueError if the bytes are malformed or the result exceeds `maxBytes`.
+   */
   readonly unwrap: (outer: Uint8Array, maxBytes: number) => DecodedLayer;
   /** Encodes a new value with default options. */
   readonly wrap: LayerEncodeFn;

@@ -11,9 +11,9 @@ import { VALUE_LAYER_CODECS, VALUE_LAYER_NAMES, type ValueLayerName } from './la
 import { hasBinaryFormatMagic } from './readers.ts';
 import { ValueError, catchValueError } from './value-error.ts';
 
-/** The maximum decoded size of a value that is viewed on its own. */
+/** The maximum decoded size of znode data when a single znode is viewed. */
 export const MAX_DECODED_VALUE_BYTES = 16 * 1024 * 1024;
-/** The maximum decoded size of a value that is one of many, as in searches, tables and bulk edits. */
+/** The maximum decoded size of znode data when many znodes are processed, as in searches, tables and bulk edits. */
 export const MAX_BULK_DECODED_VALUE_BYTES = 4 * 1024 * 1024;
 export const MAX_VALUE_LAYERS = 6;
 const MIN_LIKELIHOOD = 0.7;
@@ -97,7 +97,7 @@ function detectLayers(bytes: Uint8Array, bytesMax: number, depth: number): Decod
   return encoding === null ? undecoded : { layers: [encoding], bytes: encoding.inner, stopped: null };
 }
 
-/** Shorter content is not recognized, because a few random bytes can easily look like text. */
+/** The minimum length at which decoded content is recognized as text. A few random bytes can easily look like text. */
 const MIN_RECOGNIZED_TEXT_BYTES = 4;
 const MIN_RECOGNIZED_ENCODED_BYTES = 48;
 
@@ -157,8 +157,8 @@ export function encodeValueLayers(names: readonly ValueLayerName[], content: Uin
 }
 
 /**
- * Returns the layers that Zooscope would encode to different bytes than the original writer did, although the content
- * is equal. This encodes each layer once.
+ * Returns the layers whose stored bytes would change if the same content were encoded again. To find them, this encodes
+ * each layer once.
  */
 export function findNonReproducibleLayers({ layers }: Pick<DecodedValue, 'layers'>): ValueLayerName[] {
   return layers

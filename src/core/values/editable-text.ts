@@ -33,7 +33,7 @@ export interface EditableValueText {
 
 const LEADING_MARKS = /^\ufeff*/;
 
-/** Returns null if the value does not contain text. */
+/** Decodes znode data for editing as text. Returns null if the data does not contain text. */
 export function openEditableText(stored: Uint8Array): EditableValueText | null {
   const opened = decodeValueLayers(stored);
   const content = tryDecodePlainText(opened.bytes);
@@ -60,7 +60,7 @@ function decodeInput({ layers }: DecodedValue, bytes: Uint8Array): DecodedTextIn
   const unicode = decodeUnicodeFile(bytes);
   if (unicode !== null) return { text: unicode, assumedEncoding: null };
   const name = layers.at(-1)?.name;
-  // Decoding with the value's own legacy encoding stores the input's bytes unchanged.
+  // Assume that the input uses the same legacy encoding as the stored value. Its bytes are then stored unchanged.
   if (name !== undefined && VALUE_LAYER_CODECS[name].kind === 'encoding' && !name.startsWith('utf-16')) {
     const inner = nullOnValueError(() => VALUE_LAYER_CODECS[name].unwrap(bytes, Infinity).inner);
     const text = inner === null ? null : tryDecodePlainText(inner);
@@ -74,7 +74,7 @@ function decodeInput({ layers }: DecodedValue, bytes: Uint8Array): DecodedTextIn
 /** Removes the line ending that editors add to a last line that had none. */
 export function removeAddedLineEnding(original: string, saved: string): string {
   if (original.endsWith('\n')) return saved;
-  // A final carriage return belongs to the value, even though a line feed now follows it.
+  // If the original ends with a carriage return, keep it, and remove only the added line feed.
   return saved.replace(original.endsWith('\r') ? /\n$/ : /\r?\n$/, '');
 }
 

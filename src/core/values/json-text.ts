@@ -16,7 +16,10 @@ export interface TextSyntaxProblem<Fault extends string> {
 export type JsonSyntaxProblem = TextSyntaxProblem<JsonSyntaxErrorKind>;
 
 const MAX_DEPTH = 10_000;
-/** The repetition is bounded because an unbounded one overflows the regex stack on a string of about 10 MB. */
+/**
+ * Matches part of a JSON string's content. The repetition is bounded, because an unbounded one overflows the regex
+ * stack on a string of about 10 MB.
+ */
 const STRING_CHUNK = /(?:[^"\\\u0000-\u001f]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})){1,10000}/y;
 const NUMBER = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?(?![\w.+-])/y;
 const LITERAL = /(?:true|false|null)(?![\w.+-])/y;
@@ -35,7 +38,7 @@ export function findJsonSyntaxProblem(text: string): JsonSyntaxProblem | null {
   return fault === null ? null : { ...fault, ...offsetToLineColumn(text, fault.at) };
 }
 
-/** Deeper levels are not indented further, because thousands of levels would produce more whitespace than content. */
+/** The maximum indentation depth. Without a limit, thousands of levels would produce more whitespace than content. */
 const MAX_INDENT_DEPTH = 100;
 
 export const getIndentForDepth = (depth: number): string => '  '.repeat(Math.min(depth, MAX_INDENT_DEPTH));
@@ -173,7 +176,10 @@ function checkTokenAllowed(
   }
 }
 
-/** jsonc-parser's scanner is not used here: it is about twice as slow, and far slower on strings with many escapes. */
+/**
+ * Scans the next token. jsonc-parser's scanner is not used, because it is about twice as slow, and far slower on
+ * strings with many escapes.
+ */
 function nextToken(text: string, from: number): Token | { fault: JsonSyntaxErrorKind; at: number } {
   let start = from;
   while (start < text.length && isSpace(text.charCodeAt(start))) start++;

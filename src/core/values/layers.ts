@@ -14,7 +14,7 @@ import { snappyRawCodec, snappyFramedCodec, snappyJavaCodec } from './compressio
 import { zstdCodec } from './compression/zstd/frame.ts';
 import { ValueError } from './value-error.ts';
 
-/** If two layers match equally well, the one listed first wins. */
+/** The codecs of all layers, by name. If two layers match equally well, the one listed first wins. */
 export const VALUE_LAYER_CODECS = {
   gzip: gzipCodec,
   deflate: deflateCodec,

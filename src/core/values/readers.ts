@@ -11,7 +11,10 @@ import { protobufReader } from './readers/protobuf.ts';
 import { formatDatumAsJson, type BinaryFormatReader } from './readers/reader.ts';
 import { nullOnValueError } from './value-error.ts';
 
-/** The first matching format wins, so the formats that most often match by accident are listed last. */
+/**
+ * The readers of all binary formats, by name. The first matching format wins, so the formats that often match by
+ * accident are listed last.
+ */
 export const BINARY_FORMAT_READERS = {
   java: javaSerializationReader,
   'java-utf': javaUtfReader,
@@ -24,7 +27,7 @@ export const BINARY_FORMAT_READERS = {
 export type BinaryFormatName = keyof typeof BINARY_FORMAT_READERS;
 export const BINARY_FORMAT_NAMES = Object.keys(BINARY_FORMAT_READERS) as readonly BinaryFormatName[];
 
-/** Larger values are not decoded, because decoding takes many times their size in memory. */
+/** The maximum size of a binary value that is decoded, because decoding takes many times its size in memory. */
 export const MAX_BINARY_DECODE_BYTES = 2 * 1024 * 1024;
 
 export interface BinaryValueAsJson {

@@ -82,10 +82,13 @@ export function findSecretSpans(text: string): SecretSpan[] {
   return spans;
 }
 
-/** A fast pre-check. Every detectable secret has one of these in or near it, so most texts need no further scan. */
+/**
+ * A fast pre-check for words such as `pass` or `token`. A text without any of them has no detectable secret, so most
+ * texts need no further scan.
+ */
 const SECRET_HINT = /pass|pwd|secret|token|credential|key|密|@/i;
 
-/** Whether a znode appears to hold a secret, judging by its name or its value. */
+/** Whether a znode appears to hold a secret, judging by its name or its data. */
 export const nodeContainsSecret = (name: string, text: string): boolean =>
   (text !== '' && SECRET_HINT.test(name) && isSecretName(name)) ||
   (SECRET_HINT.test(text) && findSecretSpans(text).length > 0);

@@ -31,8 +31,8 @@ export class ValueError extends Error {
 }
 
 /**
- * One shared instance. Format detection fails many times per value, and capturing a stack trace would cost more than
- * each attempt.
+ * The error for malformed input. It is created only once, because format detection fails many times per value, and
+ * capturing a stack trace each time would be slow.
  */
 const MALFORMED = new ValueError('malformed');
 

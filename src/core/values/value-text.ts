@@ -7,7 +7,7 @@ import { BINARY_FORMAT_READERS, decodeBinaryValueAsJson, type BinaryFormatName }
 
 export interface DecodedValueText {
   readonly opened: DecodedValue;
-  /** Null if the value is binary and no reader can decode it. */
+  /** The value as text, or null if it is binary and no reader can decode it. */
   readonly text: string | null;
   /** The binary format reader that produced the text, if any. Such text cannot be written back. */
   readonly reader: BinaryFormatName | null;

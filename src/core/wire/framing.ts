@@ -13,7 +13,7 @@ export const DEFAULT_JUTE_MAX_BUFFER = 0xfffff;
 const MAX_FRAME_BYTES = 0x7fff_ffff;
 
 /**
- * The buffer of a partial frame starts at no more than this size and grows as data arrives, because the declared length
+ * The initial buffer size for an incomplete frame. The buffer grows only as data arrives, because the declared length
  * is untrusted.
  */
 const GROWTH_BYTES = 64 * 1024;
@@ -55,7 +55,8 @@ export class FrameDecoder {
    * @throws WireError if a length is negative, exceeds the limit or is rejected.
    */
   push(chunk: Uint8Array, onFrame: (payload: Uint8Array) => void): void {
-    // Convert to a plain Uint8Array, because Buffer.slice() does not copy and every decoded value would inherit it.
+    // Convert a Node Buffer to a plain Uint8Array. Callers use `slice()` to copy bytes, but Buffer's `slice()` does not
+    // copy.
     const bytes = new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length);
     let at = 0;
     while (at < bytes.length) {

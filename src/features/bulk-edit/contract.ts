@@ -27,7 +27,7 @@ const bulkListSchema = <S extends v.GenericSchema>(itemSchema: S) =>
 export const BulkEditNode = v.variant('kind', [
   v.object({ kind: v.literal('value'), path: NodePathSchema, stat: StatSchema, data: NodeDataSchema }),
   v.object({ kind: v.literal('acl'), path: NodePathSchema, stat: StatSchema, acl: v.array(AclSchema) }),
-  /** `beyond` means that the znode was not read because MAX_BULK_EDIT_BYTES had been reached. */
+  /** A znode that could not be read. `beyond` means that the total size had already reached MAX_BULK_EDIT_BYTES. */
   v.object({ kind: v.picklist(['gone', 'denied', 'beyond']), path: NodePathSchema }),
 ]);
 export type BulkEditNode = v.InferOutput<typeof BulkEditNode>;
@@ -47,11 +47,13 @@ export const BulkWriteOutcome = v.object({
   /** The path under which History lists this operation. */
   path: NodePathSchema,
   /**
-   * The znodes that another client changed after the preview. `current` is null for a deleted znode. These znodes and
-   * the rest of their transaction were not written.
+   * The znodes that another client changed after the preview. `current` is null for a deleted znode. A transaction that
+   * contains one of these znodes is not written at all.
    */
   changed: v.array(v.object({ path: NodePathSchema, current: v.nullable(NodeReadResult) })),
-  /** The error for the znode that made the server reject a transaction. Nothing in that transaction was written. */
+  /**
+   * The error with which the server rejected a transaction, such as NoAuth. Nothing in that transaction was written.
+   */
   refused: v.optional(FailureSchema),
   /** The error that ended the operation early, such as a lost connection. */
   stopped: v.optional(FailureSchema),

@@ -40,14 +40,17 @@ export const ProtocolStep = v.variant('kind', [
 export type ProtocolStep = v.InferOutput<typeof ProtocolStep>;
 
 export const ProtocolSimulationResult = v.object({
-  /** The number of actions that the leader performed before the fault. `moments` is the total number of its actions. */
+  /**
+   * `moment` is the number of actions that the leader performed before the fault. `moments` is the number of actions in
+   * a run without a fault.
+   */
   moment: CountSchema,
   moments: CountSchema,
   worstMoment: CountSchema,
   steps: v.array(ProtocolStep),
   /**
-   * Each machine's decision while the leader is unavailable. `finally` holds the decisions at the end. Null means
-   * undecided.
+   * `meanwhile` holds each machine's decision while the leader is unavailable, and `finally` holds the decisions at the
+   * end. Null means undecided.
    */
   meanwhile: v.array(v.nullable(DecisionSchema)),
   finally: v.array(v.nullable(DecisionSchema)),
@@ -96,8 +99,8 @@ export type LockComparisonResult = v.InferOutput<typeof LockComparisonResult>;
 
 export const comparisonCommands = {
   /**
-   * Simulates a protocol with a fault at `moment`. If `moment` is null, tries every moment and returns the worst
-   * outcome.
+   * Simulates a commit protocol. The leader fails after `moment` actions. If `moment` is null, the call tries every
+   * value and returns the worst outcome.
    */
   'comparisons.protocol': defineCommand(
     'read',

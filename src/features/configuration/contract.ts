@@ -10,7 +10,7 @@ import { CountSchema, NodeDataSchema, StatSchema, NodePathSchema } from '../../a
 /** A configuration znode, which is any znode that has a value or has no children. */
 export const ConfigEntry = v.object({
   path: NodePathSchema,
-  /** Null if this session is not allowed to see the Stat. */
+  /** The znode's Stat, or null if this session is not allowed to read it. */
   stat: v.nullable(StatSchema),
   value: v.variant('kind', [
     v.object({ kind: v.literal('read'), data: NodeDataSchema }),

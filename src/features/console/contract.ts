@@ -25,20 +25,26 @@ export type ConsoleLine = v.InferOutput<typeof ConsoleLine>;
 export const ConsoleCompletions = v.object({ start: CountSchema, words: v.array(v.string()) });
 export type ConsoleCompletions = v.InferOutput<typeof ConsoleCompletions>;
 
-/** The maximum number of output lines shown, weighted by `estimateConsoleLineCost`. Older lines are dropped. */
+/**
+ * The maximum number of output lines shown. A long line counts as several lines (see `estimateConsoleLineCost`). Older
+ * lines are dropped.
+ */
 export const MAX_CONSOLE_LINES = 2_000;
 /** Estimates the cost of rendering a line, as an equivalent number of short lines. */
 export const estimateConsoleLineCost = ({ parts }: ConsoleLine): number =>
   Math.ceil(parts.reduce((sum, { text }) => sum + 20 + text.length, 1) / 200);
 
-/** The UI chooses `consoleId`. The console exists until that UI disconnects or the connection is closed. */
+/**
+ * The fields that identify a console. The UI chooses `consoleId`. The console exists until that UI disconnects or the
+ * connection is closed.
+ */
 const consoleRefFields = { consoleId: v.pipe(v.string(), v.maxLength(100)), connectionId: v.string() };
 const InputSchema = v.pipe(v.string(), v.maxLength(MAX_CONSOLE_INPUT_LENGTH));
 
 export const consoleCommands = {
   /**
-   * Runs the input and can be cancelled. Only the input determines whether the call writes, so the console itself
-   * rejects writes on a read-only connection.
+   * Runs the entered commands and can be cancelled. The call is allowed on a read-only connection, where the console
+   * itself rejects commands that write.
    */
   'console.run': defineCommand(
     'admin',

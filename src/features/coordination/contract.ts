@@ -27,8 +27,8 @@ export const RecipeParticipantInfo = v.object({
   /** The client's name, as recorded in its znode. */
   who: v.nullable(v.string()),
   /**
-   * The znode's creation time by the servers' clock, in Unix ms, or null if unknown. For a holder, the time since then
-   * includes its wait.
+   * The znode's creation time by the servers' clock, in Unix ms, or null if unknown. For a lock holder, this is when it
+   * requested the lock, not when it acquired it.
    */
   sinceMs: v.nullable(v.number()),
   /** The requested mode, for a read-write lock. */
@@ -67,11 +67,17 @@ export const DETECTED_RECIPE_KINDS = [
 export const DetectedRecipe = v.object({
   path: NodePathSchema,
   kind: v.picklist(DETECTED_RECIPE_KINDS),
-  /** Confirmed if the znodes follow a library's recipe or a lens recognises them, and inferred if they only resemble one. */
+  /**
+   * How certain the detection is. It is `confirmed` if the znodes match a known client library's recipe or a product,
+   * and `inferred` if they only resemble a recipe.
+   */
   confidence: v.picklist(CONFIDENCE_LEVELS),
-  /** The product that owns these znodes. Only its lens judges them and recommends changes. */
+  /**
+   * The product, such as Kafka, that owns these znodes, or null. Only the product's lens (its dedicated inspector)
+   * reports problems with them.
+   */
   product: v.nullable(v.object({ lens: v.string(), name: v.string(), root: NodePathSchema })),
-  /** The class or product that uses this naming pattern, or null if the pattern is common to many. */
+  /** The library class or product that names its znodes in this way, or null if many do. */
   madeBy: v.nullable(v.string()),
   /** The lock holders, leaders, group members or service providers. The list may be truncated; see `holdersTotal`. */
   holders: v.array(RecipeParticipantInfo),
@@ -87,7 +93,10 @@ export const DetectedRecipe = v.object({
   usualMs: v.nullable(v.number()),
   /** The number that the next sequential znode will get. Present only for a sequence. */
   nextNumber: v.optional(CountSchema),
-  /** Present only for a Dubbo interface. Its `holders` are only the providers that registered a URL. */
+  /**
+   * Details that are present only for a Dubbo interface. For such an interface, `holders` lists only the providers that
+   * registered a URL.
+   */
   dubbo: v.optional(
     v.object({
       /** The running applications that are mapped to the interface. */
@@ -96,7 +105,10 @@ export const DetectedRecipe = v.object({
       instances: v.nullable(CountSchema),
       /** The confidence that these instances export the interface. */
       exportConfidence: v.picklist(CONFIDENCE_LEVELS),
-      /** True if no rules, further instances or mixed protocols affect which provider gets a call. */
+      /**
+       * True if the provider URLs alone determine which provider gets a call. Routing rules, additional application
+       * instances or mixed protocols make it false.
+       */
       hasPlainRouting: v.boolean(),
     }),
   ),
@@ -116,7 +128,10 @@ export const RecipeReport = v.object({
    * is missing.
    */
   setting: v.nullable(v.string()),
-  /** Why it is unknown whether some participants are connected. */
+  /**
+   * The reason why the servers' lists of connections are incomplete, or null. With incomplete lists, it is unknown
+   * whether some participants are connected.
+   */
   gap: v.nullable(ConnectionListGap),
   /**
    * What was examined besides `places`, in a report on the whole tree. Null in a report on one path.

@@ -86,7 +86,7 @@ export type TxnHistogramBucket = v.InferOutput<typeof TxnHistogramBucket>;
 export const NodeHistoryEvent = v.object({
   ...txnHeaderFields,
   kind: ChangeKindSchema,
-  /** The fields that changed, if the value is a JSON object. */
+  /** The names of the JSON fields that changed, if the znode data is a JSON object. */
   fields: v.array(v.string()),
   deletion: v.nullable(DeletionBurst),
 });
@@ -98,8 +98,10 @@ export const PastSessionInfo = v.object({
   address: v.nullable(v.string()),
   who: v.nullable(v.string()),
   /**
-   * The source of the identity: an audit or server log (`log`), this app's record of the live connection (`seen`), or
-   * one of the session's ephemeral znodes (`node`).
+   * Where the client's identity comes from.
+   * - `log`: an audit log or server log.
+   * - `seen`: this app saw the session while it was connected to the ensemble.
+   * - `node`: one of the session's ephemeral znodes.
    */
   toldBy: v.nullable(v.picklist(['log', 'seen', 'node'])),
   openedMs: v.nullable(v.number()),
@@ -108,8 +110,8 @@ export const PastSessionInfo = v.object({
 export type PastSessionInfo = v.InferOutput<typeof PastSessionInfo>;
 
 /**
- * The number of changes that a session made, by kind, each with the path that contains them all. `more` means that only
- * its newest changes were counted.
+ * A summary of one session's changes. Each entry has a kind of change, a count, and the common ancestor of the changed
+ * znodes. `more` is true if only the newest changes were counted.
  */
 export const SessionChangeCounts = v.object({
   kinds: v.array(v.object({ kind: ChangeKindSchema, count: CountSchema, path: v.string() })),
@@ -124,7 +126,10 @@ const ConfidenceSchema = v.picklist(CONFIDENCE_LEVELS);
 export const SkippedFile = v.object({
   name: v.string(),
   reason: v.picklist(keysOf(SKIPPED_FILE_MESSAGES)),
-  /** The log that this file duplicates or contradicts. Empty for any other reason. */
+  /**
+   * The name of the log that this file duplicates or contradicts. It is empty if the file was skipped for another
+   * reason.
+   */
   other: v.string(),
   confidence: ConfidenceSchema,
 });

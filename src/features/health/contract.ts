@@ -23,7 +23,9 @@ export const HealthAlert = v.object({
   key: v.string(),
   rule: v.string(),
   sinceMs: v.number(),
-  /** The alert is silenced until this time, so no notifications are sent. */
+  /**
+   * The time until which the alert is silenced, or null if it is not silenced. A silenced alert sends no notifications.
+   */
   silentUntilMs: v.nullable(v.number()),
 });
 export type HealthAlert = v.InferOutput<typeof HealthAlert>;
@@ -35,7 +37,10 @@ export const AlertTransition = v.object({
 });
 export type AlertTransition = v.InferOutput<typeof AlertTransition>;
 
-/** Events stored by older releases have no confidence. Their evidence was not checked, so they load as `inferred`. */
+/**
+ * A finding in a stored event. Older releases stored no confidence and did not verify their evidence, so a missing
+ * confidence loads as `inferred`.
+ */
 const StoredFindingSchema = v.object({
   ...HealthFinding.entries,
   confidence: v.optional(v.picklist(CONFIDENCE_LEVELS), 'inferred'),
@@ -61,8 +66,8 @@ export const HealthTimeSeries = v.object({
   toMs: v.number(),
   servers: v.array(v.string()),
   /**
-   * The sample points. `joined` is true if there is no gap in the samples before the point. `leader` is null if there
-   * was no leader, and empty if the leader is unknown.
+   * One point for each sample time. `joined` is false if samples are missing just before the point. `leader` is null if
+   * there was no leader, and empty if the leader is unknown.
    */
   points: v.array(
     v.object({ atMs: v.number(), joined: v.boolean(), leader: v.nullable(v.string()), epoch: v.nullable(v.number()) }),
@@ -77,7 +82,7 @@ export const HealthMonitorState = v.object({
   connectionId: v.string(),
   /** The time of the latest sample. */
   atMs: v.nullable(v.number()),
-  /** The start of the current period that has neither sampling gaps nor alerts. */
+  /** The time since which the ensemble has been monitored without interruption and without any alert. */
   quietSinceMs: v.nullable(v.number()),
   alarms: v.array(HealthAlert),
   /** The alerts whose threshold is exceeded, but not yet for the required duration. */
@@ -118,9 +123,12 @@ export const HealthCheckResult = v.object({
       'advisories',
     ]),
   ),
-  /** What the check needs: four-letter commands for the reasons `untold` and `unreported`, or a version for `release`. */
+  /**
+   * The input that the check lacks. For the reasons `untold` and `unreported`, this names four-letter commands. For the
+   * reason `release`, this is the minimum ZooKeeper version.
+   */
   needs: v.optional(v.string()),
-  /** The highest confidence among the most severe findings, or the confidence that the check passed. */
+  /** How certain `state` is. If there are findings, this is the highest confidence among the most severe ones. */
   confidence: v.picklist(CONFIDENCE_LEVELS),
   findings: v.array(HealthFinding),
 });

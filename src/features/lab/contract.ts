@@ -53,9 +53,9 @@ const LabEventSchema = v.custom<LabEvent>((event) => typeof event === 'object' &
 const labId = v.string();
 
 export const stageCommands = {
-  /** Restarts the servers behind the proxy. */
+  /** Opens a lab session by restarting the ensemble's servers behind the fault-injecting proxy. */
   'lab.open': defineCommand('admin', v.object({ labId }), v.null()),
-  /** Restarts the servers with their original configuration, without the proxy. */
+  /** Closes the lab session by restarting the servers with their original configuration, without the proxy. */
   'lab.close': defineCommand('admin', v.object({ labId }), v.null()),
   /** Returns the current state and the events that follow event `after`. Returns null if no lab session is open. */
   'lab.read': defineCommand(

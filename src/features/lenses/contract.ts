@@ -118,7 +118,10 @@ const ProductSearchResult = v.object({
   /** Whether the search is incomplete, because the request budget ran out or some znodes were unreadable. */
   more: v.boolean(),
   requests: CountSchema,
-  /** The folder of the user's custom lenses, the lenses that were loaded, and the errors of those that were not. */
+  /**
+   * The user's custom lenses: their folder, the names of the loaded lenses, and the errors of the files that failed to
+   * load.
+   */
   own: v.object({
     folder: v.string(),
     names: v.array(v.string()),
@@ -147,8 +150,8 @@ export const lensCommands = {
     v.nullable(LensReport),
   ),
   /**
-   * Explains a znode's role in its product. For a path outside the `known` products, it reads nothing unless a name in
-   * the path is typical of a product.
+   * Explains a znode's role in its product. If the path is outside the `known` products, znodes are read only if a name
+   * in the path suggests a product.
    */
   'lenses.explain': defineCommand(
     'read',

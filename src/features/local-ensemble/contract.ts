@@ -1,6 +1,6 @@
 /**
- * Defines the calls for local ensembles, which this app creates and runs. Call names, error codes and stored data use
- * "lab" (`labId`) for a local ensemble. The Lab, which injects faults, uses the `stage.*` calls.
+ * Defines the calls for local ensembles, which this app creates and runs. In error codes and in the `labId` field,
+ * "lab" means a local ensemble. It does not refer to the Lab feature, which injects faults.
  */
 
 import * as v from 'valibot';
@@ -84,8 +84,8 @@ export const ApacheInstallationInfo = v.object({
   java: v.nullable(v.object({ file: v.string(), version: v.nullable(v.string()) })),
   zookeeper: v.nullable(v.object({ folder: v.string(), version: v.nullable(v.string()) })),
   /**
-   * Explains where the search for Java failed, in English phrases such as `JAVA_HOME is not set`. `zookeeperLooked`
-   * does the same for ZooKeeper.
+   * The reasons why Java was not found in each location, as English phrases such as `JAVA_HOME is not set`.
+   * `zookeeperLooked` is the same list for ZooKeeper.
    */
   javaLooked: v.array(v.string()),
   zookeeperLooked: v.array(v.string()),
@@ -111,7 +111,7 @@ export const labCommands = {
   'localEnsemble.list': defineCommand('read', v.object({}), v.array(LocalEnsembleInfo)),
   /**
    * Creates the servers' files (directories, zoo.cfg and myid), starts the servers, saves a profile and optionally
-   * creates the sample tree. Emits `lab.changed` for progress, and resolves when a write has succeeded.
+   * creates the sample tree. Emits `localEnsemble.changed` for progress, and resolves when a write has succeeded.
    */
   'localEnsemble.create': defineCommand('admin', LocalEnsembleOptions, LocalEnsembleInfo),
   /** Searches for Java and Apache ZooKeeper. `zookeeper` is an installation folder that the user chose. */
@@ -152,7 +152,7 @@ export const labCommands = {
    * name.
    */
   'localEnsemble.remove': defineCommand('admin', v.object({ labId: v.string(), typedName: v.string() }), v.null()),
-  /** Starts or stops polling the servers for their roles. The results are emitted as `lab.changed`. */
+  /** Starts or stops polling the servers for their roles. The results are emitted as `localEnsemble.changed`. */
   'localEnsemble.watch': defineCommand('read', v.object({ on: v.boolean() }), v.null()),
 };
 
@@ -186,8 +186,8 @@ declare module '../../core/model/failure-codes.ts' {
 declare module '../../app/contract/reasons.ts' {
   interface ReasonsByOwner {
     /**
-     * In a reason's parameters, `id` identifies a local server, and `cause` is a line from its log that is shown beside
-     * the message.
+     * The keys of the translated error messages of local ensembles. Their `id` parameter identifies a server, and
+     * `cause` is a line from that server's log.
      */
     localEnsemble:
       | 'endedCode'

@@ -6,13 +6,16 @@ import { defineCommand } from '../../app/contract/define.ts';
 import { ConnectionRefSchema, CountSchema, NodePathSchema } from '../../app/contract/shapes.ts';
 
 const pathField = { path: NodePathSchema };
-/** The owner of the first sequential znode in a queue, such as a lock holder or an elected leader. */
+/** Describes the client that is first in a wait queue, such as a lock holder or an elected leader. */
 const FirstInQueueSchema = v.object({
   /** The owner's name as recorded in the znode, or else the znode's name. */
   who: v.string(),
   /** Whether the znode is ephemeral. A persistent znode remains after its owner has died. */
   ephemeral: v.boolean(),
-  /** Whether the znodes follow a library's recipe, or only resemble one. */
+  /**
+   * How certain it is that the znodes follow a client library's recipe, such as Curator's, and do not only resemble
+   * one.
+   */
   confidence: v.picklist(CONFIDENCE_LEVELS),
 });
 
@@ -22,7 +25,7 @@ export const DetectedUsage = v.variant('kind', [
     ...pathField,
     /** Up to three locks, starting with the one that has the most waiters. */
     locks: v.array(v.object({ name: v.string(), holder: FirstInQueueSchema, waiting: CountSchema })),
-    /** The number of held locks below the path. Null if not all children could be inspected. */
+    /** The number of held locks below the path. Null if some children could not be inspected. */
     held: v.nullable(CountSchema),
   }),
   v.object({ kind: v.literal('election'), ...pathField, leader: FirstInQueueSchema, standby: CountSchema }),
@@ -34,7 +37,7 @@ export const DetectedUsage = v.variant('kind', [
   }),
   v.object({ kind: v.literal('queue'), ...pathField, waiting: CountSchema }),
   v.object({ kind: v.literal('config'), ...pathField, entries: CountSchema }),
-  /** Another product, recognised by its znode names. */
+  /** An application that uses ZooKeeper, such as Kafka, recognised by its znode names. */
   v.object({ kind: v.literal('product'), ...pathField, product: v.string() }),
 ]);
 export type DetectedUsage = v.InferOutput<typeof DetectedUsage>;

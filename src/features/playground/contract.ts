@@ -68,13 +68,16 @@ export type PlaygroundClientInfo = v.InferOutput<typeof PlaygroundClientInfo>;
 export const MAX_PLAYGROUND_SESSIONS = 16;
 
 const ClientRefSchema = v.object({ ...ConnectionRefSchema.entries, who: v.picklist(PLAYGROUND_CLIENT_IDS) });
-/** The recipes in which a client holds something for a period of time. Only the counter is excluded. */
+/**
+ * The recipes in which a client holds something, such as a lock, until it releases it. This is every recipe except the
+ * counter.
+ */
 export const HOLDABLE_PLAYGROUND_RECIPES = ['lock', 'election', 'queue', 'service'] as const;
 const ParticipantRefSchema = v.object({ ...ClientRefSchema.entries, recipe: v.picklist(HOLDABLE_PLAYGROUND_RECIPES) });
 
 /**
- * These commands are rejected unless the connection's environment is `local`. Results and failures are emitted as
- * `practice.changed`.
+ * The playground's calls. They are rejected unless the connection's environment is `local`. Results and failures are
+ * emitted as `playground.changed`.
  */
 export const practiceCommands = {
   'playground.list': defineCommand('read', ConnectionRefSchema, v.array(PlaygroundClientInfo)),

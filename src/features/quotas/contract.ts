@@ -7,7 +7,7 @@ import { CountSchema, Int64Schema, NodePathSchema } from '../../app/contract/sha
 /** A quota limit, where null means unlimited. */
 const LimitSchema = v.nullable(v.pipe(CountSchema, v.maxValue(Number.MAX_SAFE_INTEGER)));
 
-/** The field names match Apache's StatsTrack. */
+/** The soft and hard limits of a quota. The field names match Apache's StatsTrack. */
 export const QuotaLimits = v.object({
   count: LimitSchema,
   bytes: LimitSchema,
@@ -34,8 +34,9 @@ export const quotaCommands = {
     v.object({ quotas: v.array(Quota), more: v.boolean() }),
   ),
   /**
-   * Sets the limits in one transaction, or deletes the quota if all are null. `shown` is the `mzxid` that the user saw,
-   * or null if there was no quota. The call fails with BadVersion if it no longer matches.
+   * Sets the limits in one transaction, or deletes the quota if all are null. `shown` is the `mzxid` of the quota that
+   * the user was editing, or null if there was none. The call fails with BadVersion if the quota has changed since
+   * then.
    */
   'quotas.write': defineCommand(
     'write',

@@ -11,7 +11,7 @@ export const MAX_SEARCH_HITS = 10_000;
 
 export const SearchHit = v.object({
   path: NodePathSchema,
-  /** Null if the source does not store Stats. */
+  /** The znode's Stat, or null if the searched file does not store Stats. */
   stat: v.nullable(StatSchema),
   /** The matching text in the value, with the text before and after it on the same line. */
   excerpt: v.nullable(v.object({ before: v.string(), match: v.string(), after: v.string() })),
@@ -27,7 +27,7 @@ export const SubtreeSize = v.object({
 });
 export type SubtreeSize = v.InferOutput<typeof SubtreeSize>;
 
-/** The size of something that must fit in a single reply: a znode's value, or the list of its children. */
+/** The size of a znode's data or of its child list. Each must fit in a single server reply. */
 export const NodeReplySize = v.object({ path: NodePathSchema, bytes: CountSchema, children: CountSchema });
 export type NodeReplySize = v.InferOutput<typeof NodeReplySize>;
 
@@ -46,7 +46,10 @@ export const SpaceUsageReport = v.object({
 export type SpaceUsageReport = v.InferOutput<typeof SpaceUsageReport>;
 
 const RateLimitSchema = v.nullable(v.pipe(v.number(), v.minValue(1)));
-/** The UI chooses `walkId` and uses it to recognise the scan's events. */
+/**
+ * The parameters that all scans share. `walkId` is a scan id that the UI chooses, so that it can recognise the scan's
+ * events.
+ */
 const scanFields = { connectionId: v.string(), walkId: v.string(), nodesPerSecondMax: RateLimitSchema };
 
 export const searchCommands = {
@@ -63,8 +66,8 @@ export const searchCommands = {
     ScanCounts,
   ),
   /**
-   * Measures a subtree. With `sample`, only some znodes of an ensemble are read; a file is always read completely. The
-   * call can be cancelled.
+   * Measures the space usage of a subtree. With `sample`, only some znodes of an ensemble are read. A file is always
+   * read completely. The call can be cancelled.
    */
   'search.measure': defineCommand(
     'read',

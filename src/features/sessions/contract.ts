@@ -14,7 +14,7 @@ import {
 } from '../../app/contract/shapes.ts';
 
 /**
- * Why a session that no server lists may still be connected:
+ * The reason why the servers' connection lists may be incomplete, so that an unlisted session may still be connected:
  * - `noList`: a server did not list its connections, or its reply could not be parsed.
  * - `otherPort`: a server counts more connections than it lists, and may have a second client port.
  * - `membersUnknown`: the ensemble's member list could not be read.
@@ -43,7 +43,7 @@ export const ClientSession = v.object({
   whoFromPath: v.boolean(),
   /** The client's address, such as `10.0.5.17:40112`. Null if it is disconnected or no server reports it. */
   address: v.nullable(v.string()),
-  /** The host that is named in one of the session's ephemeral znodes. */
+  /** The client's host according to the data of one of its ephemeral znodes, or null if the data names no host. */
   says: v.nullable(v.string()),
   /** The server to which the client is connected, as `host:port` from the connect string. */
   server: v.nullable(v.string()),
@@ -51,7 +51,10 @@ export const ClientSession = v.object({
    * The server that created the session, taken from the first byte of the session ID. The client may have moved since.
    */
   beganOn: v.nullable(v.string()),
-  /** Null if no server lists the session but the lists may be incomplete. */
+  /**
+   * Whether the session is connected to a server. Null if this is unknown, because the servers' connection lists may be
+   * incomplete.
+   */
   connected: v.nullable(v.boolean()),
   /** The time at which the connection was established, in Unix ms by the server's clock. */
   sinceMs: v.nullable(v.number()),
@@ -102,16 +105,15 @@ export const SessionsReport = v.object({
   more: CountSchema,
   /**
    * How the owners of ephemeral znodes were determined.
-   * - `servers`: from `dump`, which lists all of them.
+   * - `servers`: from the `dump` command, which lists all ephemeral znodes.
    * - `reading`: by reading the znodes below the paths in `looked`.
-   * - null: they are unknown, because no server reports them or because `dump` was skipped as too expensive
-   *   (`dumpLeft`).
+   * - null: the owners are unknown. Either no server reports them, or `dump` was skipped as too expensive (`dumpLeft`).
    */
   nodesBy: v.nullable(v.picklist(['servers', 'reading'])),
   looked: v.array(NodePathSchema),
   dumpLeft: v.boolean(),
   gap: v.nullable(ConnectionListGap),
-  /** Whether a session that is not in `sessions` has ended. */
+  /** Whether `sessions` is complete. If it is, a session that is missing from it has ended. */
   listsAllSessions: v.boolean(),
   /** The time at which watches were last listed, or null if they have not been. */
   watchesAtMs: v.nullable(v.number()),
@@ -130,7 +132,7 @@ export const NodeOwnerAndWatchers = v.object({
   watchers: v.nullable(v.array(ClientSession)),
   /** Whether every member of the ensemble listed its watches. */
   listsAllWatchers: v.boolean(),
-  /** Why it is unknown whether the owner is connected. */
+  /** The reason why the owner's connection state is unknown, or null if it is known. */
   gap: v.nullable(ConnectionListGap),
   /** The zoo.cfg line that would make the missing information available. Null if nothing is missing. */
   setting: v.nullable(v.string()),
@@ -139,8 +141,8 @@ export type NodeOwnerAndWatchers = v.InferOutput<typeof NodeOwnerAndWatchers>;
 
 export const sessionCommands = {
   /**
-   * Queries every server once. If no server reports the owners of ephemeral znodes, it reads up to a few hundred znodes
-   * below well-known paths. It reads them again only if `anew` is set.
+   * Lists the sessions by querying every server once. If no server reports the owners of ephemeral znodes, it reads up
+   * to a few hundred znodes below well-known paths. That result is cached until `anew` is set.
    *
    * @property everything Sends `dump` even if its output is expected to be large.
    * @property further Reads up to a few thousand znodes, beyond the well-known paths.

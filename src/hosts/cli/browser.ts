@@ -22,7 +22,9 @@ const WINDOWS_BROWSERS = [
 ];
 
 /**
- * @param url Other users can see this in the process list, so any secret in it must be single-use.
+ * Opens a URL in a browser.
+ *
+ * @param url The URL to open. Other users can see it in the process list, so any secret in it must be single-use.
  * @returns Whether a browser was started.
  */
 export async function openBrowser(machine: HostSystem, url: string): Promise<boolean> {

@@ -13,7 +13,7 @@ import { hasDisplay, type HostSystem } from '../../app/cli/host-system.ts';
 
 export type DesktopLaunchResult =
   | { readonly kind: 'ended'; readonly exitCode: number }
-  /** `what` tells the user in one clause why the desktop app is unavailable. */
+  /** The desktop app is unavailable. `what` gives the reason, as a clause of a message to the user. */
   | { readonly kind: 'missing'; readonly what: string };
 
 export interface DesktopLaunchOptions {
@@ -52,7 +52,7 @@ export async function runDesktopApp(options: DesktopLaunchOptions): Promise<Desk
   // The file is passed as a URL, because the app accepts a plain path only if it has the extension of an export.
   const fileArgs = options.file === undefined ? [] : [pathToFileURL(options.file).href];
   const args = isPackaged ? fileArgs : [files.desktopEntry, ...fileArgs];
-  // On Windows, the command of an installed app returns to the prompt immediately.
+  // On Windows, start the installed app without waiting, so that the command returns immediately.
   if (isPackaged && machine.platform === 'win32')
     return (await machine.start(executable, args)) ? { kind: 'ended', exitCode: 0 } : unavailable(START_FAILED);
   // Terminals inside other Electron apps pass on ELECTRON_RUN_AS_NODE, which would make Electron run as plain Node.

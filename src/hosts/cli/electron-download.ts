@@ -33,7 +33,8 @@ export async function downloadElectron(options: ElectronDownloadOptions): Promis
   const mirror = machine.env['ELECTRON_MIRROR'] ?? '';
   print(`downloading Electron (about 120 MB, only once)${mirror === '' ? '' : ' from ELECTRON_MIRROR'}`);
   if (mirror === '') print(HINT);
-  // The installer has no progress callback, so it gets its own temporary directory, whose size is the progress.
+  // The installer does not report progress. Give it a new temporary directory, and measure the size of that directory
+  // instead.
   const directory = mkdtempSync(join(tmpdir(), 'zooscope-electron-'));
   const progress = watchProgress(directory, join(dirname(installer), 'dist'), limits, print);
   let stderr = '';
@@ -46,7 +47,7 @@ export async function downloadElectron(options: ElectronDownloadOptions): Promis
         ...getRunAsNodeEnv(),
         TMPDIR: directory,
         TEMP: directory,
-        // The installer appends the version without a separator.
+        // The mirror URL needs a trailing slash, because the installer appends the version directly.
         ...(mirror === '' ? {} : { ELECTRON_MIRROR: mirror.replace(/\/?$/, '/') }),
       },
     });

@@ -1,4 +1,4 @@
-/** The features of the command line. */
+/** Lists the features that add CLI commands. */
 
 import { connectionsCli } from '../../app/cli/connections/register.ts';
 import { consoleCli } from '../../features/console/cli/register.ts';
@@ -12,7 +12,10 @@ import { searchCli } from '../../features/search/cli/register.ts';
 import { sessionsCli } from '../../features/sessions/cli/register.ts';
 import { transferCli } from '../../features/transfer/cli/register.ts';
 
-/** The message for an unknown command lists the commands in this order. The help sorts them by their `order`. */
+/**
+ * The CLI registrations of all features. The error for an unknown command lists the commands in this order. The help
+ * uses their `order` field instead.
+ */
 export const CLI_FEATURES = [
   localEnsembleCli,
   demoCli,

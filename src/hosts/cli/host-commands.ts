@@ -16,7 +16,7 @@ import { createHostSystem } from '../../app/cli/host-system.ts';
 import { HELP_GROUPS, type CliRegistration, type CommandSyntax } from '../../app/cli/registration.ts';
 import { endSignal } from '../../app/cli/run-context.ts';
 
-/** `file` is an export file or data directory to open, as the user typed it. */
+/** The parsed `zooscope open` command. `file` is an export file or data directory, as the user typed it. */
 export interface OpenCommand {
   readonly kind: 'open';
   readonly file?: string;
@@ -31,7 +31,7 @@ export interface ServeCommand {
   readonly access?: AccessArguments;
 }
 
-/** `argv` holds the unparsed arguments after `server`. */
+/** The parsed `zooscope server` command. `argv` holds the unparsed arguments after `server`. */
 export interface ServerCommand {
   readonly kind: 'server';
   readonly argv: readonly string[];
@@ -68,7 +68,7 @@ export const serveCli: CliRegistration<ServeCommand> = {
   },
 };
 
-/** This only lists `server` in the help, because the server parses its own arguments. */
+/** Adds `server` to the help. It declares no options, because the server parses its own arguments. */
 export const serverSyntax: CommandSyntax<ServerCommand> = {
   names: ['server'],
   group: HELP_GROUPS.localServers,

@@ -4,7 +4,8 @@ import { GUARD_SUBCOMMAND } from '../../features/local-ensemble/node/guard-comma
 import { runAsMainProcess } from '../../app/cli/run-process.ts';
 
 runAsMainProcess(async (argv) => {
-  // The guard process starts together with local servers, so avoid loading the other commands for it.
+  // The guard process of a local ensemble starts at the same time as its servers. To start quickly, it does not load
+  // the other commands.
   if (argv[0] === GUARD_SUBCOMMAND)
     return (await import('../../features/local-ensemble/node/guard-main.ts')).runGuardProcess(argv.slice(1));
   return (await import('./run.ts')).runCli(argv);

@@ -7,7 +7,7 @@ import { groupCommandsInHelp, formatUsageError } from '../../app/cli/usage-help.
 import { maskUsageError } from '../../app/cli/mask-arguments.ts';
 import type { CommandSyntax, ParsedCommand } from '../../app/cli/registration.ts';
 
-/** There is nothing to run, because the result is help, the version or a usage error. */
+/** A parse result that only prints text and exits: the help, the version or a usage error. */
 export interface EndCommand {
   readonly kind: 'end';
   readonly exitCode: number;
@@ -15,7 +15,11 @@ export interface EndCommand {
   readonly err: string;
 }
 
-/** Prints nothing and never exits. @returns undefined if no action chose a command */
+/**
+ * Parses the arguments with the given command syntaxes. It prints nothing and never exits the process.
+ *
+ * @returns The parsed command, or undefined if no command was selected.
+ */
 export function parseArguments<Parsed extends ParsedCommand>(
   syntaxes: readonly CommandSyntax<Parsed>[],
   argv: readonly string[],

@@ -41,7 +41,10 @@ export interface ServeCommandOptions {
   readonly ready?: (host: WebHost) => Promise<void>;
 }
 
-/** A fixed port keeps the page's origin the same across runs, so the browser retains the app's local storage. */
+/**
+ * The default port of `zooscope serve`. A fixed port keeps the page's origin the same across runs, so the browser
+ * retains the app's local storage.
+ */
 export const DEFAULT_WEB_PORT = 7181;
 
 const FIRST_RUN_MESSAGE =

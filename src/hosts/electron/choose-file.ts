@@ -64,7 +64,10 @@ export function createFileDialogs(texts: () => MainProcessTexts): FileDialogs {
   };
 }
 
-/** A dialog can start only at an absolute path. */
+/**
+ * Returns the `defaultPath` option for a file dialog. A relative path is ignored, because dialogs accept only absolute
+ * paths.
+ */
 function toDefaultPath(input: string): { defaultPath?: string } {
   const trimmed = input.trim();
   const path = /^~[\\/]/.test(trimmed) ? join(homedir(), trimmed.slice(2)) : trimmed;

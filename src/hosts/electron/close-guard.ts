@@ -1,7 +1,7 @@
 /**
- * Guards the closing of the window, whether by its button, a menu, a shortcut, a signal or a system shutdown. All of
- * these lead to the window's `close` event, which waits until the renderer confirms that no work is lost or the user
- * accepts the loss. The user is never asked twice, and an unresponsive renderer never keeps the window open.
+ * Prevents the window from closing with unsaved work. Every way of closing (button, menu, shortcut, signal, system
+ * shutdown) leads to the window's `close` event. The window closes once the renderer reports that nothing is lost, or
+ * the user accepts the loss. The user is never asked twice, and an unresponsive renderer never keeps the window open.
  */
 
 import type { EventEmitter } from 'node:events';
@@ -71,7 +71,8 @@ export function guardWindowClose(window: BrowserWindow, options: CloseGuardOptio
     event.preventDefault();
     window.close();
   });
-  // On Linux, Electron takes no shutdown lock and emits no `shutdown` if that is the first event that gets a listener.
+  // Add a `resume` listener first. On Linux, Electron never emits `shutdown` if that is the first powerMonitor event to
+  // get a listener.
   powerMonitor.on('resume', () => undefined);
   // On Linux and macOS, preventing the event delays the shutdown briefly, so that sessions can be closed.
   powerMonitor.on('shutdown', (event: { preventDefault(): void }) => {
@@ -80,7 +81,8 @@ export function guardWindowClose(window: BrowserWindow, options: CloseGuardOptio
   });
   for (const name of ['SIGINT', 'SIGTERM'] as const) {
     process.on(name, () => {
-      // The first signal quits, which opens the prompt. A second one while the prompt is open closes the window.
+      // The first signal starts to quit, which may show a confirmation. A second signal closes the window without
+      // waiting for the answer.
       if (signalled) forceClose();
       signalled = true;
     });

@@ -159,7 +159,8 @@ function attachWindowHandlers(
   attachWindowMenus(window, texts);
   app.on('second-instance', (_event, args, folder) => {
     if (!window.isDestroyed()) return activate();
-    // This instance is quitting and the second one has already exited, so a new one must open its links and files.
+    // This instance is quitting, and the second instance has already exited. Relaunch the app to open the second
+    // instance's links and files.
     app.relaunch({ args: buildRelaunchArguments(process.argv.slice(1), parseOpenRequests(args.slice(1), folder)) });
   });
 }

@@ -93,12 +93,12 @@ function createWindowChannel(
     if (open && !contents.isDestroyed()) contents.send(IPC_CLOSED_CHANNEL, reason);
     end();
   };
-  // This also covers a reload. Close the channel when the navigation starts, because the next page may connect before
-  // the end is reported. Notify the renderer, because it stays alive if the navigation is aborted.
+  // Close the channel as soon as a navigation or reload starts, because the next page may connect before the navigation
+  // ends. Notify the renderer too, because it stays alive if the navigation is aborted.
   const onNavigation = ({ url, isMainFrame, isSameDocument }: NavigationStart): void => {
     if (isMainFrame && !isSameDocument && isOurPage(url)) close('the page is being left');
   };
-  // A navigation to any other URL is blocked just after its start, so it ends the channel only if it really completes.
+  // Navigations to other URLs are normally blocked after they start. End the channel only if one completes.
   const onNavigated = (_event: unknown, url: string): void => {
     if (!isOurPage(url)) end();
   };

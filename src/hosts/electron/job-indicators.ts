@@ -19,7 +19,11 @@ export interface JobIndicatorOptions {
   readonly onNotificationClick: (jobId: string) => void;
 }
 
-/** @returns A listener that must be called whenever the jobs change. */
+/**
+ * Creates the taskbar and notification indicators for jobs.
+ *
+ * @returns A listener that must be called whenever the jobs change.
+ */
 export function createJobIndicators(
   window: BrowserWindow,
   { texts, onNotificationClick }: JobIndicatorOptions,

@@ -5,7 +5,7 @@ import type { TransferJob } from '../../app/contract/jobs.ts';
 
 export type JobsById = ReadonlyMap<string, TransferJob>;
 
-/** Shorter jobs get no notification, because the user is unlikely to have switched away. */
+/** The minimum duration of a job for which a notification is shown when it ends. */
 const MIN_DURATION_TO_NOTIFY_MS = 10_000;
 
 /** Whether a job is running, paused or waiting. Previews do not count, because they belong to their dialog. */

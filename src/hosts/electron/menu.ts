@@ -49,11 +49,17 @@ export function createAppMenuTemplate(options: AppMenuOptions): MenuItemConstruc
   return topLevelMenus.filter(({ items }) => items.length > 0).map(({ label, items }) => ({ label, submenu: items }));
 }
 
-/** A label that does not start with the letter gets it in parentheses, as is usual in Chinese menus. */
+/**
+ * Adds an Alt-key mnemonic to a menu label. If the label does not start with the letter, the letter is appended in
+ * parentheses, as is usual in Chinese menus.
+ */
 const addMnemonic = (label: string, letter: string): string =>
   label.startsWith(letter) ? `&${label}` : `${label}(&${letter})`;
 
-/** Electron's roles for Undo, Redo and Select All do not reach the editors, so the page runs these three. */
+/**
+ * Builds the Edit menu. Undo, Redo and Select All are sent to the renderer as commands, because Electron's built-in
+ * roles do not reach the app's editors.
+ */
 function createEditItems({ platform, texts, choose, sendNativeAction }: AppMenuOptions): MenuItemConstructorOptions[] {
   const createItem = (command: 'undo' | 'redo' | 'selectAll', accelerator: string): MenuItemConstructorOptions => ({
     label: texts[command],
@@ -102,7 +108,7 @@ function createZoomItems(texts: MainProcessTexts): MenuItemConstructorOptions[] 
     reset,
     zoomIn,
     zoomOut,
-    // A role has one shortcut. Hidden items add the numeric keypad, and the + key without Shift.
+    // A menu item can have only one shortcut. These hidden items add the numeric keypad, and the + key without Shift.
     addShortcut(reset, 'num0'),
     addShortcut(zoomIn, '='),
     addShortcut(zoomIn, 'numadd'),
@@ -123,7 +129,8 @@ function toMenuItems(
 }
 
 /**
- * The shortcut is only displayed, not registered. The renderer handles the keys itself, so a command never runs twice.
+ * Converts a renderer command to a native menu item. Its shortcut is displayed but not registered, because the renderer
+ * handles the keys itself.
  */
 function toMenuItem(
   { command, label, keys, enabled, chosen }: NativeMenuItem,

@@ -76,7 +76,7 @@ export function attachRendererRecovery(window: BrowserWindow, options: RendererR
   });
 }
 
-/** @returns Whether the user wants to reload the page. */
+/** Asks the user whether to reload or quit after repeated crashes. Returns true to reload. */
 async function confirmReloadAfterCrashes(
   window: BrowserWindow,
   { crashed, crashedText, loadAgain, quit }: MainProcessTexts,

@@ -3,7 +3,9 @@
 import { execFile } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 
-/** Chromium uses GTK's own dialog if the portal's FileChooser interface is older than this. */
+/**
+ * The minimum version of the XDG portal's FileChooser interface. With an older version, Chromium uses GTK's own dialog.
+ */
 const MIN_PORTAL_VERSION = 3;
 const PORTAL_TIMEOUT_MS = 2_000;
 const PORTAL_VERSION_QUERY = [
@@ -20,16 +22,15 @@ export interface SaveDialogEnvironment {
   readonly platform: string;
   /** The value of --xdg-portal-required-version, or an empty string. */
   readonly requiredPortalVersion: string;
-  /** Resolves with 0 if there is no portal. */
+  /** Reads the version of the XDG desktop portal's file chooser. Resolves with 0 if there is no portal. */
   readonly readPortalVersion: () => Promise<number>;
   readonly usesGtk4: () => Promise<boolean>;
 }
 
 /**
- * Whether the system's save dialog asks before replacing a file. The dialogs of Windows, macOS, the XDG portal and GTK
- * 4 always ask, after appending any extension. GTK 3 asks only with `showOverwriteConfirmation`, which Electron 41
- * ignores, so the app never passes that option and asks itself. When in doubt this returns false, because asking twice
- * is safer than not asking.
+ * Whether the system's save dialog asks before it replaces a file. The dialogs of Windows, macOS, the XDG portal and
+ * GTK 4 always ask, after appending any extension. GTK 3 needs `showOverwriteConfirmation`, which Electron 41 ignores,
+ * so the app must ask there. When in doubt, this returns false, because asking twice is safer than not asking.
  */
 export async function systemConfirmsReplace(environment: SaveDialogEnvironment): Promise<boolean> {
   if (environment.platform === 'win32' || environment.platform === 'darwin') return true;

@@ -43,7 +43,10 @@ interface MainProcessTexts {
   readonly showAll: string;
   readonly update: (version: string) => string;
   readonly updateText: string;
-  /** Shown on Windows only, where the installer stops every process of the app. */
+  /**
+   * The warning that an update stops local servers. It is shown only on Windows, where the installer stops every
+   * process of the app.
+   */
   readonly updateEndsServers: string;
   readonly install: string;
   readonly later: string;

@@ -16,7 +16,7 @@ export interface AutoUpdater {
   autoDownload: boolean;
   allowPrerelease: boolean;
   logger: unknown;
-  /** @returns null if this installation cannot be updated. */
+  /** Checks for a newer version. Returns null if this installation cannot be updated. */
   checkForUpdates(): Promise<{
     readonly isUpdateAvailable: boolean;
     readonly updateInfo: { readonly version: string };
@@ -43,7 +43,7 @@ export async function offerUpdate(window: BrowserWindow, options: OfferUpdateOpt
   try {
     const updater = await load();
     updater.autoDownload = false;
-    updater.allowPrerelease = false; // Otherwise GitHub never offers a release candidate the final release.
+    updater.allowPrerelease = false; // If true, a release candidate is never offered the final release on GitHub.
     updater.logger = null; // The default logger writes to the console.
     const result = await updater.checkForUpdates();
     if (result?.isUpdateAvailable !== true || window.isDestroyed()) return;

@@ -15,7 +15,7 @@ export function attachWindowMenus(window: BrowserWindow, texts: () => MainProces
   webContents.on('before-input-event', (event, { type, key, shift, control, alt, meta }) => {
     if (type !== 'keyDown' || key !== 'F10' || shift || control || alt || meta) return;
     event.preventDefault();
-    // Electron has no API that opens the menu bar, but it handles a mnemonic that the page does not use.
+    // Electron has no API that opens the menu bar, so simulate the Alt shortcut of the File menu.
     for (const step of ['keyDown', 'keyUp'] as const)
       webContents.sendInputEvent({ type: step, keyCode: MENU_MNEMONICS.file, modifiers: ['alt'] });
   });

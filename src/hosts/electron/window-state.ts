@@ -18,7 +18,7 @@ const WindowStateSchema = v.object({
 });
 
 export interface WindowPlacement {
-  /** Null lets the system choose the position. */
+  /** The window's position and size, or null to let the system choose. */
   readonly bounds: Rectangle | null;
   readonly maximized: boolean;
 }

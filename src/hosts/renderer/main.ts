@@ -1,6 +1,6 @@
 /** The entry point of the renderer. */
 
-// The features come first, so that their styles precede the theme's, as those of the app's components do.
+// Import the features first, so that their styles load before the theme's styles.
 import './features.ts';
 import { openHostLink } from '../../app/view/api/open-link.ts';
 import { startUi } from '../../app/view/start-view.ts';

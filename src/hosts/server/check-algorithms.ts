@@ -20,7 +20,7 @@ export function checkDigestAlgorithm({ properties }: ZooCfg): void {
   );
 }
 
-/** Logs a warning for each case in which a TLS port cannot use the configured cipher suites as given. */
+/** Logs a warning if a TLS port cannot use the cipher suites exactly as they are configured. */
 export function warnAboutCipherSuites(config: ZooCfg, quorum: QuorumTlsSettings | null, logger: Logger): void {
   for (const settings of [readClientPortSettings(config).tls, quorum?.tls]) {
     if (settings == null) continue;

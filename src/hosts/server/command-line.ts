@@ -71,7 +71,7 @@ export function parseServerCommandLine(argv: readonly string[]): ServerCommandLi
   return { configFile, defines, exitWithParent, ...labOptions };
 }
 
-/** As in Java, a property without `=value` is set to an empty string. */
+/** Adds a `-D` option to the system properties. As in Java, a property without `=value` is set to an empty string. */
 function addSystemProperty(defines: Map<string, string>, text: string): void {
   const at = text.indexOf('=');
   const name = at < 0 ? text : text.slice(0, at);

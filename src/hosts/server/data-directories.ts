@@ -10,7 +10,7 @@ import { openNodeStorage } from '../../platform/server/node-storage.ts';
 
 export interface ServerDataDirectories {
   readonly snapshots: DataDirStorage;
-  /** The same object as `snapshots` when both share a directory. */
+  /** The storage for transaction logs. It is the same object as `snapshots` if both use one directory. */
   readonly logs: DataDirStorage;
   readonly snapshotDirectory: string;
   readonly logDirectory: string;

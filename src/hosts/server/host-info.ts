@@ -28,7 +28,7 @@ export const nodeHostInfo: ServerHostInfo = {
   formatDate,
 };
 
-/** A container may run as a user without an entry in passwd. */
+/** Returns the user name, or the numeric user ID if the user has no entry in passwd, as in some containers. */
 function getUserName(): string {
   try {
     return userInfo().username;

@@ -33,7 +33,7 @@ export interface ServerStartupConfig {
   readonly file: string;
   readonly config: ZooCfg;
   readonly text: string;
-  /** Null for a standalone server. */
+  /** The ensemble's configuration, or null for a standalone server. */
   readonly ensemble: EnsembleConfig | null;
 }
 
@@ -79,8 +79,8 @@ export async function readServerConfiguration(
 const REQUIRED_PATHS = ['dataDir', 'dataLogDir', 'dynamicConfigFile'];
 
 /**
- * Rejects unescaped backslashes, so that `dataDir=D:\zk\data` does not create `D:zkdata`. If that directory already
- * exists, or the setting may be unused, only a warning is logged.
+ * Rejects unescaped backslashes in paths, so that `dataDir=D:\zk\data` does not create `D:zkdata`. It only logs a
+ * warning if the resulting path already exists or the setting is optional.
  */
 function checkBackslashes(text: string, configFile: string, logger: Logger): void {
   for (const { key, value, isAbsolute, message } of findBackslashProblems(text)) {
@@ -110,8 +110,8 @@ export async function readMemberIdentity(
   });
   const sid = parseMyId(myid, membership);
   const memberConfig = await applyServerLineClientPorts(config, membership, sid, resolveAddress);
-  // A line written by a newer ZooKeeper version may have client addresses that this server cannot parse. Start anyway,
-  // because its vote counts even without clients.
+  // A `server.` line from a newer ZooKeeper version may have client addresses that this server cannot parse. Start
+  // anyway, because the server can still vote.
   if (membership.members.get(sid)?.unreadClients == null) checkClientPorts(memberConfig);
   return { sid, config: memberConfig };
 }
@@ -149,8 +149,8 @@ function formatServerIds({ members }: EnsembleMembership): string {
 }
 
 /**
- * A single `server.` line does not form an ensemble, but it may still define the client address, as it does in
- * ZooKeeper's Docker image.
+ * Applies the client address from a configuration with only one `server.` line, as in ZooKeeper's Docker image. The
+ * server still runs standalone.
  */
 async function applySingleServerLine(config: ZooCfg, membership: EnsembleMembership | null): Promise<ZooCfg> {
   const [sid] = membership?.members.keys() ?? [];

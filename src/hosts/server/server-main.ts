@@ -230,7 +230,7 @@ async function startMember(
 
 const STOP = Symbol('stop');
 
-/** @param stop Called on SIGTERM, SIGINT or SIGHUP, or when the parent has exited. */
+/** Calls `stop` on SIGTERM, SIGINT or SIGHUP. With `exitWithParent`, also calls it when the parent process exits. */
 function listenForShutdown(exitWithParent: boolean, stop: () => void): void {
   for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const) process.on(signal, stop);
   if (!exitWithParent) return;

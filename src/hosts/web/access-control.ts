@@ -59,7 +59,10 @@ export class WebAccessControl {
     this.#options = options;
   }
 
-  /** The name includes the port, because cookies are not separated by port and two hosts may run on one machine. */
+  /**
+   * The name of the session cookie. It includes the port, because browsers share cookies between ports and two
+   * instances may run on one machine.
+   */
   get cookieName(): string {
     return `zooscope-${this.#options.port}`;
   }

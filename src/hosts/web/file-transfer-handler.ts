@@ -18,7 +18,7 @@ import { SingleUseTickets } from './tickets.ts';
 
 const MAX_NAME_ATTEMPTS = 1_000;
 const MAX_NAME_BYTES = 200;
-/** Uploads get the same permissions as exports, because they may contain data that ACLs restrict on the servers. */
+/** The file mode of uploads. Like exports, they may contain data that ACLs restrict on the servers. */
 const OWNER_ONLY = 0o600;
 
 export class BrowserFileTransferHandler {

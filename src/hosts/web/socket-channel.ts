@@ -64,7 +64,8 @@ export function createWebSocketChannel(
     },
     onFrame(listener) {
       socket.on('message', (data, isBinary) => {
-        // A text message is treated like undecodable bytes. The null frame makes the session disconnect the renderer.
+        // Pass null for a text message, as for undecodable bytes. The renderer is then disconnected for sending a
+        // malformed frame.
         listener(isBinary ? decodeMessagePackFrame(toBytes(data)) : null);
       });
     },

@@ -4,7 +4,9 @@
 
 import { open, type FileHandle } from 'node:fs/promises';
 
-/** The chunks are large because each one costs a system call and an allocation. */
+/**
+ * The size of the chunks in which files are read. It is large because each chunk costs a system call and an allocation.
+ */
 export const FILE_READ_CHUNK_BYTES = 256 * 1024;
 
 /** Reads `length` bytes starting at `position`, or fewer if the file ends first. */

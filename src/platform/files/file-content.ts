@@ -27,9 +27,14 @@ function classifyUncompressed(head: Uint8Array): DetectedFileType['kind'] {
   return hasText(head, 'ustar', 257) ? 'tar' : 'other';
 }
 
-/** @param head The first `FILE_TYPE_PROBE_BYTES` bytes of a file, or the whole file if it is shorter. */
+/**
+ * Detects the type and the compression of a file from its first bytes.
+ *
+ * @param head The first `FILE_TYPE_PROBE_BYTES` bytes of the file, or the whole file if it is shorter.
+ */
 export function detectFileTypeFromBytes(head: Uint8Array): DetectedFileType {
-  // Snappy stores the first bytes of a block as a literal, shortly after the 20 bytes of its headers.
+  // A Snappy stream has 20 bytes of headers. The first bytes of the content follow uncompressed, so the snapshot magic
+  // can be found without decompressing.
   if (hasText(head, '\x82SNAPPY\0'))
     return { kind: readText(head, 20, 40).includes('ZKSN') ? 'snapshot' : 'other', compression: 'snappy' };
   if (!hasText(head, '\x1f\x8b')) return { kind: classifyUncompressed(head), compression: null };
@@ -64,8 +69,7 @@ export const isServerDataOrArchiveFile = (path: string): boolean =>
   !['other', 'unreadable'].includes(detectFileType(path).kind);
 
 /**
- * Converts a detected type to `FileContent`. Archives become `other`, because an archive inside a data directory is not
- * opened.
+ * Replaces the archive types `tar` and `zip` with `other`, because an archive inside a data directory is not opened.
  */
 export const toFileContent = ({ kind, compression }: DetectedFileType): NonArchiveContent => ({
   kind: kind === 'tar' || kind === 'zip' ? 'other' : kind,

@@ -211,8 +211,8 @@ function isHeld(path: string): Promise<boolean> {
 }
 
 async function close(server: Server, path: string, connections: ReadonlySet<Socket>): Promise<void> {
-  // Node removes the socket file itself unless it was bound through a symbolic link. The file must be removed before
-  // the lock is released, because afterwards it may belong to the next holder.
+  // Node does not remove a socket file that was bound through a symbolic link, so remove it here. Do this before
+  // releasing the lock, because afterwards the file may belong to the next holder.
   if (!fitsSocketPathLimit(path)) await unlink(path).catch(() => undefined);
   await new Promise<void>((resolve) => {
     server.close(() => resolve());

@@ -45,7 +45,7 @@ async function load(file: string): Promise<DocumentLoadResult> {
     return { kind: 'damaged', reason: errorMessage(error) };
   }
   const { text, encoding } = decodeTextFile(bytes);
-  // Decoding with replacement characters would destroy the affected names at the next save.
+  // The file is not valid UTF-8. Loading it anyway would corrupt its non-ASCII text at the next save.
   if (encoding === 'latin-1') return { kind: 'damaged', reason: 'it is cut off or is not UTF-8' };
   try {
     return { kind: 'document', value: JSON.parse(text) as unknown };

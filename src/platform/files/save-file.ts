@@ -20,7 +20,8 @@ const CANNOT_REPLACE_CODES = new Set(['EACCES', 'EPERM', 'EROFS', 'EBUSY', 'EINV
  * @throws The file system's error if the file cannot be written.
  */
 export async function saveFileSafely(file: string, data: Uint8Array): Promise<void> {
-  // Opening the file for writing also refuses a read-only file, which a rename would silently replace.
+  // Open the file for writing first, so that a read-only file causes an error. A rename would silently replace such a
+  // file.
   const existing = await open(file, 'r+').catch((error: unknown) => {
     if (getSystemErrorCode(error) === 'ENOENT') return null;
     throw error;

@@ -72,8 +72,8 @@ function readKerberosFile(file: string, formatMessage: (cause: string) => string
 }
 
 /**
- * Disables DNS canonicalization of the host name and maps the host to the given realm. The library accepts only
- * `service@host`, so these settings go into a temporary krb5.conf that takes precedence over the others.
+ * Disables DNS canonicalization of the host name and maps the host to the given realm. The Kerberos library accepts
+ * only `service@host`, so these settings go into a temporary krb5.conf that overrides the user's configuration.
  *
  * @throws The file system's error if the temporary file cannot be written.
  */

@@ -21,7 +21,7 @@ export function getDerContents(element: DerElement | undefined): Uint8Array {
   return element.contents;
 }
 
-/** Returns the element's object identifier, or an empty string if the element is not one. */
+/** Returns the value of an OID element, or an empty string if the element has another type. */
 export function getDerOid(element: DerElement | undefined): string {
   return element?.tag === DerTag.oid ? (decodeDerOid(element.contents) ?? '') : '';
 }

@@ -1,6 +1,6 @@
 /**
- * The ciphers that protect private keys. OpenSSL and BoringSSL each lack some of the old ones, so DES, RC2 and RC4 do
- * not depend on the runtime's support.
+ * The ciphers that protect private keys. OpenSSL and BoringSSL each lack some old ciphers. RC2 and RC4 are therefore
+ * implemented in TypeScript, and single DES is emulated with triple DES.
  */
 
 import { createDecipheriv, getCiphers } from 'node:crypto';

@@ -114,7 +114,10 @@ function matchesKey(certificate: X509Certificate, key: KeyObject): boolean {
   }
 }
 
-/** Returns the certificate followed by its issuers, for as long as the next issuer is available. */
+/**
+ * Builds a certificate chain from the leaf upwards. The chain ends when the next issuer is not among the parsed
+ * certificates.
+ */
 function buildChain(leaf: X509Certificate, parsed: readonly X509Certificate[]): X509Certificate[] {
   const chain = [leaf];
   for (let last = leaf; ;) {

@@ -1,7 +1,7 @@
 /**
  * Password-based encryption in PKCS#8 and PKCS#12 files: PBES2 and PBES1 (RFC 8018), scrypt (RFC 7914) and the schemes
- * of RFC 7292, appendix C. The runtimes' own decoders support different subsets and report the rest like a wrong
- * password.
+ * of RFC 7292, appendix C. Node and Electron each support only some of these schemes, and report an unsupported scheme
+ * as a wrong password.
  */
 
 import { getHashes, pbkdf2Sync, scryptSync } from 'node:crypto';
@@ -157,7 +157,10 @@ function deriveScryptKey(password: string, salt: Uint8Array, costs: readonly Der
   }
 }
 
-/** Reads the schemes whose identifier names both the key derivation and the cipher: PBES1 and those of PKCS#12. */
+/**
+ * Derives the key and IV for a PBES1 or PKCS#12 scheme. In these schemes, one OID names both the key derivation and the
+ * cipher.
+ */
 function readLegacyScheme(oid: string, parameters: DerElement | undefined, password: string): CipherParameters {
   const pbes1 = PBES1_SCHEMES.get(oid);
   const cipher = requireCipher(pbes1?.cipher ?? PKCS12_CIPHERS.get(oid) ?? oid);

@@ -18,13 +18,19 @@ export interface ListenAddress {
   readonly backlog?: number;
 }
 
-/** Uses the same code as the operating system's error, so that callers can handle both in the same way. */
+/**
+ * Thrown if the probe finds another listener. It has the same code as the operating system's error, so that callers
+ * need only one check.
+ */
 class AddressInUseError extends Error {
   override readonly name = 'AddressInUseError';
   readonly code = 'EADDRINUSE';
 }
 
-/** A local listener accepts immediately, but Windows can take two seconds to refuse a connection. */
+/**
+ * How long to wait for a probe connection. A local listener accepts immediately, but Windows can take two seconds to
+ * refuse a connection.
+ */
 const PROBE_TIMEOUT_MS = 250;
 const MAX_AUTOMATIC_PORT_ATTEMPTS = 10;
 
@@ -66,7 +72,7 @@ export function checkCanListen(address: ListenAddress): Promise<number> {
 }
 
 async function bindAndClose(listen: (scratch: Server) => Promise<number>): Promise<number> {
-  // An accepted connection would delay close() for as long as it stays open.
+  // Destroy any incoming connection, because an open connection would delay close().
   const scratch = createServer((socket) => socket.destroy());
   const port = await listen(scratch);
   await new Promise((resolve) => scratch.close(resolve));
@@ -117,14 +123,16 @@ function includesAddress(addresses: readonly string[], ip: string): boolean {
 
 function acceptsConnections(host: string, port: number): Promise<boolean> {
   return new Promise((resolve) => {
-    // With this source address, the system itself refuses to connect unless the address is local.
+    // Use the target as the source address too. The operating system then refuses to connect unless the target is on
+    // this machine.
     const socket = connect({ host, port, localAddress: host });
     const finish = (accepted: boolean): void => {
       clearTimeout(timer);
       socket.destroy();
       resolve(accepted);
     };
-    // Timers run before I/O. After a stall of the event loop, a completed connection must still be noticed.
+    // Timers run before I/O callbacks. setImmediate lets a connection that completed during an event loop stall be seen
+    // before the timeout.
     const timer = setTimeout(() => setImmediate(finish, false), PROBE_TIMEOUT_MS);
     // If the system picks the probed port as the source port, the socket connects to itself.
     socket.once('connect', () => finish(socket.localPort !== port));

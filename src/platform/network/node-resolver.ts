@@ -4,7 +4,7 @@ import { lookup } from 'node:dns/promises';
 import { errorMessage } from '../../core/base/error-info.ts';
 import type { DnsLookupResult, DnsResolver } from '../../app/service/ports.ts';
 
-/** The operating system has its own timeout, but that is too long for an interactive user. */
+/** How long to wait for a DNS lookup. The operating system's own timeout is too long for an interactive user. */
 const LOOKUP_TIMEOUT_MS = 10_000;
 
 /** Messages for the common error codes. Any other error is shown with its original message. */

@@ -41,7 +41,11 @@ export class CodeCachedScript {
     return this.#script.cachedDataRejected === false;
   }
 
-  /** @param load The `require` function that the program receives. */
+  /**
+   * Runs the program.
+   *
+   * @param load The `require` function that the program receives.
+   */
   run(load: (name: string) => unknown): void {
     (this.#script.runInThisContext() as (...scope: unknown[]) => void)(load, this.#file, dirname(this.#file));
   }

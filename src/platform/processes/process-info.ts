@@ -25,7 +25,10 @@ export class ProcessQueryError extends Error {
   override readonly name = 'ProcessQueryError';
 }
 
-/** The first start of PowerShell after a boot can take many seconds. */
+/**
+ * The timeout for `ps` and PowerShell. It is long because the first start of PowerShell after a boot can take many
+ * seconds.
+ */
 const QUERY_TIMEOUT_MS = 15_000;
 /** Matches a line of `ps` output with the state, the start time and the command. */
 const PS_LINE = /^\s*(\S+)\s+(\S+\s+\S+\s+\d+\s+[\d:]+\s+\d+)\s+(\S[^]*)$/;
@@ -38,7 +41,7 @@ const PS_LINE = /^\s*(\S+)\s+(\S+\s+\S+\s+\d+\s+[\d:]+\s+\d+)\s+(\S[^]*)$/;
  * @throws ProcessQueryError if the process exists but cannot be inspected.
  */
 export async function queryProcessInfo(pid: number, platform: string = process.platform): Promise<ProcessInfo | null> {
-  // Never accept such an id: `kill` treats 0 and negative ids as process groups.
+  // Reject ids below 2. `kill` treats 0 and negative ids as process groups.
   if (!Number.isSafeInteger(pid) || pid < 2) return null;
   if (platform === 'linux') return queryProcFs(pid);
   if (!processExists(pid)) return null;

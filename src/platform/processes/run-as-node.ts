@@ -10,7 +10,7 @@ export function getRunAsNodeEnv(): Readonly<Record<string, string>> {
   return isElectron() ? { ELECTRON_RUN_AS_NODE: '1' } : {};
 }
 
-/** Removes the variable that the package's launcher set, so that no child process inherits it. */
+/** Removes ELECTRON_RUN_AS_NODE, which the desktop package's launcher sets, so that no child process inherits it. */
 export function clearRunAsNodeEnv(): void {
   if (isElectron()) delete process.env['ELECTRON_RUN_AS_NODE'];
 }

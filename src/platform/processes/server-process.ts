@@ -1,7 +1,6 @@
 /**
- * Runs child processes that listen on a port of 127.0.0.1. A child outlives this process only if that is requested.
- * Otherwise it receives SIGTERM when it is stopped, is killed when this process exits normally, and sees its standard
- * input close when this process is killed.
+ * Runs child processes that listen on a port of 127.0.0.1. Unless `outlives` is set, a child ends with this process. On
+ * a normal exit, this process kills the child. If this process is killed, the child sees its standard input close.
  */
 
 import { spawn, type ChildProcess } from 'node:child_process';
@@ -180,8 +179,8 @@ export function assertPauseSupported(platform: string): void {
 }
 
 /**
- * Returns a free port on 127.0.0.1. If the preferred port is in use, one below the operating system's ephemeral range
- * is selected, so that it is likely to be free at the next start too.
+ * Returns a free port on 127.0.0.1. If the preferred port is in use, a random port is picked. That port is below the
+ * operating system's ephemeral range, so it is likely to be free at the next start too.
  *
  * @param preferred The port to try first, or 0 for no preference.
  */

@@ -86,8 +86,8 @@ function findProgram(command: string, { cwd, env, isFile = isExistingFile }: Spa
 }
 
 /**
- * Quotes an argument for a batch file. Quotes are doubled, which keeps cmd.exe inside the quoted text, where it ignores
- * & | < > and ^.
+ * Quotes an argument for a batch file. Inner quotes are doubled, so cmd.exe treats the whole argument as quoted text
+ * and ignores & | < > and ^ in it.
  */
 function quoteBatchArgument(arg: string): string {
   if (/^[\w@+./:\\-]+$/.test(arg)) return arg;

@@ -16,8 +16,8 @@ import { createStreamTransport } from './stream-transport.ts';
  */
 const RUOK_PROBE = encodeUtf8('ruok\n');
 /**
- * A minimal TLS 1.2 ClientHello with one cipher suite, but without the extension which that suite needs (RFC 5246,
- * 7.4.1.2). A TLS server rejects it immediately with an alert and does no expensive work.
+ * A minimal TLS 1.2 ClientHello (RFC 5246, 7.4.1.2). It offers one cipher suite but omits an extension that the suite
+ * needs, so a TLS server replies with an alert immediately and does no expensive work.
  */
 const TLS_HELLO_PROBE = fromHex(`160301002d010000290303${'5a'.repeat(32)}000002c02b0100`);
 
@@ -136,8 +136,8 @@ export interface ConnectionDiagnosticHooks {
   /** Called when a server has closed a connection without sending anything. Resolves to null if no cause is found. */
   readonly diagnose: (server: ServerAddress) => Promise<ConnectionDiagnosis | null>;
   /**
-   * The connection is also diagnosed if the server sends nothing for this many milliseconds after the first write. Null
-   * disables that.
+   * How many milliseconds the server may stay silent after the first write before `diagnose` is called. Null disables
+   * this timer.
    */
   readonly silentMs: number | null;
   /** Inspects the first bytes from a server, and returns a diagnosis if they belong to another protocol. */
@@ -145,8 +145,8 @@ export interface ConnectionDiagnosticHooks {
 }
 
 /**
- * Creates a transport that reports the likely cause when a server closes the connection or stays silent without having
- * sent anything.
+ * Creates a transport that reports the likely cause when a server sends no data, and either closes the connection or
+ * stays silent.
  */
 export function createDiagnosingTransport(
   dial: StreamDialer,

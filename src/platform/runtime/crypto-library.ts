@@ -2,7 +2,10 @@
 
 import type { SecureContextOptions } from 'node:tls';
 
-/** True in the desktop app and in every process that its executable runs. */
+/**
+ * Whether this runtime uses BoringSSL. That is the case in Electron, including child processes that run Electron as
+ * Node.
+ */
 export const USES_BORINGSSL =
   (process.features as { readonly openssl_is_boringssl?: boolean }).openssl_is_boringssl === true;
 
@@ -10,8 +13,8 @@ export const USES_BORINGSSL =
 export const CRYPTO_RUNTIME_LABEL = USES_BORINGSSL ? 'the desktop app' : 'this version of Node';
 
 /**
- * BoringSSL implements P-521 and Ed25519, but offers them only on request. These lists are its defaults plus those two
- * and the post-quantum key exchange, without SHA-1 signatures.
+ * The TLS algorithms to enable under BoringSSL, which offers P-521 and Ed25519 only on request. The lists contain
+ * BoringSSL's defaults except SHA-1 signatures, plus P-521, Ed25519 and the post-quantum key exchange.
  */
 const BORINGSSL_ALGORITHMS: SecureContextOptions = {
   sigalgs: [
@@ -29,7 +32,7 @@ const BORINGSSL_ALGORITHMS: SecureContextOptions = {
   ecdhCurve: 'X25519MLKEM768:X25519:P-256:P-384:P-521',
 };
 
-/** Options that every TLS context needs. OpenSSL's own defaults already include these algorithms. */
+/** The algorithm options to pass to every TLS context. They are empty under OpenSSL, whose defaults are sufficient. */
 export const TLS_ALGORITHM_OPTIONS: SecureContextOptions = USES_BORINGSSL ? BORINGSSL_ALGORITHMS : {};
 
 /** Returns a TLS error's reason in OpenSSL's spelling: "wrong version number" for BoringSSL's WRONG_VERSION_NUMBER. */

@@ -2,7 +2,7 @@
 
 import type { Clock } from '../../core/base/clock.ts';
 
-/** Node fires a timer immediately if its delay is larger than this. */
+/** The longest delay that `setTimeout` supports. Node fires a timer with a longer delay immediately. */
 const MAX_TIMER_DELAY_MS = 0x7fff_ffff;
 
 export const nodeClock: Clock = {

@@ -14,7 +14,7 @@ export const nodeTextRoutines: Utf8Codec = {
   encode: (text) => encoder.encode(text),
 };
 
-/** Makes all layers use Node's UTF-8 routines. Each host calls this once at start-up. */
+/** Makes all layers use Node's native UTF-8 codec. Each entry point calls this once at start-up. */
 export function installNodeTextRoutines(): void {
   setNativeUtf8Codec(nodeTextRoutines);
 }

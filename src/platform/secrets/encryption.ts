@@ -23,7 +23,7 @@ export interface ScryptCost {
 
 /** These parameters need 128 MB and about half a second. */
 export const DEFAULT_SCRYPT_COST: ScryptCost = { n: 131_072, r: 8, p: 1 };
-/** Limits the memory, so that a damaged file with huge parameters cannot exhaust it. */
+/** The most memory that scrypt may use. It protects against a damaged file with huge cost parameters. */
 const MAX_SCRYPT_BYTES = 1024 ** 3;
 
 /** A master key that is encrypted with a passphrase, together with the scrypt parameters. */

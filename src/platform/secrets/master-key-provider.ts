@@ -38,7 +38,7 @@ interface PendingPrompt {
 
 export class MasterKeyProvider {
   readonly #options: MasterKeyProviderOptions;
-  /** The most recently loaded key and the id of its location. */
+  /** The most recently loaded master key. `at` is its id, as returned by `getMasterKeyId`. */
   #cached: { readonly at: string; readonly key: Buffer } | null = null;
   #prompt: PendingPrompt | null = null;
   #declined = false;

@@ -1,7 +1,7 @@
 /**
- * The secrets file, which all processes of the app on this machine share. Each change creates the next numbered file,
- * `secrets/<n>.json`, which only one process can do. The highest number is the current version. A crash leaves the
- * document as it was before or after a change, and concurrent changes are never lost.
+ * The secrets file, which all Zooscope processes on this machine share. Each change is written to a new numbered file,
+ * `secrets/<n>.json`, and only one process can create each number. The highest number is the current version. A change
+ * is atomic even across a crash, and concurrent changes are never lost.
  */
 
 import { randomBytes } from 'node:crypto';
@@ -163,8 +163,8 @@ async function writeNextVersion(folder: string, before: FileVersion, document: S
     await rm(temporaryFile, { force: true });
   }
   await syncDirectory(folder);
-  // The name is also free if other processes have already passed this version and removed it. Their newer version then
-  // lacks this change.
+  // Check that the change really took effect. Other processes may have written this version, moved on and deleted it
+  // before we reused its number. The latest version then lacks our change.
   const current = await readLatestVersion(folder);
   if (current.number > number && !current.changes.includes(changeId)) {
     await rm(file, { force: true });

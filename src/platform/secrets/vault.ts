@@ -304,7 +304,7 @@ class EncryptedVault implements SecretVault, SecretStorageControl {
 
   async #emitState(): Promise<void> {
     const state = await this.state().catch((error: unknown) => this.#warn(error));
-    // Read the prompt state again, because a prompt may have opened or closed while the rest of the state was loaded.
+    // Read `isPromptOpen` again, because the passphrase prompt may have opened or closed while the state was loading.
     if (state !== null) this.changed.emit({ ...state, asked: this.#keys.isPromptOpen });
   }
 }

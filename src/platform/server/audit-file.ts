@@ -96,13 +96,13 @@ export function openAuditFile({ directory, logger, fileBytesMax = MAX_FILE_BYTES
 }
 
 /**
- * Rotates the log files. On Windows, a file that a log collector has open cannot be renamed, and every write then
- * retries the rotation. So the current file is renamed first, and older files are shifted only up to the first gap.
- * That way, failed attempts do not discard old files.
+ * Rotates the log files. On Windows, the rotation fails while a log collector has a file open, and is then retried at
+ * every write. Failed attempts must not discard old files. So the current file is renamed first, and older files are
+ * shifted only up to the first unused number.
  */
 function rotate(path: string): void {
   if (!existsSync(path)) return;
-  // A crash during the last rotation may have left its file under this name.
+  // A file that ends in `.0` is left over from a rotation that a crash interrupted. Finish that rotation.
   const isResumed = existsSync(`${path}.0`);
   if (!isResumed) renameSync(path, `${path}.0`);
   try {

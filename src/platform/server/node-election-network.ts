@@ -30,6 +30,8 @@ export class NodeElectionNetwork {
   #closed = false;
 
   /**
+   * Creates the network without opening any socket.
+   *
    * @param onInput Receives network events. It is never called synchronously from `perform`.
    * @param tls The quorum TLS configuration, or null for plaintext.
    */

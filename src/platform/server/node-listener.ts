@@ -161,7 +161,7 @@ class NodeClientSocket implements ClientSocket {
   readonly #outgoing: SocketWriteBatcher;
   #closing = false;
   #paused = false;
-  /** Called when a paused connection has flushed its batched bytes without ever filling the socket's buffer. */
+  /** Called after a flush if reading is paused and Node will not emit `drain` itself. */
   onDrain: () => void = () => undefined;
 
   constructor(socket: Socket, peer: TlsPeer | null) {
@@ -214,8 +214,8 @@ class NodeClientSocket implements ClientSocket {
   }
 
   /**
-   * Flushes the batched bytes. Node emits `drain` only after a write that filled its buffer, so a pause caused by
-   * batched bytes alone must be ended here.
+   * Flushes the batched bytes. The server pauses a connection that has too many unsent bytes, and waits for `drain`.
+   * Node emits `drain` only if a write filled the socket's buffer, so otherwise `onDrain` is called here.
    */
   readonly #flushPending = (): void => {
     this.#outgoing.flush();

@@ -7,10 +7,12 @@ import { attachSocketHandler, listenForSockets } from './node-listener.ts';
 import { connectToPeer } from './peer-socket.ts';
 import type { QuorumTls } from '../tls/quorum-tls.ts';
 
-/** This is enough for all members of an ensemble plus any stray connections. */
+/** The listen backlog of the leader port. It is enough for all members of an ensemble plus stray connections. */
 const BACKLOG = 64;
 
 /**
+ * Creates the network for leader election and quorum traffic.
+ *
  * @param tls The quorum TLS configuration, or null for plaintext. The caller closes it when the network is no longer
  *   used.
  */

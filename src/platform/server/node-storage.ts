@@ -1,6 +1,6 @@
 /**
- * Implements the server's storage on the local file system. Once `sync` or `writeWhole` has resolved, the data and the
- * file's directory entry survive a power failure.
+ * Implements the server's storage on the local file system. Once `sync` or `writeAtomically` has resolved, the data and
+ * the file's directory entry survive a power failure.
  */
 
 import { constants, writeSync } from 'node:fs';
@@ -33,8 +33,8 @@ const MAX_SYNCHRONOUS_WRITE_BYTES = 128 * 1024;
 
 /**
  * Opens the storage in a directory, and creates the directory if it is missing. Temporary files from an earlier process
- * are removed. New files are readable only by the owner, or also by the group if the directory is, for example for
- * backups.
+ * are removed. New files are readable only by the owner. If the directory is group-readable, for example for backups,
+ * new files are group-readable too.
  *
  * @param directory An absolute path, such as `<dataDir>/version-2`.
  */

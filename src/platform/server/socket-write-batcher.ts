@@ -7,8 +7,8 @@
 import type { Writable } from 'node:stream';
 
 /**
- * There is a pool of many small blocks, because most connections write little and one watch can notify thousands of
- * them in the same iteration.
+ * The pool of small blocks. It keeps many blocks, because one change can trigger watch notifications on thousands of
+ * connections at once.
  */
 const SMALL_POOL = { bytes: 2 * 1024, maxFree: 1024, free: [] as Uint8Array[] };
 const LARGE_POOL = { bytes: 64 * 1024, maxFree: 64, free: [] as Uint8Array[] };

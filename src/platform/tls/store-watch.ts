@@ -8,8 +8,8 @@ import { dirname, resolve } from 'node:path';
 const DEBOUNCE_MS = 200;
 
 /**
- * Watches files through their parent directories. That also detects a file that is replaced by a rename, and a symbolic
- * link that is pointed elsewhere.
+ * Watches the parent directories of the files. This also detects when a file is replaced by a rename, or when a
+ * symbolic link gets a new target.
  *
  * @param onChange Called after the changes have settled. Calls never overlap.
  * @returns A function that stops watching.

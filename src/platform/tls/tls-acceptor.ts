@@ -11,7 +11,7 @@ import { describeSocketError } from '../network/socket-error.ts';
 import { getTlsErrorReason } from '../runtime/crypto-library.ts';
 import { findPeerTrustProblem } from './trust.ts';
 
-/** The same default as in Netty, which Apache's TLS port uses. */
+/** The default TLS handshake timeout. It matches Netty, which Apache's TLS port uses. */
 const HANDSHAKE_TIMEOUT_MS = 10_000;
 /**
  * The first byte of a TLS connection, which is the record type of a handshake (RFC 8446, 5.1). No ZooKeeper client

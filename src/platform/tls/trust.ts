@@ -1,7 +1,7 @@
 /**
- * Decides whether a peer's certificate is trusted. OpenSSL's result is used, with one exception: a certificate with the
- * same subject name as its CA, as Apache's gencerts.sh creates them. OpenSSL treats it as self-signed and stops. Java
- * checks the signature, and so does this module.
+ * Decides whether a peer's certificate is trusted. Normally OpenSSL's result is used. The exception is a certificate
+ * that has the same subject name as its CA, which Apache's gencerts.sh produces. OpenSSL rejects such a certificate as
+ * self-signed, whereas Java and this module check its signature.
  */
 
 import { X509Certificate } from 'node:crypto';

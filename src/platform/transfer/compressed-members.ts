@@ -1,12 +1,12 @@
 /**
- * Stores a compressed file as a sequence of independent members, each with its lengths in the header. An interrupted
- * export can then be resumed after any member. An incomplete member is ignored.
+ * Stores a compressed file as a sequence of members. A member is an independently compressed block, as in gzip, whose
+ * header holds its lengths. An interrupted export can be resumed after any complete member.
  */
 
 import type { FileHandle } from 'node:fs/promises';
 import { readFullyAt } from '../files/file-bytes.ts';
 
-/** Describes how one compression format encodes its members. */
+/** Describes how gzip or zstd encodes a member, which is one independently compressed block of a file. */
 export interface CompressedMemberFormat {
   /**
    * The bytes with which every member starts. They are followed by the member's length and its uncompressed length,

@@ -17,8 +17,8 @@ export interface ExportFileCodec {
   /** Yields the usable content that an earlier run wrote, uncompressed. */
   readExisting(handle: FileHandle): AsyncGenerator<Uint8Array>;
   /**
-   * Determines how to resume after the first `bytes` uncompressed bytes: the length to truncate the file to, and the
-   * bytes to write again after that.
+   * Determines how to keep only the first `bytes` uncompressed bytes of the file. The caller truncates the file to
+   * `fileBytes` and then writes `bytesToRewrite`.
    *
    * @returns Null if the file holds fewer bytes.
    */

@@ -12,6 +12,8 @@ import { toFileError } from '../files/file-error.ts';
 const EXPORT_NAME_PATTERN = /\.(jsonl?|txt)(\.gz|\.zst)?$/i;
 
 /**
+ * Creates the adapter that lists, reads and writes export files on this machine.
+ *
  * @param folder The absolute path of the default export folder. It is created by the first export.
  * @param showFileDialog Opens the native file dialog, if the host has one.
  */

@@ -67,7 +67,7 @@ class FileExportOutput implements ExportOutput {
     this.#codec = getExportFileCodec(compression);
   }
 
-  /** The partial file is next to the target, because a rename cannot cross file systems. */
+  /** The path of the `.part` file. It is in the target's directory, because a rename cannot cross file systems. */
   get #partialPath(): string {
     return getPartialExportPath(this.#file);
   }
@@ -93,8 +93,8 @@ class FileExportOutput implements ExportOutput {
       await this.#resolveTarget();
       await this.#rejectExistingFile();
       await makeDirectoryRecursive(dirname(this.#file));
-      // Create a new file instead of truncating the old one, so that another process that still has the old one open
-      // cannot write into ours.
+      // Create a new `.part` file instead of truncating the old one. Another process may still have the old file open
+      // and write to it.
       if (bytes === 0) await rm(this.#partialPath, { force: true });
       this.#hasContent = bytes > 0;
       const handle = await open(this.#partialPath, bytes === 0 ? 'wx+' : 'r+', OWNER_ONLY);
@@ -188,7 +188,7 @@ class FileExportOutput implements ExportOutput {
     if (existing) throw new UsageError('FileExists', `${this.name} is there already`);
   }
 
-  /** Throws if the partial file has been replaced by that of another export. */
+  /** Throws if another export to the same target has replaced the `.part` file. */
   async #rejectConcurrentExport(): Promise<void> {
     if (!(await this.#ownsPartialFile()))
       throw new UsageError('FileFailed', `${this.name}: another export writes to it, too`);

@@ -11,7 +11,7 @@ import { getSystemErrorCode } from '../../core/base/error-info.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import { findWindowsNameProblem } from '../files/windows-names.ts';
 
-/** The same limit on a chain of symbolic links as in Linux. */
+/** The maximum length of a chain of symbolic links. Linux has the same limit. */
 const MAX_SYMLINK_DEPTH = 40;
 
 /**

@@ -19,8 +19,8 @@ const OUTPUT_NAME = 'standard output';
 const TERMINATION_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /**
- * Copies piped input to a temporary file, because an import reads it twice, first to validate it. The file is deleted
- * when this process exits.
+ * Copies piped input to a temporary file, because an import reads its input twice: once to validate it and once to
+ * apply it. The file is deleted when this process exits.
  *
  * @throws UsageError with code FileFailed if the copy fails.
  */

@@ -15,7 +15,11 @@ export interface AdminControl {
   readonly view: AdminView | null;
   /** Returns the monotonic time in milliseconds. */
   nowMs(): number;
-  /** @throws StorageError if the snapshot cannot be written. */
+  /**
+   * Writes a snapshot to disk and returns it for download.
+   *
+   * @throws StorageError if the snapshot cannot be written.
+   */
   takeSnapshot(): Promise<SnapshotDownload>;
   /**
    * Replaces the server's state with a snapshot. All clients are disconnected, and see the snapshot's sessions and

@@ -19,7 +19,7 @@ export interface AdminConnectionView {
   readonly timeoutMs: number;
   /** The time at which the connection was established, in milliseconds since the Unix epoch. */
   readonly establishedMs: number;
-  /** The number of requests that have not been answered yet. */
+  /** The number of requests that have no reply yet. */
   readonly outstanding: number;
   readonly reading: boolean;
   readonly stats: ConnectionStats;

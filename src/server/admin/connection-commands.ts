@@ -7,7 +7,11 @@ import { toUnsignedHex, joinTerminatedLines } from './java-format.ts';
 /** The value of Java's SelectionKey.OP_READ. */
 const OP_READ = 1;
 
-/** @param brief Whether to omit the session details, as `stat` does. */
+/**
+ * Formats one connection for the output of `cons` or `stat`.
+ *
+ * @param brief Whether to omit the session details, as `stat` does.
+ */
 export function formatConnectionLine(connection: AdminConnectionView, brief: boolean): string {
   const { stats, sessionId } = connection;
   const ops = connection.reading ? OP_READ : 0;

@@ -133,7 +133,10 @@ export function listEnsembleMetrics(view: EnsembleAdminView, mode: string): Pair
   ];
 }
 
-/** Matches FollowerZooKeeperServer.registerMetrics and ObserverZooKeeperServer.dumpMonitorValues. */
+/**
+ * Returns the `mntr` metrics of a follower or an observer (FollowerZooKeeperServer.registerMetrics,
+ * ObserverZooKeeperServer.dumpMonitorValues).
+ */
 function listLearnerMetrics(learning: LearnerAdminView | null): Pair[] {
   if (learning === null) return [];
   if (learning.observer) return [['observer_master_id', String(learning.master)]];

@@ -33,7 +33,10 @@ export class AdmissionGuards {
     return schemes === null || identities.some((id) => schemes.has(id.scheme));
   }
 
-  /** Whether SASL is mandatory. If so, a failed login closes the connection with the same error as a missing login. */
+  /**
+   * Whether clients must authenticate with SASL. If so, a failed SASL login closes the connection with
+   * SessionClosedRequireSaslAuth.
+   */
   get saslRequired(): boolean {
     return this.#schemes?.has('sasl') === true;
   }

@@ -60,7 +60,7 @@ export class ClientConnection implements SocketHandler {
   withReadOnly = false;
   /** True from the connect request until its response. Other requests from the client wait during that time. */
   connecting = false;
-  /** The number of accepted requests that have not been answered yet. */
+  /** The number of accepted requests that have no reply yet. */
   outstanding = 0;
   lastActivityMs: number;
   readonly #socket: ClientSocket;
@@ -113,8 +113,8 @@ export class ClientConnection implements SocketHandler {
   }
 
   /**
-   * Keeps the socket open after a four-letter command, because a client such as `nc` may close its sending side and
-   * still wait for the response.
+   * Called when the client closes its sending side. Returns true after a four-letter command to keep the socket open,
+   * because a client such as `nc` still waits for the response.
    */
   onEnd(): boolean {
     return this.#isFourLetterCommand;
@@ -143,7 +143,7 @@ export class ClientConnection implements SocketHandler {
     if (!this.#ended) this.#setPaused(this.#isThrottled());
   }
 
-  /** Records that a request has been answered, and resumes reading if possible. */
+  /** Records that a request has received its reply, and resumes reading if possible. */
   onRequestAnswered(): void {
     this.outstanding--;
     if (this.#paused) this.processInput();

@@ -37,7 +37,7 @@ export interface ClientRequestHandlerDeps {
   readonly tap: ClientEventTap | null;
   readonly connections: ClientConnectionRegistry;
   readonly sessions: ServerSessionStore;
-  /** Validates a session with the leader. It is null if `sessions` itself knows which sessions are alive. */
+  /** Asks the leader whether a session is alive. It is null if this server tracks all sessions itself. */
   readonly revalidate: RevalidateSession | null;
   readonly access: AccessControl;
   readonly sasl: SaslServer | null;
@@ -116,7 +116,7 @@ export class ClientRequestHandler {
     this.#deps.submit(this.#ownRequest(0n, OpCode.deleteContainer, encodeUtf8(path)));
   }
 
-  /** Answers a request that needs no transaction: a read, or opening or closing a local session. */
+  /** Replies to a request that needs no transaction: a read, or opening or closing a local session. */
   answer(request: ServerRequest): void {
     if (request.type === OpCode.createSession || request.type === OpCode.closeSession) {
       this.#answerSession(request);
@@ -136,13 +136,13 @@ export class ClientRequestHandler {
     }
     if (connection === undefined) return;
     const reply = this.#deps.finalProcessor.processWrite(request, result);
-    // The reply header of a multi has no error code, even if one of its operations failed.
+    // A multi reports errors only in its per-operation results, so look for SessionMoved there.
     const moved = result.type === OpCode.multi && result.parts.some(({ err }) => err === ErrorCode.SessionMoved);
     this.#reply(connection, request, moved ? { ...reply, err: ErrorCode.SessionMoved } : reply);
     if (request.type === OpCode.closeSession) connection.end();
   }
 
-  /** Accounts for a request that was dropped without being processed. */
+  /** Stops counting a dropped request as outstanding. */
   onDropped(request: ServerRequest): void {
     this.#takeRequester(request)?.onRequestAnswered();
   }
@@ -256,7 +256,7 @@ export class ClientRequestHandler {
     });
   }
 
-  /** Answers a client that reconnects to an existing session, which may have expired. */
+  /** Sends the connect response to a client that reconnects. The session may have expired. */
   #attach(connection: ClientConnection, sessionId: bigint, valid: boolean): void {
     if (!valid) {
       this.#send(connection, this.#connectFrame(connection, null));
@@ -319,7 +319,7 @@ export class ClientRequestHandler {
     this.#send(connection, encodeReplyFrame(xid, 0n, 0));
   }
 
-  /** Without a configured mechanism, Apache's server replies with a null token. It closes on receiving a null token. */
+  /** Handles a SASL packet. As in Apache's server, the reply has a null token if SASL is not configured. */
   #sasl(connection: ClientConnection, xid: number, token: Uint8Array | null): void {
     const {
       sasl,
@@ -359,7 +359,7 @@ export class ClientRequestHandler {
     return { connection: null, sessionId, cxid: 0, type, body, identities: [], receivedMs };
   }
 
-  /** Marks the request as finished and returns its connection, or undefined if there is no open one. */
+  /** Marks the request as finished. Returns its connection, or undefined if that is no longer open. */
   #takeRequester(request: ServerRequest): ClientConnection | undefined {
     if (request.connection === null) return undefined;
     this.#deps.guards.largeRequests.release(request.body.length);

@@ -103,7 +103,7 @@ export class ClientConnectionRegistry {
   }
 
   /**
-   * Forgets all in-flight requests. They will never be answered, because the server has stopped serving and is about to
+   * Forgets all in-flight requests. They will get no reply, because the server has stopped serving and is about to
    * close its connections.
    */
   abandonRequests(): void {

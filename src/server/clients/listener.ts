@@ -29,7 +29,7 @@ export interface ClientSocket {
 }
 
 export interface SocketHandler {
-  /** The handler owns the chunk and may keep it. */
+  /** Called with each chunk of incoming data. The handler owns the chunk and may keep it. */
   onData(chunk: Uint8Array): void;
   /** Called when all buffered output has been sent. */
   onDrain(): void;
@@ -73,9 +73,9 @@ export interface TlsHandshakeGate {
    */
   end(remoteAddress: string, failure: string | null, closedByPeer: boolean): void;
   /**
-   * Called after the key or certificate files have changed.
+   * Called after an attempt to reload changed key or certificate files.
    *
-   * @param failure The reason why the previous files stay in use, or null if the reload succeeded.
+   * @param failure Why the reload failed, or null if it succeeded. After a failure, the old keys stay in use.
    */
   onCertificatesReloaded(failure: string | null): void;
 }

@@ -31,8 +31,8 @@ export interface AdminServerSettings extends HttpListenSettings {
 
 export interface AdminSettings {
   /**
-   * Null if the AdminServer is disabled. That is the default, as in Apache 3.10. Up to 3.9, Apache enables it by
-   * default.
+   * The AdminServer's settings, or null if it is disabled. It is disabled by default, as in Apache 3.10. Apache 3.9 and
+   * earlier enable it by default.
    */
   readonly adminServer: AdminServerSettings | null;
   /** Null if the Prometheus endpoint is disabled. */
@@ -44,7 +44,11 @@ const IDLE_TIMEOUT_MS = 30_000;
 /** Flags that enable AdminServer features which this server does not implement. */
 const UNSUPPORTED_FLAGS = ['portUnification', 'forceHttps', 'needClientAuth'];
 
-/** @throws ConfigError if a value is invalid. The message names the key. */
+/**
+ * Reads the settings of the AdminServer and the Prometheus endpoint.
+ *
+ * @throws ConfigError if a value is invalid. The message names the key.
+ */
 export function readAdminSettings(properties: JavaProperties): AdminSettings {
   const keys = new ConfigKeyReader(properties);
   const text = (key: string): string | null => keys.text(key)?.trim() ?? null;

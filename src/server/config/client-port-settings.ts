@@ -1,6 +1,6 @@
 /**
- * Determines which client ports use TLS (QuorumPeerConfig, NettyServerCnxnFactory). If none does, the TLS keys are
- * ignored.
+ * Determines which client ports use TLS (QuorumPeerConfig, NettyServerCnxnFactory). If no port uses TLS, the `ssl.*`
+ * settings are ignored.
  */
 
 import { ConfigKeyReader } from './keys/key-reader.ts';
@@ -14,7 +14,11 @@ export interface ClientPortSettings {
   readonly unified: boolean;
 }
 
-/** @throws ConfigError if a value is invalid. The message names the key. */
+/**
+ * Reads the TLS settings of the client ports.
+ *
+ * @throws ConfigError if a value is invalid. The message names the key.
+ */
 export function readClientPortSettings(config: Pick<ZooCfg, 'secureClientPort' | 'properties'>): ClientPortSettings {
   const unified = new ConfigKeyReader(config.properties).flag('client.portUnification');
   const usesTls = unified || config.secureClientPort >= 0;

@@ -73,7 +73,11 @@ function assertSupportedModule(section: string, name: string): void {
     throw new ConfigError(`the JAAS section ${section} names ${name}: only ${DIGEST_MODULE} is supported`);
 }
 
-/** @throws ConfigError with the line number and the problem if the file is malformed. */
+/**
+ * Checks the syntax of a JAAS file.
+ *
+ * @throws ConfigError with the line number and the problem if the file is malformed.
+ */
 export function validateJaasSyntax(text: string): void {
   parseJaas(text);
 }
@@ -103,7 +107,11 @@ class TokenReader {
     return token.text;
   }
 
-  /** @param description Describes the expected token in the error message, such as `a flag such as required`. */
+  /**
+   * Consumes the next token, and throws if it does not match.
+   *
+   * @param description Describes the expected token in the error message, such as `a flag such as required`.
+   */
   expect(matches: (text: string) => boolean, description: string): string {
     const { next } = this;
     if (next !== undefined && !matches(next))
@@ -115,7 +123,10 @@ class TokenReader {
     this.expect((text) => text === symbol, symbol);
   }
 
-  /** A missing semicolon is the most common mistake, so the error points to the line of the preceding token. */
+  /**
+   * Consumes a semicolon. If it is missing, which is the most common mistake, the error names the line of the preceding
+   * token.
+   */
   expectSemicolon(): void {
     if (this.next !== ';') throw this.#syntaxError(`a ; is missing behind ${this.#before?.text ?? ''}`);
     this.#at++;

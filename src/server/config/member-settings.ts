@@ -37,8 +37,8 @@ export interface ElectionSettings {
   /** The maximum interval for resending an unanswered vote (fastleader.maxNotificationInterval). */
   readonly maxIntervalMs: number;
   /**
-   * The time after which a new leader without a quorum gives up if one of its voters is LOOKING again
-   * (leader.maxTimeToWaitForEpoch). Null disables this check.
+   * How long a new leader waits for a quorum before it may give up early (leader.maxTimeToWaitForEpoch). It gives up
+   * only if a server that voted for it is LOOKING again. Null disables this.
    */
   readonly epochWaitMs: number | null;
 }

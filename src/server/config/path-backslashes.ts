@@ -6,7 +6,7 @@
 import { listRawProperties, parseJavaProperties } from './java-properties.ts';
 
 const PATH_KEY = /(?:^data(?:Log)?Dir|^dynamicConfigFile|\.location|Path|\.login\.config|\.dir)$/;
-/** The escapes that java.util.Properties writes itself. */
+/** Matches the escapes that java.util.Properties writes itself. These backslashes are intentional. */
 const DELIBERATE_ESCAPE = /\\(?:[\\:=#! ]|u[\da-fA-F]{4})/g;
 const ABSOLUTE_WINDOWS_PATH = /^(?:[A-Za-z]\\?:[\\/]|\\\\)/;
 
@@ -14,12 +14,12 @@ export interface BackslashProblem {
   readonly key: string;
   /** The value after its escapes are applied; null if one is malformed, as in `C:\users`. */
   readonly value: string | null;
-  /** Whether it begins with a drive or is a UNC path. */
+  /** Whether the path begins with a drive letter or is a UNC path. */
   readonly isAbsolute: boolean;
   readonly message: string;
 }
 
-/** Lists the path settings that lose a backslash. */
+/** Lists the path settings in which a single backslash would be misread as an escape. */
 export function findBackslashProblems(text: string): BackslashProblem[] {
   return [...listRawProperties(text)].flatMap(([key, raw]) => {
     const unexplained = raw.replace(DELIBERATE_ESCAPE, '');

@@ -22,6 +22,8 @@ export interface QuorumSaslSettings {
 const PREFIX = 'quorum.auth.';
 
 /**
+ * Reads the settings for SASL between ensemble members.
+ *
  * @returns The settings, or null if `quorum.auth.enableSasl` is off.
  * @throws ConfigError if a value is invalid, or if a key is set without another key that it requires.
  */

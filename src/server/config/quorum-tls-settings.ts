@@ -33,12 +33,14 @@ export interface QuorumTlsSettings {
 }
 
 const PREFIX = 'ssl.quorum.';
-/** The limit on concurrent TLS handshakes. No ensemble has more members that connect at the same time. */
+/** The limit on concurrent TLS handshakes. It is far above the number of members in a real ensemble. */
 const MAX_HANDSHAKES = 64;
 /** Flags that enable features which this server does not implement. */
 const UNSUPPORTED_FLAGS = ['crl', 'ocsp'];
 
 /**
+ * Reads the settings for TLS between ensemble members.
+ *
  * @returns The settings, or null if members use only plaintext connections.
  * @throws ConfigError if a value is invalid. The message names the key.
  */

@@ -19,7 +19,11 @@ export interface SecuritySettings {
 
 const SCHEMES_PROPERTY = 'zookeeper.enforce.auth.schemes';
 
-/** @throws ConfigError if a value is invalid. The message names the property. */
+/**
+ * Reads the settings for X.509 and enforced authentication.
+ *
+ * @throws ConfigError if a value is invalid. The message names the property.
+ */
 export function readSecuritySettings(properties: JavaProperties): SecuritySettings {
   return {
     x509InAcls: [...properties].some(
@@ -31,7 +35,8 @@ export function readSecuritySettings(properties: JavaProperties): SecuritySettin
 }
 
 /**
- * As in AuthenticationHelper, the legacy sessionRequireClientSASLAuth enforces only SASL and overrides enforce.auth.*.
+ * Returns the enforced authentication schemes, or null if there are none. As in Apache's AuthenticationHelper, the
+ * older sessionRequireClientSASLAuth enforces only SASL and overrides enforce.auth.*.
  */
 function readEnforcedSchemes(properties: JavaProperties): ReadonlySet<string> | null {
   const keys = new ConfigKeyReader(properties, { byProperty: true });

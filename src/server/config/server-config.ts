@@ -43,7 +43,7 @@ export function readServerConfig(cfg: ZooCfg, logger: Logger): ServerConfig {
 }
 
 /**
- * Reads the same settings as `readServerConfig`, plus those of an ensemble member.
+ * Reads the same settings as `readServerConfig`, plus the settings that only ensemble members use.
  *
  * @throws ConfigError if a property is invalid or unsupported.
  */

@@ -66,7 +66,10 @@ export interface ServerSettings {
   readonly existsNeedsRead: boolean;
   /** Whether watch events require READ permission, as in Apache's server since 3.8.4 (zooscope.eventsNeedRead). */
   readonly eventsNeedRead: boolean;
-  /** The events that setWatches replays also require READ (3.8.7, 3.9.6 and later). */
+  /**
+   * Whether the watch events that setWatches replays after a reconnect require READ permission, as in Apache's server
+   * since 3.8.7 and 3.9.6.
+   */
   readonly replayedEventsNeedRead: boolean;
   /** The maximum number of operations in a multiRead; 0 or less means no limit. */
   readonly multiReadMaxOps: number;
@@ -132,12 +135,19 @@ export function readServerSettings(properties: JavaProperties): ServerSettings {
   };
 }
 
-/** @throws ConfigError if audit.enable is not a valid boolean. */
+/**
+ * Returns the value of audit.enable.
+ *
+ * @throws ConfigError if the value is not a valid boolean.
+ */
 export function isAuditEnabled(properties: JavaProperties): boolean {
   return new ConfigKeyReader(properties, { byProperty: true }).flag('audit.enable');
 }
 
-/** Follows SnapStream.StreamMode, except that an unknown method is an error instead of meaning no compression. */
+/**
+ * Parses snapshot.compression.method (SnapStream.StreamMode). An unknown method is an error, whereas Apache's server
+ * treats it as no compression.
+ */
 function readCompression(text: string): ServerSettings['snapshotCompression'] {
   const value = text.trim();
   if (value === '' || value === 'checked') return 'none';
@@ -145,7 +155,10 @@ function readCompression(text: string): ServerSettings['snapshotCompression'] {
   throw new ConfigError(`snapshot.compression.method=${text}: gz, snappy or nothing is needed`);
 }
 
-/** `srvr` is always allowed, and so is `isro` if read-only mode is enabled (FourLetterCommands.isEnabled). */
+/**
+ * Parses 4lw.commands.whitelist. `srvr` is always allowed, and so is `isro` if read-only mode is enabled
+ * (FourLetterCommands.isEnabled).
+ */
 function readCommandWhitelist(text: string | null, readOnlyMode: boolean): ReadonlySet<string> | 'all' {
   const words = (text ?? '')
     .split(',')

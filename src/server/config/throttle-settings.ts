@@ -40,7 +40,11 @@ export interface ThrottleSettings {
   readonly largeRequestBytesMax: number;
 }
 
-/** @throws ConfigError with a message that names the invalid property and its value. */
+/**
+ * Reads the connection and request throttling settings.
+ *
+ * @throws ConfigError with a message that names the invalid property and its value.
+ */
 export function readThrottleSettings(properties: JavaProperties): ThrottleSettings {
   const keys = new ConfigKeyReader(properties, { byProperty: true });
   return {
@@ -59,8 +63,8 @@ export function readThrottleSettings(properties: JavaProperties): ThrottleSettin
 }
 
 /**
- * If weights are enabled, the configured token counts are in units of global sessions. An invalid weight is replaced in
- * the same way as in Apache's server.
+ * Reads the settings of the connection throttle. If weights are enabled, the token counts are multiplied by the weight
+ * of a global session. An invalid weight is corrected as in Apache's server.
  */
 function readConnectionThrottle(keys: ConfigKeyReader): ConnectionThrottleSettings {
   const readWeight = (name: string, fallback: number, min: number): number => {

@@ -30,7 +30,7 @@ export interface TlsSettings {
   readonly versions: readonly TlsVersion[];
   /** An OpenSSL cipher string, or null for OpenSSL's defaults. */
   readonly ciphers: string | null;
-  /** The same suites in the same order, under the Java names that the configuration uses. */
+  /** The Java names of the suites in `ciphers`, in the same order. */
   readonly javaSuiteNames?: readonly string[];
   /** How long a unified port waits for the first bytes, which show whether the client uses TLS. */
   readonly detectionTimeoutMs: number;
@@ -106,7 +106,8 @@ function rejectUnsupported(properties: JavaProperties): void {
   if (supplier !== undefined)
     throw new ConfigError(`ssl.context.supplier.class=${supplier}: a Java class cannot be used here`);
   for (const name of properties.keys()) {
-    // These keys come from non-Apache builds. An operator who sets them expects identities other than the subject name.
+    // Reject the `ssl.x509.*` keys of non-Apache builds. They change how a client's identity is derived from its
+    // certificate, whereas this server always uses the subject name.
     if (name.startsWith(`${PREFIX}x509.`)) throw new ConfigError(`${name.slice('zookeeper.'.length)}: not supported`);
   }
   const provider = properties.get(`${PREFIX}authProvider`)?.trim() ?? 'x509';
@@ -149,8 +150,8 @@ function readClientAuth(prefix: string, text: string | null): TlsSettings['clien
 }
 
 /**
- * Uses ssl.enabledProtocols if it is set. Otherwise ssl.protocol names the highest version, and lower ones are enabled
- * too, as in Java. The default includes TLS 1.3, like Apache's servers after 3.8.1.
+ * Returns the enabled TLS versions. ssl.enabledProtocols takes precedence. Otherwise ssl.protocol names the highest
+ * version, and lower ones are enabled too, as in Java. The default includes TLS 1.3, like Apache's servers after 3.8.1.
  */
 function readVersions(prefix: string, get: (name: string) => string | null): readonly TlsVersion[] {
   const protocol = get('protocol');

@@ -8,7 +8,10 @@ import { AUTH_PROVIDER_KEY_PATTERN, SUPPORTED_AUTH_PROVIDER_CLASSES } from './pr
 import type { JavaProperties } from './zoo-cfg.ts';
 
 const PREFIX = 'zookeeper.';
-/** These match keys with arbitrary suffixes, and one key that has no effect in zoo.cfg, here as in Apache's server. */
+/**
+ * Keys that are not reported as unknown. Most have an arbitrary suffix. `readonlymode.enabled` has no effect in
+ * zoo.cfg, as in Apache's server.
+ */
 const KNOWN_KEY_PATTERNS = [/^authProvider\./, /^superUser(\.|$)/, /^ssl\.x509\./, /^readonlymode\.enabled$/];
 const REJECTED_KEYS: readonly ConfigKeyDefinition[] = CONFIG_KEY_GROUPS.flat().filter(
   ({ here, byPart }) => here === 'refused' && byPart !== true,
@@ -37,10 +40,7 @@ export interface IgnoredSetting {
   readonly so: string;
 }
 
-/**
- * Returns the settings for optional features that this server lacks. They do not prevent startup, here as in Apache's
- * server.
- */
+/** Returns the settings for optional features that this server lacks. These settings do not prevent startup. */
 export function findIgnoredSettings(properties: JavaProperties): IgnoredSetting[] {
   const rows = CONFIG_KEY_GROUPS.flat().flatMap(({ key, standard, told, does }): IgnoredSetting[] => {
     const value = properties.get(PREFIX + key)?.trim();

@@ -38,7 +38,10 @@ export interface ZooCfg {
   readonly localSessionsEnabled: boolean;
   /** Whether a local session becomes global when it creates an ephemeral znode. If false, that request is rejected. */
   readonly localSessionsUpgradingEnabled: boolean;
-  /** The -D properties, overridden by the file's remaining keys, which are stored as `zookeeper.<key>`. */
+  /**
+   * The Java system properties. They combine the -D options with every other zoo.cfg key, stored as `zookeeper.<key>`.
+   * If both set a property, zoo.cfg wins.
+   */
   readonly properties: JavaProperties;
 }
 

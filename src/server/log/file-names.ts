@@ -11,8 +11,8 @@ const SNAPSHOT_PREFIX = 'snapshot';
 export interface ZxidFile {
   readonly name: string;
   /**
-   * For a log, this is its first transaction. For a snapshot, it is the last transaction that is guaranteed to be
-   * included.
+   * The zxid in the file name. For a log, it is the first transaction. For a snapshot, it is the last transaction that
+   * is guaranteed to be included.
    */
   readonly zxid: bigint;
 }
@@ -21,7 +21,11 @@ export function formatLogFileName(firstZxid: bigint): string {
   return `${LOG_PREFIX}.${formatHexId(firstZxid).slice(2)}`;
 }
 
-/** @param extension The extension of a compressed snapshot, including the dot. */
+/**
+ * Returns the file name `snapshot.<zxid>`.
+ *
+ * @param extension The extension of a compressed snapshot, including the dot.
+ */
 export function formatSnapshotFileName(zxid: bigint, extension = ''): string {
   return `${SNAPSHOT_PREFIX}.${formatHexId(zxid).slice(2)}${extension}`;
 }

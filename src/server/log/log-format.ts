@@ -80,7 +80,11 @@ export function hasLogHeader(bytes: Uint8Array): boolean | null {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength).getInt32(0) === MAGIC;
 }
 
-/** @throws StorageError (LogCorrupt) in every case. */
+/**
+ * Reports that a file does not start with a log header.
+ *
+ * @throws StorageError (LogCorrupt), always.
+ */
 export function throwInvalidLogHeader(name: string): never {
   throw createLogCorruptError({
     file: name,
@@ -104,9 +108,9 @@ export interface LogParseStop {
 }
 
 /**
- * Yields the complete entries in a section of a log. Apache's server treats a zero length or a missing end-of-record
- * byte as the end of the file. Here they are reported as problems, because an acknowledged transaction may have been
- * lost there.
+ * Yields the complete entries in a section of a log. A zero length or a missing end-of-record byte is reported as a
+ * problem, because an acknowledged transaction may have been lost there. Apache's server treats both as the end of the
+ * file.
  *
  * @param bytes A section of the file that starts at an entry boundary.
  * @param base The file offset of that section.
@@ -175,7 +179,7 @@ export function* parseLogBytes(
   return classifyLogEnd(name, stop, bytes, 0);
 }
 
-/** @returns The transaction, or an error message if it cannot be decoded. */
+/** Decodes the transaction of a log entry. Returns an error message instead if it is malformed. */
 function decodeEntry(bytes: Uint8Array): Transaction | string {
   try {
     return decodeTransaction(bytes);

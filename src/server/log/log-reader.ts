@@ -18,7 +18,10 @@ import { isAllZero, DISK_SECTOR_BYTES } from './log-tail.ts';
 import type { DataDirStorage } from './storage.ts';
 import { readFileChunks, wrapStorageRead } from './storage-access.ts';
 
-/** More data than this after an unreadable entry cannot be an unfinished batch, so it is not examined. */
+/**
+ * The most data to examine after an unreadable entry. More data than this cannot be a torn write, so it counts as
+ * corruption.
+ */
 const MAX_TAIL_BYTES = 1024 * 1024 * 1024;
 
 /**
@@ -44,7 +47,9 @@ export async function readLogFile(
   return classifyLogEnd(name, stop, rest, from);
 }
 
-/** @returns Where parsing stopped, or null if the file has no valid log header. */
+/**
+ * Passes each readable entry to `onEntry`. Returns where parsing stopped, or null if the file has no valid log header.
+ */
 async function readEntries(
   storage: Pick<DataDirStorage, 'size' | 'stream'>,
   name: string,

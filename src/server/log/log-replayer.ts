@@ -21,11 +21,14 @@ export class TxnLogReplayer {
   /** The names of the logs that contain no complete transaction. */
   readonly hollow: string[] = [];
   /**
-   * The newest log that has a complete transaction. `doubtful` is the earliest offset at which its last batch may
-   * start, and `end` is the offset after its last entry.
+   * The newest log that has a complete transaction. Its last batch, which may not have been synced, starts at
+   * `lastBatchOffset` or later. `end` is the offset after its last entry.
    */
   lastWhole: { readonly name: string; readonly doubtful: number; readonly end: number } | null = null;
-  /** Whether the next transaction must directly follow `zxid`. It is false at first if there was no snapshot. */
+  /**
+   * Whether the next transaction must directly follow `zxid`. Without a snapshot, this is false until the first
+   * transaction has been replayed.
+   */
   #requiresContinuity: boolean;
   /** Corruption found in an earlier log. It is harmless only if the next log continues without a gap. */
   #corruption: LogCorruption | null = null;
@@ -56,7 +59,7 @@ export class TxnLogReplayer {
     const doubtful = this.#entryOffsets.at(-MAX_TXNS_PER_SYNC) ?? this.#entryOffsets[0];
     if (doubtful !== undefined) this.lastWhole = { name, doubtful, end: this.#end };
     else if (corruption === null || corruption.torn) this.hollow.push(name);
-    // Only the latest corruption matters. If a log continued where a corrupt one ended, nothing was lost there.
+    // Keep only the latest corruption. An earlier one lost no data if the next log continued without a gap.
     if (corruption !== null) this.#corruption = corruption;
     this.#entryOffsets = [];
   }

@@ -29,6 +29,8 @@ export interface LogTailDiagnosis {
 }
 
 /**
+ * Determines whether a log ends cleanly, with a torn write, or with other corruption.
+ *
  * @param at The offset of the first entry that is unreadable or has length 0.
  * @returns The diagnosis, or null for a clean end.
  */
@@ -40,7 +42,8 @@ export function diagnoseLogTail(bytes: Uint8Array, at: number): LogTailDiagnosis
   const declaredEnd = readDeclaredEnd(bytes, at);
   // Stop at `dataEnd`, so that a corrupt length cannot make preallocated zeros look like a lost sector.
   if (hasLostSector(bytes, at, Math.min(declaredEnd ?? dataEnd, dataEnd))) return { torn: true, entriesAfter };
-  // With no entries after it, a short entry is a torn write, unless it is complete and only its length is corrupt.
+  // If the last entry is shorter than its length field says, it is a torn write. The exception is a complete entry
+  // whose length field is corrupt.
   const endedEarly = entriesAfter === 0 && declaredEnd !== null && dataEnd < declaredEnd;
   return { torn: endedEarly && !isIntactExceptLength(bytes, at, dataEnd), entriesAfter };
 }
@@ -73,7 +76,7 @@ function hasLostSector(bytes: Uint8Array, at: number, end: number): boolean {
   for (let sector = Math.floor(at / DISK_SECTOR_BYTES) * DISK_SECTOR_BYTES; sector < end; sector += DISK_SECTOR_BYTES) {
     const from = Math.max(sector, at);
     const to = Math.min(sector + DISK_SECTOR_BYTES, bytes.length);
-    // The upper half of the checksum is always zero, so zeros there prove nothing.
+    // The first four bytes of the 8-byte checksum are always zero, so they do not indicate a lost sector.
     if (to <= at + CHECKSUM_OFFSET) continue;
     if (isZero(bytes, from, to)) return true;
   }

@@ -18,10 +18,9 @@ import { hasSnapshotEndMarker, MIN_SNAPSHOT_BYTES } from './snapshot-format.ts';
 export const MIN_SNAP_RETAIN_COUNT = 3;
 
 /**
- * Keeps the newest complete snapshots, all files newer than the oldest of them, and the log that covers that snapshot.
- * Removes the rest.
+ * Removes old snapshots and logs. It keeps the newest `retainCount` complete snapshots, every file newer than the
+ * oldest kept snapshot, and the log that covers that snapshot's zxid.
  *
- * @param retainCount The number of complete snapshots to keep.
  * @param logs The log storage, if it differs from the snapshot storage.
  * @returns The names of the removed files.
  * @throws UsageError if `retainCount` is less than 3.

@@ -59,7 +59,10 @@ interface BaseState<T> {
   readonly target: T;
   readonly zxid: bigint;
   readonly snapshot: string | null;
-  /** The newest snapshot, if it was unusable. Its name proves that the transactions up to its zxid exist. */
+  /**
+   * The newest snapshot file, if it was corrupt and an older one was loaded instead. The logs must reach the zxid in
+   * its name, or data has been lost.
+   */
   readonly newer: ZxidFile | null;
 }
 
@@ -148,8 +151,8 @@ function checkFileLocations(names: readonly string[], logNames: readonly string[
 }
 
 /**
- * Truncates a torn write, so that neither this server nor Apache's encounters it at the next start. If the removed part
- * contains complete, unacknowledged transactions, it is saved to a separate file.
+ * Truncates a torn write, so that the next start finds a clean log, even with Apache's server. If the removed part
+ * contains complete but unacknowledged transactions, it is saved to a separate file.
  */
 async function truncateTornWrite(storage: DataDirStorage, corruption: LogCorruption, logger: Logger): Promise<void> {
   const { file, offset, what, entriesAfter } = corruption;
@@ -169,6 +172,8 @@ async function truncateTornWrite(storage: DataDirStorage, corruption: LogCorrupt
 }
 
 /**
+ * Loads the newest snapshot that is not corrupt.
+ *
  * @param snapshots The snapshots, newest first.
  * @returns The loaded state, or null if the directory holds no data.
  */

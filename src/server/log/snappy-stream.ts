@@ -11,8 +11,8 @@ import type { ByteChunks } from './stream-codec.ts';
 /** The magic bytes (0x82, "SNAPPY", 0), the format version 1, and the minimum compatible version 1. */
 const HEADER = Uint8Array.of(0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0, 0, 0, 0, 1, 0, 0, 0, 1);
 /**
- * The first four header bytes, read as a block length. This value marks a concatenated stream, which readers must
- * accept.
+ * The first four header bytes as an integer. Finding this value in place of a block length means that another stream
+ * was appended, which readers must accept.
  */
 const HEADER_AS_LENGTH = new DataView(HEADER.buffer).getInt32(0);
 const MAGIC_BYTES = 8;
@@ -43,7 +43,11 @@ function encodeBlock(uncompressed: Uint8Array): Uint8Array {
   return out;
 }
 
-/** @throws SnappyError if the stream is corrupt or truncated. */
+/**
+ * Decompresses a stream in the snappy-java format.
+ *
+ * @throws SnappyError if the stream is corrupt or truncated.
+ */
 export async function* decompressSnappyStream(chunks: ByteChunks): AsyncIterableIterator<Uint8Array> {
   let buffered: Uint8Array = EMPTY_BYTES;
   let hasReadHeader = false;

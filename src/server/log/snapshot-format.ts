@@ -4,15 +4,15 @@
 export const SNAPSHOT_MAGIC = 0x5a4b_534e;
 export const SNAPSHOT_VERSION = 2;
 export const SNAPSHOT_DBID = -1n;
-/** The path that marks the end of the znode list and the end of every checksum seal. */
+/** The path that marks the end of the znode list. It also follows every checksum. */
 export const SNAPSHOT_END_MARKER = '/';
-/** The size of a seal, which consists of an Adler-32 checksum (long) and the string "/". */
+/** The size of a seal, which ends each section of a snapshot: an Adler-32 checksum (long) and the string "/". */
 export const SNAPSHOT_SEAL_BYTES = 13;
 /** The size of the digest section: a zxid (long), the digest version (int) and the digest (long). */
 export const SNAPSHOT_DIGEST_BYTES = 20;
 /** The size of the last processed zxid, which is a long. */
 export const LAST_ZXID_BYTES = 8;
-/** A complete snapshot ends with these bytes, which encode the "/" of its last seal. */
+/** A complete snapshot ends with these bytes, which are the Jute encoding of the string "/". */
 const END_MARKER_BYTES: readonly number[] = [0, 0, 0, 1, 0x2f];
 /** Apache's server treats a shorter snapshot file as invalid (SnapStream.isValidCheckedStream). */
 export const MIN_SNAPSHOT_BYTES = 10;

@@ -22,7 +22,10 @@ import { NEED_MORE_DATA, SnapshotStreamReader } from './snapshot-stream-reader.t
 import { StorageError } from './storage-error.ts';
 
 const SLASH = 0x2f;
-/** The maximum number of bytes that can follow the first seal. */
+/**
+ * The maximum size of the optional sections at the end of a snapshot: the digest and the last zxid, each with its
+ * checksum.
+ */
 const MAX_TRAILER_BYTES = SNAPSHOT_DIGEST_BYTES + LAST_ZXID_BYTES + 2 * SNAPSHOT_SEAL_BYTES;
 
 type SnapshotContent = Pick<SnapshotTarget, 'addSession' | 'addAcl' | 'addNode'>;
@@ -152,7 +155,7 @@ function readAcl(reader: JuteReader): SnapshotAcl {
   return { key: reader.long(), acl: aclList.read(reader) };
 }
 
-/** @returns The znode, or null at the end of the znode list. */
+/** Reads one znode. Returns null at the end of the znode list. */
 function readNode(reader: JuteReader): SnapshotNode | null {
   const path = reader.buffer() ?? EMPTY_BYTES;
   if (path.length === 1 && path[0] === SLASH) return null;
@@ -199,7 +202,7 @@ async function readTrailer(
   return { digest, lastZxid };
 }
 
-/** Reads a seal and verifies its checksum against all preceding bytes. */
+/** Reads the checksum and the "/" that end a section, and verifies the checksum against all preceding bytes. */
 async function checkSeal(input: SnapshotStreamReader): Promise<void> {
   const actual = input.adler;
   const seal = await input.next((reader) => ({ expected: reader.long(), end: reader.ustring() }));

@@ -80,8 +80,8 @@ export class SnapshotStreamReader {
   }
 
   /**
-   * Waits for the bytes that the last failed read needs, and for no more. After the end of a snapshot, the leader's
-   * connection may stay silent indefinitely.
+   * Buffers the bytes that the last failed read needs. It does not wait for more, because the leader may send nothing
+   * after the end of a snapshot.
    *
    * @throws WireError if the value would exceed MAX_VALUE_BYTES.
    */

@@ -16,9 +16,9 @@ import type { DataDirStorage } from './storage.ts';
 import type { SnapshotTarget } from '../txn/snapshot-content.ts';
 
 /**
- * Removes all transactions after `zxid`, provided that a complete history remains. Otherwise nothing is changed,
- * because the ensemble may depend on this copy. That happens if no snapshot is old enough, or if an earlier SNAP sync
- * left a gap in the log.
+ * Removes all transactions after `zxid`, if the state at `zxid` can still be recovered afterwards. That requires an
+ * older snapshot and a log without gaps. Otherwise nothing is changed, because the ensemble may depend on this server's
+ * data.
  *
  * @returns Whether the history was truncated.
  */
@@ -30,8 +30,8 @@ export async function truncateHistoryAfter(
 ): Promise<boolean> {
   const candidates = filterSnapshotFiles(await snapshots.list()).filter((file) => file.zxid <= zxid);
   const newest = candidates.at(-1);
-  // A fuzzy snapshot may contain transactions after the zxid in its name. Older snapshots were complete before it was
-  // started, so they contain nothing beyond that zxid.
+  // A fuzzy snapshot may contain transactions after the zxid in its name, and so after the truncation point. Only the
+  // newest candidate needs this check, because older snapshots were finished before it started.
   const overreaching =
     newest !== undefined && ((await readMaxSnapshotZxid(snapshots, newest, codecs)) ?? zxid) > zxid ? newest : null;
   const base = overreaching === null ? newest : candidates.at(-2);
@@ -59,7 +59,8 @@ async function isLogCompleteUpTo(logs: DataDirStorage, from: bigint, zxid: bigin
       at = current;
     });
   }
-  // No transaction has the zxid that starts an epoch, so in that case check for the epoch's first transaction.
+  // A zxid with counter 0 starts an epoch and has no transaction. In that case, the next logged transaction must be the
+  // first of that epoch.
   return isContiguous && (at === zxid || (getZxidCounter(zxid) === 0 && next === zxid + 1n));
 }
 

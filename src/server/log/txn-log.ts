@@ -29,7 +29,10 @@ const MIN_FREE_BYTES = 4096;
 interface Segment {
   /** The name of the file to create, or null to continue the current file. */
   readonly begins: string | null;
-  /** The batches are synced one by one, because recovery assumes that at most one batch is ever unsynced. */
+  /**
+   * The entries, in batches. Each batch is synced before the next is written, because recovery assumes that at most one
+   * batch is unsynced.
+   */
   readonly batches: TxnLogBatch[];
 }
 

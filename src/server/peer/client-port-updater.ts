@@ -1,6 +1,6 @@
 /**
  * Rebinds the client ports to match this server's `server.N` line whenever a configuration becomes active
- * (QuorumPeer.processReconfig). A port that only zoo.cfg has ever specified stays unchanged.
+ * (QuorumPeer.processReconfig). A port that has never appeared in that line keeps its address from zoo.cfg.
  */
 
 import type { Logger } from '../../core/base/logger.ts';
@@ -28,7 +28,10 @@ export class ClientPortUpdater {
     );
   }
 
-  /** Applies updates in sequence. Nothing changes if this server is no longer a member or cannot parse its line. */
+  /**
+   * Rebinds the client ports to the addresses in this server's `server.N` line. Updates run one at a time. Nothing
+   * changes if the line is missing or its client addresses cannot be parsed.
+   */
   update(spec: QuorumServerSpec | undefined): Promise<void> {
     if (spec !== undefined && spec.unreadClients === null)
       this.#pendingUpdate = this.#pendingUpdate.then(() => this.#apply(spec));

@@ -4,7 +4,11 @@ import { LeaderStateMachine } from '../replication/leader/leader.ts';
 import { designateLeader } from './quorum-config-tracker.ts';
 import type { PeerEpochDeps } from './peer-epoch.ts';
 
-/** @param configText Returns the configuration to send with NEWLEADER in the given epoch. */
+/**
+ * Creates the leader state machine for one epoch.
+ *
+ * @param configText Returns the configuration to send with NEWLEADER in the given epoch.
+ */
 export function createLeader(
   { sid, stored, configurations, limits, settings }: PeerEpochDeps,
   configText: (epoch: number) => string,

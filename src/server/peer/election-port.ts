@@ -16,7 +16,11 @@ export interface ElectionPortOptions {
 
 const BIND_RETRY_MS = 1_000;
 
-/** @throws ListenError if the port is still in use at the last attempt. */
+/**
+ * Binds the election port, and retries once per second.
+ *
+ * @throws ListenError if the last attempt fails.
+ */
 export async function listenForElections(
   network: ElectionNetwork,
   { host, port, attempts }: ElectionPortOptions,

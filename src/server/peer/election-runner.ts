@@ -22,7 +22,10 @@ export interface ElectionRunnerDeps {
 }
 
 export interface ElectionRunnerEvents {
-  /** A notification carried a newer configuration. The handler must save it, because messages are sent next. */
+  /**
+   * Called when an election notification carries a newer configuration. The handler must save it before returning,
+   * because messages are sent immediately afterwards.
+   */
   onAdopted(membership: EnsembleMembership): void;
   /** Called when another server is in the LOOKING state while this server is not. */
   onLooking(sid: bigint): void;

@@ -77,7 +77,7 @@ export function readEnsembleConfig(text: string, dynamic: DynamicConfigFile | nu
 }
 
 /**
- * Reads only the members, even if there is just one.
+ * Reads the ensemble members from the text of zoo.cfg. Unlike `readEnsembleConfig`, it also returns a single member.
  *
  * @param dynamic The dynamic configuration file, or null if there is none.
  * @returns The membership, or null if no members are configured.
@@ -88,8 +88,9 @@ export function readMembershipFromConfig(text: string, dynamic: DynamicConfigFil
 }
 
 /**
- * As in Apache's server, a dynamic file must contain all membership keys and no other keys
- * (QuorumPeerConfig.parseProperties, parseDynamicConfig).
+ * Reads the members from the dynamic configuration file, or from zoo.cfg if there is none. As in Apache's server, a
+ * dynamic file must contain all membership keys and no other keys (QuorumPeerConfig.parseProperties,
+ * parseDynamicConfig).
  */
 function readMembers(
   entries: ReadonlyMap<string, string>,
@@ -175,7 +176,7 @@ export async function applyServerLineClientPorts(
   };
 }
 
-/** Only validates peerType. The role in the server's own `server.N` line takes precedence. */
+/** Validates peerType. The value is not used, because the role in this server's `server.N` line takes precedence. */
 function checkPeerType(text: string | undefined): void {
   const peerType = text?.trim().toLowerCase() ?? 'participant';
   if (peerType !== 'observer' && peerType !== 'participant')

@@ -7,7 +7,11 @@ import { getZxidEpoch } from '../../core/model/zxid.ts';
 import { filterLogFiles } from '../log/file-names.ts';
 import type { DataDirStorage } from '../log/storage.ts';
 
-/** @param announce Records the epoch on disk. See `EpochFiles.announce`. */
+/**
+ * Wraps log storage so that a log file's epoch is recorded on disk before the file is created.
+ *
+ * @param announce Records the epoch. See `EpochFiles.announce`.
+ */
 export function withEpochAnnouncement(
   storage: DataDirStorage,
   announce: (epoch: number) => Promise<void>,

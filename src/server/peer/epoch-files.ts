@@ -16,7 +16,10 @@ const CURRENT_EPOCH_FILE = 'currentEpoch';
  * without it.
  */
 const ANNOUNCED_EPOCH_FILE = 'currentEpoch.tmp';
-/** A lost acceptedEpoch cannot be derived from other data, so a full resync is the only safe repair. */
+/**
+ * The advice in errors about damaged epoch files. A lost acceptedEpoch cannot be derived from other data, so a full
+ * resync is the only safe repair.
+ */
 const RESYNC_ADVICE = 'Empty this server’s version-2 and let it copy the data from the others.';
 
 export class EpochFiles {

@@ -15,7 +15,11 @@ import { ByteQueue } from './byte-queue.ts';
 import { encodeLearnerMessage, readLeaderMessage } from './quorum-packet-codec.ts';
 
 export interface LeaderConnectionEvents {
-  /** @param tree The database that came with a SNAP message, or null for other messages. */
+  /**
+   * Called for each message from the leader.
+   *
+   * @param tree The database that came with a SNAP message, or null for other messages.
+   */
   onMessage(message: LeaderMessage, tree: ZkDatabase | null): void;
   /** Called whenever part of a snapshot has arrived. */
   onProgress(): void;

@@ -7,11 +7,15 @@ import type { ClientSocket, SocketHandler } from '../clients/listener.ts';
 import type { ObserverMasterAddress } from './observer-master-selector.ts';
 import type { PeerEpochDeps } from './peer-epoch.ts';
 
-/** A newly elected leader starts listening a few milliseconds later, so the first retries come quickly. */
+/**
+ * The delays before the first retries. They are short because a newly elected leader opens its quorum port within a few
+ * milliseconds.
+ */
 const EARLY_RETRIES_MS = [5, 10, 20, 40] as const;
 /**
- * Apache's five attempts, plus the early retries, plus three for an Apache leader, which may finish the election 200 ms
- * after this server (FastLeaderElection.finalizeWait).
+ * The number of attempts to connect to the leader. Apache's learner makes five. The early retries are added to those.
+ * Three more are needed because an Apache leader may finish the election 200 ms after this server
+ * (FastLeaderElection.finalizeWait).
  */
 const MAX_CONNECT_ATTEMPTS = 5 + EARLY_RETRIES_MS.length + 3;
 
@@ -92,7 +96,8 @@ export class LeaderConnector {
   }
 
   /**
-   * Returns the leader's address or, for an observer, that of the next observer master (QuorumPeer.findLearnerMaster).
+   * Returns the server to connect to: the leader or, for an observer, the next observer master
+   * (QuorumPeer.findLearnerMaster).
    */
   #chooseTarget(): ObserverMasterAddress | null {
     const {

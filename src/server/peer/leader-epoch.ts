@@ -101,7 +101,7 @@ export class LeaderEpoch implements PeerEpoch {
     this.stop(`server ${sid} elected this one and looks for a leader again`);
   }
 
-  /** Gives up if voters switch to a late candidate. Apache's leader would wait alone until initLimit expires. */
+  /** Stops leading if voters change their votes and no quorum remains. Apache's leader would wait for initLimit. */
   onVoteChanged(sid: bigint): void {
     if (this.#machine.epoch !== null || !this.#voters.delete(sid)) return;
     if (!this.#deps.configurations.current.verifier.hasQuorum(this.#voters))
@@ -118,7 +118,7 @@ export class LeaderEpoch implements PeerEpoch {
     void this.#shutDown(reason, designated);
   }
 
-  /** Logged proposals are part of this server's history, so they are applied even if they were not committed. */
+  /** Ends the epoch. Uncommitted proposals are applied too, because they are already in this server's log. */
   async #shutDown(reason: string, designated: DesignatedLeader | null): Promise<void> {
     const { stored, events } = this.#deps;
     try {
@@ -164,7 +164,7 @@ export class LeaderEpoch implements PeerEpoch {
     this.#handOver();
   }
 
-  /** Ends the epoch once all learners have left for the designated leader. */
+  /** Ends the epoch if a reconfiguration chose another leader and all learners have disconnected. */
   #handOver(): void {
     if (this.#successor !== null && this.#handlers.learners === 0)
       this.stop('another server leads from now on', this.#successor);
@@ -259,12 +259,12 @@ export class LeaderEpoch implements PeerEpoch {
   #configText(epoch: number): string {
     const { configurations } = this.#deps;
     this.#initConfigVersion(epoch);
-    // A pending configuration is activated when the epoch starts. After that, it must be committed first.
+    // Send the pending configuration only before serving starts. Later, it must be committed first.
     const useCurrent = this.#serving !== null && configurations.current.version !== 0n;
     return formatMembership(useCurrent ? configurations.current : configurations.lastSeen);
   }
 
-  /** A replaced leader commits nothing more. Its epoch ends once its learners have disconnected. */
+  /** Activates a committed configuration. If it names another leader, this leader commits nothing more. */
   #activate({ header: { zxid } }: Transaction, designated: bigint): void {
     const { configurations, sid, events } = this.#deps;
     configurations.activate(configurations.lastSeen, sid, sid, designated);

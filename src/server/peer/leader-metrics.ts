@@ -30,7 +30,11 @@ export class LeaderMetrics {
     this.#sizes = { last: bytes, min: min < 0 ? bytes : Math.min(min, bytes), max: Math.max(max, bytes) };
   }
 
-  /** @param verifier The active configuration, which determines the followers that vote. */
+  /**
+   * Returns the leader's state for the admin commands.
+   *
+   * @param verifier The active quorum rule, which determines the followers that vote.
+   */
   view(verifier: QuorumRule): LeaderAdminView {
     const { learners, pendingSyncs } = this.#leader;
     const serving = learners.filter((learner) => learner.serving);

@@ -76,7 +76,7 @@ export class LearnerEpoch implements PeerEpoch {
       sid,
       wantsTree: this.#needsSnap,
       observer: this.#observer,
-      // Do not send the last seen version. If this server was elected but never led, no other server knows it.
+      // Send the active config version. The last seen version may be unknown to all other servers.
       configVersion: configurations.current.version,
       acceptedEpoch: stored.epochs.accepted,
       currentEpoch: stored.epochs.current,
@@ -112,7 +112,7 @@ export class LearnerEpoch implements PeerEpoch {
     void this.#shutDown(observers, reason, designated);
   }
 
-  /** Logged proposals are part of this server's history, so they are applied even if they were not committed. */
+  /** Ends the epoch. Uncommitted proposals are applied too, because they are already in this server's log. */
   async #shutDown(observers: Promise<void>, reason: string, designated: DesignatedLeader | null): Promise<void> {
     const { stored, events } = this.#deps;
     try {
@@ -245,7 +245,7 @@ export class LearnerEpoch implements PeerEpoch {
     return body.type === OpCode.reconfig && body.data !== null ? this.#noteConfig(decodeUtf8(body.data)) : null;
   }
 
-  /** @param designated The next leader, or null if an election decides. */
+  /** Activates a configuration, and returns true if that ends the epoch. `designated` is the next leader, if known. */
   #activate(next: EnsembleMembership | null, designated: DesignatedLeader | null): boolean {
     const { configurations, sid, events } = this.#deps;
     if (next === null) return false;
@@ -310,7 +310,7 @@ export class LearnerEpoch implements PeerEpoch {
     };
   }
 
-  /** @param link The observer that forwarded the request, or null for a local client. */
+  /** Forwards a request to the leader. `link` is the observer that sent it, or null for a local client. */
   #forward(link: LearnerLinkId | null, request: ForwardedRequest): void {
     if (request.type === OpCode.sync) this.#syncs.push(link);
     this.#step({ kind: 'forward', request });
@@ -346,7 +346,7 @@ export class LearnerEpoch implements PeerEpoch {
     this.#tasks.catch((error: unknown) => this.#deps.events.onFailure(error));
   }
 
-  /** @returns False if the task is impossible, in which case nothing has changed. */
+  /** Runs one disk task. Returns false, and changes nothing, if the log cannot be truncated as requested. */
   async #runTask(task: ReplicationDiskTask): Promise<boolean> {
     const { stored } = this.#deps;
     switch (task.kind) {

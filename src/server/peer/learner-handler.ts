@@ -13,7 +13,8 @@ import type { LearnerSyncStats, LearnerSyncMode } from './learner-sync-stats.ts'
 import { encodeLeaderMessage, readLearnerMessage, encodeSnapshotSignature } from './quorum-packet-codec.ts';
 
 /**
- * This much of a snapshot is serialized in one step, at one zxid. The rest of a larger tree is read while it changes.
+ * This many bytes of a snapshot are serialized synchronously, so they reflect a single zxid. The rest of a larger tree
+ * is serialized while transactions continue.
  */
 const READ_AHEAD_BYTES = 64 * 1024 * 1024;
 /**
@@ -22,7 +23,7 @@ const READ_AHEAD_BYTES = 64 * 1024 * 1024;
  */
 const BATCH_BYTES = 4 * 1024 * 1024;
 
-/** Yields all chunks, after taking the first `maxBytes` bytes from the source in one step. */
+/** Reads the first `maxBytes` bytes from the source synchronously, and then yields all chunks in order. */
 function* readAhead(chunks: IterableIterator<Uint8Array>, maxBytes: number): Iterator<Uint8Array> {
   const ready: Uint8Array[] = [];
   for (let bytes = 0; bytes < maxBytes;) {

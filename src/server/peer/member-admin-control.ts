@@ -6,7 +6,11 @@ import type { AdminView } from '../admin/admin-view.ts';
 import type { ServerEnvironment } from '../environment.ts';
 import type { MemberDatabase } from './member-database.ts';
 
-/** @param view Returns the server's current view, or null while it is not serving. */
+/**
+ * Creates the AdminServer's operations for an ensemble member.
+ *
+ * @param view Returns the server's current view, or null while it is not serving.
+ */
 export function createMemberAdminControl(
   { clock, logger, snapshots }: ServerEnvironment,
   stored: MemberDatabase,

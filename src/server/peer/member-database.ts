@@ -43,7 +43,9 @@ export class MemberDatabase {
   #committed: CommittedLog;
   #logged: bigint;
   #failure: { readonly reason: unknown } | null = null;
-  /** Logged transactions before this zxid may never have been committed. */
+  /**
+   * The lowest zxid from which learners may be synced from the log. Earlier log entries may never have been committed.
+   */
   #floor: bigint;
 
   private constructor(
@@ -205,7 +207,8 @@ export class MemberDatabase {
 
   #openSyncProcessor(): SyncRequestProcessor {
     const state = { database: this.#database, stats: this.#stats };
-    // Wrap the storage only for writing. Readers compare the two storage objects to detect a shared directory.
+    // Wrap the log storage only for the sync processor. Other code tests `logs === snapshots` to detect a shared
+    // directory, which a wrapper would break.
     const logs = withEpochAnnouncement(this.#environment.logs, (epoch) => this.epochs.announce(epoch));
     return openSyncProcessor({ ...this.#environment, logs }, this.#settings, state, {
       onDurable: (zxid) => this.#events.onDurable(zxid),

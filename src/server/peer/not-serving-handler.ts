@@ -11,7 +11,11 @@ import { FOUR_LETTER_COMMANDS } from '../processors/client-input-decoder.ts';
 const NOT_SERVING = 'This ZooKeeper instance is not currently serving requests\n';
 const COMMAND_BYTES = 4;
 
-/** @param isAllowed Returns whether a command is in 4lw.commands.whitelist. */
+/**
+ * Creates the handler for a client connection while the server has no leader.
+ *
+ * @param isAllowed Returns whether a command is in 4lw.commands.whitelist.
+ */
 export function createNotServingHandler(socket: ClientSocket, isAllowed: (command: string) => boolean): SocketHandler {
   let prefix = '';
   return {

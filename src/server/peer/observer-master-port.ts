@@ -16,7 +16,11 @@ import type { PeerEpochDeps } from './peer-epoch.ts';
 
 /** Forwards requests from observers to the leader. */
 export interface ObserverRequestForwarder {
-  /** @param link The connection of the observer whose client sent the request. */
+  /**
+   * Forwards a request to the leader.
+   *
+   * @param link The connection of the observer whose client sent the request.
+   */
   forward(link: LearnerLinkId, request: ForwardedRequest): void;
   revalidate(sessionId: bigint, timeoutMs: number, answer: (valid: boolean) => void): void;
   touch(sessionId: bigint, timeoutMs: number): void;
@@ -69,7 +73,10 @@ export class ObserverMasterPort {
     return this.#machine.synced;
   }
 
-  /** Starts accepting observers. If the port cannot be opened, the error is logged and this server keeps following. */
+  /**
+   * Starts accepting observers. If the port cannot be opened, the error is logged and this server continues as an
+   * ordinary follower.
+   */
   open(port: number): void {
     const { sid, configurations, network, onAllAddresses, logger } = this.#deps;
     const host = onAllAddresses ? null : (configurations.current.members.get(sid)?.addresses[0]?.host ?? null);

@@ -26,8 +26,8 @@ export class ObserverMasterSelector {
   }
 
   /**
-   * Returns the next server to try. The leader is skipped because it does not listen on that port. (Apache's server
-   * tries the leader too.)
+   * Returns the next server to try, or null if there is none. The leader is skipped because it does not listen on
+   * observerMasterPort. (Apache's server tries the leader too.)
    */
   next(membership: EnsembleMembership, leader: bigint): ObserverMasterAddress | null {
     if (membership !== this.#membership) this.#shuffle(membership);

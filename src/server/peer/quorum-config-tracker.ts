@@ -42,9 +42,9 @@ export interface ConfigActivation {
 }
 
 /**
- * Determines the last seen configuration at startup (QuorumPeerConfig.parse). The `.dynamic.next` file counts as well
- * as the log, because Apache's leaders can activate a configuration that members acknowledged while joining but never
- * logged.
+ * Determines the last seen configuration at startup, from the log and the `.dynamic.next` file
+ * (QuorumPeerConfig.parse). The log alone is not enough: an Apache leader can activate a configuration that a joining
+ * member acknowledged but never logged.
  *
  * @param logged The last configuration in the log, whether committed or not.
  * @param next The contents of the `.dynamic.next` file.
@@ -124,9 +124,11 @@ export class QuorumConfigTracker {
   }
 
   /**
-   * Records a configuration that was proposed or received from the leader. Older versions are ignored. So is every
-   * version if reconfigEnabled is off (QuorumPeer.setLastSeenQuorumVerifier), because a restarted leader would forget
-   * the version that it gave its followers and then reject them.
+   * Records a configuration that was proposed or received from the leader (QuorumPeer.setLastSeenQuorumVerifier). Older
+   * versions are ignored.
+   *
+   * Nothing is recorded if reconfigEnabled is off. Otherwise a restarted leader would forget the version that it gave
+   * its followers, and would then reject them.
    */
   setLastSeen(membership: EnsembleMembership): void {
     if (!this.#options.reconfigEnabled || membership.version <= this.#lastSeen.version) return;
@@ -226,8 +228,8 @@ export function designateLeader(
 }
 
 /**
- * A server outside the configuration acts as a non-voting follower, so joining or leaving does not end its epoch
- * (QuorumPeer.updateLearnerType).
+ * Returns a server's role in a configuration. A server that is not listed counts as a participant, so joining or
+ * leaving does not end its epoch (QuorumPeer.updateLearnerType).
  */
 function roleIn({ members }: EnsembleMembership, sid: bigint): MemberRole {
   return members.get(sid)?.role ?? 'participant';

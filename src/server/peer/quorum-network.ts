@@ -9,7 +9,11 @@ import type { HostPort } from '../replication/quorum/server-spec.ts';
 
 /** Sends and receives messages on the election port. */
 export interface ElectionNetwork {
-  /** @throws ListenError if the port cannot be opened. */
+  /**
+   * Opens the election port.
+   *
+   * @throws ListenError if the port cannot be opened.
+   */
   listen(host: string | null, port: number): Promise<void>;
   perform(effects: readonly ElectionNetworkEffect[]): void;
   close(): Promise<void>;
@@ -21,9 +25,17 @@ export interface QuorumConnectOptions {
 }
 
 export interface QuorumNetwork {
-  /** @param onInput Receives network events. It is never called synchronously from `perform`. */
+  /**
+   * Creates the network for leader election.
+   *
+   * @param onInput Receives network events. It is never called synchronously from `perform`.
+   */
   election(onInput: (input: ElectionNetworkInput) => void): ElectionNetwork;
-  /** @throws ListenError if the port cannot be opened. */
+  /**
+   * Opens a port on which learners connect.
+   *
+   * @throws ListenError if the port cannot be opened.
+   */
   listen(
     address: { readonly host: string | null; readonly port: number },
     accept: (socket: ClientSocket) => SocketHandler | null,

@@ -17,7 +17,7 @@ export interface QuorumPeerOptions {
   readonly membership: EnsembleMembership;
   readonly initLimit: number;
   readonly syncLimit: number;
-  /** Defaults to true. */
+  /** The value of standaloneEnabled in zoo.cfg. Defaults to true. */
   readonly standaloneEnabled?: boolean;
   /** The number of ticks allowed for connecting to the leader. If it is 0 or absent, initLimit applies. */
   readonly connectLimit?: number;

@@ -44,7 +44,7 @@ export interface QuorumPeerState {
   readonly lastZxid: bigint;
 }
 
-/** No server has this id. */
+/** A placeholder for "no leader". No real server has this id. */
 const NO_SID = -1n;
 const NO_EPOCH_VIEW: EpochAdminView = { leading: () => null, learning: () => null };
 
@@ -308,7 +308,7 @@ export class QuorumPeer {
     else this.#useDesignatedLeader(designated);
   }
 
-  /** Observers wait a random delay so as not to flood the election (Observer.waitForObserverElectionDelay). */
+  /** Starts the next election. Observers first wait a random delay (Observer.waitForObserverElectionDelay). */
   #restartElection(): void {
     const { clock, random } = this.#environment;
     const maxDelayMs = this.#observes ? this.#config.member.observerDelayMs : 0;
@@ -320,7 +320,7 @@ export class QuorumPeer {
     return isObserver(this.#configurations.memberships, this.#options.sid);
   }
 
-  /** Skips the election (QuorumPeer.updateServerState), unless this server is designated but cannot lead. */
+  /** Starts the designated leader's epoch without an election, if possible (QuorumPeer.updateServerState). */
   #useDesignatedLeader({ leader, zxid }: DesignatedLeader): void {
     if (this.#stopping) return;
     this.#availability.recordUnavailable();

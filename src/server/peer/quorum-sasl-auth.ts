@@ -67,7 +67,10 @@ export function createQuorumSaslAuth(
   };
 }
 
-/** In FIPS mode, Apache's server connects but never starts the exchange (SecurityUtils.createSaslClient). */
+/**
+ * Advice for a peer that never authenticates. In FIPS mode, Apache's server connects but does not start the exchange
+ * (SecurityUtils.createSaslClient).
+ */
 const FIPS_MODE_HINT = ". If it is Apache's 3.9.4 or later, it needs fips-mode=false for DIGEST-MD5";
 
 const packet = (status: QuorumAuthStatus, token: Uint8Array): Uint8Array => encodeQuorumAuthPacket({ status, token });

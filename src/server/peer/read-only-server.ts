@@ -22,7 +22,7 @@ export interface ReadOnlyServerDeps {
   createServerDeps(): ZooKeeperServerDeps;
 }
 
-/** An ordinary election finishes within this time, so read-only mode does not start earlier. */
+/** The minimum time without a leader before read-only mode starts. An ordinary election finishes sooner. */
 const MIN_GRACE_PERIOD_MS = 2_000;
 
 export class ReadOnlyServer {

@@ -16,7 +16,11 @@ export interface SecuredQuorumNetwork {
   readonly auth: PeerAuthenticator | undefined;
 }
 
-/** @throws ConfigError that names the invalid key or JAAS section. */
+/**
+ * Wraps the quorum network with SASL authentication, if that is enabled.
+ *
+ * @throws ConfigError that names the invalid key or JAAS section.
+ */
 export function createSecuredQuorumNetwork(
   environment: ServerEnvironment & { readonly quorum: QuorumNetwork },
   { quorumSasl, tickMs }: PeerConfig,

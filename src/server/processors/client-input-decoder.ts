@@ -56,16 +56,19 @@ export const FOUR_LETTER_COMMANDS: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Operations that clients must not send. Before 3.8.5, Apache's server corrupts its log on a check outside a multi, and
- * it answers createSession with a second handshake.
+ * Operations that clients must not send. Before 3.8.5, a check outside a multi corrupts the log of Apache's server.
+ * That server also replies to createSession with a second handshake.
  */
 const SERVER_ONLY_OPS: ReadonlySet<number> = new Set([OpCode.createSession, OpCode.deleteContainer, OpCode.check]);
-/** A read-only server rejects the other server-only operations in the same way as any write. */
+/**
+ * The operations that clients must not send to a read-only server. deleteContainer and check are not listed, because
+ * that server rejects them like any other write.
+ */
 const SERVER_ONLY_OPS_READ_ONLY: ReadonlySet<number> = new Set([OpCode.createSession]);
 
 const HEADER_BYTES = 8;
 const COMMAND_BYTES = 4;
-/** No further input is decoded after one of these kinds. */
+/** The input kinds that end a connection. Nothing is decoded after them. */
 const FINAL_KINDS: ReadonlySet<ClientInput['kind']> = new Set(['word', 'unknown', 'close']);
 
 export class ClientInputDecoder {

@@ -27,7 +27,7 @@ export class CommitProcessor {
     else queue.push(null);
   }
 
-  /** Returns true if the read can be answered now. Otherwise the read is queued behind the session's pending writes. */
+  /** Returns true if the read can run now. Otherwise the read is queued behind the session's pending writes. */
   admitRead(request: ServerRequest): boolean {
     const queue = this.#sessions.get(request.sessionId);
     if (queue === undefined) return true;

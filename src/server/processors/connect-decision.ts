@@ -13,10 +13,13 @@ export interface ConnectContext {
 }
 
 export type ConnectDecision =
-  /** The client must try another server, because it has seen a newer zxid or needs more than this server can offer. */
+  /**
+   * Close the connection, so that the client tries another server. Either the client has seen a newer zxid, or this
+   * read-only server cannot serve it.
+   */
   | { readonly kind: 'close'; readonly reason: string }
   | { readonly kind: 'create'; readonly timeoutMs: number }
-  /** The session's existing connection is closed first, even if the password is wrong. */
+  /** Resume an existing session. Its previous connection is closed first, even if the password is wrong. */
   | { readonly kind: 'attach'; readonly sessionId: bigint; readonly timeoutMs: number; readonly passwordFits: boolean };
 
 export function decideConnectRequest(request: ConnectRequest, context: ConnectContext): ConnectDecision {

@@ -1,6 +1,6 @@
 /**
- * Tracks sessions on the leader (LeaderSessionTracker). The leader expires all global sessions and its own local ones,
- * and must allow for local sessions on other servers that it does not know.
+ * Tracks sessions on the leader (LeaderSessionTracker). The leader expires all global sessions and its own local
+ * sessions. It also receives writes from other servers' local sessions, which it does not know.
  */
 
 import { ErrorCode } from '../../core/model/error-code.ts';
@@ -11,8 +11,8 @@ import type { SessionValidator, SessionExpiryBucket, ServerSessionStore } from '
 const SERVER_SHIFT = 56n;
 const SERVER_BITS = 8;
 /**
- * This exceeds the number of sessions that can close while one request is in flight, because a member that lags by more
- * than syncLimit loses its leader.
+ * How many closed sessions are remembered. Far fewer can close while one request is in flight, because a learner that
+ * lags by more than syncLimit is disconnected.
  */
 const MAX_REMEMBERED_CLOSED_SESSIONS = 50_000;
 
@@ -49,7 +49,8 @@ export class LeaderSessionTracker implements ServerSessionStore, SessionValidato
   }
 
   /**
-   * Also removes the local session, which may have been recreated while the transaction was in flight (commitSession).
+   * Records a committed global session. A local session with the same id is removed, because it may have been recreated
+   * while the transaction was in flight (commitSession).
    */
   commitSession(id: bigint, timeoutMs: number, nowMs: number): void {
     this.#global.commitSession(id, timeoutMs, nowMs);
@@ -79,13 +80,12 @@ export class LeaderSessionTracker implements ServerSessionStore, SessionValidato
   }
 
   /**
-   * Treats an unknown session as expired, unless the top byte of its id shows that it may be another server's local
-   * session.
+   * Returns 0 if the session may make a request, or else an error code. An unknown session counts as expired, unless
+   * its id shows that it may be another server's local session.
    *
-   * A recently closed global session is always treated as expired. Its write can arrive after the close if the client
-   * moved to another server. Apache's leader mistakes such a write for that of a local session and applies it, although
-   * the client has released its locks. The client gets no reply in either case, because closing a session closes its
-   * connections.
+   * A recently closed global session always counts as expired. A write from it can arrive after the close if the client
+   * moved to another server. Apache's leader mistakes that session for a local one and applies the write, although the
+   * client has released its locks. The client gets no reply either way, because its connections are closed.
    */
   check(id: bigint, owner = 0): number {
     const local = this.local?.check(id, owner) ?? null;

@@ -41,7 +41,10 @@ export class LearnerSessionTracker implements ServerSessionStore {
     this.#touched.set(id, timeoutMs);
   }
 
-  /** Also removes the local session, which a reconnecting client may have recreated in the meantime (commitSession). */
+  /**
+   * Records a committed global session. A local session with the same id is removed, because a reconnecting client may
+   * have recreated it in the meantime (commitSession).
+   */
   commitSession(id: bigint, timeoutMs: number): void {
     this.#known.set(id, timeoutMs);
     if (this.local === null) return;
@@ -54,7 +57,10 @@ export class LearnerSessionTracker implements ServerSessionStore {
     this.#upgrading.add(id);
   }
 
-  /** If local sessions are disabled, any id is accepted, because the leader knows which sessions exist. */
+  /**
+   * Records activity of a session for the next ping to the leader. If local sessions are disabled, any id is accepted,
+   * because only the leader knows which sessions exist.
+   */
   touch(id: bigint, timeoutMs: number, nowMs: number): boolean {
     if (this.local !== null) {
       if (this.local.touch(id, timeoutMs, nowMs)) return true;

@@ -11,7 +11,11 @@ import { KeeperError } from '../../core/model/errors.ts';
  */
 const errorsByCode = new Map<number, KeeperError>();
 
-/** @throws KeeperError with the given code in every case. */
+/**
+ * Rejects the current request.
+ *
+ * @throws KeeperError with the given code, always.
+ */
 export function rejectRequest(code: number): never {
   const error = errorsByCode.get(code) ?? new KeeperError(code);
   errorsByCode.set(code, error);

@@ -24,7 +24,8 @@ export interface ServerRequest {
   /** The monotonic time at which the request arrived. */
   readonly receivedMs: number;
   /**
-   * Identifies the server that the client is connected to, by the leader's link id. It is 0 or absent for this server.
+   * The server that the client is connected to, given as the id of that learner's link to the leader. It is 0 or absent
+   * if the client is connected to this server.
    */
   readonly owner?: number;
   /** The error code of a request that has already been rejected and is queued only to keep replies in order. */
@@ -47,8 +48,8 @@ export function isWriteOpcode(type: number): boolean {
 }
 
 /**
- * Returns whether the request results in a transaction (CommitProcessor.needCommit). Requests that were already
- * rejected and those that open or close a local session do not.
+ * Returns whether the request results in a transaction (CommitProcessor.needCommit). It is false for reads, for
+ * requests that were already rejected, and for opening or closing a local session.
  */
 export function needsCommit({ type, refusal, local }: ServerRequest): boolean {
   return WRITE_OPCODES.has(type) && refusal === undefined && local !== true;

@@ -101,7 +101,7 @@ export const SERVER_COUNTER_NAMES = [
 ] as const;
 export type ServerCounterName = (typeof SERVER_COUNTER_NAMES)[number];
 
-/** Apache's server stores these counters separately and never resets them (ServerStats). */
+/** The counters that `srst` does not reset. Apache's server never resets them either (ServerStats). */
 const NEVER_RESET: ReadonlySet<ServerCounterName> = new Set<ServerCounterName>([
   'auth_failed_count',
   'fsync_threshold_exceed_count',
@@ -133,7 +133,7 @@ export const SERVER_SUMMARY_NAMES = [
 ] as const;
 export type ServerSummaryName = (typeof SERVER_SUMMARY_NAMES)[number];
 
-/** These are the metrics that Apache's WatchManager.triggerWatch updates. */
+/** Maps each event type to the metric that counts its triggered watches (WatchManager.triggerWatch). */
 const WATCH_SUMMARIES: ReadonlyMap<EventType, ServerSummaryName> = new Map([
   [EventType.NodeCreated, 'node_created_watch_count'],
   [EventType.NodeDeleted, 'node_deleted_watch_count'],
@@ -250,7 +250,11 @@ export class ConnectionStats {
   lastLatencyMs = 0;
   readonly latency = new AvgMinMaxCounter();
 
-  /** @param wallMs The current wall-clock time. */
+  /**
+   * Records a reply that was sent on this connection.
+   *
+   * @param wallMs The current wall-clock time.
+   */
   recordReply(operation: string, cxid: number, zxid: bigint, latencyMs: number, wallMs: number): void {
     this.lastOperation = operation;
     this.lastCxid = cxid;

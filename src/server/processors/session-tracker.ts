@@ -56,7 +56,10 @@ export class SessionTracker implements ServerSessionStore, SessionValidator, Ses
     return this.#sessions.has(id);
   }
 
-  /** Returns an unused session id. Ids from before a restart may lie ahead if the clock was set back. */
+  /**
+   * Returns an unused session id. Ids in use are skipped: if the clock was set back, sessions from before a restart can
+   * have higher ids than the next one.
+   */
   newId(): bigint {
     let id = this.#nextId;
     while (this.#sessions.has(id)) id = BigInt.asIntN(64, id + 1n);
@@ -74,7 +77,10 @@ export class SessionTracker implements ServerSessionStore, SessionValidator, Ses
     this.touch(id, timeoutMs, nowMs);
   }
 
-  /** The session is already tracked since its createSession was prepared, unless a different leader prepared it. */
+  /**
+   * Starts tracking a committed session if necessary. Normally it has been tracked since its createSession was
+   * prepared, unless another leader prepared it.
+   */
   commitSession(id: bigint, timeoutMs: number, nowMs: number): void {
     if (!this.#sessions.has(id)) this.track(id, timeoutMs, nowMs);
   }

@@ -1,6 +1,6 @@
 /**
- * The effects that the replication state machines return. They must be performed in the order of their fields:
- * transactions are queued for the disk before messages about them are sent, and are sent before they are applied.
+ * The effects that the replication state machines return. The caller must perform them in the order of their fields. A
+ * transaction is first queued for the disk, then sent to other servers, and then applied.
  */
 
 import type { Transaction } from '../txn/transaction.ts';
@@ -24,7 +24,7 @@ export type ReplicationDiskTask =
   /** On a learner, replaces the whole state with the received snapshot, in memory and on disk. */
   | { readonly kind: 'install'; readonly zxid: bigint };
 
-/** An event that the leader state machine reports to its host. */
+/** An event that the leader state machine reports to the server that runs it (its host). */
 export type LeaderEvent =
   /** The epoch is established and the tree is at `zxid`, so the server can start serving clients. */
   | { readonly kind: 'serve'; readonly epoch: number; readonly zxid: bigint }
@@ -41,10 +41,13 @@ export type LeaderEvent =
     }
   /** A reconfiguration has been committed. */
   | { readonly kind: 'activate'; readonly txn: Transaction; readonly designatedLeader: bigint }
-  /** The oldest `count` sync requests from this server's own clients can now be answered. */
+  /** The server can now reply to the oldest `count` sync requests from its own clients. */
   | { readonly kind: 'synced'; readonly count: number };
 
-/** Steps must run in order, so that a sync is answered after earlier commits and before later ones. */
+/**
+ * A transaction to apply or an event to handle on the leader. Steps must run in order, so that a sync reply comes after
+ * earlier commits and before later ones.
+ */
 export type LeaderStep =
   { readonly kind: 'apply'; readonly txn: Transaction } | { readonly kind: 'event'; readonly event: LeaderEvent };
 
@@ -59,11 +62,13 @@ export interface LeaderEffects {
   readonly ended: string | null;
 }
 
-/** An event that the learner state machine reports to its host. */
+/** An event that the learner state machine reports to the server that runs it (its host). */
 export type LearnerEvent =
   /** The learner is synchronized, so the server can start serving clients. */
   | { readonly kind: 'serve'; readonly epoch: number }
-  /** The oldest forwarded sync request can now be answered, because all earlier transactions have been applied. */
+  /**
+   * The server can now reply to the oldest forwarded sync request, because all earlier transactions have been applied.
+   */
   | { readonly kind: 'synced' }
   | { readonly kind: 'revalidated'; readonly sessionId: bigint; readonly valid: boolean }
   /** The leader has sent its configuration, which becomes the last seen configuration. */
@@ -73,7 +78,10 @@ export type LearnerEvent =
   /** A reconfiguration has been committed. */
   | { readonly kind: 'activate'; readonly txn: Transaction; readonly designatedLeader: bigint };
 
-/** Steps must run in the order of the leader's messages, because transactions and events may depend on each other. */
+/**
+ * A transaction to apply or an event to handle on a learner. Steps must run in the order of the leader's messages,
+ * because they may depend on each other.
+ */
 export type LearnerStep =
   { readonly kind: 'apply'; readonly txn: Transaction } | { readonly kind: 'event'; readonly event: LearnerEvent };
 

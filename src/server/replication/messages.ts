@@ -34,7 +34,7 @@ export type LearnerMessage =
       readonly acceptedEpoch: number;
       readonly configVersion: bigint;
     }
-  /** @property currentEpoch The learner's current epoch, or -1 if it had already accepted the offered epoch. */
+  /** ACKEPOCH. `currentEpoch` is the learner's current epoch, or -1 if it had already accepted the offered epoch. */
   | { readonly kind: 'ackEpoch'; readonly lastZxid: bigint; readonly currentEpoch: number }
   | { readonly kind: 'ack'; readonly zxid: bigint }
   | { readonly kind: 'ping'; readonly zxid: bigint; readonly sessions: readonly TouchedSession[] }
@@ -46,7 +46,7 @@ export type LeaderMessage =
   | { readonly kind: 'leaderInfo'; readonly epoch: number }
   | { readonly kind: 'diff'; readonly zxid: bigint }
   | { readonly kind: 'trunc'; readonly zxid: bigint }
-  /** The data of a complete snapshot, taken when this message is sent, follows it on the connection. */
+  /** SNAP. A full snapshot is taken when this message is sent, and its data follows on the same connection. */
   | { readonly kind: 'snap'; readonly zxid: bigint }
   | { readonly kind: 'proposal'; readonly txn: Transaction }
   | { readonly kind: 'commit'; readonly zxid: bigint }

@@ -7,9 +7,10 @@ export class SyncLimitCheck {
   #mark: { readonly zxid: bigint; readonly sinceMs: number } | null = null;
 
   /**
+   * Returns how long the server has been waiting to log the target zxid, or 0 if it is keeping up.
+   *
    * @param loggedZxid The last zxid that the server has on disk.
-   * @param proposedZxid The last zxid that the server was sent.
-   * @returns How long the current target has been outstanding, or 0 if the server is keeping up.
+   * @param proposedZxid The last zxid that the server was sent. It becomes the next target.
    */
   measureLagMs(loggedZxid: bigint, proposedZxid: bigint, nowMs: number): number {
     if (this.#mark !== null && loggedZxid < this.#mark.zxid) return nowMs - this.#mark.sinceMs;

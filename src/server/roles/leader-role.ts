@@ -50,7 +50,7 @@ export class LeaderRole implements ServerRole {
     return { txn, request, released: this.#commitProcessor.onWriteCommitted(request.sessionId) };
   }
 
-  /** Answers the oldest sync request from this server's own clients. */
+  /** Replies to the oldest sync request from this server's own clients. */
   onSyncReady(): RoleEffects {
     const request = this.#syncs.shift();
     if (request === undefined) return NO_ROLE_EFFECTS;

@@ -1,5 +1,5 @@
 /**
- * Request processing on a follower or observer (FollowerZooKeeperServer, ObserverZooKeeperServer). Reads are answered
+ * Request processing on a follower or observer (FollowerZooKeeperServer, ObserverZooKeeperServer). Reads are served
  * locally, while writes and syncs are forwarded to the leader. Commits are matched to the local requests that are
  * waiting for them.
  */
@@ -56,7 +56,7 @@ export class LearnerRole implements ServerRole {
     return { txn, request: oldest, released: this.#settle(sessionId) };
   }
 
-  /** Answers the oldest sync request from this server's own clients. */
+  /** Replies to the oldest sync request from this server's own clients. */
   onSyncReady(): RoleEffects {
     const request = this.#syncs.shift();
     if (request === undefined) return NO_ROLE_EFFECTS;

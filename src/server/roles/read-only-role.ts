@@ -1,6 +1,6 @@
 /**
  * Request processing on a read-only server that has no quorum (ReadOnlyRequestProcessor). Writes are rejected with
- * NotReadOnly, and reads are answered from the current tree. Sessions open and close without a transaction.
+ * NotReadOnly, and reads are served from the current tree. Sessions open and close without a transaction.
  */
 
 import { ErrorCode } from '../../core/model/error-code.ts';

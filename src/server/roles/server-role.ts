@@ -11,11 +11,11 @@ export interface CommittedWrite {
   readonly txn: Transaction;
   /** The local request that is waiting for the transaction, or null if it came from another server. */
   readonly request: ServerRequest | null;
-  /** The session's reads that were waiting for this write. They are answered right after it, before the next commit. */
+  /** The session's reads that were waiting for this write. They run right after it, before the next commit. */
   readonly released: readonly ServerRequest[];
 }
 
-/** A message from a role to the rest of the ensemble. The current epoch delivers it. */
+/** A message from a server role to the rest of the ensemble. LeaderEpoch or LearnerEpoch delivers it. */
 export type RoleOutboundMessage =
   /** On the leader, proposes a transaction. */
   | { readonly kind: 'propose'; readonly txn: Transaction }
@@ -28,7 +28,7 @@ export interface RoleEffects {
   readonly persist: readonly Transaction[];
   readonly send: readonly RoleOutboundMessage[];
   readonly apply: readonly CommittedWrite[];
-  /** The reads that can be answered immediately. */
+  /** The requests that can get their reply immediately. */
   readonly answer: readonly ServerRequest[];
 }
 
@@ -46,7 +46,7 @@ export type RoleInput =
  */
 export interface ServerRole {
   step(input: RoleInput): RoleEffects;
-  /** The number of accepted requests that have not been answered yet. */
+  /** The number of accepted requests that have no reply yet. */
   readonly pending: number;
   /** The mode that `srvr` reports. */
   readonly mode: string;

@@ -1,6 +1,6 @@
 /**
- * Request processing on a standalone server (ZooKeeperServer without a quorum). A write is prepared, logged, applied
- * and then answered. A read may overtake pending writes, except those of its own session.
+ * Request processing on a standalone server (ZooKeeperServer without a quorum). A write is prepared, logged and applied
+ * before its reply is sent. A read waits only for pending writes of its own session.
  */
 
 import {

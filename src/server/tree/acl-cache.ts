@@ -1,6 +1,7 @@
 /**
- * Stores each distinct ACL once, with a reference count (Apache's ReferenceCountedACLCache). Znodes refer to an ACL by
- * a small slot number. Snapshots use Apache's key, which increases and is never reused.
+ * Stores each distinct ACL once, with a reference count (Apache's ReferenceCountedACLCache). In memory, a znode refers
+ * to its ACL by a small, reusable slot number. In a snapshot, it refers to the ACL by a key that is never reused, as in
+ * Apache's server.
  */
 
 import { invariant } from '../../core/base/invariant.ts';

@@ -38,8 +38,8 @@ export class DataTree implements MutableTree {
   /** The internal state, which is exposed only for the snapshot loader and the tree scan. */
   readonly state: TreeState;
   /**
-   * The zxid of the last applied transaction or of the loaded snapshot. When a leader starts an epoch, its counter part
-   * is 0.
+   * The zxid of the last applied transaction or of the loaded snapshot. A new leader sets it to the first zxid of its
+   * epoch, whose counter is 0.
    */
   lastZxid = 0n;
 
@@ -264,8 +264,8 @@ export class DataTree implements MutableTree {
   }
 
   /**
-   * If one operation failed, all results are errors: 0 for earlier operations, its own code, and RuntimeInconsistency
-   * for later ones (DataTree.processTxn).
+   * Applies a multi (DataTree.processTxn). If an operation failed, nothing is applied and every result has the error
+   * type. Earlier operations get code 0, and later ones get RuntimeInconsistency.
    */
   #multi(header: TxnHeader, parts: readonly TxnBody[], context: TreeChangeContext): TxnApplyResult {
     if (!parts.some((part) => part.type === -1)) {

@@ -23,6 +23,8 @@ export class TreeDigestSum {
   }
 
   /**
+   * Updates the sum after one znode has changed.
+   *
    * @param removed The znode's previous digest, or 0 if it is new.
    * @param added The znode's new digest, or 0 if it was deleted.
    */

@@ -100,7 +100,7 @@ export class NodeRecords {
     return this.#nodes.long(id, field === NodeField.mtime ? NodeField.ctime : NodeField.czxid);
   }
 
-  /** Set czxid and ctime first, because mzxid, pzxid and mtime default to their values. */
+  /** Sets a 64-bit field. Set czxid and ctime first, because mzxid, pzxid and mtime default to them. */
   setLong(id: NodeRecordId, field: NodeLongField, value: bigint): void {
     if (field < EXT) this.#nodes.setLong(id, field, value);
     else if (this.#nodes.int(id, EXT_ID) !== 0 || this.long(id, field) !== value)
@@ -231,12 +231,12 @@ export class NodeRecords {
     this.#nodes.setInt(id, DATA_BYTES, data === null ? -1 : data.length);
   }
 
-  /** Returns the checksum from `setContent` as an unsigned integer. */
+  /** Returns the CRC-32 of the znode's path and data as an unsigned integer. */
   content(id: NodeRecordId): number {
     return this.#nodes.int(id, CONTENT) >>> 0;
   }
 
-  /** Stores the CRC-32 of the path and data, from which `digest` continues. */
+  /** Stores the CRC-32 of the znode's path and data, which `digest` uses as its starting value. */
   setContent(id: NodeRecordId, checksum: number): void {
     this.#nodes.setInt(id, CONTENT, checksum | 0);
   }

@@ -18,7 +18,11 @@ export class EphemeralOwnerIndex {
     return this.#ephemeralCount;
   }
 
-  /** @param owner The znode's stored ephemeralOwner. */
+  /**
+   * Indexes a znode if it is an ephemeral, container or TTL znode.
+   *
+   * @param owner The znode's stored ephemeralOwner.
+   */
   add(id: NodeRecordId, owner: bigint): void {
     if (owner === 0n) return;
     const kind = classifyEphemeralOwner(owner, this.#extendedTypes);

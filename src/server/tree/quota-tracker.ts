@@ -34,7 +34,11 @@ export class QuotaTracker {
     return this.#paths.findQuotaRoot(path);
   }
 
-  /** @param bytes The data size of the new znode. */
+  /**
+   * Updates the quotas after a znode was created.
+   *
+   * @param bytes The data size of the new znode.
+   */
   onCreated(path: string, bytes: number): void {
     const limited = parseQuotaLimitsPath(path);
     if (limited !== null) this.#paths.add(limited);
@@ -43,7 +47,11 @@ export class QuotaTracker {
     this.updateUsage(path, bytes, 1);
   }
 
-  /** @param bytes The data size of the deleted znode. */
+  /**
+   * Updates the quotas after a znode was deleted.
+   *
+   * @param bytes The data size of the deleted znode.
+   */
   onDeleted(path: string, bytes: number): void {
     const limited = parseQuotaLimitsPath(path);
     if (limited !== null) this.#paths.delete(limited);
@@ -64,7 +72,8 @@ export class QuotaTracker {
     this.#paths.clear();
     const { store } = this.#nodes;
     const subtreeRoot = this.#nodes.find(QUOTA_ROOT);
-    // Clients control the depth, so recursion could overflow the stack at every start (compare CVE-2026-115448).
+    // Do not recurse. Clients control the depth of the tree, so recursion could overflow the stack at every start
+    // (compare CVE-2026-115448).
     for (let id = subtreeRoot; id !== NO_NODE; id = store.nextInSubtree(id, subtreeRoot)) {
       const limited = store.firstChild(id) === NO_NODE ? parseQuotaLimitsPath(this.#nodes.pathOf(id)) : null;
       if (limited === null) continue;

@@ -19,7 +19,11 @@ export class TreeLoader {
     this.#state.acls.load(acl);
   }
 
-  /** @throws WireError if the znode is a duplicate or its parent has not been loaded. */
+  /**
+   * Adds a znode from the snapshot to the tree.
+   *
+   * @throws WireError if the znode is a duplicate or its parent has not been loaded.
+   */
   addNode(node: SnapshotNode): void {
     this.#begin();
     const { path, store } = this.#state;

@@ -26,7 +26,7 @@ export interface NodeWithData extends PersistedNodeFields {
   readonly data: Uint8Array | null;
 }
 
-/** The data of a znode that is needed to answer a read. */
+/** The fields of a znode that the reply to a read needs. */
 export interface NodeForReply {
   readonly path: string;
   /** A view of the znode's data, which is valid until the next transaction. */
@@ -42,7 +42,8 @@ export interface NodeSummary extends PersistedNodeFields {
   /** The size of the data, which is 0 for null data. */
   readonly dataBytes: number;
   /**
-   * The CRC-32 of the path and data, from which the digest continues. It is meaningless if the znode is not digested.
+   * The CRC-32 of the path and data, which is the starting value for the znode's digest. It is meaningless for a znode
+   * that is excluded from the digest.
    */
   readonly content: number;
   /** The znode's cached digest, or -1 if it has not been computed yet. */

@@ -96,7 +96,10 @@ export class FuzzyTreeScan {
     return node;
   }
 
-  /** Returns the previous ACL key, so that access stays unchanged until the log replay sets the new ACL. */
+  /**
+   * Returns the ACL key that a znode had when the scan started. The snapshot does not contain newer ACLs, so the log
+   * replay sets those.
+   */
   #oldKey(id: NodeRecordId): bigint {
     const key = this.#oldKeys.get(id);
     invariant(key !== undefined, `node ${id} has an ACL that nobody set`);

@@ -246,7 +246,7 @@ export class TreeState {
     this.#dataBytes = 0;
   }
 
-  /** Deletes children before their parents, without recursion, because clients control the depth. */
+  /** Deletes all descendants of a znode, deepest first. It does not recurse, because clients control the depth. */
   #deleteDescendants(top: NodeRecordId, context: TreeChangeContext): void {
     const store = this.#store;
     const descendants: NodeRecordId[] = [];

@@ -29,8 +29,8 @@ export class ZkDatabase implements SnapshotTarget {
   readonly #history: ZxidDigest[] = [];
   readonly #digestEnabled: boolean;
   /**
-   * The digest from the loaded snapshot. The tree is fuzzy until its zxid is reached, so no digest is compared before
-   * that.
+   * The digest stored in the loaded snapshot. The tree may be inconsistent until the log is replayed up to that
+   * digest's zxid, so no digest is compared before then.
    */
   #expected: ZxidDigest | null = null;
   /** Whether the tree may contain effects of transactions that have not been applied yet. */
@@ -59,13 +59,16 @@ export class ZkDatabase implements SnapshotTarget {
     return this.#history;
   }
 
-  /** The digest from the loaded snapshot while its zxid has not been reached, and null otherwise. */
+  /**
+   * The digest stored in the loaded snapshot. It becomes null once the log has been replayed up to the digest's zxid.
+   */
   get awaitedDigest(): ZxidDigest | null {
     return this.#expected;
   }
 
   /**
-   * Suspends digest checks for a tree that was sent while it was changing and may contain later changes.
+   * Suspends or resumes digest checks. A snapshot from the leader may already contain later changes, so its digest
+   * would not match.
    *
    * @param isFuzzy Pass false once all transactions that may be in the snapshot have been replayed.
    */
@@ -128,12 +131,16 @@ export class ZkDatabase implements SnapshotTarget {
   finish(zxid: bigint, digest: ZxidDigest | null): void {
     this.#loader.finish();
     this.tree.lastZxid = zxid;
-    // A digest older than the snapshot's zxid is from the previous epoch. The tree was idle, so nothing is awaited.
+    // Ignore a digest that is older than the snapshot's zxid. It is from the previous epoch, which means that the tree
+    // did not change while the snapshot was written.
     this.#expected = this.#digestEnabled && digest !== null && digest.zxid >= zxid && digest.zxid > 0n ? digest : null;
     this.#checkSnapshotDigest(zxid);
   }
 
-  /** Before the first transaction the digest is written as 0, which means unknown in Apache's format. */
+  /**
+   * Returns the digest to store in a snapshot. Before the first transaction it is 0, which means unknown in Apache's
+   * format.
+   */
   #currentDigest(): ZxidDigest {
     const zxid = this.tree.lastZxid;
     return { zxid, digestVersion: TREE_DIGEST_VERSION, digest: zxid === 0n ? 0n : this.tree.digest };

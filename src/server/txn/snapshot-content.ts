@@ -56,7 +56,7 @@ export interface SnapshotSource {
   digest(): ZxidDigest | null;
   /** Returns the last transaction that may be included. Call it after reading the last znode. */
   lastZxid(): bigint;
-  /** Must be called once, after writing has finished or been aborted. */
+  /** Releases the source. Call it once, after writing has finished or been aborted. */
   release(): void;
 }
 
@@ -64,11 +64,18 @@ export interface SnapshotSource {
 export interface SnapshotTarget {
   addSession(session: SnapshotSession): void;
   addAcl(acl: SnapshotAcl): void;
-  /** @throws WireError if the znode's parent has not been added yet. */
+  /**
+   * Adds a znode.
+   *
+   * @throws WireError if the znode's parent has not been added yet.
+   */
   addNode(node: SnapshotNode): void;
   /** Completes the load. `digest` is the snapshot's own digest, which is verified when its zxid is reached. */
   finish(zxid: bigint, digest: ZxidDigest | null): void;
   replay(txn: Transaction): void;
-  /** The snapshot's digest while its zxid has not been reached, and null otherwise. The state is fuzzy until then. */
+  /**
+   * The digest stored in the snapshot. It becomes null once the log has been replayed up to the digest's zxid. Until
+   * then, the state may be inconsistent.
+   */
   readonly awaitedDigest: ZxidDigest | null;
 }

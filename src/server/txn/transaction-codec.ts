@@ -225,10 +225,14 @@ function readCreate(reader: JuteReader, type: 1 | 15 | 19 | 21): TxnPart {
     : { type, path, data, acl, parentCVersion, ttlMs: reader.long() };
 }
 
-/** The list is absent before 3.6 and with closeSessionTxn.enabled=false. In that case at most a digest follows. */
+/**
+ * Reads the ephemeral paths of a closeSession transaction. Returns null if the list is absent, as it is before 3.6 and
+ * with closeSessionTxn.enabled=false.
+ */
 function readClosedPaths(bytes: Uint8Array, reader: JuteReader): readonly string[] | null {
   if (reader.remaining === 0) return null;
-  // The digest version (2) looks like a list length, but 8 bytes could hold only two empty paths, so this is a digest.
+  // Distinguish a digest from a path list. A digest starts with its version, 2, which looks like a list length. The
+  // remaining 8 bytes could hold only two empty paths, which never occur.
   const digestOnly =
     reader.remaining === DIGEST_BYTES && new JuteReader(bytes, reader.offset).int() === TREE_DIGEST_VERSION;
   return digestOnly ? null : pathList.read(reader);

@@ -32,7 +32,10 @@ const FIELD_BYTES = 60;
 const fieldBytes = new Uint8Array(FIELD_BYTES);
 const fieldView = new DataView(fieldBytes.buffer);
 
-/** Paths below /zookeeper/ are excluded, because quota statistics differ between servers. */
+/**
+ * Returns whether a znode counts toward the tree digest. Paths below /zookeeper/ are excluded, because quota statistics
+ * differ between servers.
+ */
 export function isIncludedInDigest(path: string): boolean {
   return !path.startsWith('/zookeeper/');
 }

@@ -146,11 +146,11 @@ export class ServerWatchRegistry {
   }
 
   /**
-   * setWatches: registers what a client had before, and tells it at once of what changed while it was away
-   * (DataTree.setWatches). These events come before the reply. Each carries the znode's current ACL (CVE-2026-59739),
-   * except NodeDeleted: a znode that does not exist has none.
+   * Registers the watches of a reconnected client again (DataTree.setWatches). If a znode changed while the client was
+   * disconnected, an event is returned instead, which is sent before the reply. Each event except NodeDeleted carries
+   * the znode's current ACL for the READ check (CVE-2026-59739).
    *
-   * @param relativeZxid the last transaction the client knows of
+   * @param relativeZxid The last zxid that the client has seen.
    */
   setWatches(
     connection: ConnectionKey,
@@ -184,7 +184,7 @@ export class ServerWatchRegistry {
     return out;
   }
 
-  /** The number of (connection, path) pairs in both tables, which `mntr` reports as zk_watch_count. */
+  /** The number of data and child watches, counted as (connection, path) pairs. `mntr` reports it as zk_watch_count. */
   get watchCount(): number {
     return this.#data.size + this.#child.size;
   }

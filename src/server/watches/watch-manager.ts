@@ -54,7 +54,11 @@ export class WatchManager {
     return true;
   }
 
-  /** @param mode The mode to look for, or null to match any mode. */
+  /**
+   * Returns whether the connection watches the path.
+   *
+   * @param mode The mode to look for, or null to match any mode.
+   */
   has(connection: ConnectionKey, path: string, mode: WatcherMode | null): boolean {
     return (this.#modes(path, connection) & (mode ?? ANY_MODE)) !== 0;
   }

@@ -14,14 +14,14 @@ import type { DesktopSession } from './session.ts';
 const REPOSITORY = join(import.meta.dirname, '../../..');
 const APP_FILES = ['package.json', 'bin', 'docs', 'resources', 'out/main', 'out/preload', 'out/renderer'];
 const OPTIONAL_PACKAGES = ['node_modules/@napi-rs', 'node_modules/kerberos'];
-/** These keep Chromium off the network, and off a GPU that the test machine does not have. */
+/** Flags that disable Chromium's background networking and its use of a GPU, which the test machine does not have. */
 export const CHROMIUM_FLAGS = ['--disable-background-networking', '--disable-gpu'];
 
 let stagedCommand: readonly string[] | undefined;
 
 /**
- * Returns the command that runs the built app. The files are linked into a temporary directory, because the desktop
- * user may not be able to read the checkout or the home directory of whoever runs the tests.
+ * Returns the command that runs the built app in Electron. The app's files are linked into a temporary directory,
+ * because the account that runs the app may not be able to read the checkout.
  */
 export function stageApp(): readonly string[] {
   if (stagedCommand !== undefined) return stagedCommand;
@@ -29,7 +29,7 @@ export function stageApp(): readonly string[] {
   chmodSync(directory, 0o755);
   const link = (source: string, target: string): void => {
     mkdirSync(dirname(target), { recursive: true });
-    // Hard links fail across file systems.
+    // Try hard links first. They fail across file systems, and the files are then copied.
     if (spawnSync('cp', ['-alT', source, target]).status !== 0) execFileSync('cp', ['-aT', source, target]);
   };
   link(requirePrerequisites('electron').electron.directory, join(directory, 'electron'));
@@ -39,7 +39,10 @@ export function stageApp(): readonly string[] {
   return stagedCommand;
 }
 
-/** Creates a data directory with one saved connection, "orders". With none, the first start creates three servers. */
+/**
+ * Creates a data directory with one saved connection, "orders". Without a saved connection, the app would create a
+ * local ensemble on its first start.
+ */
 export function createDataDirectory(session: DesktopSession, connectString: string): string {
   const directory = session.createDirectory('data');
   const profile = { ...PROFILE_DEFAULTS, id: 'orders', name: 'orders', connectString };
@@ -52,7 +55,7 @@ export function createDataDirectory(session: DesktopSession, connectString: stri
 export interface LaunchOptions {
   /** The value of ZOOSCOPE_HOME. */
   readonly dataDirectory: string;
-  /** Another program to start, such as an installed package. */
+  /** The command to run instead of the built app, such as that of an installed package. */
   readonly command?: readonly string[];
   readonly args?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
@@ -70,7 +73,7 @@ export interface DesktopApp {
   stop(): Promise<void>;
 }
 
-/** Starts the app without waiting for a window, as a second instance needs. */
+/** Starts the app without waiting for a window. Use this for a second instance, which opens none. */
 export function spawnApp(session: DesktopSession, options: LaunchOptions): ChildProcess {
   const [program = '', ...args] = options.command ?? stageApp();
   return session.spawn(program, [...args, ...CHROMIUM_FLAGS, ...(options.args ?? [])], {
@@ -89,7 +92,8 @@ export function attachToWindow(port: number): Promise<Page> {
       if (match?.url().startsWith('app:') !== true) throw new Error('The app has not loaded its page.');
       return match;
     }, 60_000);
-    // Without a listener, Playwright answers beforeunload dialogs, which belong to the main process here.
+    // Playwright dismisses dialogs automatically unless a listener is registered. The app's main process must handle
+    // beforeunload dialogs instead.
     page.on('dialog', () => undefined);
     return page;
   }, 90_000);
@@ -115,7 +119,10 @@ export async function launchApp(session: DesktopSession, options: LaunchOptions)
   return { process: child, page, port, exited, stderr: () => stderr, stop };
 }
 
-/** Clicks an element with a real mouse event. Button 3 is the right one. The page must not be zoomed. */
+/**
+ * Clicks an element with a real mouse event. Button 1 is the left button, and 3 is the right button. The page must not
+ * be zoomed.
+ */
 export async function clickWithMouse(session: DesktopSession, target: Locator, button = 1): Promise<void> {
   const { x, y } = await target.evaluate((element) => {
     const box = element.getBoundingClientRect();

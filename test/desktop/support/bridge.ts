@@ -6,7 +6,10 @@ import type { CommandName, CommandParams, CommandResult } from '../../../src/app
 import type { RpcCallOutcome, PreloadBridge } from '../../../src/app/contract/wire-api.ts';
 
 declare global {
-  /** Exists only in the page, in functions that are passed to `page.evaluate`. */
+  /**
+   * The API that the preload script exposes. It exists only in the page, so use it only in functions that are passed to
+   * `page.evaluate`.
+   */
   const zooscope: PreloadBridge;
 }
 

@@ -5,7 +5,10 @@ import { existsSync, readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { arePrerequisitesMandatory } from '../../support/requirements.ts';
 
-/** The Vendor field of the deb that the tests build. It distinguishes that package from a contributor's own. */
+/**
+ * The Vendor field of the deb that the tests build. It distinguishes that package from a Zooscope that the developer
+ * has installed.
+ */
 export const TEST_VENDOR = 'Zooscope tests';
 
 function runAsRoot(command: string, ...args: readonly string[]): void {
@@ -38,7 +41,10 @@ export function readDependencies(file: string): string[] {
   return field.split(/[,|]/).map((name) => name.trim());
 }
 
-/** Maps each system library that a binary below the directory links to, to the installed packages that contain it. */
+/**
+ * Finds the system libraries that the binaries below a directory link to. Returns the names of the installed packages
+ * that contain each library.
+ */
 export function findLinkedLibraries(directory: string): Map<string, string[]> {
   const files = readdirSync(directory, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())

@@ -4,7 +4,10 @@ import { expect } from 'vitest';
 import { eventually } from '../../e2e/support/workbench.ts';
 import type { DesktopSession } from './session.ts';
 
-/** Menus bypass the window manager, so they are found among the children of the root window. */
+/**
+ * Whether a native menu is open. The window manager does not list menus, so this searches the children of the X root
+ * window.
+ */
 export async function listMenuHeights(session: DesktopSession): Promise<number[]> {
   const heights: number[] = [];
   const children = await session.run('xwininfo', ['-root', '-children']);
@@ -53,7 +56,8 @@ export async function enterPath(session: DesktopSession, title: RegExp, path: st
   await setClipboard(session, path);
   await waitForFocusedWindow(session, title);
   await session.pressKeys('ctrl+l', 'ctrl+a', 'ctrl+v');
-  // Pasting is asynchronous. Selected text becomes the primary selection, which shows when it has arrived.
+  // Pasting is asynchronous. To check that it has finished, select the field's text and read it back from the X primary
+  // selection.
   await eventually(async () => {
     await session.pressKeys('ctrl+a');
     expect(await session.run('xclip', ['-o', '-selection', 'primary'])).toBe(path);

@@ -16,7 +16,7 @@ export interface UnpackedApp {
   readonly directory: string;
   /** The executable that opens the window. */
   readonly program: string;
-  /** The `zooscope` command. */
+  /** The path of the `zooscope` command-line launcher. */
   readonly command: string;
 }
 

@@ -1,4 +1,7 @@
-/** The programs around the app in a desktop session: a keychain, a notification daemon, mocked services and a drag source. */
+/**
+ * Starts the helper programs of a desktop session: a keychain, a notification daemon, mock D-Bus services and a window
+ * to drag files from.
+ */
 
 import type { ChildProcess } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -7,7 +10,10 @@ import { expect } from 'vitest';
 import { eventually } from '../../e2e/support/workbench.ts';
 import type { DesktopSession } from './session.ts';
 
-/** Passes the script as text, because the desktop user may not be able to read the checkout. */
+/**
+ * Starts a Python script. Its source is passed as an argument, because the session's user may not be able to read the
+ * checkout.
+ */
 function spawnPython(session: DesktopSession, script: string, ...args: readonly string[]): ChildProcess {
   const source = readFileSync(join(import.meta.dirname, script), 'utf8');
   return session.spawn('/usr/bin/python3', ['-c', source, ...args], { stdio: ['ignore', 'pipe', 'inherit'] });
@@ -20,7 +26,7 @@ function collectOutput(child: ChildProcess): () => string {
 }
 
 export interface MockServices {
-  /** The arguments of each event so far with this name, such as `PowerManagement.Inhibit`. */
+  /** Returns the arguments of each recorded event with this name, such as `PowerManagement.Inhibit`. */
   eventsOf(name: string): unknown[][];
   announceShutdown(): void;
 }
@@ -81,7 +87,7 @@ export async function startNotificationDaemon(session: DesktopSession): Promise<
 /**
  * Drags a file from another program's window with the real mouse, and drops it at the given screen coordinates.
  *
- * @param isOverTarget whether the target has seen the drag; a drop before that would be rejected
+ * @param isOverTarget Returns whether the target has noticed the drag. A drop before that would be rejected.
  */
 export async function dropFile(
   session: DesktopSession,

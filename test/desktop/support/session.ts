@@ -16,7 +16,10 @@ const NOBODY = 65_534;
 /** The account that runs the session's programs. It is empty when the tests themselves do not run as root. */
 const account = process.getuid?.() === 0 ? { uid: NOBODY, gid: NOBODY } : {};
 
-/** This bus activates no services, so a keychain or notification daemon exists only if the test starts it. */
+/**
+ * The configuration of the session's D-Bus. It starts no services on demand, so a keychain or notification daemon
+ * exists only if the test starts it.
+ */
 const BUS_CONFIG = `<busconfig>
   <type>session</type>
   <listen>unix:tmpdir=/tmp</listen>
@@ -30,8 +33,9 @@ const BUS_CONFIG = `<busconfig>
 `;
 
 /**
- * Waits for the end of its input, then kills every process that inherited this session's unique HOME. That includes
- * local servers that outlive the app. The input also ends when the test process is killed.
+ * A shell script that cleans up after the session. It waits until its standard input closes, which also happens if the
+ * test process is killed. It then kills every process that has this session's unique HOME, including local servers that
+ * outlive the app.
  */
 const REAPER_SCRIPT = `read -r _
 for file in $(grep -lsxzF "HOME=$1" /proc/[0-9]*/environ); do
@@ -73,7 +77,7 @@ export class DesktopSession {
       '--print-address',
     ]);
     session.env['DBUS_SESSION_BUS_ADDRESS'] = bus;
-    // The same bus replaces the system bus, so that the app cannot reach the services of the test machine.
+    // The session's D-Bus also serves as the system bus, so that the app cannot reach the services of the test machine.
     session.env['DBUS_SYSTEM_BUS_ADDRESS'] = bus;
     session.spawn('openbox', []);
     await eventually(() => session.run('wmctrl', ['-m']), 60_000);
@@ -117,7 +121,7 @@ export class DesktopSession {
     await this.run('xdotool', ['type', '--delay', '15', '--', text]);
   }
 
-  /** Clicks at screen coordinates. Button 3 is the right one. */
+  /** Clicks at screen coordinates. Button 1 is the left button, and 3 is the right button. */
   async clickAt(x: number, y: number, button = 1): Promise<void> {
     await this.run('xdotool', ['mousemove', String(Math.round(x)), String(Math.round(y)), 'click', String(button)]);
   }

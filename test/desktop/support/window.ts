@@ -1,4 +1,4 @@
-/** What a user does with the app's window, through the window manager, the mouse and the keyboard. */
+/** Performs user actions on the app's window, through the window manager, the mouse and the keyboard. */
 
 import { once } from 'node:events';
 import type { Page } from 'playwright-core';
@@ -9,7 +9,7 @@ import type { DesktopSession } from './session.ts';
 
 export const findAppWindow = (session: DesktopSession): Promise<string> => session.waitForWindow(/Zooscope$/);
 
-/** Does what the close button of the window's frame does. */
+/** Asks the window manager to close the app's window, as a click on its close button does. */
 export async function closeWindow(session: DesktopSession): Promise<void> {
   await session.run('wmctrl', ['-i', '-c', await findAppWindow(session)]);
 }
@@ -36,7 +36,7 @@ export async function expectWindowInFront(session: DesktopSession): Promise<void
   );
 }
 
-/** Starts the app again, and checks that this instance exits in favour of the running one. */
+/** Starts a second instance of the app, and checks that it exits because the first one is running. */
 export async function runSecondInstance(session: DesktopSession, options: LaunchOptions): Promise<void> {
   const child = spawnApp(session, options);
   child.stderr?.resume();

@@ -3,7 +3,10 @@
 import axe from 'axe-core';
 import type { Page } from 'playwright-core';
 
-/** JPEG is much cheaper to encode than PNG, and equal pixels still give equal bytes. */
+/**
+ * Screenshots use JPEG because it is much faster to encode than PNG. They can still be compared, because equal pixels
+ * give equal bytes.
+ */
 const SCREENSHOT_OPTIONS = { animations: 'disabled', type: 'jpeg', quality: 90 } as const;
 
 /** Returns a short description of each axe violation on the page. The third-party Monaco editor is excluded. */
@@ -14,7 +17,7 @@ export async function findAxeViolations(page: Page): Promise<string[]> {
       { exclude: ['.monaco-editor'] },
       {
         resultTypes: ['violations'],
-        // Menus are overlays outside any landmark region, which this rule would report.
+        // The `region` rule is disabled, because it would report menus, which are overlays outside any landmark region.
         rules: { region: { enabled: false } },
       },
     );

@@ -29,7 +29,8 @@ export interface WebAppProcess {
 }
 
 /**
- * The ports of apps that have exited. An app on the same port lets `openAppPage` reuse a page with compiled scripts.
+ * The ports of apps that have exited. Reusing a port keeps the origin the same, so `openAppPage` can reuse a page whose
+ * scripts are already compiled.
  */
 const releasedPorts: number[] = [];
 

@@ -11,11 +11,12 @@ import { createTemporaryDirectory } from '../../support/process-guard.ts';
 import { requirePrerequisites } from '../../support/requirements.ts';
 
 const DISABLED_FEATURES = [
-  // Chromium prepares the address bar's popup for each window, which takes a second of CPU time.
+  // These features make Chromium prepare the address bar's popup for each window, which takes a second of CPU time.
   'WebUIOmniboxPopup',
   'WebUIOmniboxAimPopup',
   'WebUIOmniboxFullPopup',
-  // Playwright's own list is repeated here, because only the last `--disable-features` argument takes effect.
+  // The rest are the features that Playwright disables. They are repeated here, because only the last
+  // `--disable-features` argument takes effect.
   'AvoidUnnecessaryBeforeUnloadCheckSync',
   'DestroyProfileOnBrowserClose',
   'HttpsUpgrades',
@@ -31,7 +32,10 @@ const DISABLED_FEATURES = [
   'AimEnabled',
   'PreconnectToSearch',
 ];
-/** A test page lives for seconds, so the top optimizing compiler and frequent garbage collections cost more than they save. */
+/**
+ * V8 flags that disable the optimizing compiler and reduce garbage collection. A test page lives for only seconds, so
+ * it runs faster this way.
+ */
 const V8_FLAGS = [
   '--no-opt',
   '--no-flush-bytecode',
@@ -54,7 +58,10 @@ const CHROMIUM_ARGS = [
 ];
 /** The page events that tests listen to. Their listeners are removed before a page is reused. */
 const TEST_EVENTS = ['console', 'pageerror', 'request', 'websocket'];
-/** The environment before any test has changed it, because the browser may outlive that test. */
+/**
+ * A copy of the original environment for the browser. The browser is shared between tests, so it must not inherit one
+ * test's changes.
+ */
 const ENV = { ...process.env };
 const SCREENSHOT_DIRECTORY = fileURLToPath(new URL('../../../out/screenshots', import.meta.url));
 
@@ -82,17 +89,17 @@ export function launchBrowser(): Promise<Browser> {
 
 let sharedBrowser: Browser | undefined;
 /**
- * The most recently closed page. Its renderer process still holds the compiled UI and editor, which makes the next load
- * from the same origin three times cheaper. `startWebApp` reuses its port for this reason.
+ * The page that a test released last, which is kept for reuse. Its renderer process still holds the compiled UI, so the
+ * next load from the same origin takes a third of the time.
  */
 let idlePage: Page | undefined;
 const openPages = new Set<AppPage>();
 
-/** Returns the browser that `openAppPage` uses. It exits with the test process, when its pipe closes. */
+/** Returns the browser that `openAppPage` uses. The browser exits when the test process does. */
 async function getSharedBrowser(): Promise<Browser> {
   if (sharedBrowser?.isConnected() === true) return sharedBrowser;
-  // Vitest kills its workers before Playwright can remove the browser profile, so the profile goes into a temporary
-  // directory that the process guard removes.
+  // Put the browser profile into a temporary directory that is always removed. Playwright cannot remove the profile
+  // itself, because Vitest kills its workers first.
   const systemDirectory = tmpdir();
   process.env['TMPDIR'] = createTemporaryDirectory();
   try {
@@ -119,7 +126,7 @@ async function acquirePage(origin: string): Promise<Page> {
 async function releasePage(page: Page, origin: string): Promise<void> {
   let pageToClose: Page | undefined = page;
   try {
-    // The app replies with its static 404 page. Going to `about:blank` would end the renderer process.
+    // Unload the app by opening its static 404 page. Going to `about:blank` would end the renderer process.
     await page.goto(`${origin}/idle`, { timeout: 5_000 });
     await page.evaluate(() => {
       localStorage.clear();

@@ -17,8 +17,8 @@ export interface BrowserSuite {
   /** A kazoo client on the same server, for changing and checking data independently of the app. */
   readonly other: KazooClient;
   /**
-   * Starts an app and opens its page. It connects to the suite's server unless `connect` gives another address, such as
-   * a proxy. Both are closed after the test.
+   * Starts an app and opens its page, and closes both after the test. The app connects to the suite's server unless
+   * `connect` gives another address, such as a proxy.
    */
   open(
     connect?: string,

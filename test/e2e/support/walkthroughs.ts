@@ -7,7 +7,10 @@ import { startWebApp, type WebAppProcess } from './app.ts';
 import { closeAppPages, captureScreenshotVariants, openAppPage, captureScreenshotOnFailure } from './browser.ts';
 
 const TEST_MS = 180_000;
-/** The walkthroughs before this index are about replication. Two files share the list, so that they run in parallel. */
+/**
+ * The index at which two test files split the list of walkthroughs, so that they run in parallel. The earlier
+ * walkthroughs are about replication.
+ */
 export const FIRST_RECIPE_WALKTHROUGH_INDEX = 6;
 
 /** Registers one test per walkthrough. Call it inside a `describe`. */

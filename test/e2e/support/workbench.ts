@@ -11,8 +11,6 @@ export function eventually<T>(check: () => T | Promise<T>, timeout = 15_000): Pr
   return vi.waitFor(check, { timeout, interval: 40 });
 }
 
-// Connections
-
 export interface ConnectionFormValues {
   readonly name: string;
   readonly connectString: string;
@@ -63,13 +61,11 @@ export async function readDisplayedSessionId(page: Page): Promise<string> {
   return (await getStatusLine(page).getByRole('button', { name: /^0x/ }).textContent()) ?? '';
 }
 
-// Tree
-
 export const getTreeWidget = (page: Page): Locator => page.getByRole('tree');
 
 /**
- * Locates a znode's row by its full path, because names are not unique. An open dialog hides all rows from assistive
- * technology, so hidden rows match too. `detached` therefore means that the row is really gone.
+ * Locates a znode's row in the tree by its full path. Hidden rows match too, because an open dialog hides all rows from
+ * assistive technology. A row is therefore `detached` only if it is really gone.
  */
 export function getTreeRow(page: Page, path: string): Locator {
   return page.getByRole('treeitem', { includeHidden: true }).and(page.locator(`[data-key="${path}"]`));
@@ -92,8 +88,6 @@ export async function clickTreeRowMenuItem(page: Page, path: string, command: st
   await getTreeRow(page, path).click({ button: 'right' });
   await page.getByRole('menuitem', { name: command }).click();
 }
-
-// Znodes
 
 /** Opens a znode by typing its path into the path bar. */
 export async function navigateToNode(page: Page, path: string): Promise<void> {
@@ -180,8 +174,6 @@ export const getEditedBadge = (page: Page, path: string): Locator =>
 
 export const getToast = (page: Page, text: string): Locator =>
   page.getByRole('list', { name: 'Notifications' }).getByText(text);
-
-// Panels
 
 /** Opens one of the panels at the bottom of the window, and returns its locator. */
 export async function openBottomPanel(page: Page, name: 'Feed' | 'Cluster' | 'Requests'): Promise<Locator> {

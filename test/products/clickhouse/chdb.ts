@@ -42,7 +42,11 @@ export class Chdb {
     return new Chdb(startProcess('chdb', join(environment, 'bin', 'python'), ['-c', DRIVER], { cwd, env }));
   }
 
-  /** @param statements One line of statements, separated by semicolons. */
+  /**
+   * Runs SQL in chDB.
+   *
+   * @param statements One line of statements, separated by semicolons.
+   */
   async sql(statements: string): Promise<void> {
     const pattern = new RegExp(`^reply ${++this.#requests}: (.*)\\n`, 'm');
     this.#process.send(statements);

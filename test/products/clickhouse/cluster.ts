@@ -54,7 +54,11 @@ export class ClickHouseCluster {
     for (const name of CLICKHOUSE_REPLICAS) await this.stop(name, 'SIGKILL');
   }
 
-  /** @param settings Query settings in the form of a URL query string. */
+  /**
+   * Runs a statement on one replica, and returns its output.
+   *
+   * @param settings Query settings in the form of a URL query string.
+   */
   async sql(name: ReplicaName, statement: string, settings = ''): Promise<string> {
     const request = { method: 'POST', body: statement, headers: { connection: 'close' } };
     const response = await fetch(`http://127.0.0.1:${this.#getPorts(name).http}/?${settings}`, request);

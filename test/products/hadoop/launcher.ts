@@ -20,7 +20,11 @@ export interface HadoopLauncher {
   configure(settings: Readonly<Record<string, string | number | boolean>>): Promise<void>;
 }
 
-/** @param mainClass The name of a Java class whose source is in `folder`. */
+/**
+ * Compiles a launcher and starts it in a new JVM.
+ *
+ * @param mainClass The name of a Java class whose source is in `folder`.
+ */
 export async function startHadoopLauncher(
   name: string,
   libraries: string,

@@ -15,7 +15,10 @@ export const KRAFT_CONTROLLER_ID = 3000;
 
 export type KafkaProperties = Readonly<Record<string, string | number | boolean | undefined>>;
 
-/** Small thread pools and buffers keep three brokers cheap. A small fetch size makes replication throttles effective. */
+/**
+ * The settings of all brokers. Small thread pools and buffers save memory and CPU. A small fetch size makes replication
+ * throttles effective.
+ */
 const COMMON_PROPERTIES: KafkaProperties = {
   'zookeeper.session.timeout.ms': 30_000,
   'auto.leader.rebalance.enable': false,
@@ -46,7 +49,11 @@ export class KafkaCluster {
     this.jvm = this.startJvm('kafka');
   }
 
-  /** @param zookeeper The connect string, including a chroot. */
+  /**
+   * Prepares the cluster without starting any broker.
+   *
+   * @param zookeeper The connect string, including a chroot.
+   */
   static async create(zookeeper: string): Promise<KafkaCluster> {
     const libraries = await resolveClasspath([
       `org.apache.kafka:kafka_2.13:${KAFKA_VERSION}`,
@@ -57,7 +64,7 @@ export class KafkaCluster {
     return new KafkaCluster(classpath, zookeeper, await freePorts(BROKER_IDS.length + 1));
   }
 
-  /** A broker needs a JVM of its own only if a test kills it. */
+  /** Starts a JVM that can host brokers. A broker needs its own JVM only if a test kills it. */
   startJvm(name: string): CommandJvm {
     return startCommandJvm(name, this.#classpath, ['KafkaLauncher']);
   }
@@ -109,7 +116,11 @@ export class KafkaCluster {
     return this.runCommand(`${script} --bootstrap-server ${this.address(1)} ${args}`);
   }
 
-  /** @param assignment The value of --replica-assignment, such as `1:2,2:3`. */
+  /**
+   * Creates a topic.
+   *
+   * @param assignment The value of --replica-assignment, such as `1:2,2:3`.
+   */
   async createTopic(name: string, assignment: string, minIsr?: number): Promise<void> {
     const config = minIsr === undefined ? '' : ` --config min.insync.replicas=${minIsr}`;
     await this.runTool('kafka-topics.sh', `--create --topic ${name} --replica-assignment ${assignment}${config}`);

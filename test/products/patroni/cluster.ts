@@ -23,7 +23,7 @@ function findPostgresBinaries(): string {
   return folder;
 }
 
-/** PostgreSQL refuses to run as root. */
+/** Returns the ids of the user `postgres` if the tests run as root, because PostgreSQL refuses to run as root. */
 function findUnprivilegedUser(): { uid: number; gid: number } | undefined {
   const readId = (flag: string): number => Number(execFileSync('id', [flag, 'postgres']));
   return process.getuid?.() === 0 ? { uid: readId('-u'), gid: readId('-g') } : undefined;
@@ -47,7 +47,8 @@ export class PatroniCluster {
     const cluster = new PatroniCluster(connectString, await freePorts(2 * PATRONI_MEMBERS.length));
     const folder = cluster.#folder;
     const packages = [`patroni[zookeeper,psycopg2-binary]==${PATRONI_VERSION}`];
-    // The cache is in a home folder, which the user postgres may not be able to read.
+    // Copy the virtual environment out of the cache. The cache is in a home folder, which the user `postgres` may not
+    // be able to read.
     cpSync(await installPythonPackages('patroni', packages), join(folder, 'venv'), {
       recursive: true,
       verbatimSymlinks: true,
@@ -64,7 +65,11 @@ export class PatroniCluster {
     return join(this.#folder, name);
   }
 
-  /** @param settings Additional top-level settings for patroni.yml. */
+  /**
+   * Starts one Patroni member.
+   *
+   * @param settings Additional top-level settings for patroni.yml.
+   */
   start(name: PatroniMemberName, settings: object = {}): ProductProcess {
     const configFile = join(this.#folder, `${name}.yml`);
     writeFileSync(configFile, JSON.stringify({ ...this.#createConfig(name), ...settings }));
@@ -83,7 +88,10 @@ export class PatroniCluster {
     for (const name of names) await this.#processes.get(name)?.stop();
   }
 
-  /** A paused Patroni leaves PostgreSQL running, so both are stopped separately. */
+  /**
+   * Stops Patroni and PostgreSQL on every member. PostgreSQL is stopped separately, because a paused Patroni leaves it
+   * running.
+   */
   async close(): Promise<void> {
     for (const [name, member] of this.#processes) {
       await member.stop('SIGKILL');

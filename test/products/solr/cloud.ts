@@ -45,11 +45,16 @@ export class SolrCloud {
     this.jvm = this.startJvm('solr', 30_000);
   }
 
-  /** @param zookeeper The connect string, including a chroot that already exists. */
+  /**
+   * Prepares the cluster without starting any Solr node.
+   *
+   * @param zookeeper The connect string, including a chroot that already exists.
+   */
   static async create(zookeeper: string): Promise<SolrCloud> {
     const libraries = await resolveClasspath([`org.apache.solr:solr-test-framework:${SOLR_VERSION}`]);
     const classpath = await compileLauncher(libraries, 'test/products/solr/SolrLauncher.java');
-    // The lens sends its commands to the first live node by name, which is then node 1.
+    // The ports are sorted so that node 1 has the first name. The lens addresses its suggested commands to the first
+    // live node by name.
     return new SolrCloud(
       classpath,
       zookeeper,
@@ -57,7 +62,7 @@ export class SolrCloud {
     );
   }
 
-  /** A node needs a JVM of its own only if a test pauses or kills it. */
+  /** Starts a JVM that can host Solr nodes. A node needs its own JVM only if a test pauses or kills it. */
   startJvm(name: string, sessionTimeoutMs: number): CommandJvm {
     return startCommandJvm(name, this.#classpath, [
       `-DzkHost=${this.#zookeeper}`,
@@ -104,7 +109,7 @@ export class SolrCloud {
     return this.request(`admin/collections?action=${action}&${parameters}`);
   }
 
-  /** By default, the collection has one shard with a replica on each of `nodes`. */
+  /** Creates a collection. By default, it has one shard with a replica on each of `nodes`. */
   async createCollection(name: string, nodes: readonly number[], overrides: Record<string, string> = {}) {
     const parameters = new URLSearchParams({
       name,

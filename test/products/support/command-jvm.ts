@@ -18,7 +18,11 @@ export async function compileLauncher(classpath: string, source: string): Promis
   return `${folder}${delimiter}${classpath}`;
 }
 
-/** @param args The JVM options, followed by the launcher's class name. */
+/**
+ * Starts a JVM that reads commands from its standard input.
+ *
+ * @param args The JVM options, followed by the launcher's class name.
+ */
 export function startCommandJvm(name: string, classpath: string, args: readonly string[]): CommandJvm {
   const process = startJava(name, classpath, args);
   let lastId = 0;

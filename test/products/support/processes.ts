@@ -9,7 +9,7 @@ import { promisify } from 'node:util';
 import { guardProcess, createTemporaryDirectory } from '../../support/process-guard.ts';
 
 const LOG_FOLDER = resolve('out/product-logs');
-/** These JVMs are short-lived and share few cores, so start-up time matters more than peak speed. */
+/** JVM options that favor a fast start over peak speed, because these JVMs are short-lived and share few cores. */
 export const JVM_OPTIONS = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:-UsePerfData', '-Xmx512m'];
 
 export interface ProductProcess {
@@ -24,7 +24,10 @@ export interface ProductProcess {
   stop(signal?: 'SIGTERM' | 'SIGKILL'): Promise<void>;
 }
 
-/** Polls until `check` returns a truthy value. Errors count as "not yet", and the last one is reported. */
+/**
+ * Polls until `check` returns a truthy value. If `check` throws, polling continues, and the last error becomes the
+ * cause of the timeout error.
+ */
 export async function waitFor<T>(
   what: string,
   check: () => T | Promise<T>,
@@ -57,7 +60,8 @@ export function startProcess(
   const child = spawn(command, args, { ...options, stdio: ['pipe', log, log] });
   closeSync(log);
   guardProcess(child);
-  // A process that has exited cannot read its input. The caller notices the exit when it waits for the result.
+  // Ignore write errors, which occur if the process has exited. The caller notices the exit when it waits for the
+  // result.
   child.stdin?.on('error', () => undefined);
   const isRunning = (): boolean => child.exitCode === null && child.signalCode === null;
   const readLog = (): string => readFileSync(logFile, 'utf8');
@@ -81,7 +85,11 @@ export function startProcess(
   };
 }
 
-/** @param args The JVM options, followed by the main class and its arguments. */
+/**
+ * Starts a Java server.
+ *
+ * @param args The JVM options, followed by the main class and its arguments.
+ */
 export function startJava(
   name: string,
   classpath: string,
@@ -97,7 +105,7 @@ export async function runJava(classpath: string, args: readonly string[]): Promi
   return (await promisify(execFile)('java', [...JVM_OPTIONS, '-cp', classpath, ...args], options)).stdout;
 }
 
-/** Compiles launchers once, and returns the folder to add to the classpath. */
+/** Compiles Java source files, and returns the folder to add to the classpath. */
 export async function compileJava(classpath: string, sources: readonly string[]): Promise<string> {
   const folder = createTemporaryDirectory();
   const jvmOptions = JVM_OPTIONS.map((option) => `-J${option}`);

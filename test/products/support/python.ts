@@ -7,10 +7,13 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 
 const CACHE = join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'), 'zooscope-tools');
-/** The system's interpreter can also be run by the unprivileged users under which some products run. */
+/** The system's Python is used because some products run as unprivileged users, who must be able to run it. */
 const PYTHON = '/usr/bin/python3';
 
-/** Returns the environment's folder. Only the first call with these arguments needs the network. */
+/**
+ * Installs packages into a cached virtual environment, and returns its folder. Only the first call with these arguments
+ * needs the network.
+ */
 export async function installPythonPackages(name: string, pipArguments: readonly string[]): Promise<string> {
   const folder = join(CACHE, `venv-${name}`);
   const marker = join(folder, 'installed.txt');

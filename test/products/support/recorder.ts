@@ -89,7 +89,7 @@ export class ProductRecorder {
   /**
    * Saves the tree as NAME-SCENARIO.jsonl, after checking that the lens reports exactly `findings` for it.
    *
-   * @param says The current output of the product's own tools, for tests that compare the lens with it.
+   * @param toolOutput The current output of the product's own tools, for tests that compare the lens with it.
    */
   async record(scenario: string, findings: readonly string[], says: unknown = null): Promise<void> {
     const { product, name, lens, paths = [lens?.root ?? '/'] } = this.#options;

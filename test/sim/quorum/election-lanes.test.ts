@@ -1,6 +1,6 @@
 /**
- * Compares the events of the Lab's election timeline, under faults, with the simulation's trace, the servers' disks and
- * the bytes that the servers sent.
+ * Checks the events of the Lab's election timeline under faults. The events must agree with the simulation's trace, the
+ * servers' disks and the bytes that the servers sent.
  */
 
 import { expect, test } from 'vitest';
@@ -23,7 +23,8 @@ function runObservedElection(seed: number) {
       onCandidacy: ({ lastZxid, currentEpoch }) =>
         void candidates.add([sid, currentEpoch, formatHexId(lastZxid)].join()),
       onWrite(bytes) {
-        // An initial message starts with a negative protocol version, and a notification starts with its length.
+        // Skip the initial message of a connection. It starts with a negative protocol version, whereas a notification
+        // starts with its length.
         if (bytes[0] !== 0) return;
         const { leader, zxid, peerEpoch, round, state } = decodeElectionNotification(bytes.subarray(4));
         written.push({
@@ -74,7 +75,8 @@ test('every vote on the wire has an event, and every vote event names a state th
     [vote.server, vote.round, toCandidateKey(vote)].join();
   for (const { seed, events, votes, written, stood: candidates, voters } of runs) {
     const reported = new Set(votes.map(toBallotKey));
-    // A server answers an observer with the last election result, in a message that looks like a vote.
+    // Skip runs with observers. A server replies to an observer with the last election result, and that message looks
+    // like a vote.
     if (events.every(({ server }) => voters.has(server)))
       expect(
         written.filter((each) => !each.settled && !reported.has(toBallotKey(each))),

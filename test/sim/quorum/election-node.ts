@@ -19,7 +19,8 @@ import type { SimScheduler } from './scheduler.ts';
 import type { SimSocketHandler, SimNetwork, SimSocket } from './sim-network.ts';
 
 /**
- * Receives a server's Lab events and, independently, what the server actually does, so that a test can compare the two.
+ * Receives the Lab events that a server reports, and also its actual state and the bytes that it sends. A test compares
+ * the events with the rest.
  */
 export interface ElectionObserver {
   readonly event: ServerEventSink;

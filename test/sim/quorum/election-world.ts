@@ -17,8 +17,7 @@ import { SimNetwork } from './sim-network.ts';
 export interface ElectionSimulationOptions {
   readonly seed: number;
   /**
-   * Injects only the faults with these indexes in the plan, which helps to minimize a failing run. By default, all
-   * faults are injected.
+   * The indexes of the planned faults to inject. The default is all of them. A subset helps to minimize a failing run.
    */
   readonly onlyFaults?: ReadonlySet<number>;
   /** A deliberate bug to inject, which verifies that the checks detect it. */
@@ -77,7 +76,10 @@ export class ElectionSimulation {
     );
   }
 
-  /** Injects faults for a fixed period. After that, all servers must agree on a leader that serves. */
+  /**
+   * Runs the simulation. It injects faults for a fixed period, after which all servers must agree on a leader that
+   * serves.
+   */
   run(): void {
     for (const member of this.members)
       this.scheduler.after(randomIntBelow(this.#random, 2_000), () => this.#start(member));
@@ -90,7 +92,8 @@ export class ElectionSimulation {
     const limitMs = FAULT_PERIOD_MS + RECOVERY_TIMEOUT_MS;
     while (this.scheduler.run(limitMs, () => this.#hasConverged())) {
       const before = this.elections;
-      // A server may only now notice a message or connection that was lost before the faults stopped.
+      // Wait to see whether the leader is stable. A server may still notice a message or connection that was lost
+      // before the faults stopped.
       this.scheduler.run(this.scheduler.nowMs + STABLE_PERIOD_MS);
       if (this.#hasConverged() && this.elections === before) return;
     }
@@ -205,7 +208,9 @@ export class ElectionSimulation {
     }
   }
 
-  /** Checks that no server that voted for the leader in this round has a more recent state than the leader. */
+  /**
+   * Checks that the leader's state is at least as recent as the state of every server that voted for it in this round.
+   */
   #checkMaximal({ sid, disk }: Member, { vote, supporters }: ElectionOutcome): void {
     if (!this.membership.verifier.hasQuorum(supporters)) this.violations.push(`${sid} leads without a quorum of votes`);
     const candidate = (
@@ -218,8 +223,8 @@ export class ElectionSimulation {
     });
     for (const other of this.members) {
       if (!supporters.has(other.sid) || other.node?.peer.round !== vote.round) continue;
-      // Skip a server that has started to serve since it voted. Its vote belongs to a finished election, and only
-      // reinstates its former leader.
+      // Skip a server that is already serving. Its vote comes from an earlier election, and only confirms the leader
+      // that it already follows.
       if (other.part?.serving === true) continue;
       if (isBetterCandidate(candidate(other.sid, other.disk), candidate(sid, disk))) {
         this.violations.push(`${sid} was elected by ${other.sid}, which has more`);

@@ -8,7 +8,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { pickForSuite } from '../../support/soak.ts';
 import { ElectionSimulation, type ElectionSimulationOptions } from './election-world.ts';
 
-// The number of seeds decides how long a simulation takes. This limit only ends one that hangs.
+// The run time depends on the number of seeds, so this timeout is only meant to stop a simulation that hangs.
 vi.setConfig({ testTimeout: 3_600_000 });
 
 const onlySeed = process.env['SIM_SEED'];
@@ -47,7 +47,8 @@ function defineSeedTests(): void {
     for (const seed of [1, 2, 3]) expect(runSeed({ seed }).trace).toEqual(runSeed({ seed }).trace);
   });
 
-  // The second fault is rare, so its search skips the seeds that are known not to find it.
+  // The number is the first seed to try. The bug `forgetsEpochs` rarely causes a violation, and seeds below 195 are
+  // known not to reveal it.
   test.each([
     ['losesTransactions', 1],
     ['forgetsEpochs', 195],

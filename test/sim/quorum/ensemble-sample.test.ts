@@ -3,7 +3,7 @@
 import { expect, test, vi } from 'vitest';
 import { runSimulator } from './run-simulator.ts';
 
-// The number of seeds decides how long a simulation takes. This limit only ends one that hangs.
+// The run time depends on the number of seeds, so this timeout is only meant to stop a simulation that hangs.
 vi.setConfig({ testTimeout: 3_600_000 });
 
 test('a sample of simulated ensembles keeps every guarantee under faults', async () => {

@@ -1,6 +1,7 @@
 /**
- * Starts three empty servers at slightly different times, without faults. A server that is elected just as its voters
- * switch to a later one must not wait for them until initLimit expires, which takes 20 s with the usual settings.
+ * Starts three empty servers at slightly different times, without faults. A server can be elected just as its voters
+ * switch to a server that started later. It must then give up quickly, instead of waiting for initLimit (20 s with the
+ * usual settings).
  */
 
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
@@ -15,7 +16,10 @@ import { SimNetwork } from './sim-network.ts';
 
 const TICK_MS = 2_000;
 const INIT_LIMIT = 10;
-/** The simulated network delays some messages by 400 ms, and a start needs a dozen round trips. */
+/**
+ * The time within which the ensemble must serve. Starting takes about a dozen round trips, and the simulated network
+ * delays some messages by 400 ms.
+ */
 const MAX_START_MS = 8_000;
 
 /** @returns The simulated time at which all three servers serve clients, and the trace up to that time. */
@@ -42,7 +46,7 @@ async function startEnsemble(seed: number): Promise<{ readonly elapsedMs: number
   const config = parseZooCfg(`tickTime=${TICK_MS}\ndataDir=/data\nclientPort=2181\n`);
   const servers = [1n, 2n, 3n].map((sid) => new SimMember(sid, false, config, deps));
   for (const server of servers) {
-    // Server 3 starts at about the time when the other two decide.
+    // Server 3 starts at about the time when servers 1 and 2 finish their election.
     scheduler.after(server.sid === 3n ? 200 + randomIntBelow(random, 250) : randomIntBelow(random, 50), () =>
       server.start(),
     );

@@ -1,7 +1,7 @@
 /**
- * A minimal model of ZAB after an election, so that the next election has a meaningful state to compare. A leader
- * gathers a quorum, agrees on an epoch with it, synchronizes it, and proposes transactions that are committed once a
- * quorum has them. The model does not use the real packets, and a server's data is only its last zxid.
+ * A minimal model of ZAB, which gives the servers realistic states to compare in the next election. The leader agrees
+ * on an epoch with a quorum and synchronizes its learners. It then proposes transactions, and commits each one when a
+ * quorum has it. The model does not use the real packets, and a server's data is only its last zxid.
  */
 
 import type { QuorumVerifier } from '../../../src/core/model/quorum.ts';

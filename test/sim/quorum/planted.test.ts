@@ -1,6 +1,6 @@
 /**
- * Checks that the simulation can fail at all: it must detect each deliberately injected bug, with the violation that is
- * typical of that bug.
+ * Tests the simulation itself: it must detect each deliberately injected bug, and report a violation that is typical of
+ * that bug.
  */
 
 import { expect, test } from 'vitest';

@@ -15,11 +15,11 @@ export interface PlantedBug {
   readonly finds: RegExp;
   /** The maximum number of seeds that the simulation may need to detect the bug. */
   readonly seeds: number;
-  /** The search starts here instead of at 1, to skip seeds that are known not to find the fault. */
+  /** The first seed to try. The default is 1. A higher value skips seeds that are known not to reveal the bug. */
   readonly firstSeed?: number;
 }
 
-/** These patches are not a bug. They let one server act as an older release than the others. */
+/** The source patches that make one server act as an older release than the others. They do not inject a bug. */
 export const OLD_MEMBER_PATCHES: readonly SourcePatch[] = [
   {
     file: 'src/server/replication/quorum/lenient-membership.ts',
@@ -36,8 +36,8 @@ export const OLD_MEMBER_PATCHES: readonly SourcePatch[] = [
 
 export const PLANTED_BUGS: readonly PlantedBug[] = [
   {
-    // Elections also compare epoch and zxid, so this check rarely matters. The second patch makes elections compare
-    // only the epoch and the server id.
+    // The first patch removes the leader's check that no learner is more recent. Elections normally prevent that case,
+    // so the second patch stops them from comparing zxids.
     name: 'the check of epoch and history is skipped when a server promises',
     changes: [
       {

@@ -12,6 +12,8 @@ export interface SimulatorResult {
 }
 
 /**
+ * Runs the simulator with the given source patches, and returns its exit code and output.
+ *
  * @param env Variables such as SIM_SEED, which override the inherited environment. An undefined value removes the
  *   variable.
  */

@@ -48,7 +48,7 @@ interface SimConnection {
 const DELAY_MS = 20;
 const SLOW_DELAY_MS = 400;
 const SLOW_ONE_IN = 40;
-/** A real socket never delivers a larger chunk. */
+/** The size of the largest chunk that a real socket delivers. */
 const MAX_CHUNK_BYTES = 64 * 1024;
 const SPLIT_ONE_IN = 20;
 
@@ -62,6 +62,8 @@ export class SimNetwork {
   #wireCount = 0;
 
   /**
+   * Creates a network without connections.
+   *
    * @param chunkRandom The random source that decides how writes are split into chunks. With a separate source, the
    *   splitting does not change the rest of the run.
    */
@@ -72,6 +74,8 @@ export class SimNetwork {
   }
 
   /**
+   * Listens on a port of a simulated host.
+   *
    * @param accept Returns the handler for a new connection, or null to refuse it.
    * @returns A function that stops listening. Accepted connections stay open.
    */

@@ -19,7 +19,10 @@ const PERMISSIVE_ACLS = [
   `${ALICE_DIGEST_ID}:cdrwa,${BOB_DIGEST_ID}:cdrwa`,
   `${ALICE_DIGEST_ID}:cdrwa,world:anyone:cdrw`,
 ];
-/** For the app, these ACLs make a znode masked, unreadable, readable only with ADMIN, and read-only, in that order. */
+/**
+ * ACLs that restrict the app. The first hides the ACL's digests from it, and the second denies all access. The third
+ * grants only WRITE and ADMIN, and the fourth only READ and ADMIN.
+ */
 const RESTRICTIVE_ACLS = [
   `world:anyone:cdrw,${BOB_DIGEST_ID}:a`,
   `${BOB_DIGEST_ID}:cdrwa`,

@@ -1,6 +1,6 @@
 /**
- * The rules for writes and undo, checked against the server's own changes. The model shares no code with the journal:
- * it derives what an operation did, and what its undo may do, from the log of the simulated network.
+ * The rules that writes and their undo must follow. The model shares no code with the app's journal. It learns what an
+ * operation did from the changes that were observed on the server.
  */
 
 import { isInSubtree, parentPath } from '../../../src/core/model/znode-path.ts';
@@ -19,13 +19,13 @@ interface Effect {
 }
 
 export interface OperationLog {
-  /** The changes of both clients while the operation ran. */
+  /** The changes that the app and the interfering client made while the operation ran. */
   readonly changes: readonly ZnodeChange[];
   readonly hadFaults: boolean;
 }
 
 export interface UndoLog {
-  /** The changes of both clients while the undo ran. */
+  /** The changes that the app and the interfering client made while the undo ran. */
   readonly changes: readonly ZnodeChange[];
   /** The paths that the undo reported as not restored, with the reason. */
   readonly reported: ReadonlyMap<string, string>;
@@ -39,7 +39,10 @@ function check(condition: boolean, message: string): void {
 }
 
 export class UndoModel {
-  /** Maps the czxid and path of a znode that undo recreated to the czxid of its first predecessor. */
+  /**
+   * Links a znode that undo recreated to the original znode. The key is the new czxid and the path, and the value is
+   * the original czxid.
+   */
   readonly #origins = new Map<string, bigint>();
 
   /**
@@ -51,7 +54,7 @@ export class UndoModel {
     const writes = new Set<string>();
     for (const { author, path, before, after } of changes) {
       if (author === 'other' || contested.includes(path)) continue;
-      // A repeated sequential create has another number, but the same value.
+      // Ignore the sequence number, so that a sequential create that ran twice is detected by its value.
       const name = before === undefined ? path.replace(/\d{10}$/, '#') : path;
       const write = `${name} ${after === undefined ? 'deleted' : `${after.data} ${after.acl}`}`;
       check(!writes.has(write), `a write was applied twice: ${write}`);
@@ -68,7 +71,11 @@ export class UndoModel {
     }
   }
 
-  /** @param history Every change since the operation began. Such a change may justify that a znode was not restored. */
+  /**
+   * Checks that the undo restored or reported every change of the operation, and destroyed nothing else.
+   *
+   * @param history Every change since the operation began. Such a change may justify that a znode was not restored.
+   */
   checkUndo(operation: OperationLog, undo: UndoLog, history: readonly ZnodeChange[]): void {
     const effects = summarize(operation.changes);
     const own = undo.changes.filter(({ author }) => author === 'app');
@@ -85,12 +92,16 @@ export class UndoModel {
     check(undo.writes === own.length, `undo made ${own.length} writes, but reported ${undo.writes}`);
   }
 
-  /** Undo may only replace what the operation wrote, and only with what the operation replaced. */
+  /**
+   * Checks one write of an undo. It may overwrite only a value that the operation wrote, and must restore the value
+   * from before the operation.
+   */
   #checkUndoWrite(change: ZnodeChange, effect: Effect, operation: OperationLog, history: readonly ZnodeChange[]): void {
     const { path, before, after } = change;
     const problem = `undo changed ${path} from ${formatZnode(before)} to ${formatZnode(after)}`;
     if (before === undefined && after !== undefined) {
-      // If a delete is lost and another client then deletes the znode, the app cannot know who did it.
+      // Suppose that the app's delete request is lost, and another client then deletes the znode. The app cannot know
+      // who deleted it, so undo may recreate it.
       const lostDeletes = operation.hadFaults ? history.filter((each) => each.path === path && !each.after) : [];
       const originals = effect.deleted === undefined ? lostDeletes.map((each) => each.before) : [effect.deleted];
       const original = originals[0];
@@ -112,13 +123,16 @@ export class UndoModel {
     }
   }
 
-  /** Whether each part of the effect was reverted at some time during the undo. Another client may write after that. */
+  /**
+   * Whether the undo reverted every change that the operation made to this path. Intermediate states count too, because
+   * another client may write afterwards.
+   */
   #wasRestored(path: string, effect: Effect, { changes, tree }: UndoLog): boolean {
     const states = [...changes.filter((change) => change.path === path).map(({ before }) => before), tree.get(path)];
     const { created, deleted } = effect;
     const isCreated = (state?: ZnodeState): boolean => this.#identify(path, state) === this.#identify(path, created);
     if (created !== undefined && states.every(isCreated)) return false;
-    // A folder counts as restored whether its data is null or empty.
+    // Null data and empty data count as equal for a restored znode.
     const isDeleted = (state?: ZnodeState): boolean =>
       state !== undefined && state.acl === deleted?.acl && (state.data ?? '') === (deleted.data ?? '');
     if (deleted !== undefined && !states.some(isDeleted)) return false;
@@ -177,7 +191,8 @@ function isExcused(path: string, reason: string, { operation, undo, history }: E
   ];
   if (reason === 'ephemeral') return statesAt(path).some((znode) => znode?.ephemeral === true);
   if ([...statesAt(path), ...statesAt(parentPath(path))].some(restrictsApp)) return true;
-  // The caller marks the changes of later operations that were not fully undone as another client's.
+  // A change by another client justifies skipping the path. Changes of later operations that were not fully undone
+  // count as such changes too.
   return history.some((change) => change.author === 'other' && change.path === path);
 }
 

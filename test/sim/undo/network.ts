@@ -18,12 +18,14 @@ const WRITE_OPCODES = new Map([
   [14, 'multi'],
 ]);
 const MULTI_HEADER_BYTES = 9;
-/** A length field above this value is the text of a four-letter command. */
+/**
+ * The maximum frame length. A larger length field means that the bytes are really the text of a four-letter command.
+ */
 const MAX_FRAME_BYTES = 0x0100_0000;
 
 export interface WriteRequest {
   readonly type: string;
-  /** For a transaction, the path of its first operation. */
+  /** The path that the request writes. For a multi, this is the path of its first operation. */
   readonly path: string;
 }
 

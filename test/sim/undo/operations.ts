@@ -1,6 +1,6 @@
 /**
- * Creates one random operation for each write path of the app, together with the state that is expected if it reports
- * success.
+ * Creates a random operation for each kind of write that the app offers. Each operation includes the state that is
+ * expected if it reports success.
  */
 
 import type { TransferJobSpec } from '../../../src/app/contract/jobs.ts';

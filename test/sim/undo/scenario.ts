@@ -29,12 +29,19 @@ interface UndoReport {
   writes: number;
 }
 
-/** A path can be reported twice. The first reason is the cause of the second. */
+/**
+ * Records why a path was not restored. If a path is reported twice, the first reason is kept, because it causes the
+ * second.
+ */
 function addReason({ reported }: UndoReport, path: string, reason: string): void {
   if (!reported.has(path)) reported.set(path, reason);
 }
 
-/** @param counts Receives the number of times that the run covered each operation, fault and skip reason. */
+/**
+ * Runs the scenario for one seed.
+ *
+ * @param counts Receives the number of times that the run covered each operation, fault and skip reason.
+ */
 export async function runUndoScenario(seed: number, counts: Map<string, number>): Promise<void> {
   const scenario = new Scenario(await UndoSimulation.start(), new RandomChoices(seed), counts);
   try {
@@ -74,7 +81,8 @@ class Scenario {
         performed.push(await this.#perform());
         if (choices.chance(30)) await this.#interfereWith(performed.at(-1) as PerformedOperation);
       }
-      // The changes of an operation that was not fully undone can block the undo of the ones before it.
+      // The changes that remain from operations that were not fully undone. They can block the undo of earlier
+      // operations.
       const leftovers = new Set<ZnodeChange>();
       for (const operation of performed.toReversed()) await this.#undo(operation, leftovers);
     }
@@ -178,7 +186,8 @@ class Scenario {
   async #disturb({ type, path }: WriteRequest, faultPercent: number, racePercent: number): Promise<WriteFault> {
     const choices = this.#choices;
     if (path.startsWith('/t/') && choices.chance(racePercent)) {
-      // No request can check a czxid, and a delete cannot check the ACL version, so those races are left out.
+      // The other client never recreates the znode here, because no request can check a czxid. It changes the ACL only
+      // before a setAcl, because a delete cannot check the ACL version.
       const kinds: Interference[] = type === 'setAcl' ? ['setAcl', 'setData'] : ['setData', 'createChild'];
       await this.#interfere(choices.pick(kinds), path);
     }
@@ -205,7 +214,8 @@ class Scenario {
     if (kind === 'setAcl') await this.#asOther(other.setACL(path, toAcl(choices.uniqueAcl()), -1));
     if (kind === 'createChild') await this.#asOther(other.create(joinPath(path, choices.pick(['a', 'x'])), data));
     if (kind === 'delete' || kind === 'recreate') await this.#asOther(other.delete(path, -1));
-    // The same content under a new czxid is the hardest case to tell from the app's own znode.
+    // Half of the time, recreate the znode with the same data and ACL. Such a copy is the hardest to distinguish from
+    // the app's own znode.
     const { data: former = choices.value(), acl = OPEN_ACL_TEXT } =
       (choices.chance(50) ? tree.get(path) : undefined) ?? {};
     if (kind === 'recreate') {

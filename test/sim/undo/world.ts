@@ -165,7 +165,7 @@ export class UndoSimulation {
     } else {
       const fault = link.author === 'app' ? await this.beforeWrite(request) : 'none';
       if (fault === 'loseRequest') return link.close();
-      // The requests that are already in flight behind a lost reply still arrive, and lose their replies too.
+      // The connection now loses all replies. Requests that are already in flight still reach the server.
       if (fault === 'loseReply') link.losesReplies = true;
       const { replies } = link;
       link.deliverNext();
@@ -195,7 +195,7 @@ export class UndoSimulation {
       const node = reader.getNodeForReply(path);
       if (node === undefined) continue;
       const { czxid, version, aversion, ephemeralOwner } = node.stat;
-      // The server updates the usage in a quota's zookeeper_stats by itself.
+      // Ignore the data of a quota's zookeeper_stats znode, because the server updates it without a request.
       const data = node.data === null || path.endsWith('/zookeeper_stats') ? null : decodeUtf8(node.data);
       const acl = node.acl.map(formatAcl).join(',');
       tree.set(path, { czxid, version, aversion, data, acl, ephemeral: ephemeralOwner !== 0n });

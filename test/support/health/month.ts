@@ -1,6 +1,6 @@
 /**
- * A program for the monitoring cost benchmark, which simulates five servers for the 31 days up to now. It takes a
- * folder and a key as arguments, writes the timeline files there, and prints the memory use and load time.
+ * A program for the benchmark of health monitoring. It simulates five servers over the last 31 days, and prints the
+ * memory use and load time. Its arguments are the folder and the key under which it writes the timeline files.
  */
 
 import { MS_PER_DAY, MS_PER_HOUR, MS_PER_MINUTE } from '../../../src/features/health/core/units.ts';
@@ -37,8 +37,8 @@ for (let day = 1; day <= DAYS; day++) {
         latencyMs: (2 * MS_PER_HOUR - remainingMs) / 40_000,
       });
     if (remainingMs < MS_PER_HOUR / 2 && servers.leader === 5) servers.elect(2);
-    // Only the polling rate of the last day determines the memory use, so that day is polled as often as with the
-    // Health view open.
+    // Memory use depends only on the polling rate of the last day. That day is polled every 4 seconds, as when the
+    // Health view is open.
     const { evidence, events } = await read(remainingMs > MS_PER_DAY ? 2 * MS_PER_MINUTE : 4_000);
     await stored.add(evidence.sample, events);
   }

@@ -23,7 +23,7 @@ export interface CheckupScenario {
   readonly acls?: Readonly<Record<string, readonly Acl[] | null>>;
   /** The ids of the servers in the connect string. The default is all of them. */
   readonly listed?: readonly number[];
-  /** Runs between the check-up's two samples. */
+  /** A callback that runs between the two samples of the health check. */
   readonly between?: () => void;
 }
 

@@ -1,5 +1,5 @@
 /**
- * Simulated servers that only answer four-letter commands. Their counters advance with a clock, at rates that a test
+ * Simulated servers that only reply to four-letter commands. Their counters advance with a clock, at rates that a test
  * sets.
  */
 

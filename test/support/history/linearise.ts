@@ -3,10 +3,10 @@
  * between its call and its reply. A write with an unknown outcome may have taken effect at any time after its call, or
  * never.
  *
- * In general this check needs a search (Wing and Gong; Lowe). Here the versions determine the order, because a
- * successful write returns the version that it created and a read returns the version that it saw. An operation that
- * changes nothing is placed as early as it fits. A write with an unknown outcome is placed only where no other write
- * can have created a version.
+ * In general this check needs a search (Wing and Gong; Lowe). Here the versions determine the order, because every
+ * successful write and read returns a version. The checker builds the order one operation at a time. It adds an
+ * operation that changes nothing as early as possible. It adds a write with an unknown outcome only if no other write
+ * can have created the next version.
  */
 
 export interface RegisterState {
@@ -62,9 +62,9 @@ interface UnknownWrite {
 }
 
 class Linearizer {
-  /** The completed operations that have not been placed yet, sorted by call time. */
+  /** The completed operations that are not in the linear order yet, sorted by call time. */
   #remaining: RegisterOperation[] = [];
-  /** The writes with an unknown outcome that have not been placed yet, sorted by call time. */
+  /** The writes with an unknown outcome that are not in the linear order yet, sorted by call time. */
   readonly #unknownWrites: UnknownWrite[] = [];
   /** The versions that successful writes created. */
   readonly #writtenVersions = new Set<number>();
@@ -101,7 +101,10 @@ class Linearizer {
     return null;
   }
 
-  /** Returns the operations that can be next: those that were called before any other remaining operation completed. */
+  /**
+   * Returns the operations that can come next in the linear order. An operation qualifies if it was called before every
+   * other remaining operation completed.
+   */
   #findCandidates(): { due: RegisterOperation[]; deadlineMs: number } {
     let deadlineMs = Infinity;
     const candidates: RegisterOperation[] = [];
@@ -113,7 +116,10 @@ class Linearizer {
     return { due: candidates.filter(({ calledMs }) => calledMs <= deadlineMs), deadlineMs };
   }
 
-  /** Places one candidate. Operations that change nothing go first, because they might no longer fit after a write. */
+  /**
+   * Appends one candidate to the linear order. Operations that change nothing are tried first, because their result may
+   * be impossible after a write.
+   */
   #placeCompleted(candidates: readonly RegisterOperation[]): boolean {
     const isWrite = ({ action }: RegisterOperation): boolean =>
       action.kind === 'write' && action.outcome.kind === 'written';
@@ -129,9 +135,10 @@ class Linearizer {
   }
 
   /**
-   * Places a write with an unknown outcome as the creator of the next version. It prefers the write whose value was
-   * read, then a conditional write (which fits nowhere else), and then the earliest write (any later one would be
-   * equivalent).
+   * Appends a write with an unknown outcome to the linear order, so that it creates the next version.
+   *
+   * The first choice is the write whose value a client read at that version. The second is a conditional write, because
+   * it can succeed only at this version. The last is the earliest write.
    */
   #placeUnknownWrite(deadlineMs: number): boolean {
     const version = this.#state.version + 1;
@@ -149,7 +156,7 @@ class Linearizer {
   }
 }
 
-/** @returns The state after the action, or null if the action's result is impossible in this state. */
+/** Returns the state after the action, or null if the action's result is impossible in this state. */
 function apply(state: RegisterState, action: RegisterAction): RegisterState | null {
   if (action.kind === 'read')
     return action.saw.version === state.version && action.saw.value === state.value ? state : null;

@@ -1,6 +1,6 @@
 /**
- * Checks ephemeral znodes as readers saw them after a `sync`. An ephemeral znode must exist while its session is alive,
- * and must not reappear after it has been deleted.
+ * Checks the ephemeral znodes that readers listed after a `sync`. An ephemeral znode must exist while its session is
+ * alive, and must not reappear after it has been deleted.
  */
 
 export interface EphemeralNodeRecord {
@@ -8,8 +8,8 @@ export interface EphemeralNodeRecord {
   /** The time in milliseconds at which the create was acknowledged, or Infinity if it never was. */
   readonly createdMs: number;
   /**
-   * The last time in milliseconds at which the session is known to have been alive, because the owner sent a request
-   * then that got a reply.
+   * The last time at which the session is known to have been alive, in milliseconds. This is when the owner sent its
+   * last request that got a reply.
    */
   aliveMs: number;
 }
@@ -20,7 +20,11 @@ export interface ChildListingRecord {
   readonly names: ReadonlySet<string>;
 }
 
-/** @param listings The listings of one reader, in chronological order. */
+/**
+ * Returns a message for each ephemeral znode that was missing too early or that reappeared.
+ *
+ * @param listings The child listings of one reader, in chronological order.
+ */
 export function findEphemeralViolations(
   ephemerals: readonly EphemeralNodeRecord[],
   listings: readonly ChildListingRecord[],

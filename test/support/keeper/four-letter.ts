@@ -129,7 +129,7 @@ const COMMANDS: Readonly<Record<string, (member: KeeperMemberState) => string>> 
   ydld: () => 'Sent yield leadership request to leader.',
 };
 
-/** An unknown command gets an empty reply. */
+/** Returns the reply to a four-letter command. An unknown command gets an empty reply. */
 export function answerFourLetterCommand(command: string, member: KeeperMemberState): string {
   const answer = COMMANDS[command];
   if (answer === undefined) return '';

@@ -131,7 +131,7 @@ export class FakeKeeperSession {
     return result === null || codec === null ? [] : [framePart(codec, result)];
   }
 
-  /** @returns The fields of the reply, or null for a reply without a body. */
+  /** Executes one operation. Returns the fields of the reply, or null for a reply without a body. */
   #execute(type: number, request: Request): object | null {
     const { storage } = this.#context;
     if (type === OpCode.ping) return null;

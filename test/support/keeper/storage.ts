@@ -10,7 +10,7 @@ import { encodeKeeperFeatureFlags, type KeeperRelease } from './releases.ts';
 
 export interface KeeperZnode {
   readonly data: Uint8Array;
-  /** An empty list means that the znode is open to all clients. */
+  /** The znode's ACL. An empty list means that the znode is open to all clients. */
   readonly acl: readonly Acl[];
   readonly stat: Stat;
   readonly children: readonly string[];
@@ -71,7 +71,11 @@ export class FakeKeeperStorage {
     }
   }
 
-  /** @param perms The caller needs at least one of these permissions. 0 skips the check. */
+  /**
+   * Returns a znode after checking its ACL.
+   *
+   * @param perms The caller needs at least one of these permissions. 0 skips the check.
+   */
   read(path: string, caller: KeeperCaller, perms: number): KeeperZnode {
     const znode = this.znodes.get(path);
     if (znode === undefined) throw new KeeperError(ErrorCode.NoNode);
@@ -155,7 +159,7 @@ export class FakeKeeperStorage {
     return stat;
   }
 
-  /** Keeper silently drops the entries that it does not store, as long as one entry is valid. */
+  /** Returns the ACL entries that Keeper stores. It silently drops the others, and fails only if no entry is valid. */
   #filterAcl(acl: readonly Acl[], { identities }: KeeperCaller): Acl[] {
     const expanded = acl.flatMap((entry) =>
       entry.id.scheme === 'auth' ? identities.map((id) => ({ perms: entry.perms, id })) : [entry],

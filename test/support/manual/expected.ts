@@ -103,7 +103,7 @@ export const MANUAL_EXPECTATIONS: Readonly<Record<string, CommandExpectation | S
   'zooscope locks zk1,zk2,zk3 --json': { says: /^\/locks\/nightly-report$/m },
   'zooscope who zk1:2181': {},
 
-  // The check-up warns about a single server, so the exit code is 1.
+  // The health check warns that there is only one server, so the exit code is 1.
   'zooscope check "zk1,zk2,zk3"': { exitCode: 1, says: /risky/i },
   'zooscope check zk1,zk2,zk3 --skip': { says: /risky/i },
   'zooscope watch zk1,zk2,zk3': { plus: '--count 1', says: /\/metrics/ },
@@ -139,7 +139,8 @@ export const MANUAL_EXPECTATIONS: Readonly<Record<string, CommandExpectation | S
   'zooscope copy zk1': {},
   'zooscope export zk1 /app -o -': { check: 'zooscope sh zk9 get /app/config', says: /"port": 8080/ },
   'zooscope import app.jsonl zk1:2181 /app --resume': {
-    // Sets up an import that stopped at a conflicting znode, which has since been deleted.
+    // This setup runs an import that stops at a conflicting znode. It then deletes that znode, so that the import can
+    // resume.
     given: `${EXPORT_COMMAND}; zooscope sh zk1 set /app/config other; zooscope import app.jsonl zk1 /app || zooscope sh zk1 delete /app/config`,
     check: 'zooscope sh zk1 get /app/config',
     says: /"port": 8080/,
@@ -147,7 +148,7 @@ export const MANUAL_EXPECTATIONS: Readonly<Record<string, CommandExpectation | S
   'head -c -67 app.jsonl': { given: EXPORT_COMMAND, check: 'tail -n 1 app.jsonl', says: /^(\w{64}) .*"sha256":"\1"/s },
 };
 
-/** Returns the longest key of MANUAL_EXPECTATIONS that is a prefix of the command line. */
+/** Returns the longest key of MANUAL_COMMAND_EXPECTATIONS that is a prefix of the command line. */
 export const findExpectationKey = (line: string): string | undefined =>
   Object.keys(MANUAL_EXPECTATIONS)
     .filter((key) => line.startsWith(key))

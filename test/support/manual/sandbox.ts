@@ -28,7 +28,7 @@ export interface ManualSandbox {
   run(line: string, expected?: CommandExpectation): Promise<string>;
 }
 
-/** Must be called inside a test. The sandbox is removed when that test finishes. */
+/** Creates a sandbox for the current test, and removes it when the test finishes. It must be called inside a test. */
 export function createManualSandbox(fixtures: ManualFixtures): ManualSandbox {
   const folder = createTemporaryDirectory();
   onTestFinished(() => removeTemporaryDirectory(folder));

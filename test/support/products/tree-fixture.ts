@@ -59,8 +59,8 @@ export interface RecordingHeader<Says> {
 }
 
 /**
- * One line of a recording after the header. The value has one character per byte. Sessions are numbered from 1, and 0
- * marks a persistent znode.
+ * One znode of a recording, stored as one line. `value` has one character per byte. `session` numbers the owner from 1,
+ * and is 0 for a persistent znode.
  */
 export type RecordedZnode = [
   path: string,

@@ -1,6 +1,6 @@
 /**
- * A healthy and a broken tree for each product. The recorded trees were written by the real product, and the others are
- * based on its source code.
+ * A healthy and a broken znode tree for each product. Some trees were recorded from the real product, and the others
+ * are based on its source code.
  */
 
 import {

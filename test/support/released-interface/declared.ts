@@ -1,4 +1,4 @@
-/** Lists the commands, flags and library exports that this checkout declares, one fact per line. */
+/** Lists the public interface of this checkout. Each command, flag and library export is one line of text. */
 
 import { Command } from 'commander';
 import { vi } from 'vitest';

@@ -1,6 +1,6 @@
 /**
- * Compares this checkout with a recording of the released interface in test/vectors/interface.
- * The interface may gain facts, but it must not lose any.
+ * Compares the public interface of this checkout with a recording of the released one in test/vectors/interface.
+ * Commands, flags and exports may be added, but none may be removed.
  */
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -8,7 +8,10 @@ import { dirname, join } from 'node:path';
 
 const DIRECTORY = join(import.meta.dirname, '../../vectors/interface/30fd990d');
 
-/** Returns the released facts that are no longer true. test/vectors/README.md explains how to record. */
+/**
+ * Returns the entries of the released interface that are missing from `entries`. test/vectors/README.md explains how to
+ * record the interface.
+ */
 export function findMissingFacts(name: string, facts: readonly string[]): string[] {
   const file = join(DIRECTORY, `${name}.txt`);
   const current = new Set(facts);
@@ -20,7 +23,9 @@ export function findMissingFacts(name: string, facts: readonly string[]): string
   return released.filter((fact) => !current.has(fact));
 }
 
-/** Lists every key of a JSON value as a path, and each value's type unless it is null. */
+/**
+ * Describes the shape of a JSON value. It lists the path of every key, and the type of every value that is not null.
+ */
 export function listJsonFacts(value: unknown, path = '$'): string[] {
   if (value === null) return [path];
   if (Array.isArray(value)) {

@@ -1,6 +1,7 @@
 /**
- * No listener may take over a port of another program on systems that allow overlapping binds. The tests emulate such
- * a system, and let probes reach only the ports that they opened themselves.
+ * Some operating systems let a listener bind a port that another program already uses. These tests emulate such a
+ * system, and check that our listeners never take over the port. The connections that probe a port reach only listeners
+ * that the tests opened.
  */
 
 import { once } from 'node:events';
@@ -31,9 +32,9 @@ const real = {
   connect: Reflect.get(Socket.prototype, 'connect') as (this: Socket, args: unknown) => Socket,
 };
 
-/** The ports of the test's own listeners, which play the other program. */
+/** The ports that another program occupies. The test's own listeners act as that program. */
 let occupiedPorts: Set<number>;
-/** The ports that the emulated system assigns next to listeners that ask for any port. */
+/** The ports that the emulated system assigns, in order, to listeners that request port 0. */
 let automaticPorts: number[];
 let probes: TcpNetConnectOpts[];
 let probesHang: boolean;

@@ -21,7 +21,7 @@ it('emits a drain event after a large write that the system accepted immediately
     return {
       onData() {
         socket.write(bytes);
-        // Like the server, stop reading while output is buffered.
+        // Stop reading while output is buffered, as the embedded server does.
         if (socket.bufferedBytes > 0) socket.pause();
       },
       onDrain() {

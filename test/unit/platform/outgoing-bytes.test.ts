@@ -4,7 +4,8 @@ import { randomIntBelow, createSeededRandom } from '../../../src/core/base/rando
 import { SocketWriteBatcher } from '../../../src/platform/server/socket-write-batcher.ts';
 
 /**
- * Creates a fake connection. Like the operating system, it reads a written buffer only when it processes that write.
+ * Creates a fake connection that does not copy a buffer when it is written. Like the operating system, it reads the
+ * bytes only when it processes the write.
  */
 function createConnection(acceptsImmediately: () => boolean) {
   const arrived: Buffer[] = [];

@@ -1,4 +1,7 @@
-/** Saving a value to a file keeps everything about the file except its content. The e2e tests cover a full disk. */
+/**
+ * Tests that saving znode data to a file replaces only the content, and preserves links and permissions. The e2e tests
+ * cover a full disk.
+ */
 
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';

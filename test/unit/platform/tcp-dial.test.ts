@@ -28,8 +28,8 @@ async function listen(host: string, port = 0): Promise<number> {
 }
 
 /**
- * Simulates an unreachable machine, which neither accepts nor refuses connections: its backlog is full and is never
- * drained.
+ * Simulates an unreachable machine. The listener's backlog is full and is never drained, so connections are neither
+ * accepted nor refused.
  */
 async function listenWithoutAccepting(host: string, port: number): Promise<void> {
   const code = `const { parentPort } = require('node:worker_threads');

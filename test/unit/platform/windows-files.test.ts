@@ -1,4 +1,7 @@
-/** Windows rejects a rename while a program has the target open, or has the source open without delete sharing. */
+/**
+ * Tests file renames on an emulated Windows. Windows rejects a rename while another program has the target file open.
+ * It also does so if the source file is open without FILE_SHARE_DELETE.
+ */
 
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -87,12 +87,15 @@ export function createAccessOptions(hasTwoEnsembles: boolean): Option[] {
   return [...all, ...own];
 }
 
-/** Whether the arguments name a saved connection, in which case the connect string may be omitted. */
+/**
+ * Whether the command line names a saved connection with `--connection`. If it does, the connect string may be omitted.
+ */
 export const hasConnectionOption = (argv: readonly string[]): boolean =>
   argv.some((argument) => /^--connection(-from|-to)?(=|$)/.test(argument));
 
 /**
- * Parses the access options for one ensemble. An option with the suffix overrides the shared option of the same name.
+ * Parses the access options for one ensemble. An option for one side, such as `--ca-from`, overrides the shared option
+ * `--ca`.
  *
  * @returns null if no access option was given, which means plain TCP.
  * @throws InvalidArgumentError if the options are invalid or conflict.

@@ -17,8 +17,8 @@ export interface ConnectionFailureTracker {
 }
 
 /**
- * Creates the tracker for one ensemble. Servers are listed in the order of their first attempt, so the text stays the
- * same while the failures do.
+ * Creates the failure tracker for one ensemble. It lists servers in the order of their first attempt, so the same
+ * failures always give the same text.
  */
 export function createConnectionFailureTracker(): ConnectionFailureTracker {
   const reasons = new Map<string, { readonly reason: string; readonly named: boolean }>();

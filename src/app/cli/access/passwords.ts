@@ -41,8 +41,8 @@ export interface PasswordProvider {
 export const getPasswordVariableName = (name: AccessSecretName): string => PASSWORD_VARIABLES[name];
 
 /**
- * A password that is required but was not provided. A null `name` means the password of auth credentials
- * (ZOOSCOPE_AUTH).
+ * A password that is required but was not provided. `name` is null for an addAuth password, which comes from
+ * ZOOSCOPE_AUTH.
  */
 export interface MissingPassword {
   readonly name: AccessSecretName | null;

@@ -13,7 +13,7 @@ import { findProductionProfile } from '../../service/profiles/production-match.t
 import { readProfiles } from '../../service/profiles/profiles-service.ts';
 
 export interface ProductionCheckTarget {
-  /** The connect string that was typed. A saved connection's own connect string takes precedence. */
+  /** The connect string from the command line. It is ignored if `profile` is set. */
   readonly connect: string;
   readonly access?: AccessSettings | undefined;
   readonly profile?: ConnectionProfile | null | undefined;
@@ -26,7 +26,10 @@ export interface ProductionCheck {
   readonly warn: () => void;
 }
 
-/** Compares a target with the saved connections. A damaged profiles.json causes a warning, not an error. */
+/**
+ * Checks whether a saved connection marks the target's servers as production. A damaged profiles.json causes a warning,
+ * not an error.
+ */
 export async function checkProductionTarget(
   dataDirectory: string,
   { connect, access = createDirectAccess(), profile }: ProductionCheckTarget,

@@ -40,8 +40,8 @@ export interface ResolveAccessDeps {
   readonly secrets: SecretStore;
   readonly passwords: PasswordProvider;
   /**
-   * Whether the command line provides credentials for this ensemble. If so, saved credentials that have no password are
-   * skipped.
+   * Whether the command line provides addAuth credentials for this ensemble. If it does, a saved credential without a
+   * stored password is skipped.
    */
   readonly hasAuth: boolean;
 }
@@ -182,8 +182,8 @@ function toMissingPassword({ kind, scheme, user }: RequiredSecret, { name }: Con
 const describeSaslPassword = (user: string): string => `the password of the SASL user ${user}`;
 
 /**
- * Reports several missing passwords in one error. Without a terminal, the user would otherwise discover them one run at
- * a time. A single missing password is reported later, when it is needed.
+ * Throws one error that lists all missing passwords, if there are several. Without a terminal, the user would otherwise
+ * discover them one run at a time. A single missing password is reported later, when it is needed.
  */
 function rejectIfSeveralMissing(wanted: readonly MissingPassword[]): void {
   if (wanted.length > 1) throw createMissingPasswordsError(wanted);

@@ -63,8 +63,8 @@ export interface TransportDiagnostics {
    */
   readonly permanentFailure: Promise<string | null>;
   /**
-   * Resolves when the first connection attempt has passed its tunnel or has ended. Until then, the user may be
-   * answering SSH prompts.
+   * Resolves when no more SSH prompts are expected, because the first connection attempt has opened its tunnel or has
+   * ended.
    */
   readonly promptsDone: Promise<void>;
   /**

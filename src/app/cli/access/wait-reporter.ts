@@ -6,14 +6,14 @@ import { formatElapsedTime } from '../text-format.ts';
 
 const POLL_INTERVAL_MS = 1_000;
 /**
- * The number of polls without a reply before a message is printed, and between repeated messages. A server that is only
- * busy replies sooner.
+ * The number of polls without a server reply after which a "waiting" message is printed. The message repeats at the
+ * same interval. A server that is only busy replies sooner.
  */
 const SILENT_POLLS_PER_REPORT = 10;
 
 /**
- * Starts reporting why the client has no session, once per reason, and whether the session then resumed or expired.
- * Also reports a server that replies to pings but not to requests.
+ * Starts printing status messages while a command waits. Each reason for a failed connection is printed once. Messages
+ * also report a resumed session, an expired session, and a server that replies only to pings.
  *
  * @param describeFailure Returns why the ensemble is unreachable, or null if the reason is unknown.
  * @returns A function that stops the reporting.

@@ -181,8 +181,8 @@ async function readInputFiles(file: string | null): Promise<InputFile[]> {
 }
 
 /**
- * Reads standard input, and stops as soon as it exceeds the size limit. The import planner then rejects the input as
- * too large.
+ * Reads standard input, and stops as soon as it exceeds the size limit. `planConnectionImport` then rejects the input
+ * as too large.
  */
 async function readStandardInput(): Promise<Uint8Array> {
   const chunks: Buffer[] = [];

@@ -33,8 +33,8 @@ export function looksLikeDataDirPath(argument: string): boolean {
 const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
 
 /**
- * Returns whether a parsed source argument refers to a server's files. Those are always given as an absolute path, and
- * a connect string never looks like one.
+ * Returns whether a parsed `<connect>` argument refers to a server's files. After parsing, a file path is always
+ * absolute, and a connect string never looks like an absolute path.
  */
 export const isDataDirSource = (connect: string): boolean => isAbsolute(connect);
 
@@ -54,7 +54,11 @@ export function parsePointInTimeArgument(text: string): PointInTimeArgument {
   return { atMs };
 }
 
-/** @throws InvalidArgumentError if the text is not an integer from 1024 to 2^31 - 1. */
+/**
+ * Parses a hexadecimal session ID.
+ *
+ * @throws InvalidArgumentError if the text is not a session ID.
+ */
 export function parseSessionIdArgument(text: string): bigint {
   const session = parseHexId(text.trim().toLowerCase());
   if (session === null) throw new InvalidArgumentError('It must be a session id, such as 0x1000a1f3c5e0003.');

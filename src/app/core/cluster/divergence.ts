@@ -1,6 +1,6 @@
 /**
- * Compares the znode counts of servers that are at the same zxid. It needs only `srvr`, and so finds diverged data where
- * digests are disabled or, before 3.6, do not exist. Equal counts do not prove that the data is equal.
+ * Detects diverged replicas by comparing the znode counts of servers at the same zxid. It needs only `srvr`, so it also
+ * works without digests, which were added in 3.6. Equal counts do not prove that the data is equal.
  */
 
 import type { ServerStatus } from '../../contract/cluster.ts';
@@ -16,7 +16,7 @@ export type NodeCountComparison =
   | { readonly kind: 'equal' | 'incomparable' }
   | { readonly kind: 'different'; readonly servers: readonly ServerNodeCount[]; readonly confidence: Confidence };
 
-/** Groups the ensemble's members whose counts must be equal. */
+/** Groups the servers by zxid. Servers in one group should have the same znode count. */
 function groupByZxid(servers: readonly ServerNodeCount[]): ServerNodeCount[][] {
   // Two leaders may belong to different ensembles.
   if (servers.filter(({ role }) => role === 'leader').length > 1) return [];
@@ -40,8 +40,9 @@ function formatDifferences(group: readonly ServerNodeCount[]): string {
 }
 
 /**
- * `srvr` does not read its zxid and its count atomically, so a difference is reported only if two consecutive polls
- * show it. It is confirmed if nothing was written between the polls.
+ * Compares the znode counts of servers at the same zxid. `srvr` does not read the zxid and the count atomically, so a
+ * difference is reported only if two consecutive polls show it. The difference is `confirmed` if nothing was written
+ * between the polls.
  */
 export function compareNodeCounts(
   now: readonly ServerNodeCount[],

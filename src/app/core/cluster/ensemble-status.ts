@@ -51,6 +51,6 @@ export function deriveEnsembleStatus(poll: EnsemblePollResult): EnsembleStatus {
 export const isEnsembleLeaderless = ({ verdict }: EnsembleHealth): boolean =>
   ['electing', 'stopped', 'singleLeaderless', 'adrift'].includes(verdict);
 
-/** Returns whether a server in this state fails to respond. */
+/** Returns whether the state means that the server is not responding. */
 export const isServerUnavailable = (state: ServerAvailability | undefined): boolean =>
   state !== 'up' && state !== 'noQuorum' && state !== 'unknown';

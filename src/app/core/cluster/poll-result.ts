@@ -9,7 +9,7 @@ import type {
 } from '../../../core/model/ensemble-poll.ts';
 import type { QuorumGroupConfig } from '../../../core/model/quorum.ts';
 
-/** A server that this app runs. It knows the state of the process without asking the server. */
+/** A server that this app runs. The app knows the state of its process without querying it. */
 export interface LocalServerInfo {
   readonly id: number;
   readonly observer: boolean;
@@ -20,7 +20,7 @@ export interface LocalServerInfo {
 
 export interface LocalEnsembleInfo {
   readonly name: string;
-  /** The saved connection that leads to it. */
+  /** The ID of the saved connection for this local ensemble. */
   readonly profileId: string;
   readonly state: 'stopped' | 'starting' | 'running' | 'noQuorum' | 'failed';
   readonly servers: readonly LocalServerInfo[];
@@ -40,7 +40,8 @@ export function toEnsemblePollResult(
     const server = localEnsemble?.servers.find((each) => getLocalAddress(each) === address);
     return server === undefined || server.state === 'running' ? null : classifyLocalServer(server);
   };
-  // If the server that holds our session also closes the connection, that is how these servers reject `srvr`.
+  // Detect servers that reject `srvr` by closing the connection. The server that holds our session is known to be up,
+  // so if it closes the connection, that is a rejection.
   const rejectsByClosing = servers.some(({ current, silence }) => current && silence === 'closed');
   return {
     servers: servers.map((status): ServerProbeResult => {
@@ -50,7 +51,8 @@ export function toEnsemblePollResult(
       if (localOutcome !== null)
         return { server: status.server, answer: localOutcome, role: null, isObserver, inSync: null };
       const { syncedFollowers, role } = status;
-      // The leader's count is ignored for a local ensemble, because it still includes a follower that was just paused.
+      // Ignore the leader's count of synced followers for a local ensemble. The count still includes a follower that
+      // was just paused.
       const hasReliableCount = role === 'leader' && syncedFollowers !== null && localEnsemble === undefined;
       return {
         server: status.server,
@@ -67,7 +69,10 @@ export function toEnsemblePollResult(
   };
 }
 
-/** Converts the state of a local ensemble that no connection polls. Returns null if none of its servers is running. */
+/**
+ * Converts the process states of a local ensemble to a poll result, for use when no connection polls it. Returns null
+ * if none of its servers is running.
+ */
 export function toLocalEnsemblePollResult({ servers }: LocalEnsembleInfo): EnsemblePollResult | null {
   if (!servers.some(({ state }) => state === 'running' || state === 'paused')) return null;
   return {
@@ -120,7 +125,10 @@ function classifyServerStatus(
   }
 }
 
-/** Returns null unless the configuration defines groups, because weights have no effect without them. */
+/**
+ * Returns the groups and weights of a hierarchical quorum, or null if there are no groups. Weights have no effect
+ * without groups.
+ */
 function getQuorumGroups(members: ClusterStatus['members']): QuorumGroupConfig | null {
   const groups = new Map<bigint, bigint[]>();
   for (const { id, group } of members ?? []) {

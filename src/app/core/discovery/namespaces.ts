@@ -11,7 +11,7 @@ const MAX_NAMESPACES = 12;
 export const MAX_NAMESPACE_CHILDREN = 2_000;
 const WELL_KNOWN_NAMES: readonly string[] = Object.values(WELL_KNOWN_NODE_NAMES).flat();
 /**
- * The top-level names that are not application namespaces. The znodes of a product are explained by its lens instead.
+ * The top-level znode names that are not application namespaces. Most belong to known products, such as Kafka or HBase.
  */
 const EXCLUDED_NAMES = new Set([
   'zookeeper',

@@ -1,9 +1,12 @@
 /**
- * The znode names that products and recipes commonly use, from which an ensemble's usage is detected. Nothing else is
- * read, so a large ensemble costs no more than a small one.
+ * Lists the znode names that products and recipes commonly use. Only these znodes are read to detect what an ensemble
+ * is used for, so the cost does not depend on its size.
  */
 
-/** A znode at the first or second level that has one of these names is assumed to be of that kind. */
+/**
+ * The common znode names for each kind of use, such as locks or queues. They are matched at the first two levels of the
+ * tree.
+ */
 export const WELL_KNOWN_NODE_NAMES = {
   locks: ['locks', 'lock', 'mutex', 'mutexes'],
   election: ['election', 'elections', 'leader', 'leader-election', 'leader_election'],
@@ -18,7 +21,10 @@ export const KAFKA_ROOT_NAMES = ['kafka'] as const;
 /** The usual values of HBase's zookeeper.znode.parent. */
 export const HBASE_ROOT_NAMES = ['hbase', 'hbase-unsecure', 'hbase-secure'] as const;
 
-/** The products that have no lens, each with a top-level znode that it creates by default. */
+/**
+ * The products that Zooscope detects but has no dedicated view for. Each is listed with a top-level znode that it
+ * creates by default.
+ */
 export const PRODUCT_MARKER_PATHS: readonly { readonly product: string; readonly path: string }[] = [
   { product: 'Hive', path: '/hiveserver2' },
   { product: 'Pulsar', path: '/managed-ledgers' },

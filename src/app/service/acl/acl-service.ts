@@ -78,8 +78,8 @@ async function writeAcl(
   }
   const { client } = connection;
   try {
-    // The server treats version -1 as "any", but -1 is also the real aversion of znodes that the server itself created.
-    // Check it here.
+    // Znodes that the server itself created have aversion -1. The server treats -1 in a request as "any version", so
+    // check the aversion here instead.
     if (aversion === -1 && (await client.getACL(path, { signal })).stat.aversion !== -1) {
       return { kind: 'conflict', current: await readAclWithRights(deps, connection, path, signal) };
     }
@@ -111,8 +111,8 @@ async function writeAcl(
 }
 
 /**
- * Reads the ACL as the server stored it, with `auth` entries expanded to the session's ids and duplicates removed. The
- * new ACL may deny this session access. In that case, returns the ACL that was sent.
+ * Reads the ACL again after a write, because the server expands `auth` entries and removes duplicates. If the new ACL
+ * denies this session access, returns the ACL that was sent.
  */
 async function readBack(
   deps: IdentityDeps,

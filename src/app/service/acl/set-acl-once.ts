@@ -36,8 +36,8 @@ interface ObservedAcl extends SetAclResult {
 /**
  * Sends setACL. After a connection loss, reads the znode back and resends only if the request had no effect.
  *
- * @throws KeeperError if the request was not applied, with BadVersion if another client wrote first
- * @throws ConnectionLostError whose `retrySafe` is false if the outcome is unknown
+ * @throws KeeperError if the request was not applied. The code is BadVersion if another client wrote first.
+ * @throws ConnectionLostError if the connection stays lost. Its `retrySafe` is false if the outcome is unknown.
  */
 export async function setAclOnce(
   client: ZooKeeper,

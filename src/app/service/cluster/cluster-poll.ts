@@ -42,7 +42,7 @@ export interface ClusterPollState {
   availabilitySummary: string;
 }
 
-/** The fields of a connection that a poll needs. The CLI can provide them too. */
+/** The fields of a connection that a poll needs. CLI commands supply them without an `OpenConnection`. */
 export type ClusterPollTarget = Pick<OpenConnection, 'id' | 'client' | 'servers' | 'config'> & {
   readonly profile: { readonly connectString: string };
 };
@@ -63,8 +63,8 @@ export const createClusterPollState = (cancel: CancelSource): ClusterPollState =
 /**
  * Queries all servers of a connection and returns the status of the ensemble.
  *
- * @param withMetrics If false, only checks which servers are up. The leader then gets one extra query if some member
- *   did not respond.
+ * @param withMetrics If false, only checks which servers are up. If a member does not respond, the leader is also asked
+ *   for its follower count.
  * @throws CancelledError if the poll is cancelled.
  */
 export async function pollAllServers(
@@ -120,7 +120,10 @@ export async function pollAllServers(
   };
 }
 
-/** Sends `conf` to the servers that match no member by address. Each is queried once, and again after a restart. */
+/**
+ * Finds out which ensemble member each server is, if its address matches no member. The server's ID is read with
+ * `conf`, once and again after each restart.
+ */
 async function identifyServers(
   askServer: ServerCommandSender,
   connection: ClusterPollTarget,
@@ -145,7 +148,10 @@ async function identifyServers(
   pollState.members = matchByServerId(members, serverIds);
 }
 
-/** Whether members that did not respond to this poll could still be up. The leader knows how many followers it has. */
+/**
+ * Whether some voting members were not reached in this poll. They may still be up, which the leader's follower count
+ * can show.
+ */
 function mayHaveUnseenMembers(servers: readonly ServerStatus[], members: ClusterStatus['members']): boolean {
   return (
     servers.some(({ reach }) => reach !== 'up') || (members?.filter(({ votes }) => votes).length ?? 0) > servers.length
@@ -193,8 +199,8 @@ async function readMembers(connection: ClusterPollTarget, pollState: ClusterPoll
 }
 
 /**
- * Wraps `ask` so that each four-letter command is recorded in the connection's request log, which must list every
- * request that the app sends.
+ * Wraps `sendCommand` so that each four-letter command is recorded in the connection's request log. That log must list
+ * every request that the app sends.
  */
 export function withRequestLogging(
   ask: ServerCommandSender,

@@ -38,8 +38,8 @@ interface Subscription {
 }
 
 /**
- * Consumes the metrics of a connection. It receives the results of the polls made for the UI, and causes extra polls
- * only if those are too infrequent.
+ * Receives the metrics of a connection. It reuses the polls that are made for the UI. Extra polls are made only if
+ * those are too infrequent.
  */
 export interface ClusterMetricsConsumer {
   /** Returns the longest acceptable interval between two sets of metrics, in milliseconds. */
@@ -136,7 +136,7 @@ class ClusterPoller implements ClusterService {
     if (existing === undefined) {
       entry.callers.set(caller, subscription);
       subscription.stopListening = caller.onGone(() => this.#unwatch(connectionId, caller));
-      // If the caller was already gone, `onGone` has just unsubscribed it again.
+      // If the renderer has already disconnected, `onGone` has run its callback and removed the subscription.
       if (!entry.callers.has(caller)) return;
     }
     const now = getPollRate(entry);
@@ -204,8 +204,8 @@ class ClusterPoller implements ClusterService {
   }
 
   /**
-   * Joins the running poll or starts a new one. If the running poll lacks the required metrics, the new poll starts
-   * after it, never concurrently.
+   * Joins the running poll or starts a new one. If metrics are required and the running poll does not read them, a new
+   * poll starts after it ends.
    */
   #joinOrStartPoll(connection: OpenConnection, withMetrics: boolean): Promise<ClusterStatus> {
     const entry = this.#getOrCreateEntry(connection.id);
@@ -295,7 +295,11 @@ function getPollRate({ callers }: PolledConnection): PollRate | null {
   return [...callers.values()].some(({ pace }) => pace === 'often') ? 'often' : 'seldom';
 }
 
-/** @param pollMs The poll interval from the settings. 0 means manual refresh only. */
+/**
+ * Returns the delay before the next poll for the UI.
+ *
+ * @param pollMs The poll interval from the settings. 0 means manual refresh only.
+ */
 function getPollDelayMs(entry: PolledConnection, pollMs: number): number {
   if (pollMs === 0 || getPollRate(entry) === 'often') return pollMs;
   return entry.callers.size === 0

@@ -1,6 +1,7 @@
 /**
- * Computes each server's replication lag and recent latency by comparing two consecutive polls. One poll is not enough,
- * because servers reply at different times and report latency averaged over their whole uptime.
+ * Computes each server's replication lag and recent latency by comparing two consecutive polls. One poll cannot give
+ * the lag, because servers reply at different times. It cannot give the recent latency, because servers report an
+ * average over their whole uptime.
  */
 
 import type { ServerStatus } from '../../contract/cluster.ts';
@@ -8,7 +9,7 @@ import { getZxidEpoch } from '../../../core/model/zxid.ts';
 
 /** The minimum number of requests for a meaningful average. The poll's own requests are included in the count. */
 const MIN_REQUESTS = 10;
-/** The largest acceptable error in the computed average that results from the server's rounding. */
+/** The largest acceptable error in the recent latency. The error arises because the server rounds its average. */
 const MAX_ROUNDING_ERROR_MS = 5;
 /** Servers report the average latency with four decimals since 3.6, and as an integer before that. */
 const LATENCY_PRECISION_MS = 0.0001;

@@ -20,8 +20,8 @@ import { SERVER_QUERY_TIMEOUT_MS } from './server-status.ts';
 const MAX_CONCURRENT_SERVERS = 16;
 
 /**
- * Matches unresolvable member names with servers. Each server is asked once for its id with `conf`. If no server
- * reports an id, a client port that only one member uses identifies that member.
+ * Finds the address of each member whose host name cannot be resolved. Each server is asked for its ID with `conf`. If
+ * no server reports an ID, members are matched by their client port, provided that it is unique.
  *
  * @returns One entry for each name. `address` is empty if the member could not be identified.
  */
@@ -62,7 +62,7 @@ export async function findMemberAddresses(
   });
 }
 
-/** @returns null if the server does not report its id. */
+/** Reads a server's ID with `conf`. Returns null if the server does not report it. */
 async function queryServerId(server: ServerAddress, ask: ServerCommandSender): Promise<bigint | null> {
   try {
     return parseServerId(await ask(server, 'conf', { timeoutMs: SERVER_QUERY_TIMEOUT_MS }));

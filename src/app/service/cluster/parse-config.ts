@@ -88,8 +88,7 @@ function servesClientsAt({ hosts }: Pick<EnsembleMember, 'hosts'>, client: HostP
 
 /**
  * Whether a member is the server at the given address. Members and clients may use different names for a host, such as
- * an alias or an IP address. A client port that is unique among both the members and the servers therefore also counts
- * as a match.
+ * an alias or an IP address. The port alone is therefore enough for a match if only one member and one server use it.
  */
 function isMemberAtAddress(
   member: EnsembleMember,

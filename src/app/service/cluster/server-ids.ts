@@ -11,13 +11,16 @@ export function parseServerId(conf: string): bigint | null {
   return id === undefined ? null : BigInt(id);
 }
 
-/** Whether this server's id could identify a member that has no server yet. A standalone server is not a member. */
+/**
+ * Whether a server must be asked for its ID. That is the case if it matches no member yet and some member is still
+ * unmatched. A standalone server is never asked.
+ */
 export function needsServerId(members: readonly ClusterMember[], server: string, role: string | null): boolean {
   if (role === null || role === 'standalone') return false;
   return members.some((member) => member.server === null) && members.every((member) => member.server !== server);
 }
 
-/** Fills in the server of each member that has none. An id that several servers report identifies none of them. */
+/** Assigns a server to each unmatched member by its server ID. An ID that several servers report is ignored. */
 export function matchByServerId(
   members: readonly ClusterMember[],
   ids: ReadonlyMap<string, bigint | null>,

@@ -99,8 +99,8 @@ async function queryZooKeeperDetails(
 }
 
 /**
- * Queries the details of a ClickHouse Keeper server, whose zxid has no epoch. Its `synced_followers` is ignored,
- * because it counts a dead follower until that follower is `stale_log_gap` entries behind
+ * Queries the details of a ClickHouse Keeper server, whose zxid has no epoch. Keeper's `synced_followers` is ignored.
+ * It still counts a dead follower until that follower is `stale_log_gap` entries behind
  * (KeeperServer::getSyncedFollowerCount).
  */
 async function queryKeeperDetails(
@@ -164,7 +164,8 @@ function countSyncedVoters(mntr: ReadonlyMap<string, string>): number | null {
 }
 
 /**
- * Sends a four-letter command even if it was refused before, because a refusal still shows that the server is running.
+ * Sends a four-letter command and records whether the server refused it. A command that was refused before is sent
+ * again, because even a refusal shows that the server is running.
  *
  * @returns The reply, or null if the server refuses the command.
  */
@@ -175,11 +176,15 @@ async function sendCommand(server: ServerAddress, command: string, parts: Server
   return isWhitelistRefusal(text) ? null : text;
 }
 
-/** @param text The reply to `srvr` that could not be parsed, or null if the command is not allowed. */
+/**
+ * Describes a server whose reply to `srvr` is not a status report.
+ *
+ * @param text The reply, or null if the command is not allowed.
+ */
 function describeUnusableReply(text: string | null): Partial<ServerStatus> {
   const silent = (message: string): Failure => createFailure('answer', 'ServerSilent', message);
   if (text === null) return { failure: silent('the server does not allow the four-letter word srvr') };
-  // ZooKeeper and Keeper reply to every command with this until there is a leader.
+  // A ZooKeeper or Keeper server without a leader sends this text in reply to every command.
   if (/not currently serving requests/.test(text))
     return { failure: createFailure('answer', 'NotServing', 'the server is not serving requests: it has no leader') };
   const reply = text.trim().slice(0, 200);

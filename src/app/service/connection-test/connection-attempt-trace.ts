@@ -9,7 +9,7 @@ export type ConnectionLayer = RouteStep['layer'];
 
 /** Whether a connection attempt passed one layer, or why it failed. */
 export type ConnectionLayerResult =
-  /** @property step The details of the layer, or null if the transport does not report this layer. */
+  /** The attempt passed the layer. `step` holds the details, or null if the transport does not report this layer. */
   | { readonly ok: true; readonly step: RouteStep | null }
   | { readonly ok: false; readonly reason: string; readonly failure: RouteFailure | undefined };
 
@@ -72,8 +72,8 @@ export class ConnectionAttemptTrace {
   }
 
   /**
-   * Whether a step of this layer or a later one was reported. This does not apply to TLS, because the certificate is
-   * reported before it is verified.
+   * Whether the attempt has passed a layer, judging by the steps reported so far. It is always false for TLS, because
+   * the TLS step is reported before the certificate is verified.
    */
   #hasPassed(layer: ConnectionLayer): boolean {
     return (

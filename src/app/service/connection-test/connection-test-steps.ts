@@ -45,9 +45,8 @@ export interface PermanentConnectFailure {
 }
 
 /**
- * Checks that the ensemble grants a session.
- *
- * @param misfit Resolves if every server has failed permanently, so that waiting longer is pointless.
+ * Checks that the ensemble grants a session. The wait ends early if every server fails with an error that retrying
+ * cannot fix.
  */
 export async function checkSessionEstablished(
   client: ZooKeeper,

@@ -22,7 +22,10 @@ import type { ConnectionTestStepResult, ConnectionTestReport } from './connectio
 import { checkNameResolution } from './connection-test-steps.ts';
 
 const MAX_CONCURRENT_SERVERS = 8;
-/** This timeout is long because the user may need to enter a passphrase or touch a security key. */
+/**
+ * The time allowed for opening a tunnel. It is long because the user may need to enter a passphrase or touch a security
+ * key.
+ */
 const TUNNEL_TIMEOUT_MS = 120_000;
 const TIMED_OUT = Symbol('late');
 

@@ -77,7 +77,7 @@ async function createPath(session: CreateSessionContext, path: string): Promise<
   try {
     await createWithParents({ ...session, chooseAcls }, znode, ancestor, chooseAcls(ancestor));
   } catch (error) {
-    // Another client created it first.
+    // NodeExists is not an error here. It means that another client created the chroot first.
     if (!isKeeperError(error, 'NodeExists')) throw error;
   }
   return true;

@@ -16,10 +16,7 @@ export interface CachedSessionIdentities {
 }
 
 export interface CachedLockState {
-  /**
-   * The cached state is valid while `czxid` and `aversion` are unchanged, since the znode and its ACL are then the
-   * same.
-   */
+  /** The `czxid` and `aversion` of the znode when it was checked. The entry is valid while both are unchanged. */
   readonly czxid: bigint;
   readonly aversion: number;
   readonly locked: boolean | null;
@@ -49,9 +46,15 @@ export function summarizeEphemeralPaths(paths: readonly string[]): SessionCloseI
 }
 
 export class ConnectionCache {
-  /** Whether each tree row shows a lock because of its ACL, keyed by path. */
+  /**
+   * Whether the ACL denies this session access to each znode, keyed by path. The tree shows a lock icon for such a
+   * znode.
+   */
   readonly locks = new LruMap<string, CachedLockState>(MAX_PATHS);
-  /** The last ACL read for each row. It outlives the znode, so that a deleted znode can be recreated with it. */
+  /**
+   * The last ACL read for each path. An entry stays after its znode is deleted, so that the znode can be recreated with
+   * the same ACL.
+   */
   readonly acls = new LruMap<string, CachedAcl>(MAX_PATHS);
   /** The child count from each tree row's latest stat, keyed by path. */
   readonly counts = new LruMap<string, CachedChildCount>(MAX_PATHS);
@@ -67,13 +70,16 @@ export class ConnectionCache {
     this.ephemerals.delete(path);
   }
 
-  /** Call this after adding credentials, because they change what the session may read. */
+  /** Drops the cached identities and permissions. Call this after adding credentials. */
   invalidatePermissions(): void {
     this.locks.clear();
     this.identities = null;
   }
 
-  /** Call this after reconnecting, because the session may now be on a different or upgraded server. */
+  /**
+   * Drops the cached identities. Call this after reconnecting, because the session may now be on a different or
+   * upgraded server.
+   */
   invalidateServerInfo(): void {
     this.identities = null;
   }

@@ -299,7 +299,7 @@ class Connections implements ConnectionsService {
     return { transport, close: () => route.close() };
   }
 
-  /** Saving or removing any connection can change which open connections count as production. */
+  /** Rechecks which open connections use production servers. Any change to a saved connection can affect this. */
   async #matchProduction(): Promise<void> {
     const saved = await this.#deps.profiles.list();
     for (const connection of this.#open.values()) connection.productionAlias.update(saved, connection.settings.profile);

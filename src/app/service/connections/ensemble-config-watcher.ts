@@ -1,6 +1,5 @@
 /**
- * Watches the ensemble's configuration for one session, with one read and a watch. The server list changes only if
- * `reconcileServerList` finds a certain match, or through `setServers`.
+ * Watches /zookeeper/config for one session, and updates the session's server list when members are added or removed.
  */
 
 import { decodeUtf8 } from '../../../core/base/utf8.ts';
@@ -86,8 +85,8 @@ export class EnsembleConfigWatcher {
     this.#servers = servers;
     this.#reconciled = null;
     this.#parts.client.updateServerList(servers);
-    // No watch fires when zoo.cfg changes, so read the configuration again. Do not apply it, because servers that were
-    // not restarted may still list a removed observer.
+    // Read the configuration again, because no watch fires when zoo.cfg changes. Do not update the server list from it:
+    // a server that was not restarted may still list a removed observer.
     this.#read = this.#readConfig();
   }
 
@@ -110,7 +109,11 @@ export class EnsembleConfigWatcher {
     void this.#read.then((hasConfig) => (hasConfig ? this.#reconcile() : undefined));
   }
 
-  /** @returns Whether there is a configuration that can be used to update the server list. */
+  /**
+   * Reads the configuration and sets a watch on it.
+   *
+   * @returns Whether it can be used to update the server list.
+   */
   async #readConfig(): Promise<boolean> {
     try {
       const { data } = await this.#parts.client.getConfig({ watch: this.#onEvent });

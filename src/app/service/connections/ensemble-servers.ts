@@ -1,7 +1,7 @@
 /**
- * Reconciles a connection's server list with the ensemble's configuration. Clients and members may know a server by
- * different names and ports, so the list changes only when a match is certain. A server is removed only if an earlier
- * configuration listed it under the same address and the current one does not.
+ * Updates a connection's server list from the ensemble's configuration. Clients and members may know a server by
+ * different names and ports, so the list changes only when a match is certain. A server is removed only if its exact
+ * address has disappeared from the configuration.
  */
 
 import { formatConnectString, formatServer, parseConnectString } from '../../../core/client/connect-string.ts';
@@ -32,8 +32,8 @@ export interface ReconciledServerList {
   /** The members that are reachable from this machine, with the addresses that the server list uses for them. */
   readonly members: readonly ServerAddress[];
   /**
-   * Whether `members` covers every member. If not, other entries of the list may be the remaining members under
-   * different names.
+   * Whether `members` includes every member of the ensemble. If not, the missing members may be in the server list
+   * under other names.
    */
   readonly whole: boolean;
   /** The new server list: the members, plus every existing entry that could be a member under a different name. */

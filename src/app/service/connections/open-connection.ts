@@ -39,7 +39,7 @@ export interface OpenConnectionDeps {
   readonly id: string;
   readonly ports: Pick<PlatformPorts, 'clock' | 'logger' | 'resolver'>;
   readonly emit: EmitEvent;
-  /** @param onFailure Called for each connection attempt that fails along the route. */
+  /** Opens the route to the servers. `onFailure` is called for each failed connection attempt. */
   readonly openRoute: (settings: RouteSettings, onFailure: (failure: RouteFailure) => void) => ConnectionRoute;
   readonly openSession: (transport: Transport, settings: SessionSettings) => ZooKeeper;
   /** Reopens the connection after its session has expired. Rejects with the reason if that is not possible. */
@@ -58,7 +58,7 @@ export class OpenConnection {
   readonly feed: ActivityFeed;
   readonly requests: RequestLog;
   readonly watches: UserWatchRegistry;
-  /** The watcher for reads. It notifies the UI when data on screen has become stale. */
+  /** Notifies the UI when a znode that it has read changes. */
   readonly stale: StaleNodeNotifier;
   readonly notes = new ConnectionCache();
   readonly writePermit: TemporaryWritePermit;
@@ -144,7 +144,7 @@ export class OpenConnection {
     return this.#route.transport;
   }
 
-  /** The route settings, for callers that open their own route because it must outlive this connection. */
+  /** The route settings. A job uses them to open its own route, which can outlive this connection. */
   get routeSettings(): RouteSettings {
     return this.#routeSettings;
   }
@@ -371,10 +371,7 @@ export class OpenConnection {
     if (this.#lostEphemerals.length === 0) this.#renewal.start();
   }
 
-  /**
-   * Handles a watch event. The client calls the watchers just before this, so it is already known which watch the event
-   * belongs to.
-   */
+  /** Handles a watch event. The client has already called the event's watchers, so the watch that fired is known. */
   #onWatchEvent(event: WatchedEvent): void {
     const { path } = event;
     if (event.type === EventType.None || path === null) return;

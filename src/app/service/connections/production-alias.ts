@@ -15,7 +15,11 @@ export class ProductionAliasTracker {
     return this.#name === undefined ? {} : { productionAlias: this.#name };
   }
 
-  /** @param profile The settings that the session uses, which may differ from the saved ones. */
+  /**
+   * Checks again whether a saved connection marks these servers as production.
+   *
+   * @param profile The settings that the session uses, which may differ from the saved ones.
+   */
   update(saved: readonly ConnectionProfile[], profile: ConnectionProfile): void {
     const name = findProductionProfile(saved, { ...profile, profile })?.name;
     if (name === this.#name) return;
@@ -24,8 +28,8 @@ export class ProductionAliasTracker {
   }
 
   /**
-   * Returns the profile with its environment set to production if it is an alias of a production connection, so that
-   * all production safeguards apply.
+   * Returns the profile, with its environment set to production if another saved connection marks its servers as
+   * production. All production safeguards then apply.
    */
   apply(profile: ConnectionProfile): ConnectionProfile {
     return this.#name === undefined ? profile : { ...profile, environment: 'production' };

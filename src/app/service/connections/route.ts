@@ -103,12 +103,12 @@ export function observeTransport(
 }
 
 /**
- * Detects that every server of an ensemble has failed permanently. This shows with the first bytes, long before the
- * wait for a session would time out.
+ * Detects that every server of an ensemble has failed with an error that retrying cannot fix. The caller can then give
+ * up without waiting for a timeout.
  *
  * @param classify Describes a permanent failure, and returns null for a transient one.
- * @returns The transport to use, and a promise that resolves with all descriptions once every server has failed, or
- *   with null once a server sends data.
+ * @returns The transport to use, and a promise. The promise resolves with the descriptions once every server has
+ *   failed, or with null once a server sends data.
  */
 export function watchForPermanentFailures<Refusal>(
   transport: Transport,

@@ -1,7 +1,4 @@
-/**
- * Finds the ephemeral znodes that a session would take with it, so that the user can be warned before it is closed or
- * replaced.
- */
+/** Finds the ephemeral znodes that closing a session would delete, so that the user can be warned first. */
 
 import type { SessionCloseImpact } from '../../contract/connections.ts';
 import { getStatIfReadable } from '../../../core/client/znode-existence.ts';
@@ -12,7 +9,9 @@ import { withTimeout } from '../../../core/tasks/cancel.ts';
 import { summarizeEphemeralPaths } from './connection-cache.ts';
 import type { OpenConnection } from './open-connection.ts';
 
-/** The timeout is short because the user is waiting to close the connection. */
+/**
+ * The time allowed for listing the ephemeral znodes. It is short because the user is waiting to close the connection.
+ */
 const TIMEOUT_MS = 2_000;
 
 /**

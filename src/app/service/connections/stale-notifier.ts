@@ -1,10 +1,10 @@
 /**
- * Notifies the UI when a znode that it has read with a watch changes.
+ * Notifies the UI when a znode that it displays has changed.
  *
- * Such a read normally sets a one-shot watch, with one watcher for the whole connection. Before 3.9, however, a server
- * stores only one watch mode per session and path (ZOOKEEPER-4466; seen on 3.8.0), so a one-shot watch silently
- * downgrades a persistent watch on the same path. Reads therefore set no watch where the user has a persistent or
- * recursive watch, and use that watch's events instead. When the user's watch is removed, the UI is told to read again.
+ * A read for the UI normally sets a one-shot watch. Before 3.9, a server stores only one watch mode per session and
+ * path (ZOOKEEPER-4466; seen on 3.8.0). A one-shot watch would therefore replace a persistent watch on the same path.
+ * So a read sets no watch where the user has a persistent or recursive watch, and that watch's events are used instead.
+ * When the user removes that watch, the UI is told to read again.
  */
 
 import type { Clock } from '../../../core/base/clock.ts';
@@ -26,8 +26,8 @@ const CHANGE_KIND_BY_EVENT_TYPE: Partial<Record<number, ChangeKind>> = {
 };
 
 /**
- * Events from persistent watches are throttled. Unlike one-shot watches, they keep firing without waiting for the UI to
- * read again.
+ * The minimum interval between notifications that come from persistent watches. Unlike one-shot watches, they keep
+ * firing before the UI has read the znode again.
  */
 const THROTTLE_INTERVAL_MS = 200;
 
@@ -53,7 +53,10 @@ export class StaleNodeNotifier {
     return watch && !this.#watches.covers(path) ? this.#watcher : undefined;
   }
 
-  /** Handles an event from any watch, and marks paths as stale if they rely on one of the user's watches. */
+  /**
+   * Handles a watch event. If one of the user's watches covers the changed znode or its parent, that path is marked as
+   * stale.
+   */
   onEvent(event: WatchedEvent): void {
     const { type, path } = event;
     const what = CHANGE_KIND_BY_EVENT_TYPE[type];

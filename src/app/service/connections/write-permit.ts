@@ -1,4 +1,7 @@
-/** Allows writes on a read-only connection for a few minutes. The permit is never saved and expires automatically. */
+/**
+ * Temporarily allows writes on a read-only connection. The permission is never saved, and it expires after a few
+ * minutes.
+ */
 
 import type { CancelTimer, Clock } from '../../../core/base/clock.ts';
 import { TEMPORARY_WRITE_ACCESS_MINUTES } from '../../contract/connections.ts';

@@ -73,8 +73,9 @@ export function createHistoryHandlers(deps: HistoryDeps): HandlersOf<HistoryComm
 }
 
 /**
- * Whether an operation may have affected `path`, or also its descendants if `below` is true. An operation on several
- * znodes is indexed only by its topmost path, so it matches every path in that subtree.
+ * Whether an operation may have affected `path`. If `below` is true, the descendants of `path` count too. The index
+ * stores only the topmost path of an operation on several znodes, so such an operation matches every path in that
+ * subtree.
  */
 export function operationAffectsPath(operation: HistoryOperation, path: string | null, below: boolean): boolean {
   if (path === null || operation.path === path) return true;

@@ -1,8 +1,8 @@
 /**
- * The undo journal stores znodes on disk before the app overwrites or deletes them. It has one file per operation and
- * an index of all operations. `keep` resolves only once the images would survive a power failure. When the journal is
- * full, the oldest operations are evicted, but never the newest one or one in progress. An unreadable operation does
- * not affect the others.
+ * The undo journal stores a copy of each znode (its before-image) on disk before the app overwrites or deletes it. It
+ * has one file per operation, and an index. `save` resolves only once the copies are durable. When the journal is full,
+ * the oldest operations are evicted, but never the newest one or one in progress. An unreadable operation does not
+ * affect the others.
  */
 
 import * as v from 'valibot';
@@ -25,7 +25,8 @@ export type { OpenJournalOperation } from './operation-writer.ts';
 export const MAX_HISTORY_BYTES = 200 * 1024 * 1024;
 export const MAX_HISTORY_OPERATIONS = 5_000;
 /**
- * Create operations beyond this number are evicted first, so that a script cannot push out the copies of deleted data.
+ * The number of create operations to retain when the journal is full. Older creates are evicted before other
+ * operations, so that many creates cannot evict deleted data.
  */
 const MAX_PROTECTED_CREATES = 1_000;
 export const HISTORY_INDEX_FILE = 'index.log';
@@ -245,7 +246,7 @@ export class UndoJournal {
       if (indexed.operation.state === 'kept') await this.#tryRecount(operationId, indexed);
   }
 
-  /** Errors are only logged, because one unreadable operation must not disable the whole journal. */
+  /** Recounts the entries of an operation. Errors are only logged, so that the rest of the journal stays usable. */
   async #tryRecount(operationId: string, indexed: IndexedOperation): Promise<void> {
     try {
       await this.#recount(operationId, indexed);
@@ -255,7 +256,7 @@ export class UndoJournal {
     }
   }
 
-  /** @returns null if the line is damaged. */
+  /** Parses one line of an operation's file. Returns null if the line is damaged. */
   parse(line: string, operationId: string): JournalEntry | null {
     try {
       return parseJournalEntry(line, this.#parts.base64);
@@ -338,7 +339,7 @@ export class UndoJournal {
       await this.#index.replace(lines.map((line) => JSON.stringify(line)));
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
-      // The long index is still complete, so the write that triggered the compaction must not fail.
+      // The uncompacted index is still complete, so the write that triggered the compaction must not fail.
       this.#parts.logger.log('warn', 'the history index could not be compacted', { reason: error.message });
     }
   }
@@ -365,7 +366,7 @@ export class UndoJournal {
   }
 }
 
-/** Older releases skip index lines of an unknown kind, so a create is stored as a transfer job, which they can undo. */
+/** Converts an operation for the index. A create is stored as a transfer job, so that older releases can undo it. */
 const toStored = (operation: Operation): Operation =>
   operation.kind === 'create' ? { ...operation, kind: 'transfer', job: 'create' } : operation;
 

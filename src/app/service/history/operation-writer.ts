@@ -7,12 +7,12 @@ import type { AppendOnlyLog, Base64Codec } from '../../../core/transfer/ports.ts
 import { formatJournalEntry, parseJournalEntry } from './journal-entry.ts';
 
 /**
- * Withdrawn images are not removed from a file larger than this, because removing them loads the whole file into
+ * The maximum size of a journal file from which discarded entries are removed. Removing them loads the whole file into
  * memory.
  */
 const MAX_REWRITE_BYTES = 32 * 1024 * 1024;
 
-/** A journal operation to which before-images are still being added. */
+/** A journal operation that is still recording. Each entry is a before-image: the state of a znode before a write. */
 export interface OpenJournalOperation extends BeforeImageSink {
   readonly operationId: string;
   /** The number of znodes recorded so far. */
@@ -24,7 +24,7 @@ export interface OpenJournalOperation extends BeforeImageSink {
    */
   save(images: readonly BeforeImage[], after?: string | null): Promise<void>;
   /**
-   * Marks an image for removal when the operation ends. Use this if the write did not happen, so that History does not
+   * Marks an entry for removal when the operation ends. Use this if the write did not happen, so that History does not
    * list the znode as changed.
    */
   discard(path: string, action: BeforeImage['action']): void;
@@ -63,7 +63,7 @@ export class JournalOperationWriter implements OpenJournalOperation {
   }
 
   /**
-   * Adds the operation to the index and opens its file. `keep` calls this automatically.
+   * Adds the operation to the index and opens its file. `save` calls this automatically.
    *
    * @throws UsageError FileFailed if the index cannot be written.
    */

@@ -27,8 +27,8 @@ export const UNKNOWN_STAT: Stat = {
 };
 
 /**
- * Reads a znode with its ACL. The image for an ACL change needs no data, so ADMIN permission without READ is enough in
- * that case.
+ * Reads a znode's data and ACL before a write. An ACL change needs no data, so ADMIN permission without READ is enough
+ * in that case.
  *
  * @returns null if the znode does not exist or cannot be read.
  * @throws KeeperError other than NoNode and NoAuth, a transient error, or CancelledError.
@@ -68,7 +68,7 @@ export async function readBeforeImageOrPlaceholder(
 
 export const isPlaceholderImage = (image: BeforeImage): boolean => image.after === UNREADABLE;
 
-/** Returns the reason why undo cannot restore this image, or null if it can. */
+/** Returns the reason why undo cannot restore this journal entry, or null if it can. */
 export function findUndoObstacle(image: BeforeImage): 'notRecorded' | 'ephemeral' | 'aclMasked' | null {
   if (image.action === 'delete' && image.kind === 'ephemeral') return 'ephemeral';
   if (isPlaceholderImage(image)) return 'notRecorded';
@@ -76,7 +76,7 @@ export function findUndoObstacle(image: BeforeImage): 'notRecorded' | 'ephemeral
   return image.acl === null || image.aclMasked ? 'aclMasked' : null;
 }
 
-/** Builds the journal entry for a znode about which too little is known to undo the change. */
+/** Builds a placeholder entry. It records that a znode was changed, but does not hold enough to undo the change. */
 export function toPlaceholderImage(path: string, action: BeforeImage['action'], stat: Stat): BeforeImage {
   return { ...toAclImage(path, null, stat), action, aclMasked: true, after: UNREADABLE };
 }

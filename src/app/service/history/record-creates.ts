@@ -17,11 +17,14 @@ export interface CreatedZnode {
   /** The path that the server returned, including any sequence number. */
   readonly path: string;
   readonly data: Uint8Array | null;
-  /** Null if the reply was lost. Undo then cannot tell who created the znode, and reports it instead of deleting it. */
+  /**
+   * The Stat from the create reply, or null if the reply was lost. Without it, undo cannot verify who created the
+   * znode, so it does not delete the znode.
+   */
   readonly stat: Stat | null;
   /** The ACL that was requested. Undo uses it to detect another client's ACL change. */
   readonly acl?: readonly Acl[] | null;
-  /** Defaults to `persistent`. */
+  /** The kind of the znode. Defaults to `persistent`. */
   readonly kind?: BeforeImage['kind'];
   readonly ttlMs?: bigint | null;
 }
@@ -29,14 +32,14 @@ export interface CreatedZnode {
 /** Collects the znodes of one create operation. */
 export interface CreateRecorder {
   readonly operationId: string;
-  /** Call this after each successful create, and after one whose reply was lost. */
+  /** Records a created znode. Call this after each successful create, and after a create whose reply was lost. */
   add(znode: CreatedZnode): void;
-  /** Call this for a sequential create whose reply was lost and whose znode could not be identified. */
+  /** Records a sequential create whose reply was lost, so that only the prefix of the znode's name is known. */
   addUnnamed(prefix: string): void;
 }
 
 /**
- * Records the images of a write that has already succeeded. A disk error is only logged, because throwing would make
+ * Adds journal entries for a write that has already succeeded. A disk error is only logged, because throwing would make
  * the caller repeat the write.
  */
 export async function recordImagesAfterWrite(
@@ -60,7 +63,10 @@ export function toCreateImage(tools: TransferPlatformUtils, znode: CreatedZnode)
   return { ...base, kind, ttlMs, stat: stat ?? UNKNOWN_STAT, after };
 }
 
-/** Builds the entry for a sequential create whose reply was lost. Undo reports it under the name without its number. */
+/**
+ * Builds the journal entry for a sequential create whose reply was lost. The unknown sequence number is shown as `#`
+ * characters.
+ */
 export function toUnnamedCreateImage(prefix: string): BeforeImage {
   return toPlaceholderImage(prefix + UNKNOWN_SEQUENCE_SUFFIX, 'create', UNKNOWN_STAT);
 }

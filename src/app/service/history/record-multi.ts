@@ -32,9 +32,9 @@ export interface RecordedMultiDeps {
 }
 
 /**
- * Reads the before-images of a transaction. An operation with version -1 is pinned to the version of its image.
- * Otherwise a write by another client between the read and the transaction would be overwritten without a record in
- * History.
+ * Reads the znodes that a transaction will change, for the undo journal. Version -1 (any) in an operation is replaced
+ * by the version that was read. Otherwise the transaction could overwrite another client's newer write, which History
+ * would not have recorded.
  */
 export async function prepareTransaction(
   { client, tools, signal }: Omit<RecordedMultiDeps, 'journal'>,

@@ -7,10 +7,13 @@ import { ZooError } from '../../../core/model/errors.ts';
 import { isInSubtree } from '../../../core/model/znode-path.ts';
 import type { UndoJournal } from './journal.ts';
 
-/** Whether the znode at `path` with the czxid `current` was restored from the one with the czxid `original`. */
+/**
+ * Checks whether undo created the znode at `path` (czxid `current`) as the replacement for a deleted znode (czxid
+ * `original`).
+ */
 export type RestoredZnodeCheck = (path: string, current: bigint, original: bigint) => Promise<boolean>;
 
-/** Returns the check for the znodes of one operation. The journal is read only when the check is first used. */
+/** Creates the `RestoredZnodeCheck` for one operation. The journal is read only when the check is first used. */
 export function createRestoredZnodeCheck(journal: UndoJournal, operationId: string, root: string): RestoredZnodeCheck {
   let loading: Promise<Map<string, string>> | null = null;
   return async (path, current, original) => {
@@ -26,7 +29,10 @@ export function createRestoredZnodeCheck(journal: UndoJournal, operationId: stri
   };
 }
 
-/** Maps the czxid and path of each znode that a later undo recreated to its former czxid. */
+/**
+ * Finds the znodes that later undo operations recreated. The map goes from each znode's new czxid and path to its
+ * original czxid.
+ */
 async function readOrigins(journal: UndoJournal, operationId: string, root: string): Promise<Map<string, string>> {
   const { profileId } = (await journal.get(operationId)).operation;
   const origins = new Map<string, string>();

@@ -54,7 +54,9 @@ export interface UndoObserver {
 const MAX_CONCURRENCY = 32;
 const PROGRESS_INTERVAL_MS = 250;
 
-/** These failures can result from an ACL that has not been restored yet. */
+/**
+ * The reasons for a failed entry that may be caused by an ACL that has not been restored yet. Such entries are retried.
+ */
 const ACL_DEPENDENT_REASONS = ['NoAuth', 'parentMissing', 'hasChildren', 'sourceNotRestored', 'exists'];
 
 /** Returns the root of the subtree that contains every znode of an operation. */
@@ -83,12 +85,12 @@ class UndoJob implements JobHandle {
   #plan: UndoPlan | null = null;
   #undoneEarlier: ReadonlySet<number> = new Set();
   /**
-   * Whether the operation was a rename or move. Its created znodes are then copies, which must not be deleted while an
-   * original is still missing.
+   * Whether the operation was a rename or move. If so, the znodes at the new path are deleted only after all znodes at
+   * the old path are restored.
    */
   #protectsCopies = false;
   readonly #missingOriginals = new Set<number>();
-  /** ACLs that are restored after everything else, and the entries that are retried after them. */
+  /** The ACL changes that are undone after data and children. The entries in `#retries` are tried again after that. */
   readonly #deferredAcls: PlannedUndoEntry[] = [];
   readonly #retries = new Set<PlannedUndoEntry>();
 

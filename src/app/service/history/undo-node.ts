@@ -65,7 +65,7 @@ export async function undoJournalEntry(context: UndoContext, entry: JournalEntry
 class NodeUndo {
   readonly #context: UndoContext;
   readonly #entry: JournalEntry;
-  /** The last image that was recorded for this undo's own write. */
+  /** The most recent journal entry that this undo recorded before its own write. */
   #recorded: JournalEntry | null = null;
   /** The state of the znode just before a write whose reply was lost. */
   #stateBeforeLostWrite: string | null = null;
@@ -81,7 +81,8 @@ class NodeUndo {
   async run(): Promise<UndoOutcome | 'defer'> {
     const entry = this.#entry;
     for (let attempt = 1; ; attempt++) {
-      // A deleted znode is nearly always still absent, and the create fails safely if it is not.
+      // To restore a deleted znode, try the create without reading first. The znode is nearly always still absent, and
+      // the create fails safely otherwise.
       const assumeAbsent = attempt === 1 && entry.action === 'delete' && findUndoObstacle(entry) === null;
       const current = assumeAbsent ? null : await this.#readCurrent();
       const decision = decideUndo(this.#context, entry, current);
@@ -145,7 +146,7 @@ class NodeUndo {
   #confirm(current: CurrentZnode | null): UndoOutcome {
     if (this.#stateBeforeLostWrite === null) return undoSucceeded('same');
     if (this.#entry.action === 'delete' && current !== null) {
-      // The first create is sent without a read, so an identical znode may have been there all along.
+      // The first create is sent without a read. If the znode is older than this undo, the create did not make it.
       if (current.image.stat.czxid <= this.#context.startZxid) return undoSucceeded('same');
       this.#recordRecreation(current.image.stat);
     }
@@ -190,8 +191,8 @@ class NodeUndo {
   }
 
   /**
-   * Overwrites a znode that another client created with the deleted znode's ACL and data. The order of the two writes
-   * ensures that neither value is exposed under the wrong ACL.
+   * Restores a deleted znode whose path another client has reused, by overwriting its ACL and data. The two writes are
+   * ordered so that no data is exposed under the wrong ACL.
    */
   async #replace(): Promise<UndoOutcome> {
     const restore = (action: 'setAcl' | 'setData', contentPending: boolean): Promise<UndoOutcome | 'defer'> =>

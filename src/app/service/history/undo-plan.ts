@@ -47,7 +47,7 @@ export async function planUndo(
   selected: ReadonlySet<number> | null,
 ): Promise<UndoPlan> {
   const { operation } = await journal.get(operationId);
-  // A znode is recorded again if another client changed it before the write. Only the last image counts.
+  // A znode can have several entries, if another client changed it before the write. Only the last entry is used.
   const latest = new Map<string, ScannedEntry>();
   let lines = 0;
   let valid = 0;
@@ -71,8 +71,8 @@ export async function planUndo(
 }
 
 /**
- * Yields each entry with its image, in the given order. The image is null if its line was damaged after the plan was
- * made.
+ * Yields each planned entry with its recorded znode state (`image`), in the given order. `image` is null if its line
+ * was damaged after the plan was made.
  */
 export async function* loadUndoImages(
   journal: UndoJournal,
@@ -125,7 +125,7 @@ function isAtOrBelowAny(path: string, roots: ReadonlySet<string>): boolean {
   return false;
 }
 
-/** Parents are restored before their children, and deleted after them. */
+/** Sorts entries by stage and then by depth. Parents are restored before their children, and deleted after them. */
 function compareEntries(first: PlannedUndoEntry, second: PlannedUndoEntry): number {
   if (first.stage !== second.stage) return STAGES.indexOf(first.stage) - STAGES.indexOf(second.stage);
   const direction = first.stage === 'removeCreated' || first.stage === 'removeReplacement' ? -1 : 1;

@@ -9,10 +9,7 @@ const CREATED_BATCH_SIZE = 256;
 export class UndoRecorder {
   readonly #operation: OpenJournalOperation;
   readonly #created: JournalEntry[] = [];
-  /**
-   * The images that are waiting for the previous disk write to finish. They are written together, so they need only one
-   * fsync.
-   */
+  /** The next batch of entries, which waits for the previous disk write to finish. A batch needs only one fsync. */
   #next: { readonly images: JournalEntry[]; readonly written: Promise<void> } | null = null;
   #previous: Promise<unknown> = Promise.resolve();
 
@@ -21,7 +18,7 @@ export class UndoRecorder {
   }
 
   /**
-   * Records an image, and resolves when it is durable.
+   * Records a journal entry, and resolves when it is durable.
    *
    * @throws UsageError FileFailed if the journal cannot be written.
    */
@@ -39,7 +36,7 @@ export class UndoRecorder {
     return this.#next.written;
   }
 
-  /** Removes the image of a write that certainly did not take place. */
+  /** Removes the journal entry of a write that certainly did not take place. */
   withdraw({ path, action }: JournalEntry): void {
     this.#operation.discard(path, action);
   }

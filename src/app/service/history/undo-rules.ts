@@ -31,8 +31,11 @@ export interface UndoOutcome {
 }
 
 /**
- * What undo does with an entry. `write` applies its inverse, `replace` gives an existing znode the data and ACL of the
- * deleted one, and `defer` postpones an ACL change. An outcome means that nothing is written.
+ * What undo does with a journal entry.
+ * - `write`: reverts the change.
+ * - `replace`: gives an existing znode the data and ACL of the deleted one.
+ * - `defer`: postpones an ACL change.
+ * - An `UndoOutcome`: nothing is written.
  */
 export type UndoDecision = UndoOutcome | 'write' | 'replace' | 'defer';
 
@@ -41,7 +44,7 @@ export interface UndoRules {
   readonly identities: readonly Id[];
   /** The user's choice for znodes that another client has changed since the operation. */
   readonly conflicts: 'leave' | 'overwrite';
-  /** Whether data and children are still to be restored, so that some ACLs have to wait. */
+  /** Whether data and children are still being restored. Some ACL changes must wait until that is done. */
   readonly contentPending: boolean;
 }
 
@@ -49,7 +52,10 @@ export interface UndoRules {
 export interface CurrentZnode {
   /** The znode's current state, or a placeholder if it cannot be read. */
   readonly image: BeforeImage;
-  /** `same` is the znode of the entry, `restored` its copy made by an earlier undo, and `other` any other znode. */
+  /**
+   * How this znode relates to the one in the journal entry. It is the `same` znode, a copy that an earlier undo
+   * `restored`, or any `other` znode.
+   */
   readonly identity: 'same' | 'restored' | 'other';
 }
 

@@ -77,7 +77,7 @@ export function createJournaledWriter(journal: UndoJournal, tools: TransferPlatf
       const image = await readBeforeImageOrPlaceholder(client, path, change.action, signal);
       if (image === null) throw new KeeperError(ErrorCode.NoNode, path);
       if (isPlaceholderImage(image)) {
-        // ADMIN permission is enough to read an ACL. The session lacks it, so the server would reject setACL too.
+        // The ACL is unreadable, so the session lacks ADMIN permission. The server would therefore reject setACL too.
         if (change.action === 'setAcl') throw new KeeperError(ErrorCode.NoAuth, path);
         throw new UsageError('NotUndoable', `${path} cannot be read, so History cannot record its value`);
       }

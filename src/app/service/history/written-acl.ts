@@ -6,8 +6,8 @@ import type { TransferPlatformUtils } from '../../../core/transfer/ports.ts';
 import { hashAcl } from '../../../core/transfer/hashes.ts';
 
 /**
- * The prefix of a recorded ACL that lists its entries instead of a hash. An ACL with `auth` entries cannot be hashed,
- * because the server expands them.
+ * Marks a journaled ACL that is stored as a list of entries instead of a hash. An ACL with `auth` entries cannot be
+ * compared by hash, because the server expands them.
  */
 const AUTH_PREFIX = 'auth:';
 const ListedEntriesSchema = v.array(v.tuple([v.number(), v.string(), v.string()]));

@@ -49,10 +49,10 @@ export function assertJobTargetsWritable(connections: ConnectionsService, work: 
 }
 
 /**
- * Reopens the connections of an interrupted job that are no longer open.
+ * Reopens the closed connections of an interrupted job.
  *
  * @param profiles The result of `mapJobConnectionsToProfiles` from the job's last run.
- * @returns The job's work with the new connection IDs.
+ * @returns The job specification with the new connection IDs.
  */
 export async function reopenJobConnections(
   connections: ConnectionsService,

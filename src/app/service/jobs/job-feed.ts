@@ -5,8 +5,8 @@ import type { NewFeedEntry } from '../connections/activity-feed.ts';
 import { getJobConnectionIds } from './job-work.ts';
 
 /**
- * Returns one summary entry for each connection of a job, so that the feed accounts for all of the app's requests. The
- * entry is a write if the job changed znodes on that connection.
+ * Returns one event feed entry for each connection that a job used. The entry summarizes the job's requests. Its kind
+ * is `write` if the job changed znodes on that connection.
  */
 export function createJobFeedEntries(job: TransferJob): [connectionId: string, entry: NewFeedEntry][] {
   const { work, dryRun } = job;

@@ -7,7 +7,7 @@ import type { UndoJournal, OpenJournalOperation } from '../history/journal.ts';
 import { mapJobConnectionsToProfiles } from './job-connections.ts';
 import { combineMoveOperations } from './split-operation.ts';
 
-/** @returns null for a job that does not write to an ensemble. */
+/** Begins the History operation for a job. Returns null for a job that does not write to an ensemble. */
 export async function beginJournalOperation(
   { connections, journal }: { readonly connections: ConnectionsService; readonly journal: UndoJournal },
   work: TransferJobSpec,

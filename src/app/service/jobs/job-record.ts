@@ -104,7 +104,7 @@ export function serializeStoredJob(job: StoredJob): string {
 
 const StoredJobSchema = v.object({ record: TransferJob, profiles: v.record(v.string(), v.string()) });
 
-/** @returns null if the line is not a valid stored job. */
+/** Parses a stored job. Returns null if the line is not valid. */
 export function parseStoredJob(text: string): StoredJob | null {
   try {
     const value: unknown = JSON.parse(text, (_key, field: unknown) => {
@@ -118,7 +118,7 @@ export function parseStoredJob(text: string): StoredJob | null {
   }
 }
 
-/** @returns null if the line is not a valid job item. */
+/** Parses one stored item of a job's report. Returns null if the line is not valid. */
 export function parseStoredJobItem(text: string): TransferItem | null {
   try {
     const parsed = v.safeParse(TransferItem, JSON.parse(text));

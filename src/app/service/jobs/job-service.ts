@@ -32,7 +32,7 @@ import { JobStore, MAX_STORED_PROBLEM_ITEMS } from './job-store.ts';
 import type { JobSessionDeps } from './job-sessions.ts';
 import { toEngineWork, toJobOptions, type EngineWorkDeps } from './job-work.ts';
 
-/** Jobs are limited because each one has up to two sessions and adds load to the servers. */
+/** The maximum number of concurrent jobs. Each job has up to two sessions and adds load to the servers. */
 export const MAX_RUNNING_JOBS = 4;
 /** How many finished jobs are retained. Previews are held in memory only. */
 const MAX_FINISHED_JOBS = 100;
@@ -206,7 +206,7 @@ export class JobService {
 
   async #begin(entry: JobEntry, job: JobHandle): Promise<void> {
     if (isPersisted(entry.record)) await this.#store.save(entry);
-    // `close` would not wait for this job. If it was saved, the next run shows it as interrupted.
+    // The service began closing during the save. Do not start the job; the next run shows it as interrupted.
     if (this.#closed) throw appClosingError();
     this.#entries.set(entry.record.jobId, entry);
     entry.job = job;
@@ -292,7 +292,8 @@ export class JobService {
     return {
       onItems: (items) => entry.items.add(items.map((item) => ({ ...item, differences: [...item.differences] }))),
       onProgress: (progress) => {
-        // Only the final record announces the end, because it also carries the failure, warnings and History entry.
+        // Skip the last progress update. The final record reports the end, with the failure, warnings and History
+        // entry.
         const hasEnded = ['done', 'stopped', 'cancelled'].includes(progress.state);
         if (entry.job !== null && !hasEnded) this.#update(entry, withJobProgress(entry.record, progress));
       },
@@ -376,7 +377,7 @@ export class JobService {
 
 const appClosingError = (): UsageError => new UsageError('Closed', 'the app is closing');
 
-/** Previews and comparisons are not saved to disk, because they change nothing and are quick to repeat. */
+/** Whether a job is saved to disk. Previews and comparisons are not, because they change nothing. */
 function isPersisted({ dryRun, work }: TransferJob): boolean {
   return !dryRun && work.kind !== 'compare';
 }

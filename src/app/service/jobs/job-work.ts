@@ -53,8 +53,8 @@ export function listWrittenConnectionIds(work: AnyTransferJobSpec): readonly str
 }
 
 /**
- * Returns the same work with new connection ids. A resumed job needs this, because connection ids are not valid after
- * the app restarts.
+ * Returns a copy of the job specification with new connection IDs. A resumed job needs this, because connection IDs are
+ * not valid after the app restarts.
  */
 export function replaceConnectionIds<W extends AnyTransferJobSpec>(
   work: W,

@@ -88,7 +88,7 @@ async function readFromFile(
   return null;
 }
 
-/** Copies a znode into the form that can be sent to a view. */
+/** Converts a znode to the form that is sent to the UI. */
 export function toTransferNode({ data, acl, aclMasked, kind, ttlMs, stat }: FullNode | NodeRecord): TransferNode {
   return {
     data: asContractData(data),

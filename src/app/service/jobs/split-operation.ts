@@ -3,8 +3,9 @@
 import type { OpenJournalOperation } from '../history/journal.ts';
 
 /**
- * Presents both operations as one. Deletes are recorded in the source's operation and everything else in the target's.
- * The combined id is that of the source if it has entries.
+ * Combines the source's and the target's journal operations into one. Deletes are recorded in the source's operation,
+ * and all other changes in the target's. The combined operation has the source's ID, or the target's ID if the source
+ * has no entries.
  */
 export function combineMoveOperations(
   source: OpenJournalOperation,

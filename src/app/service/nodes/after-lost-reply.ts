@@ -10,8 +10,9 @@ import { withTimeout } from '../../../core/tasks/cancel.ts';
 export const LOST_REPLY_TIMEOUT_MS = 15_000;
 
 /**
- * Runs `read` after a `sync`, because the client may have reconnected to a server that has not applied the write yet.
- * There is no cancel signal, because a cancelled operation still has to report what it did.
+ * Reads znodes to find out whether a write with a lost reply was applied. It sends `sync` first, because the client may
+ * have reconnected to a server that lags behind. It cannot be cancelled, because even a cancelled operation must report
+ * what it did.
  *
  * @returns null if the server could not be read in time.
  */

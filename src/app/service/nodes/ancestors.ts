@@ -19,7 +19,7 @@ export interface NearestAncestor {
   readonly acl: readonly Acl[] | null;
   /** The ancestor's stat, or null if the session may not read it. */
   readonly stat: Stat | null;
-  /** The missing znodes below the ancestor, topmost first. */
+  /** The paths between the ancestor and the new znode that do not exist yet, topmost first. */
   readonly missing: readonly string[];
 }
 
@@ -42,7 +42,7 @@ export async function readNearestAncestor(
     try {
       return { path, ...(await readAclAndStat(client, path, signal)), missing: missing.reverse() };
     } catch (error) {
-      // The caller must not report a lost read as a create with an unknown outcome.
+      // Nothing has been written yet, so rethrow the connection loss as an error that is safe to retry.
       if (error instanceof ConnectionLostError) throw new ConnectionLostError(error.message, false);
       const nextPath = parentPath(path);
       if (nextPath === null || !isKeeperError(error, 'NoNode')) throw error;

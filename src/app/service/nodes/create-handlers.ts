@@ -134,8 +134,8 @@ async function createNode(
 }
 
 /**
- * Whether the create needs the session's identities. The lookup is avoided if possible, because it can involve a
- * four-letter command, which is slow on servers that do not reply to it.
+ * Whether the create needs the session's identities. Looking them up may send a four-letter command, which is slow if
+ * the server does not reply. So the lookup is skipped where possible.
  */
 function needsIdentities({ acl }: CreateParams, ancestor: NearestAncestor): boolean {
   if (ancestor.missing.length > 0) return true;

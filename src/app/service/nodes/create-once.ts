@@ -20,7 +20,7 @@ import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 
 /** The time limit for checking the outcome after a lost reply, including the wait for the session to reconnect. */
 const CHECK_TIMEOUT_MS = 10_000;
-/** If more siblings than this were created in the meantime, they are not searched for the lost sequential znode. */
+/** The maximum number of new siblings that are inspected to find a sequential znode whose create reply was lost. */
 const MAX_CANDIDATES = 1_000;
 const MAX_CONCURRENCY = 16;
 
@@ -108,7 +108,8 @@ async function checkOutcome(
   if (stat === null || baseline.parent === null || stat.czxid !== baseline.parent.czxid) return 'unknown';
   const first = countCreatedChildren(baseline.parent);
   const count = countCreatedChildren(stat) - first;
-  // A missing znode alone proves nothing, because another client may have deleted it already.
+  // No child was created under the parent, so the request was not applied. A missing znode alone would not prove that,
+  // because another client may have deleted it.
   if (count === 0) return 'notApplied';
   // Only an ephemeral znode records its creator. If several persistent znodes were created, a matching one could belong
   // to another client.

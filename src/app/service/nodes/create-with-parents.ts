@@ -27,7 +27,10 @@ export interface NodeAndParentAcls {
 }
 
 export interface CreateWithParentsContext extends CreateSessionContext {
-  /** Chooses the ACLs again when another client creates a parent first, because that parent may be stricter. */
+  /**
+   * Chooses the ACLs again after another client has created one of the missing parents. That parent may have a stricter
+   * ACL.
+   */
   readonly chooseAcls: (ancestor: NearestAncestor) => NodeAndParentAcls | Promise<NodeAndParentAcls>;
   /** Receives every znode that was created, or may have been. */
   readonly recorder?: Pick<CreateRecorder, 'add' | 'addUnnamed'>;

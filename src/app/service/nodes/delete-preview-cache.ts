@@ -11,10 +11,7 @@ interface Preview {
   readonly token: string;
   readonly connectionId: string;
   readonly path: string;
-  /**
-   * The selected descendants to delete, in which case the znode at `path` is not deleted. Null deletes the znode
-   * itself.
-   */
+  /** The selected descendants of `path` to delete. If null, the znode at `path` is deleted with its whole subtree. */
   readonly only: readonly string[] | null;
   readonly plan: DeletePlan;
   /** The expiry time on the monotonic clock. */

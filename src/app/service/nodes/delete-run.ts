@@ -30,7 +30,7 @@ export interface DeleteSession {
 }
 
 const MAX_CONCURRENCY = 32;
-/** Each image takes one request for the data and one for the ACL. */
+/** Recording a znode in the journal takes one request for its data and one for its ACL. */
 const REQUESTS_PER_IMAGE = 2;
 /** The limits, in znodes and in bytes of data, for one batch that is written to the journal. */
 const MAX_BATCH_NODES = 256;
@@ -145,7 +145,7 @@ class DeleteRun {
   /**
    * Records the current state of the znodes in the journal.
    *
-   * @returns false if that fails. None of them may be deleted in that case.
+   * @returns false if recording fails. The batch must not be deleted in that case.
    */
   async #recordBatch(nodes: readonly NodeToDelete[]): Promise<boolean> {
     const read = (node: NodeToDelete) => this.#readBeforeDelete(node);
@@ -163,9 +163,9 @@ class DeleteRun {
   }
 
   /**
-   * Checks that a znode still matches the plan.
+   * Reads a znode and checks that it still matches the plan.
    *
-   * @returns The znode's image, or null if it must be skipped.
+   * @returns The state to record in the journal, or null if the znode must be skipped.
    */
   async #readBeforeDelete(node: NodeToDelete): Promise<BeforeImage | null> {
     const image = await readBeforeImageOrPlaceholder(this.#connection.client, node.path, 'delete', this.#signal);
@@ -197,7 +197,7 @@ class DeleteRun {
     return true;
   }
 
-  /** @returns The number of planned znodes that have not been attempted yet. */
+  /** Deletes one batch of the plan. Returns the number of planned znodes that have not been attempted yet. */
   async #deleteBatch(start: number, end: number): Promise<number> {
     let next = end - 1;
     const worker = async (): Promise<void> => {
@@ -246,7 +246,7 @@ class DeleteRun {
   }
 
   /**
-   * Records a delete with an unknown outcome. The image stays in the journal, because the znode may have been deleted.
+   * Records a delete with an unknown outcome. Its journal entry is retained, because the znode may have been deleted.
    */
   #countUnconfirmed(path: string): void {
     this.#recorded.delete(path);
@@ -269,7 +269,7 @@ class DeleteRun {
     }
   }
 
-  /** A multi is atomic, so one surviving znode proves that it was not applied. */
+  /** Determines the outcome of a multi whose reply was lost. If any znode still exists, the multi was not applied. */
   async #resolveLostMulti(error: ZooError): Promise<void> {
     const survivors = await this.#findSurvivors(this.#planned);
     if (survivors?.size !== 0) this.#stopped = toFailure(error);
@@ -308,7 +308,7 @@ function findSkipReason(node: NodeToDelete, image: BeforeImage | null): SkipReas
   // If the stat is unreadable, the placeholder has no czxid to compare.
   if (isPlaceholderImage(image) && stat.czxid === 0n) return null;
   if (node.czxid !== null && stat.czxid !== node.czxid) return 'recreated';
-  // A lower version comes from a server that lags behind. The versioned delete decides in that case.
+  // Only a higher version counts as a change. A lower version comes from a server that lags behind.
   const dataChanged = node.version >= 0 && stat.version > node.version;
   return dataChanged || stat.aversion > (node.aversion ?? Infinity) ? 'modified' : null;
 }

@@ -22,14 +22,17 @@ export interface NodeToDelete {
    * The data version, or -1 if the stat is unreadable. Such a znode is deleted even if it has changed since the scan.
    */
   readonly version: number;
-  /** Null if the stat is unreadable. */
+  /** The znode's czxid, or null if its stat is unreadable. */
   readonly czxid: bigint | null;
   readonly ephemeral: boolean;
   readonly dataLength: number;
-  /** Present if the scan could read the znode's stat. */
+  /** The ACL version. Absent if the scan could not read the znode's stat. */
   readonly aversion?: number;
   readonly numChildren?: number;
-  /** True if the user was promised an undo: the znode is deleted only after History has recorded it. */
+  /**
+   * Whether the znode may be deleted only after History has recorded it, because the preview said that undo is
+   * possible.
+   */
   readonly mustRecord?: boolean;
   /** Whether the session sees masked digest hashes in the ACL. Set only if `checkAcls` is true. */
   readonly aclMasked?: boolean;
@@ -164,7 +167,7 @@ class DeleteScanner {
     this.#onProgress(this.#done, this.#found);
   }
 
-  /** @returns null if the znode does not exist. A missing root throws NoNode instead. */
+  /** Reads a znode's stat and children. Returns null if it does not exist, except that a missing root throws NoNode. */
   async #inspect(path: string, isRoot: boolean, signal: CancelSignal): Promise<NodeInspection | null> {
     try {
       const { children, stat } = await this.#connection.client.getChildren(path, { signal });

@@ -10,8 +10,8 @@ import type { NodeRecord } from '../../../core/transfer/record.ts';
 export type FullNode = Pick<NodeRecord, 'data' | 'acl' | 'aclMasked' | 'kind' | 'ttlMs'> & { readonly stat: Stat };
 
 /**
- * Reads the data, stat and ACL of a znode. The ACL is null if the session may not read it, because the data is still
- * useful. Container and TTL znodes appear as persistent, because DataNode.copyStat hides their special ephemeralOwner.
+ * Reads the data, stat and ACL of a znode. If only the ACL is unreadable, `acl` is null. Container and TTL znodes
+ * appear as persistent, because DataNode.copyStat hides their special ephemeralOwner.
  *
  * @returns null if the znode does not exist.
  * @throws KeeperError NoAuth if the data may not be read, a transient error, or CancelledError.

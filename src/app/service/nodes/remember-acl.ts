@@ -1,4 +1,4 @@
-/** Remembers the ACLs of znodes, because a server cannot report them once the znodes are deleted. */
+/** Caches the ACLs of znodes, so that a deleted znode can be recreated with its previous ACL. */
 
 import { OPEN_ACL, equalAcls, hasMaskedDigest, type Acl } from '../../../core/model/acl.ts';
 import type { Stat } from '../../../core/model/stat.ts';
@@ -9,7 +9,10 @@ export function rememberAcl({ notes }: OpenConnection, path: string, acl: readon
   notes.acls.set(path, { acl: equalAcls(acl, OPEN_ACL) ? OPEN_ACL : acl, czxid: stat.czxid, aversion: stat.aversion });
 }
 
-/** Reads the ACL in the background, unless the remembered one is complete and belongs to `stat`. */
+/**
+ * Reads a znode's ACL into the cache in the background. Does nothing if the cached ACL is current and has no masked
+ * digests.
+ */
 export function refreshRememberedAcl(connection: OpenConnection, path: string, { czxid, aversion }: Stat): void {
   const known = connection.notes.acls.get(path);
   if (known?.czxid === czxid && known.aversion === aversion && !hasMaskedDigest(known.acl)) return;

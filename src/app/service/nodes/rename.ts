@@ -19,10 +19,7 @@ import { sendRecordedMulti, type RecordedMultiDeps } from '../history/record-mul
 import { scanForDeletion, type DeleteScanResult } from './delete-scan.ts';
 import { isUndeletableSystemPath } from './system-paths.ts';
 
-/**
- * The size limits for a rename. Its transaction goes to every server as one packet, which jute.maxbuffer limits (1 MB
- * by default).
- */
+/** The size limits for a rename. The whole transaction must fit in jute.maxbuffer (1 MB by default). */
 export const MAX_RENAME_NODES = 500;
 const MAX_TRANSACTION_BYTES = 400_000;
 const MAX_CONCURRENT_READS = 16;

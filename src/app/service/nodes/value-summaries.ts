@@ -8,7 +8,7 @@ import { maskSecretsInText } from '../../../core/values/secrets.ts';
 import { formatLayerChain, decodeValueAsText } from '../../../core/values/value-text.ts';
 import type { NodeSource } from '../sources/node-source.ts';
 
-/** Longer values are not read. Only their size is shown. */
+/** The largest znode data that is read for a summary. For larger data, only the size is shown. */
 const MAX_VALUE_BYTES = 4_096;
 const MAX_DECOMPRESSED_BYTES = 256 * 1024;
 const MAX_SUMMARY_LENGTH = 200;

@@ -50,7 +50,10 @@ function serverKey({ host, port }: HostPort): string {
   return address === '127.0.0.1' || address === `${'0.'.repeat(15)}1` ? `loopback:${port}` : `${address}:${port}`;
 }
 
-/** The same name can mean different servers behind different SSH hosts or in different Kubernetes namespaces. */
+/**
+ * Whether a host name means the same server for both connections. It does not if they use different SSH hosts or
+ * Kubernetes namespaces.
+ */
 function isSameNetwork(a: AccessSettings, b: AccessSettings, { host }: HostPort): boolean {
   if (a.kubernetes !== undefined && b.kubernetes !== undefined) {
     const settings = ['context', 'namespace', 'kubeconfig'] as const;
@@ -60,7 +63,7 @@ function isSameNetwork(a: AccessSettings, b: AccessSettings, { host }: HostPort)
   return !(isTunnelled(a) || isTunnelled(b)) || !isLoopback(host);
 }
 
-/** Null means kubectl's current setting, which could be the same as the other connection's explicit setting. */
+/** Whether two kubectl settings could be equal. Null stands for kubectl's current setting, so it matches any value. */
 const maybeEqual = (a: string | null, b: string | null): boolean => a === null || b === null || a === b;
 
 const sshHostOf = (destination: string): string => destination.replace(/^(?:.*@|ssh:\/\/)/, '').toLowerCase();

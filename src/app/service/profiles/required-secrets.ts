@@ -28,7 +28,8 @@ export interface SessionSecrets {
 
 export interface RequiredSecretsService {
   /**
-   * Lists the required secrets that are not stored, including those already provided. Add any new kind of secret here.
+   * Lists the secrets that a profile requires but that are not stored. Secrets that the user has provided during this
+   * run are included.
    */
   missing(profile: ConnectionProfile): Promise<RequiredSecret[]>;
   /** Provides values for required secrets by id. Unknown ids are ignored. */

@@ -26,7 +26,7 @@ export interface RoutePromptService {
   createPrompter(connection: string): RoutePrompter;
   list(): RoutePrompt[];
   claim(id: string, caller: Caller): boolean;
-  /** @param answer Null if the user dismissed the prompt. */
+  /** Resolves a pending prompt. A null answer means that the user dismissed it. */
   answer(id: string, answer: RoutePromptAnswer | null): void;
 }
 

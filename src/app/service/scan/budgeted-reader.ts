@@ -82,8 +82,7 @@ export class BudgetedNodeReader {
    * Returns how many children were ever created under a znode, or null if this server's `cversion` does not reveal it.
    */
   countCreatedChildren({ cversion, numChildren }: Stat): number | null {
-    // ZooKeeper counts creations, and reports `cversion` as twice that number minus the number of existing children
-    // (DataNode.copyStat).
+    // ZooKeeper reports `cversion` as 2 * (children ever created) - numChildren (DataNode.copyStat).
     return this.nodes.getTraits?.().cversionCountsChildren === false ? null : (cversion + numChildren) >>> 1;
   }
 

@@ -18,7 +18,7 @@ import { LiveSubtreeWalker, type LiveWalkOptions } from '../../../core/transfer/
 
 const MAX_UNREADABLE_PATHS = 20;
 
-/** The data that a scan needs of each znode. A file always provides everything that it has. */
+/** Selects the znode fields that a scan reads. A file source ignores this and provides all of its fields. */
 type ScanFields = Pick<LiveWalkOptions, 'acl' | 'data' | 'within'>;
 
 export interface ScanSource {

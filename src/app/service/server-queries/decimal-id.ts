@@ -2,7 +2,7 @@
 
 export const DECIMAL_ID_PATTERN = /^-?\d{1,19}$/;
 
-/** @returns Null if the value is not a 64-bit integer. */
+/** Parses a decimal session ID. Returns null if the value is not a 64-bit integer. */
 export function parseDecimalSessionId(value: unknown): bigint | null {
   if (typeof value === 'number' && Number.isSafeInteger(value)) return BigInt(value);
   return typeof value === 'string' && DECIMAL_ID_PATTERN.test(value) ? BigInt.asIntN(64, BigInt(value)) : null;

@@ -16,7 +16,8 @@ type Fields = Readonly<Record<string, unknown>>;
 export function parseAdminServerReply(text: string): Fields | null {
   let value: unknown;
   try {
-    // Strings are matched first, so that digits in a path stay as they are.
+    // Quote large integers so that they keep their precision. String literals are matched first, so digits inside them
+    // are not changed.
     value = JSON.parse(
       text.replace(/"(?:[^"\\]|\\.)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/g, (token) =>
         DECIMAL_ID_PATTERN.test(token) && token.length > 15 ? `"${token}"` : token,

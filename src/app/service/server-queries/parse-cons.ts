@@ -26,10 +26,13 @@ export interface ClientConnection {
 
 /** ZooKeeper prints ` name/address:port[1](…)`, and Keeper prints ` address:port(…)`. */
 const CONNECTION_LINE = /^\s*(?:[^\s/]*\/)?([^\s/]+):(\d{1,5})(?:\[\d*\])?\((.*=.*)\)\s*$/;
-/** A blank line, or a connection that ZooKeeper closed while it wrote the reply. */
+/** Matches a blank line, or the line of a connection that closed while ZooKeeper was writing the reply. */
 const IGNORED_LINE = /^\s*(?:null\[\d*\]\(.*\)\s*)?$/;
 
-/** Returns null if no line is a connection. The list is incomplete if `hasUnreadableConsLine` is true. */
+/**
+ * Parses the reply to `cons`. Returns null if it lists no connection. Lines in an unknown format are skipped; see
+ * `hasUnreadableConsLine`.
+ */
 export function parseCons(text: string): ClientConnection[] | null {
   const clients = splitIntoCopiedLines(text).flatMap((line) => {
     const match = CONNECTION_LINE.exec(line);

@@ -19,9 +19,12 @@ import { parseAdminServerReply } from './parse-admin.ts';
 
 /** The default port of Apache's AdminServer. */
 const ADMIN_PORT = 8080;
-/** A server may have been restarted with another whitelist, so refusals are forgotten at this interval. */
+/** How long a refused four-letter command is not sent again. The server may be restarted with another whitelist. */
 const REFUSAL_TTL_MS = 30_000;
-/** A missing AdminServer is remembered for longer, because a filtered port delays the query until it times out. */
+/**
+ * How long an unavailable AdminServer is not queried again. The time is long because a query to a filtered port has to
+ * time out.
+ */
 const NO_ADMIN_SERVER_TTL_MS = 600_000;
 
 export interface ServerQueryContext {
@@ -45,7 +48,7 @@ interface RefusalCache {
 
 const refusals = new WeakMap<OpenConnection, RefusalCache>();
 
-/** Returns a connection's refusals, after removing those that have expired. */
+/** Returns the commands that a connection's servers have refused, after removing expired entries. */
 function getRefusals(connection: OpenConnection, nowMs: number): ServerQueryContext['refused'] {
   const cache: RefusalCache = refusals.get(connection) ?? {
     refused: new Map(),
@@ -69,8 +72,8 @@ const rejectAdminQuery: ServerCommandSender = ({ host }) =>
   Promise.reject(new ConnectionLostError(`${host}: its AdminServer is not asked`, false));
 
 /**
- * Creates the query context for an open connection. Every query appears in the connection's command log. AdminServers
- * are queried only if the last argument is given.
+ * Creates the query context for an open connection. Every query appears in the connection's request log. AdminServers
+ * are queried only if `queryAdminServer` is passed.
  */
 export function createServerQueryContext(
   connection: OpenConnection,

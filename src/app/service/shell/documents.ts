@@ -1,6 +1,6 @@
 /**
- * Keeps a versioned JSON document in a Store. If the document is damaged or was written by a newer release, it is moved
- * aside before anything can overwrite it, and the user is notified.
+ * Stores a versioned JSON document in a DocumentStore. A document that is damaged or was written by a newer release is
+ * renamed, so that it is not overwritten, and the user is notified.
  */
 
 import * as v from 'valibot';

@@ -13,7 +13,7 @@ import { createRandomId } from '../util/ids.ts';
 const MAX_NOTICES = 100;
 
 export interface NoticeService {
-  /** @param message One or more complete English sentences. */
+  /** Adds a notice and emits it to the UI. The message must be one or more complete English sentences. */
   add(level: AppNotice['level'], code: string, message: string): void;
   list(): AppNotice[];
 }

@@ -44,7 +44,11 @@ type WindowHandlers = HandlersOf<
   'window.activate' | 'window.arrivals' | 'window.leave' | 'window.unsaved' | 'window.menus' | HostCall
 >;
 
-/** @param host The native functions of the window. Omitted if the host has no window. */
+/**
+ * Creates the bridge between a host's window and its renderer.
+ *
+ * @param host The native functions of the window. Omitted if the host has no window.
+ */
 export function createWindowBridge(
   clock: Clock,
   emit: EmitEvent,

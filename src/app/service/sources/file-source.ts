@@ -13,7 +13,7 @@ import type { NodeRecord } from '../../../core/transfer/record.ts';
 import { asContractData } from '../util/plain-bytes.ts';
 import type { NodeSource } from './node-source.ts';
 
-/** All permissions are unknown, because a file has no session to which its ACLs could be applied. */
+/** The effective permissions for a znode in a file. They are all unknown, because a file has no session. */
 export const UNKNOWN_RIGHTS = { read: null, write: null, create: null, delete: null, admin: null };
 
 export interface ExportFileRef {
@@ -23,7 +23,11 @@ export interface ExportFileRef {
   readonly edited: boolean;
 }
 
-/** @param read The origin, zxid and time of the export, which every result reports. */
+/**
+ * Creates a read-only znode source for an indexed export file.
+ *
+ * @param read The origin, zxid and time of the export, which every result reports.
+ */
 export function createExportFileSource(name: ExportFileRef, indexed: IndexedExportFile, read: ReadOrigin): NodeSource {
   const find = (path: string): IndexedExportNode => {
     const node = indexed.find(toRelativePath('/', path));

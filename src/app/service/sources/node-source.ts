@@ -18,7 +18,7 @@ export interface ListChildrenOptions {
 }
 
 export interface NodeSource {
-  /** True if the source omits ephemeral znodes, so that a missing one may still have existed. */
+  /** True if the source does not include ephemeral znodes, as in some export files. */
   readonly lacksEphemerals?: boolean;
   /** Returns the traits of the connected server. Absent for a file. */
   readonly getTraits?: () => ServerTraits;
@@ -42,7 +42,11 @@ export interface NodeSource {
   read(path: string, watch: boolean, signal: CancelSignal, newest?: boolean): Promise<NodeReadResult>;
   /** Returns the stat of a znode, or null if it does not exist. */
   stat(path: string, signal: CancelSignal): Promise<Pick<NodeReadResult, 'stat' | 'read'> | null>;
-  /** @throws UsageError NotInFile if the source is a file that does not contain the znode's ACL. */
+  /**
+   * Reads the ACL of a znode.
+   *
+   * @throws UsageError NotInFile if the source is a file that does not contain the ACL.
+   */
   acl(path: string, signal: CancelSignal): Promise<CommandResult<'acl.read'>>;
   /** Describes the subtree at a path as the source or target of a job. */
   side(path: string): TransferSide;

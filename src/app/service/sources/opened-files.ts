@@ -19,24 +19,28 @@ import { createExportFileSource, type ExportFileRef } from './file-source.ts';
 import type { NodeSource } from './node-source.ts';
 import type { HistoricalTree, PointInTime, SourceProvider } from './source-provider.ts';
 
-/** The number of open files is limited because the index of each (without znode data) is held in memory. */
+/** The maximum number of open files. The index of each file (without znode data) is held in memory. */
 export const MAX_OPEN_FILES = 16;
 const PROGRESS_INTERVAL_MS = 200;
 
 export interface OpenFileSource {
   readonly state: ConnectionState;
   readonly source: NodeSource;
-  /** Absent for an export. */
+  /** The point in time that a data directory is shown at. Absent for an export file. */
   readonly pointInTime?: PointInTime;
   /** Releases the file's resources when the user closes it. */
   readonly close?: () => void;
 }
 
-/** What a provider has opened. */
+/** A data directory that a `SourceProvider` has opened. */
 export interface ProvidedFile extends Required<Pick<OpenFileSource, 'pointInTime' | 'close'>> {
   readonly info: FileSourceInfo;
   readonly openedMs: number;
-  /** @param name the name under which the app shows the file */
+  /**
+   * Creates the source from which the UI reads znodes.
+   *
+   * @param name The name under which the app shows the directory.
+   */
   createSource(name: string): NodeSource;
 }
 
@@ -52,7 +56,10 @@ export class OpenFileRegistry {
     this.#emit = emit;
   }
 
-  /** There is at most one provider, because a stored job names only its file and not the provider. */
+  /**
+   * Registers the provider that opens data directories. Only one is allowed, because a stored job does not record which
+   * provider it used.
+   */
   registerProvider(provider: SourceProvider): void {
     invariant(this.#provider === undefined, 'a source provider is already registered');
     this.#provider = provider;
@@ -106,7 +113,7 @@ export class OpenFileRegistry {
     }
   }
 
-  /** @returns Whether a file with this id was open. */
+  /** Closes a file. Returns false if no file with this ID is open. */
   close(connectionId: string): boolean {
     this.#open.get(connectionId)?.close?.();
     if (!this.#open.delete(connectionId)) return false;
@@ -114,7 +121,7 @@ export class OpenFileRegistry {
     return true;
   }
 
-  /** Adds a provider's file, or replaces the file that has this id, and notifies every view. */
+  /** Adds or replaces the open data directory with this ID, and notifies every renderer. */
   publish(connectionId: string, file: ProvidedFile): ConnectionState {
     const { info, openedMs, pointInTime, close } = file;
     const state = toConnectionState(connectionId, info, '', openedMs);
@@ -123,7 +130,9 @@ export class OpenFileRegistry {
     return state;
   }
 
-  /** The tree of a job's side, also when its directory is not open any more. @throws as SourceProvider.readTreeAt */
+  /**
+   * Returns the tree of a data directory at a past point in time, for a job. The directory does not have to be open.
+   */
   async pastTree(
     file: string,
     at: bigint | SessionChangeSelector,

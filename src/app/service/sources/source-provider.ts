@@ -1,4 +1,7 @@
-/** The extension point for files other than exports, whose tree can be read at any point in time. */
+/**
+ * Defines how a feature adds a source of znodes whose tree can be read at any point in time, such as a server's data
+ * directory.
+ */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { LiveSubtreeRef } from '../../../core/transfer/api.ts';
@@ -24,10 +27,10 @@ export interface SourceProvider {
   readTreeAt(file: string, at: bigint | SessionChangeSelector, signal: CancelSignal): Promise<HistoricalTree>;
 }
 
-/** The point in time that an open source currently shows. */
+/** The point in time at which an open data directory is currently shown. */
 export interface PointInTime {
   readonly atMs: number;
-  /** Whether some znodes of that time are unknown. */
+  /** Whether the tree at this point in time is incomplete. */
   readonly isPartial: boolean;
   /** Counts the znode and all its descendants. */
   countNodes(path: string): Promise<number>;
@@ -35,9 +38,13 @@ export interface PointInTime {
 
 /** A tree at one point in time. It never changes, so jobs and scans can read it at their own pace. */
 export interface HistoricalTree {
-  /** Returns null if the znode does not exist. */
+  /** Returns the znode at `path`, or null if it does not exist. */
   readNode(path: string): TransferNode | null;
-  /** @throws UsageError if some znodes of that time are unknown */
+  /**
+   * Checks that the tree could be fully reconstructed.
+   *
+   * @throws UsageError if some znodes may be missing.
+   */
   requireComplete(): void;
   /** Returns the subtree at `path` in the form that the job engine reads. */
   toJobSide(path: string): LiveSubtreeRef;

@@ -40,10 +40,10 @@ export class NodeSourceRegistry {
   }
 
   /**
-   * Replaces each side of a job that refers to an open file with the file itself, so that the job continues after the
-   * file is closed in the UI.
+   * Rewrites a job so that it refers to open files by their path instead of their connection ID. The job can then
+   * continue after the user closes the file.
    *
-   * @throws UsageError UnknownConnection if a side is not open.
+   * @throws UsageError UnknownConnection if the job's source or target is not open.
    */
   resolveJobSides<W extends TransferJobSpec>(work: W): W {
     const side = (each: TransferSide): TransferSide =>

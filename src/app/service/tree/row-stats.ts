@@ -20,7 +20,7 @@ import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 
 type RowResult = InferOutput<typeof TreeRowStat>;
 
-/** Each row has at most two requests in flight. */
+/** The maximum number of rows that are read concurrently. Each row has at most two requests in flight. */
 const MAX_CONCURRENT_ROWS = 48;
 
 /**
@@ -53,7 +53,7 @@ export async function readTreeRowStats(
   });
 }
 
-/** @returns The stat, or the name of the server error. */
+/** Returns the stat of a znode, or the name of the server error, such as `NoNode`. */
 async function readStat(connection: OpenConnection, path: string, signal: CancelSignal): Promise<Stat | string> {
   try {
     const { stat } = await connection.client.exists(path, { signal });

@@ -1,7 +1,4 @@
-/**
- * Tracks the watches that the user has set on one connection. The client reveals which watch an event belongs to by
- * calling that watch's watcher, and the feed looks this up immediately afterwards.
- */
+/** Tracks the watches that the user has set on one connection, and records which watch received each event. */
 
 import type { Clock } from '../../../core/base/clock.ts';
 import type { WatchedEvent, Watcher, ZooKeeper } from '../../../core/client/api.ts';
@@ -10,10 +7,10 @@ import type { WatchInfo } from '../../contract/watches.ts';
 import { EventType } from '../../../core/model/watch.ts';
 import { createThrottle, type Throttle } from '../../../core/tasks/throttle.ts';
 
-/** Longer values are not shown in the feed. */
+/** The largest znode data that the event feed shows. */
 export const MAX_FEED_VALUE_BYTES = 4_096;
 const CHANGED_INTERVAL_MS = 250;
-/** The limit on concurrent reads for the feed. Above it, events are shown without their values. */
+/** The maximum number of concurrent data reads for the event feed. Further events are shown without their data. */
 const MAX_CONCURRENT_READS = 8;
 /** The number of fired one-shot watches that remain listed. The oldest are dropped first. */
 const MAX_FIRED_WATCHES = 100;
@@ -50,7 +47,7 @@ export class UserWatchRegistry {
   /** The number of watch requests that are still waiting for the server's reply. */
   pendingCount = 0;
 
-  /** @param onUncovered Called when the client has removed a persistent or recursive watch. */
+  /** @param onUncovered Called with the path when the client has removed a persistent or recursive watch. */
   constructor(
     connectionId: string,
     clock: Clock,
@@ -86,8 +83,8 @@ export class UserWatchRegistry {
   }
 
   /**
-   * Marks the path as covered before a persistent or recursive watch is sent, because the server handles later reads
-   * after it.
+   * Records that a persistent or recursive watch is about to be set at this path. Call this before sending the request,
+   * because the server handles all later reads with that watch in place.
    */
   beginCoverage(watch: UserWatch): void {
     if (!watch.oneShot) this.#persistentCounts.set(watch.path, (this.#persistentCounts.get(watch.path) ?? 0) + 1);
@@ -162,7 +159,8 @@ export class UserWatchRegistry {
   }
 
   /**
-   * Returns the user's watch that received an event, or null if it was one of the app's own. Works only once per event.
+   * Returns the user's watch that received an event, or null if the app set that watch itself. A second call for the
+   * same event returns null.
    */
   takeEventOwner(event: WatchedEvent): UserWatch | null {
     const watch = this.#owners.get(event) ?? null;
@@ -187,7 +185,9 @@ export class UserWatchRegistry {
       .finally(() => this.#reads--);
   }
 
-  /** Retries the znodes that were unreadable. Call this after credentials were added. */
+  /**
+   * Checks again whether the watched znodes that were unreadable can now be read. Call this after adding credentials.
+   */
   async retryUnreadable(client: ZooKeeper): Promise<void> {
     for (const watch of [...this.#watches.values()].filter(({ unread }) => unread)) {
       const read = this.readValue(client, watch.path);

@@ -54,8 +54,7 @@ async function addWatch(
 }
 
 /**
- * Sets the watches that ended with the previous session again, one at a time. A watch that cannot be set remains listed
- * as ended.
+ * Sets the user's watches again on a new session, one at a time. A watch that cannot be set remains listed as ended.
  */
 export async function restoreUserWatches(connection: OpenConnection): Promise<void> {
   const { client } = connection;
@@ -77,8 +76,8 @@ export async function restoreUserWatches(connection: OpenConnection): Promise<vo
 }
 
 /**
- * Before 3.9, a server stores only one watch mode per session and path (ZOOKEEPER-4466), so a second watch of another
- * kind would silently change the first.
+ * Throws if a new watch would conflict with another at the same path. Before 3.9, a server stores only one watch mode
+ * per session and path (ZOOKEEPER-4466).
  */
 async function rejectConflictingWatch(
   connection: OpenConnection,
@@ -131,8 +130,8 @@ async function setOnServer(connection: OpenConnection, watch: UserWatch, signal:
 }
 
 /**
- * Caches the current value, which the feed shows as the old value after a change. If it is unreadable, the watch is
- * flagged because it may receive no events.
+ * Caches the current data, which the feed shows as the old value after a change. If the znode is unreadable, the watch
+ * is marked `unread`, because it may receive no events.
  */
 async function readOldValue(connection: OpenConnection, watch: UserWatch): Promise<void> {
   const { path } = watch;

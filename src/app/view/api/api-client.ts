@@ -166,7 +166,11 @@ function toApiError(error: unknown, state: HostLinkState): ApiError {
   return new ApiError(failure({ kind: 'bug', code: 'Bug', message, retrySafe: false }));
 }
 
-/** @param unsent True if the call was definitely never sent, which makes a retry safe. */
+/**
+ * Builds the failure for a call that could not complete because the link was lost.
+ *
+ * @param unsent True if the call was definitely never sent, which makes a retry safe.
+ */
 function createConnectionLostFailure(state: HostLinkState, unsent: boolean): Failure {
   const why = state.reason === null ? '' : ` (${state.reason})`;
   const message = unsent

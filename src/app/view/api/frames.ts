@@ -7,7 +7,7 @@ import { Decoder, Encoder } from '@msgpack/msgpack';
 
 const decoder = new Decoder({ useBigInt64: true });
 
-/** No value in the API contract is nested deeper than this. */
+/** The maximum nesting depth of a frame. No value in the API contract is nested deeper. */
 const MAX_DEPTH = 64;
 
 /**

@@ -1,6 +1,6 @@
 /**
  * Uploads and downloads files between the browser and the machine that runs the app. The desktop app does not need
- * this, because both are the same machine.
+ * this, because its UI and its files are on the same machine.
  */
 
 import { FILE_TRANSFER_URL_PATH, formatBearerHeader } from '../../contract/wire-api.ts';

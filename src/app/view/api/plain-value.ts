@@ -3,7 +3,7 @@
  * and arrays are copied before they are sent. Byte arrays are not copied.
  */
 
-/** No value in the API contract is nested deeper than this. */
+/** The maximum nesting depth of call parameters. No value in the API contract is nested deeper. */
 const MAX_DEPTH = 64;
 
 /**

@@ -9,11 +9,11 @@ import { LinkSendError, ListenerSet, type HostLink, type HostLinkState } from '.
 
 const INITIAL_RETRY_DELAY_MS = 250;
 const MAX_RETRY_DELAY_MS = 5_000;
-/** This many attempts take about five minutes. */
+/** The maximum number of consecutive connection attempts. With backoff, they take about five minutes. */
 const MAX_ATTEMPTS = 64;
 const OPEN = 1;
 
-/** Shown when the page has no access key, or has a key from an earlier run of the host. */
+/** The reason shown to the user when the page has no access key, or has a key from an earlier run of the host. */
 const UNAUTHORIZED_MESSAGE = 'Zooscope was started anew: open the address that it printed';
 
 /** The members of the browser's WebSocket that this module uses. */
@@ -105,7 +105,7 @@ class WebSocketLink implements HostLink {
   async #attempt(): Promise<void> {
     this.#timer = null;
     this.#attempts++;
-    // The first attempt skips the check, because the host has only just served the page.
+    // The first attempt does not ask whether the host accepts this page, because the host has only just served it.
     const first = this.#attempts === 1 && this.#state.opened === 0;
     const isAccepted = first || (await isStillAccepted(this.#options.accepted));
     if (this.#state.kind === 'closed' || this.#socket !== null) return;

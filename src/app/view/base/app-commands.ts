@@ -32,9 +32,11 @@ export type MenuName = 'file' | 'node' | 'view' | 'go' | 'help';
 export interface CommandRow {
   readonly icon?: Component;
   /**
-   * Global shortcuts, such as `Mod+Shift+P`. Menus show the first one. `Mod` is Control, or Command on a Mac, where
-   * shortcuts that cannot be used are replaced (see `keysOnPlatform`). Mod+0, Mod+- and Mod+= are reserved for zoom. A
-   * shortcut that browsers reserve (Ctrl+W, Ctrl+T, Ctrl+N, Ctrl+Tab) needs an alternative that works in a browser.
+   * The global shortcuts of the command, such as `Mod+Shift+P`. Menus show the first one. `Mod` is Control, or Command
+   * on a Mac. Shortcuts that a Mac cannot use are replaced there (see `adaptShortcutsToPlatform`).
+   *
+   * Mod+0, Mod+- and Mod+= are reserved for zoom. Browsers reserve Ctrl+W, Ctrl+T, Ctrl+N and Ctrl+Tab, so a command
+   * that uses one of them needs a second shortcut.
    */
   readonly keys?: readonly string[];
   /** Shortcuts that apply while the tree has focus. They take priority over global shortcuts. */
@@ -43,7 +45,7 @@ export interface CommandRow {
   readonly when?: (subject: CommandTarget) => boolean;
   /** Whether the command needs a live ensemble. Such a command is not offered for znodes in a file. */
   readonly live?: boolean;
-  /** The formats of files on which a `live` command is offered all the same. */
+  /** The file formats for which the command is offered even though it is marked `live`. */
   readonly fileFormats?: readonly string[];
   /**
    * Whether the command closes, deletes or overwrites something, with or without confirmation. The palette never
@@ -52,20 +54,23 @@ export interface CommandRow {
   readonly destroys?: boolean;
   /** Whether the command is omitted from the menus in a browser. */
   readonly desktopOnly?: boolean;
-  /** Red in menus. */
+  /** Whether menus show the command in red. */
   readonly danger?: boolean;
   /**
    * The command's position as `menu:group`. Separators are drawn between groups. The `node` menu is also the context
    * menu of a znode. The menus appear in the desktop menu bar, or behind a single button in a browser.
    */
   readonly menu?: `${MenuName}:${string}`;
-  /** The position in the menu's group. The default is 0, and the app's commands come first among equals. */
+  /**
+   * The position within the menu group. The default is 0. If two commands have the same order, the built-in command
+   * comes first.
+   */
   readonly order?: number;
 }
 
 export const onNode = ({ path }: CommandTarget): boolean => path !== null;
 export const writable = ({ path, readOnly }: CommandTarget): boolean => path !== null && !readOnly;
-/** The root cannot go. */
+/** Returns whether the target znode may be renamed or deleted. This is never true for the root. */
 export const movable = (subject: CommandTarget): boolean => writable(subject) && subject.path !== '/';
 
 /** Type-checks each definition. The returned type keeps only the command IDs and their `menu` literals. */
@@ -140,10 +145,10 @@ export const COMMANDS = table({
   showAbout: { menu: 'help:about' },
 });
 
-/** The ID of a command in `COMMANDS`. This excludes the generated commands that open views. */
+/** The ID of a command in `BUILT_IN_COMMANDS`. This excludes the generated commands that open views. */
 export type StaticCommandId = keyof typeof COMMANDS;
 
-/** The commands of this table that act on one znode. */
+/** The ID of a built-in command that acts on one znode. */
 export type OwnNodeCommandId = {
   [Id in StaticCommandId]: (typeof COMMANDS)[Id] extends { readonly menu: `node:${string}` } ? Id : never;
 }[StaticCommandId];

@@ -1,6 +1,6 @@
 /**
- * The registry of commands: the app's own (app-commands.ts) and those of the features. Keys, the palette and the menus
- * are read from it. The commands that show a view come from views.ts instead.
+ * The registry of commands, both built-in and added by features. Shortcuts, the command palette and the menus are built
+ * from this registry. The commands that open a view come from the view registry instead.
  */
 
 import type { MessageKey } from '../i18n/i18n.ts';
@@ -17,7 +17,7 @@ import {
 // eslint-disable-next-line @typescript-eslint/no-empty-object-type
 export interface FeatureCommands {}
 
-/** The same for commands that act on one znode. */
+/** A feature adds the ID of each of its znode commands here by declaration merging. */
 // eslint-disable-next-line @typescript-eslint/no-empty-object-type
 export interface FeatureNodeCommands {}
 
@@ -57,7 +57,7 @@ export function registerNodeCommand(id: keyof FeatureNodeCommands, definition: N
 /** The definition of a command, or undefined if it is not registered. */
 export const getCommandDefinition = (id: string): ReturnType<typeof definitions.get> => definitions.get(id);
 
-/** Whether a command can be done to a subject. */
+/** Returns whether a command is enabled for the target znode. */
 export const canRunCommand = (id: RegisteredCommandId, target: CommandTarget): boolean =>
   getCommandDefinition(id)?.when?.(target) ?? true;
 
@@ -65,7 +65,7 @@ export const canRunCommand = (id: RegisteredCommandId, target: CommandTarget): b
 export const isCommandAvailableOffline = (id: RegisteredCommandId, format?: string): boolean =>
   getCommandDefinition(id)?.live !== true || getCommandDefinition(id)?.fileFormats?.includes(format ?? '') === true;
 
-/** The commands in order, by their `menu`. */
+/** Groups the command IDs by their `menu` value, and sorts each group by `order`. */
 function groupCommands(): readonly (readonly [place: string, ids: readonly RegisteredCommandId[]])[] {
   const groups = new Map<string, RegisteredCommandId[]>();
   for (const [id, { menu = '' }] of definitions)

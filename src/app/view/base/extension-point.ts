@@ -4,9 +4,15 @@
  */
 
 export interface ExtensionPoint<Item> {
-  /** Adds an item. Items with a lower `order` come first, and items with the same order stay in the order of adding. */
+  /**
+   * Adds an item. Items with a lower `order` come first. Items with the same order stay in the order in which they were
+   * added.
+   */
   add(item: Item, order?: number): void;
-  /** The items in order. Registration ends before the app starts, so read this in a function, never at module level. */
+  /**
+   * The items in order. Features may still be registering while modules load, so read this inside a function, never at
+   * module level.
+   */
   readonly items: readonly Item[];
 }
 

@@ -72,8 +72,8 @@ export function keyPressToShortcut(press: KeyPress, mac: boolean): string {
 }
 
 /**
- * Windows treats Ctrl+Alt as AltGr, which types characters such as ń (Polish, on N) and [ (Czech, on F). A letter of
- * another script is not such a character: it is the key's ordinary letter.
+ * Returns whether a key press types a character with AltGr, which Windows reports as Ctrl+Alt. Examples are ń (Polish,
+ * on N) and [ (Czech, on F). A non-Latin letter does not count, because it is the key's ordinary character.
  */
 function isAltGrText({ key, ctrlKey, altKey }: KeyPress, mac: boolean): boolean {
   if (mac || !ctrlKey || !altKey || /^[a-z]$/i.test(key)) return false;

@@ -1,17 +1,20 @@
 /**
- * A slot in a view that is loaded lazily. Its components are loaded together with that view, so they are not part of the
- * first chunk, and they do not appear after the view as async components would.
+ * A slot in a lazily loaded view. The slot's components load together with that view. This keeps them out of the
+ * startup bundle, and they render at the same time as the view, unlike async components.
  */
 
 import type { Component } from 'vue';
 import { defineSlot, type Accepting, type Slot } from './slot.ts';
 
 export interface LazySlot<Props> extends Slot<Props> {
-  /** Adds a component by its `import()`. Such components follow the others, in the order of adding. */
+  /**
+   * Adds a component through a function that imports it. Lazy components are rendered after the other components, in
+   * the order in which they were added.
+   */
   addLazy<Candidate extends Component>(
     load: () => Promise<{ readonly default: Candidate & Accepting<Candidate, Props> }>,
   ): void;
-  /** Resolves to the view once the slot's components have loaded too. Wrap the `import()` of the view in this. */
+  /** Waits for a view's `import()` and for the slot's lazy components, then returns the view. */
   loadWith<View>(view: Promise<View>): Promise<View>;
 }
 

@@ -35,7 +35,12 @@ export interface PaletteEntry {
 
 export const isDestructiveCommand = (command: string): boolean => getCommandDefinition(command)?.destroys ?? false;
 
-/** @param recent The recently run commands, newest first. */
+/**
+ * Sorts the palette's entries. Destructive commands come last. Otherwise, recent commands come first, then common
+ * commands, then the rest by title.
+ *
+ * @param recent The recently run commands, newest first.
+ */
 export function sortPaletteEntries<T extends PaletteEntry>(
   entries: readonly T[],
   recent: readonly string[],

@@ -1,4 +1,4 @@
-/** Turns selected znodes into the `only` list of an export or a copy. */
+/** Converts selected znodes to the list of paths that an export or copy job is limited to (its `only` option). */
 
 export interface TransferSelectionEntry {
   readonly path: string;
@@ -7,8 +7,8 @@ export interface TransferSelectionEntry {
 }
 
 /**
- * Builds the `only` list. Unselected parents are added with `ifMissing`, so a copy creates them where necessary but
- * never overwrites them.
+ * Builds the list of paths to export or copy. Unselected parents are added with `ifMissing`, so a copy creates them
+ * where necessary but never overwrites them.
  *
  * @param selected The paths relative to the root of the job.
  * @param descendants Whether each selected znode includes its subtree.

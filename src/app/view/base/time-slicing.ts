@@ -27,8 +27,8 @@ export function runSlicedTaskSync<Result>(steps: SlicedTask<Result>): Result {
 
 /** Runs a task in time slices, and yields to the event loop between them. */
 export async function runSlicedTask<Result>(steps: SlicedTask<Result>): Promise<Result> {
-  // The first slice is shorter because the caller has already used time in this event loop turn. The result of a long
-  // task is likewise delivered in a new turn, because the caller has more work to do.
+  // The first slice is shorter, because the caller has already used time in this event loop turn. A task that had to
+  // yield delivers its result in a new turn, because the caller will need time to process the result.
   let deadlineMs = performance.now() + FIRST_SLICE_MS;
   for (let hasYielded = false; ;) {
     const step = steps.next();

@@ -1,6 +1,7 @@
 /**
- * The registry of views: what can be shown of one connection beside its tree. The panel, the tabs, the palette and the
- * keys are read from it. A view gets the `connectionId`, and is loaded when it is shown first.
+ * The registry of views. A view shows one aspect of a connection next to the znode tree. The bottom panel, the tabs,
+ * the command palette and the shortcuts are built from this registry. A view receives a `connectionId` prop, and is
+ * loaded when it is first shown.
  */
 
 import type { Component } from 'vue';
@@ -30,11 +31,13 @@ export interface ViewDefinition {
   readonly place: 'panel' | 'tab';
   readonly component: Component;
   /**
-   * For a view that opens one tab per subject: the component, which also receives a `subject` prop, and the tab's
-   * title.
+   * Set this for a view that opens a separate tab for each subject. `component` receives the subject in a `subject`
+   * prop, and `title` returns the tab's title.
    */
   readonly each?: { readonly component: Component; readonly title: (connectionId: string, subject: string) => string };
-  /** Keys that show it, written as in app-commands.ts; no command there may have them. */
+  /**
+   * The shortcuts that open the view, such as `Mod+Shift+F`. They must not conflict with the shortcut of any command.
+   */
   readonly keys?: readonly string[];
   /**
    * Returns whether the view has content. If not, it is omitted from the list above the tree but can still be opened.
@@ -49,7 +52,7 @@ export interface RegisteredView extends ViewDefinition {
   readonly command: `show${Capitalize<ViewName>}`;
 }
 
-/** Returns false for a file source, which has no session and no servers. */
+/** Returns whether a connection has servers. A file source has no session and no servers. */
 export const hasServers = ({ source }: ConnectionState): boolean => source?.can.servers !== false;
 
 export const isDataDir = ({ source }: ConnectionState): boolean => source?.dataDir !== undefined;

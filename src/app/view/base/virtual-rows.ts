@@ -19,8 +19,8 @@ import { ScrollMap } from './tree/scroll-map.ts';
 /** The number of extra rows that are rendered above and below the viewport. */
 const OVERSCAN_ROWS = 8;
 /**
- * Small scroll steps move the scroll bar away from its proportional position (see `ScrollMap`). The bar is corrected
- * after scrolling has stopped for this long.
+ * The delay after the last scroll event before the scroll bar's position is corrected. In a very long list, small
+ * scroll steps move the bar away from its proportional position (see `ScrollMap`).
  */
 const SCROLLBAR_SYNC_DELAY_MS = 200;
 

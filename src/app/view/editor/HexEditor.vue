@@ -46,7 +46,9 @@ const hasFocus = ref<boolean>(false);
 const length = computed(() => state.value.bytes.length);
 const cursor = useHexCursor(() => length.value);
 
-/** When the last row is full, an extra row provides the position for typing the next byte. */
+/**
+ * The number of rows. If the last row of bytes is full, an extra row provides the position for typing the next byte.
+ */
 const rowCount = computed(() => Math.floor(length.value / HEX_ROW_BYTES) + 1);
 const firstRow = computed(() => Math.max(0, Math.floor(top.value / ROW_PX) - OVERSCAN_ROWS));
 const rows = computed(() => {

@@ -11,7 +11,11 @@ import { syncMonacoTheme } from './monaco-theme.ts';
 
 let loading: Promise<Monaco> | null = null;
 
-/** @throws TypeError if Monaco's files cannot be loaded. The next call tries again. */
+/**
+ * Loads Monaco, or returns the instance that is already loaded.
+ *
+ * @throws TypeError if Monaco's files cannot be loaded. The next call tries again.
+ */
 export function loadMonaco(): Promise<Monaco> {
   loading ??= load().catch((error: unknown) => {
     loading = null;

@@ -1,8 +1,8 @@
-/** Parses the manual's Markdown with the copy of marked that Monaco already bundles. */
+/** Parses the manual's Markdown. It uses the `marked` library that Monaco already bundles. */
 
 import { lexer } from 'monaco-editor/base/common/marked/marked';
 
-/** The fields of marked's tokens that the manual uses. */
+/** The token fields of the `marked` library that the manual uses. */
 export interface MarkdownToken {
   readonly type: string;
   readonly raw: string;

@@ -1,4 +1,7 @@
-/** Monaco translates its context menu only once, when it loads. This keeps the labels in the app's current language. */
+/**
+ * Keeps the labels of Monaco's context menu in the app's current language. Monaco itself translates them only once,
+ * when it loads.
+ */
 
 import { MenuId, MenuRegistry } from 'monaco-editor/platform/actions/common/actions';
 import { watchEffect } from 'vue';

@@ -5,8 +5,8 @@ import { convertLineEndings } from './value/utf8-text.ts';
 const BYTE_ORDER_MARK = '\ufeff';
 
 /**
- * Monaco removes one leading byte order mark (BOM) when it loads a text. This adds an extra BOM for Monaco to remove,
- * so that a value's second BOM stays visible in the editor.
+ * Adds an extra byte order mark (BOM) to a text that starts with one. Monaco removes one leading BOM when it loads a
+ * text, so the text's own BOM then survives.
  */
 export const protectLeadingBom = (text: string): string =>
   text.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK + text : text;

@@ -13,7 +13,11 @@ export type EditorKeyboardState = 'away' | 'typing' | 'leaving';
 
 const TAB_FOCUS_MODE_KEYS: ReadonlySet<string> = new Set(['Escape', 'Tab', 'Shift']);
 
-/** @param host The element that contains the editor. */
+/**
+ * Lets the user leave a Monaco editor by pressing Escape and then Tab.
+ *
+ * @param host The element that contains the editor.
+ */
 export function enableTabFocusEscape(
   codeEditor: editor.IStandaloneCodeEditor,
   host: HTMLElement,

@@ -27,21 +27,26 @@ const PARENTHESIZED_SUFFIX = /^(.+) \(([^()]+)\)$/s;
 const NESTED_MESSAGE_PARAMS: ReadonlySet<string> = new Set(['cause', 'why', 'whose', 'kind', 'state']);
 /** The placeholder that holds a comma-separated list of messages. */
 const MESSAGE_LIST_PARAM = 'causes';
-/** The limit on nested messages. Text that exceeds the size limits below is not translated either. */
+/**
+ * The maximum nesting depth of messages that are translated. A message that exceeds the length or line limit below is
+ * not translated either.
+ */
 const MAX_DEPTH = 4;
 const MAX_MESSAGE_LENGTH = 2_000;
 const MAX_LINES = 50;
 
 /**
- * Adds the causes of a feature. The first pattern that matches is used, and the app's come first by default.
+ * Registers a feature's translations of low-level error messages. The first matching pattern is used, and the app's
+ * patterns are tried first by default.
  *
- * @param beforeApp For patterns that wrap other causes, which a pattern of the app could match as a whole.
+ * @param beforeApp Tries the feature's patterns first. Use this for a message that wraps another message, which an app
+ *   pattern could otherwise match as a whole.
  */
 export function registerCauses(language: Language, causes: ErrorCauseTranslations, { beforeApp = false } = {}): void {
   TABLES[language] = beforeApp ? { ...causes, ...TABLES[language] } : { ...TABLES[language], ...causes };
 }
 
-/** The English patterns that have a translation, in matching order. */
+/** Returns the English error message patterns that have a translation, in the order in which they are tried. */
 export const listCausePatterns = (language: Language): string[] => Object.keys(TABLES[language] ?? {});
 
 function compileRules(table: ErrorCauseTranslations): readonly TranslationRule[] {

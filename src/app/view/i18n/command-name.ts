@@ -6,7 +6,7 @@ import type { MessageKey } from './i18n.ts';
 
 export type { ViewName } from '../base/views.ts';
 
-/** The ID of any command: an entry in `COMMANDS`, or a generated command that opens a view. */
+/** The ID of any command: a registered command, or a generated command that opens a view. */
 export type CommandId = RegisteredCommandId | RegisteredView['command'];
 
 /** The ID of a view's tab. A view that opens one tab per subject uses the form `name:subject`. */

@@ -4,7 +4,7 @@ import type { FeatureFailures } from '../../../core/model/failure-codes.ts';
 import type { FailureHintKey } from '../../contract/hints.ts';
 import type { ReasonsByOwner } from '../../contract/reasons.ts';
 
-/** Requires `failures[Section]` with a text for each name. Without names, it requires nothing. */
+/** A type that requires a message in `failures[Section]` for each `Name`. If `Name` is `never`, nothing is required. */
 type TextsFor<Section extends string, Name extends PropertyKey> = [Name] extends [never]
   ? unknown
   : { readonly failures: Readonly<Record<Section, Readonly<Record<Name, string>>>> };

@@ -1,6 +1,6 @@
 /**
- * The messages of all languages: those of the app, and one namespace for each feature. Features register theirs while
- * the modules load, before anything is rendered, so the catalogs need not be reactive.
+ * The message catalog of each language. It holds the app's messages and one namespace for each feature. Features
+ * register their messages at module load, before anything is rendered, so the catalogs need not be reactive.
  */
 
 import { en } from './en/index.ts';
@@ -22,7 +22,7 @@ interface MessageTree {
 
 export const catalogs = { en: { ...en }, 'zh-CN': { ...zhCn } };
 
-/** Adds the source to the target. Nested objects of the target are replaced, not changed. */
+/** Deep-merges `source` into `target`. Nested objects of `target` are copied before they are changed. */
 function mergeInto(target: MessageTree, source: MessageTree): MessageTree {
   for (const [key, added] of Object.entries(source)) {
     const present = target[key];
@@ -40,8 +40,8 @@ function addNamespace(catalog: MessageTree, namespace: string, { failures, ...me
 }
 
 /**
- * Adds the messages of a feature. The entry `failures` is special: its sections `error`, `hint` and `reason` join those
- * of the app, because the backend sends their keys without a namespace.
+ * Registers the messages of a feature under its namespace. The `failures` entry is an exception: its `error`, `hint`
+ * and `reason` sections are merged into the app's sections, because the backend sends these keys without a namespace.
  *
  * @param namespace The name of the feature in camelCase.
  */

@@ -71,7 +71,10 @@ async function open(profile: ConnectionProfile): Promise<void> {
   }
 }
 
-/** The copy has no secrets, because the UI cannot read stored secrets. */
+/**
+ * Opens the connection dialog with a duplicate of a saved connection. The duplicate has no secrets, because the UI
+ * cannot read stored secrets.
+ */
 function duplicate(profile: ConnectionProfile): void {
   const draft = toProfileDraft(profile);
   const auth = draft.auth.map((entry) => ({ ...entry, id: null }));

@@ -5,9 +5,11 @@ import { isInSubtree } from '../../../core/model/znode-path.ts';
 import { getBackend } from './backend.ts';
 
 /**
- * Calls `listener` after a save, console command, job or undo that may have changed ACLs, until the calling scope ends.
- * `mayAffect(path)` returns whether that subtree may be affected. It ignores the connection, because two connections
- * may reach the same ensemble.
+ * Calls `listener` after any save, console command, job or undo that may have changed ACLs. The subscription ends with
+ * the calling scope.
+ *
+ * The listener receives `mayAffect(path)`, which returns whether the subtree at `path` may be affected. The connection
+ * is not compared, because two connections may reach the same ensemble.
  */
 export function onAclsChanged(listener: (mayAffect: (path: string) => boolean) => void): void {
   const notify = (changed: string): void =>

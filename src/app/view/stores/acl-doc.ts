@@ -23,7 +23,10 @@ export interface AclEditorState {
   readonly saveFailure: Failure | null;
   /** How the edited entries are applied to the subtree, or null if they are saved to this znode only. */
   readonly subtreeMode: AclChangeMode | null;
-  /** The subtrees that a subtree change excludes. The list lasts as long as the edit, even if its view is unmounted. */
+  /**
+   * The subtrees that are excluded from a recursive ACL change. The list is kept as long as the edit, even if the view
+   * is unmounted.
+   */
   readonly excludePaths: readonly string[];
   readonly busy: 'idle' | 'reading' | 'saving';
 }
@@ -91,8 +94,8 @@ export function revertAclEdit(doc: AclEditorState): AclEditorState {
 }
 
 /**
- * Sets how the entries are applied. Leaving `add` or `remove` mode for a single-znode save discards the edit, because a
- * list of permissions to add or remove must never be saved as the whole ACL.
+ * Sets how the edited entries apply to the subtree. In `add` or `remove` mode, the entries are only a partial list that
+ * must never be saved as the whole ACL. Switching from these modes to a single-znode save therefore discards the edit.
  */
 export function setAclSubtreeMode(doc: AclEditorState, subtreeMode: AclChangeMode | null): AclEditorState {
   const isPartialList = doc.subtreeMode === 'add' || doc.subtreeMode === 'remove';

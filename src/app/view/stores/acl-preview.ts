@@ -98,7 +98,8 @@ export function buildSetAclJobSpec(
   included: readonly AclChangeGroup[],
   excludePaths: readonly string[] = [],
 ): Extract<TransferJobSpec, { kind: 'setAcl' }> {
-  // The server expands `auth` in what it stores, but a removal is computed here and needs the concrete IDs.
+  // The server expands `auth` entries when it stores an ACL. A removal is computed by the client, so the entries must
+  // be expanded to concrete IDs here.
   const acl = mode === 'remove' ? resolveAuthEntries(entries, identities) : entries;
   const onlyIfAcl = included.map(({ before }) => [...before]);
   const exclusions = excludePaths.length > 0 ? { excludePaths: [...excludePaths] } : {};

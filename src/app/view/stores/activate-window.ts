@@ -2,7 +2,10 @@
 
 import { getBackend } from './backend.ts';
 
-/** In a browser, `window.focus()` is enough. In the desktop app, only the main process can restore the window. */
+/**
+ * Brings the app's window to the front. In a browser, `window.focus()` is enough. In the desktop app, only the main
+ * process can restore the window.
+ */
 export function activateWindow(): void {
   window.focus();
   void getBackend()

@@ -27,7 +27,10 @@ export interface ChildrenSortOrder {
 
 /** The number of children whose details are requested in one call. */
 const BATCH_SIZE = 50;
-/** A busy znode changes in bursts, so it is listed again at most this often. The first change is not held back. */
+/**
+ * The minimum interval between two listings, because a busy znode changes in bursts. The first change is not delayed by
+ * this interval.
+ */
 const MIN_RELIST_INTERVAL_MS = 1_000;
 const DEBOUNCE_MS = 40;
 /**
@@ -64,7 +67,11 @@ function* filterNames(filter: string, listed: ChildNames): SlicedTask<ChildNames
   return createNamesView(listed, indices.length, (at) => indices[at] as number);
 }
 
-/** @param found The names, already sorted by name. */
+/**
+ * Sorts the children by name, size or modification time.
+ *
+ * @param found The names, already sorted by name.
+ */
 function sortChildren(
   found: ChildNames,
   { by, descending }: ChildrenSortOrder,
@@ -200,6 +207,8 @@ export function useChildrenTable(connectionId: string, path: string, isShown: Re
   const names = computed(() => (filtered.value === null ? null : sortChildren(filtered.value, order.value, briefOf)));
 
   /**
+   * Lists the children and sorts them.
+   *
    * @param reloadBriefs Whether to reload the cached details too. Otherwise only the details of new children are
    *   loaded.
    */
@@ -232,7 +241,8 @@ export function useChildrenTable(connectionId: string, path: string, isShown: Re
   }
 
   useChildrenChanges(connectionId, path, isShown, () => void read(false, false), briefs.reload);
-  // The children's own data and children are not watched, so reload their details when the table becomes visible again.
+  // No watch reports changes to a child's data or child count, so reload these details when the table becomes visible
+  // again.
   watch(isShown, (shown) => {
     if (shown && listed.value !== null) void read(false, true);
   });

@@ -4,9 +4,12 @@ import type { ServerStatus } from '../../contract/cluster.ts';
 
 export type ServerOutlierKind = 'lag' | 'epoch' | 'latency' | 'roundTrip' | 'outstanding' | 'version' | 'nodes';
 
-/** A lag of fewer transactions can result from the servers being queried at slightly different times. */
+/**
+ * The smallest lag, in transactions, that is flagged. A smaller lag can result from querying the servers at slightly
+ * different times.
+ */
 const MIN_LAG = 100;
-/** A healthy server has fewer outstanding requests than this. */
+/** The smallest number of outstanding requests that is flagged. A healthy server has fewer. */
 const MIN_OUTSTANDING = 10;
 /** A latency below this value is never reported as an outlier. */
 const MIN_LATENCY_MS = 20;
@@ -23,8 +26,8 @@ export function findServerOutliers(server: ServerStatus, all: readonly ServerSta
   const up = all.filter(({ reach }) => reach === 'up');
   const leader = up.find(({ role }) => role === 'leader');
   if ((server.lag ?? 0) >= MIN_LAG) found.add('lag');
-  // A serving follower has the leader's whole history, but its zxid stays in the previous epoch until the first
-  // transaction of the new one.
+  // Do not compare epochs while the leader's epoch has no transactions yet. Until then, even an up-to-date follower
+  // reports a zxid from the previous epoch.
   const isNewEpoch = leader?.counter === 0;
   if (leader?.epoch != null && server.epoch !== null && server.epoch !== leader.epoch && !isNewEpoch)
     found.add('epoch');

@@ -26,7 +26,7 @@ export interface UiCommandHandler {
    * consumed.
    */
   readonly enabled?: (() => boolean) | undefined;
-  /** The shortcuts of a command that is not in `COMMANDS`, such as one that opens a view. */
+  /** The shortcuts of a command that is not in the command registry, such as a command that opens a view. */
   readonly keys?: readonly string[] | undefined;
 }
 
@@ -68,7 +68,7 @@ export const useCommandsStore = defineStore('commands', () => {
     return id !== null && run(id as CommandId);
   }
 
-  /** Returns the shortcut that menus show for a command, in the notation of `COMMANDS`, such as `Mod+P`. */
+  /** Returns the shortcut that menus show for a command, in platform-neutral notation such as `Mod+P`. */
   const getShortcut = (id: CommandId): string | undefined =>
     getPrimaryShortcut(id, isMac) ?? getHandlerShortcuts(id)[0];
 

@@ -5,7 +5,7 @@ import { useConnectionsStore } from './connections.ts';
 import { deleteEntry, setEntry } from './map-ref.ts';
 
 export interface PerConnectionState<T> {
-  /** Has only the connections whose state was written. */
+  /** The state by connection ID. A connection appears here only after its state was first written. */
   readonly byConnection: Readonly<ShallowRef<ReadonlyMap<string, T>>>;
   /** Returns the connection's state, or the initial state if none was written. */
   readonly of: (connectionId: string) => T;
@@ -15,15 +15,19 @@ export interface PerConnectionState<T> {
   readonly put: (connectionId: string, fields: Partial<T>) => void;
 }
 
-/** Calls `listener` synchronously after a connection has left the connections store, in order of registration. */
+/**
+ * Calls `listener` synchronously after a connection has been removed from the connections store. Listeners run in the
+ * order of registration.
+ */
 export function onConnectionClosed(listener: (connectionId: string) => void): void {
   useConnectionsStore().onClosed(listener);
 }
 
 /**
- * Keeps one immutable value for each connection, and deletes it when the connection closes. Call it in a store's setup.
+ * Keeps one immutable value for each connection, and deletes it when the connection closes. Call this in a store's
+ * setup.
  *
- * @param cleanUp stops the timers and requests of a closed connection; it runs before the value is deleted
+ * @param cleanUp Stops the timers and requests of a closed connection. It runs before the value is deleted.
  */
 export function useConnectionState<T extends object>(
   initial: T,

@@ -29,9 +29,10 @@ export const getSourceCapabilities = (state: ConnectionState | undefined): Sourc
   state?.source?.can ?? LIVE_ENSEMBLE_CAPABILITIES;
 
 /**
- * Maps each connected connection to its session ID. Returns the previous map unless a session has started, ended or
- * changed. States are emitted every few requests to update their counters, so a watcher that read znodes on every state
- * would loop forever.
+ * Maps the ID of each connected connection to its session ID. The previous map is returned if no session has changed.
+ *
+ * Connection states are republished every few requests. Without a stable map, a watcher that reads znodes would trigger
+ * itself in a loop.
  */
 function collectLiveSessions(
   states: readonly ConnectionState[],
@@ -158,7 +159,11 @@ export const useConnectionsStore = defineStore('connections', () => {
 
   const openFile = async (...args: Parameters<typeof readFile>): Promise<ConnectionState> =>
     upsert(await readFile(...args));
-  /** @throws ApiError if the connection cannot be closed. */
+  /**
+   * Closes a connection and removes it from the store.
+   *
+   * @throws ApiError if the connection cannot be closed.
+   */
   async function close(connectionId: string): Promise<void> {
     await getBackend().call('connections.close', { connectionId });
     drop(connectionId);
@@ -172,7 +177,7 @@ export const useConnectionsStore = defineStore('connections', () => {
   const reopen = async (connectionId: string): Promise<void> =>
     void upsert(await getBackend().call('connections.reopen', { connectionId }));
   /**
-   * Creates the connection's missing chroot znode and continues in it.
+   * Creates the connection's missing chroot znode, so that the connection can be used.
    *
    * @throws ApiError if the call fails.
    */

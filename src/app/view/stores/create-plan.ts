@@ -8,7 +8,11 @@ export type { NodeCreatePlan };
 /** The ACL-related parameters of a `node.create` call. */
 export type NewNodeAcls = Pick<CommandParams<'node.create'>, 'acl' | 'acceptParentFallback' | 'previousParents'>;
 
-/** @throws ApiError if the call fails. */
+/**
+ * Reads the existing ancestor's ACL and the missing parents for a znode that is about to be created.
+ *
+ * @throws ApiError if the call fails.
+ */
 export function readNodeCreatePlan(params: CommandParams<'node.createPlan'>): Promise<NodeCreatePlan> {
   return getBackend().call('node.createPlan', params);
 }

@@ -46,8 +46,8 @@ export const useCredentialsStore = defineStore('credentials', () => {
   }
 
   /**
-   * Returns the digest users saved in the connection's profile. Servers accept any digest password, so any of their
-   * passwords may be wrong.
+   * Returns the digest users saved in the connection's profile. A server accepts digest credentials without checking
+   * the password, so a saved password may be wrong.
    */
   const digestUsersOf = (connectionId: string): string[] =>
     (profiles.byId(connections.byId.get(connectionId)?.profileId ?? '')?.auth ?? [])

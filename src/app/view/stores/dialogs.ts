@@ -59,7 +59,10 @@ export type DialogRequest =
       readonly ephemerals: SessionCloseImpact['ephemerals'];
     }
   | { readonly kind: 'removeProfile'; readonly profileId: string }
-  /** The app requests this dialog for its own jobs too, and a feature registers it. */
+  /**
+   * Starts a subtree job, such as an export or a copy. The app opens this dialog, but a feature registers its
+   * component.
+   */
   | {
       readonly kind: 'transfer';
       readonly what: 'export' | 'import' | 'copy' | 'move' | 'compare' | 'delete';
@@ -94,7 +97,7 @@ export type DialogRequest =
       readonly found?: SearchResultSelection | undefined;
       readonly breaks?: LockToBreak;
     }
-  /** The value editor requests this dialog, and a feature registers it. */
+  /** Changes the data of the given znodes. The data editor opens this dialog, but a feature registers its component. */
   | {
       readonly kind: 'changeValues';
       readonly connectionId: string;
@@ -108,7 +111,7 @@ type DialogRenderer<Request> = (request: Request) => BoundComponent;
 
 const renderers = new Map<string, DialogRenderer<never>>();
 
-/** Registers the component that shows a kind of request. The component emits `close`. */
+/** Registers the component that renders one kind of dialog request. The component must emit `close` when it is done. */
 export function registerDialog<Kind extends DialogRequest['kind']>(
   kind: Kind,
   render: DialogRenderer<Extract<DialogRequest, { kind: Kind }>>,
@@ -116,7 +119,10 @@ export function registerDialog<Kind extends DialogRequest['kind']>(
   renderers.set(kind, render);
 }
 
-/** The registered dialog for a request, or undefined if the app shows that kind itself. */
+/**
+ * Returns the component that a feature registered for a dialog request, or undefined if the app renders that kind
+ * itself.
+ */
 export function findDialog(request: DialogRequest): BoundComponent | undefined {
   const render = renderers.get(request.kind) as DialogRenderer<DialogRequest> | undefined;
   return render?.(request);

@@ -53,8 +53,8 @@ export const DEFAULT_WORKBENCH_LAYOUT: WorkbenchLayout = {
 /** The minimum and maximum width of the tree. */
 export const TREE_WIDTH_LIMITS_PX = { min: 180, max: 720 } as const;
 /**
- * Older layouts store `treeShare`, a percentage of the window, instead of `treePx`. This value means that the user
- * never moved the divider.
+ * The default of the legacy `treeShare` field, which stored the tree's width as a percentage of the window. This value
+ * means that the user never moved the divider.
  */
 const LEGACY_DEFAULT_TREE_SHARE = 26;
 

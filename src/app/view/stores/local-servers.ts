@@ -1,10 +1,10 @@
-/** The ensembles that this app runs itself, as far as the shell needs to know them. */
+/** Gives the app read access to the local ensembles, which a feature runs and manages. */
 
 import type { LocalEnsembleInfo } from '../../core/cluster/poll-result.ts';
 import { defineExtensionPoint } from '../base/extension-point.ts';
 
 export const localEnsembleSources = defineExtensionPoint<() => readonly LocalEnsembleInfo[]>();
 
-/** Reactive. */
+/** Returns the ensembles that this app runs locally. The result is reactive. */
 export const listLocalEnsembles = (): readonly LocalEnsembleInfo[] =>
   localEnsembleSources.items.flatMap((list) => list());

@@ -1,13 +1,22 @@
-/** Updates a read-only Map in a `shallowRef`. Each update replaces the Map, because a shallow ref detects nothing else. */
+/**
+ * Updates a read-only Map that is held in a `shallowRef`. Each update replaces the Map, because a shallow ref does not
+ * detect changes inside it.
+ */
 
 import type { ShallowRef } from 'vue';
 
-/** An existing key keeps its position in the iteration order. */
+/**
+ * Sets an entry in a copy of the Map, and stores the copy in the ref. An existing key keeps its position in the
+ * iteration order.
+ */
 export function setEntry<K, V>(map: ShallowRef<ReadonlyMap<K, V>>, key: NoInfer<K>, value: NoInfer<V>): void {
   map.value = new Map(map.value).set(key, value);
 }
 
-/** Replaces the Map even if it does not have the key. */
+/**
+ * Deletes an entry from a copy of the Map, and stores the copy in the ref. The ref is updated even if the key was
+ * absent.
+ */
 export function deleteEntry<K, V>(map: ShallowRef<ReadonlyMap<K, V>>, key: NoInfer<K>): void {
   const next = new Map(map.value);
   next.delete(key);

@@ -61,7 +61,8 @@ export const useMenusStore = defineStore('menus', () => {
   const toMenuEntry = (id: CommandId): NativeMenuItem => ({
     command: id,
     label: t(getCommandLabelKey(id)),
-    // macOS registers every shortcut that a menu shows, which would make the tree's shortcuts global.
+    // Tree shortcuts are not shown on macOS. It registers every shortcut that a menu shows, which would make them
+    // global.
     keys: isMac && getCommandDefinition(id)?.treeKeys !== undefined ? null : (commands.getShortcut(id) ?? null),
     enabled: isIdle.value && commands.available.includes(id),
     chosen: getCheckedState(id, app.settings),
@@ -90,7 +91,7 @@ export const useMenusStore = defineStore('menus', () => {
   );
 
   function run(command: string): void {
-    // The Edit menu also works in the fields of a dialog.
+    // Edit commands, such as Undo, also run while a dialog is open, so that they work in its fields.
     if (isEditCommand(command)) runEditCommand(command, isMac);
     else if (isIdle.value) commands.run(command as CommandId);
   }

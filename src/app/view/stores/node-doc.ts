@@ -169,8 +169,8 @@ export function revertNodeEdit(doc: NodeEditorState): NodeEditorState {
 }
 
 /**
- * Makes `value` the base of the edit, so that the next save uses its version. Call this after the user has compared the
- * two.
+ * Makes the server's newer value the base of the edit, so that the next save expects its version. Call this after the
+ * user has compared the edit with that value.
  */
 export function rebaseNodeEdit(doc: NodeEditorState, value: NodeReadResult): NodeEditorState {
   const mine = getCurrentNodeData(doc);

@@ -20,10 +20,14 @@ export interface NodeJobProgress {
   readonly total: number | null;
 }
 
-/** A delete preview stops at this many znodes, and a truncated preview cannot be confirmed. */
+/** The maximum number of znodes in a delete preview. A preview that is truncated at this limit cannot be confirmed. */
 export const MAX_DELETE_PREVIEW_NODES = 100_000;
 
-/** @throws ApiError if the znode cannot be created. */
+/**
+ * Creates a znode.
+ *
+ * @throws ApiError if the znode cannot be created.
+ */
 const create = (node: CreateNodeRequest): Promise<CreatedNode> => getBackend().call('node.create', node);
 
 /**

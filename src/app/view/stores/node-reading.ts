@@ -80,7 +80,8 @@ export function createOpenNodeReader(nodes: OpenNodeRegistry): OpenNodeReader {
     onStale({ connectionId, path, what }) {
       const doc = nodes.doc(connectionId, path);
       if (what === 'children') {
-        // A deleted child may have been recreated. Its own watch cannot report that, because the deletion consumed it.
+        // A deleted child may have been recreated. The child's own watch cannot report that, because it already fired
+        // for the deletion.
         for (const entry of nodes.of(connectionId))
           if (entry.gone && parentPath(entry.path) === path) rereadSoon(entry);
       }
@@ -147,8 +148,8 @@ async function readStat(nodes: OpenNodeRegistry, connectionId: string, path: str
       found === null ? markNodeDeleted(before) : applyNodeStat(before, found.stat, found.read),
     );
   } catch (error) {
-    // Report only bugs. Otherwise the old stat stays visible with its read time, and the connection status shows the
-    // problem.
+    // Only bugs are reported here. After any other error, the old stat stays visible with its read time, and the
+    // connection status shows the problem.
     const failure = toUiFailure(error);
     if (!isCancelledCall(error) && failure.kind === 'bug')
       nodes.change(connectionId, path, (before) => ({ ...before, failure }));

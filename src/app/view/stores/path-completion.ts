@@ -17,7 +17,10 @@ import { useWorkbenchStore } from './workbench.ts';
 
 const CACHE_TTL_MS = 10_000;
 const MAX_CACHE_ENTRIES = 50;
-/** Matching more paths than this would take longer than the time between two keystrokes. */
+/**
+ * The maximum number of tree paths that are searched for suggestions. Matching more would take longer than the time
+ * between two keystrokes.
+ */
 const MAX_KNOWN_PATHS = 120_000;
 /** A znode with more children than this gets no suggestions, because they would not be useful. */
 const MAX_COMPLETION_CHILDREN = 20_000;
@@ -27,7 +30,10 @@ export type ChildNamesResult =
   | { readonly kind: 'wide'; readonly count: number }
   | { readonly kind: 'failed'; readonly failure: Failure };
 
-/** More paths to suggest, after favourites and recent nodes. A source must not ask the server. */
+/**
+ * Provides extra paths to suggest, after the favourites and recent znodes. A provider must not send requests to the
+ * server.
+ */
 export const knownPathSources = defineExtensionPoint<(connectionId: string) => readonly string[]>();
 
 export const usePathCompletionStore = defineStore('paths', () => {

@@ -71,7 +71,11 @@ export const useProfilesStore = defineStore('profiles', () => {
     await load();
   }
 
-  /** @throws ApiError if the profile cannot be saved. */
+  /**
+   * Saves a draft as a new or updated profile.
+   *
+   * @throws ApiError if the profile cannot be saved.
+   */
   async function save(draft: ProfileDraft): Promise<ConnectionProfile> {
     const saved = await getBackend().call('profiles.save', draft);
     const others = profiles.value.filter(({ id }) => id !== saved.id);
@@ -79,7 +83,11 @@ export const useProfilesStore = defineStore('profiles', () => {
     return saved;
   }
 
-  /** @throws ApiError if the profile cannot be removed. */
+  /**
+   * Deletes a saved connection.
+   *
+   * @throws ApiError if the profile cannot be removed.
+   */
   async function remove(id: string): Promise<void> {
     await getBackend().call('profiles.remove', { id });
     setProfiles(profiles.value.filter((profile) => profile.id !== id));

@@ -27,8 +27,8 @@ export const useRoutePromptsStore = defineStore('questions', () => {
     if (document.hidden) await new Promise((resolve) => setTimeout(resolve, HIDDEN_WINDOW_DELAY_MS));
     for (const { id } of prompts) {
       if (shown.value !== null) return;
-      // Replies to concurrent claims can arrive out of order. A prompt that is claimed but not shown would never be
-      // answered.
+      // Always show a prompt once its claim succeeds, even if replies to concurrent claims arrive out of order.
+      // Otherwise nobody would answer it.
       if (await getBackend().call('questions.take', { id })) {
         shownId.value = id;
         return;

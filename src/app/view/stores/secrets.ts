@@ -114,8 +114,8 @@ export const useSecretsStore = defineStore('secrets', () => {
 
   const cancel = (): void => settle(false);
   /**
-   * Retries the call, because the secrets may have become available another way. The call prompts again for any that
-   * are still missing.
+   * Closes the prompt and retries the call that lacked secrets, for example after the password store was unlocked. The
+   * prompt reappears if any secret is still missing.
    */
   const retry = (): void => settle(true);
 

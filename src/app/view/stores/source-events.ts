@@ -1,13 +1,22 @@
-/** Events about what a connection shows. They let one feature react to another without importing it. */
+/** Events about a connection's data source. They let one feature react to another without importing it. */
 
 import type { ConnectionState } from '../../contract/connections.ts';
 import { defineExtensionPoint } from '../base/extension-point.ts';
 
-/** The user opened a file or a data directory. `from` is the connection that was on screen before. */
+/**
+ * Listeners that are called after the user opens a file or a data directory. `from` is the connection that was on
+ * screen before.
+ */
 export const fileOpenedListeners = defineExtensionPoint<(opened: ConnectionState, from: ConnectionState) => void>();
 
-/** A source now shows another point in time. Listeners must read again, or drop, whatever they have read from it. */
+/**
+ * Listeners that are called when an opened data directory moves to another point in time. They must reload or discard
+ * any data that they read from it.
+ */
 export const sourceMovedListeners = defineExtensionPoint<(connectionId: string) => void>();
 
-/** The app has finished an action that may have changed the tree in many places, so summaries of it are stale. */
+/**
+ * Listeners that are called after an action that may have changed many znodes. Any cached summary of the tree is then
+ * stale.
+ */
 export const treeSettledListeners = defineExtensionPoint<(connectionId: string) => void>();

@@ -23,23 +23,23 @@ export type { EnsembleHealth, EnsembleHealthVerdict } from '../../../core/model/
 
 export type { ServerAvailability } from '../../core/cluster/ensemble-status.ts';
 
-/** A firing alarm, as far as it affects the status of its ensemble. */
+/** A firing alert, reduced to the fields that affect the ensemble's displayed status. */
 export interface StatusAlarm {
-  /** It turns the status red, not only yellow. */
+  /** Whether the alert is critical. A critical alert turns the status red, and any other alert turns it yellow. */
   readonly isCritical: boolean;
-  /** The verdict on the quorum already says the same, so the alarm is not counted beside it. */
+  /** Whether the quorum status already reports this problem. If so, the alert is left out of the alert count. */
   readonly isInVerdict: boolean;
-  /** Whether the status already contradicts the alarm. */
+  /** Returns whether the ensemble's current status shows that the problem has ended. */
   readonly hasRecovered: (status: EnsembleStatus) => boolean;
 }
 
-/** Each lists the firing alarms of a connection. */
+/** Functions that each list the firing alerts of a connection. */
 export const alarmSources = defineExtensionPoint<(connectionId: string) => readonly StatusAlarm[]>();
 
 export interface EnsembleHealthSummary extends EnsembleStatus {
   /** The firing alerts, except those whose servers have already recovered. */
   readonly alarms: readonly StatusAlarm[];
-  /** The colour for the quorum state and the alerts together. `health.tone` covers only the quorum. */
+  /** The colour of the status, based on both the quorum and the alerts. `health.tone` is based only on the quorum. */
   readonly tone: EnsembleHealth['tone'];
   /** The time of the last poll if the status is stale because polling has stopped, or null if it is current. */
   readonly oldSinceMs: number | null;

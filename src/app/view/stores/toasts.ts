@@ -21,7 +21,7 @@ export interface Toast {
 const MAX_TOASTS = 4;
 const DURATION_MS = 4_000;
 const DURATION_WITH_ACTION_MS = 20_000;
-/** How often dismissal is retried while the user is reading the toasts or is about to click a button in one. */
+/** How long automatic dismissal is postponed each time it finds the user interacting with the toasts. */
 const PAUSED_RECHECK_MS = 1_500;
 
 /**

@@ -12,13 +12,13 @@ import { useConnectionsStore } from './connections.ts';
 import { useNodeStore } from './node.ts';
 import { useWorkbenchStore } from './workbench.ts';
 
-/** Views in which the user edits nodes, so that closing their tab can lose edits. */
+/** The views in which the user can edit znodes. Closing the tab of such a view can lose unsaved edits. */
 export const editingViews = defineExtensionPoint<{
   readonly view: string;
   readonly listUnsavedPaths: (connectionId: string) => readonly string[];
 }>();
 
-/** Returns undefined unless the tab is one of `editingViews`. */
+/** Returns the paths with unsaved edits in a view's tab, or undefined if the tab is not a view that edits znodes. */
 const listUnsavedInView = (connectionId: string, tab: string): readonly string[] | undefined =>
   editingViews.items.find(({ view }) => view === tab)?.listUnsavedPaths(connectionId);
 

@@ -27,7 +27,11 @@ export const useWatchesStore = defineStore('watches', () => {
   const getActive = (connectionId: string): readonly WatchInfo[] =>
     of(connectionId).filter(({ ended }) => ended !== 'fired');
 
-  /** @throws ApiError if the watch cannot be set. */
+  /**
+   * Sets a watch on a znode.
+   *
+   * @throws ApiError if the watch cannot be set.
+   */
   async function add(connectionId: string, path: string, kind: UserWatchKind): Promise<void> {
     const added = await getBackend().call('watches.add', { connectionId, path, kind });
     if (of(connectionId).some(({ watchId }) => watchId === added.watchId)) return;
@@ -37,7 +41,11 @@ export const useWatchesStore = defineStore('watches', () => {
     ]);
   }
 
-  /** @throws ApiError if the watch cannot be removed. */
+  /**
+   * Removes a watch.
+   *
+   * @throws ApiError if the watch cannot be removed.
+   */
   async function remove(connectionId: string, watchId: string): Promise<void> {
     await getBackend().call('watches.remove', { connectionId, watchId });
     put(

@@ -31,7 +31,10 @@ export const useWindowCloseStore = defineStore('leaving', () => {
   const dialogs = useDialogsStore();
   const jobsStore = useJobsStore();
   const unsaved = useUnsavedEditsStore();
-  /** The losses that the user is being asked to confirm, or null if no confirmation is open. */
+  /**
+   * The work that closing the window would lose, while the user is asked to confirm. It is null if no confirmation is
+   * open.
+   */
   const losses = shallowRef<WindowCloseLosses | null>(null);
   let isChecking = false;
 

@@ -211,8 +211,8 @@ export class LockContender implements Lock {
   }
 
   /**
-   * Uses `getData` instead of `exists`. An `exists` watch on a deleted sequential znode would never fire, and would
-   * leak until the session ends.
+   * Returns whether a znode exists, and sets the given watch only if it does. It uses `getData`, because `exists` would
+   * also set a watch on a deleted sequential znode, and that watch would never fire.
    */
   async #exists(path: string, options: ReadOptions): Promise<boolean> {
     const { client } = this.#deps;
@@ -244,15 +244,18 @@ export class LockContender implements Lock {
     else this.#setState(state === 'connecting' || state === 'connectedReadOnly' ? 'unsure' : 'lost');
   }
 
-  /** A live session does not prove that the lock is held: its znode may have been deleted during the disconnect. */
+  /**
+   * Checks after a reconnect that the lock znode still exists. Another client may have deleted it during the
+   * disconnect, even though the session survived.
+   */
   async #revalidate(generation: number): Promise<void> {
     try {
-      // The new server may lag behind the leader.
+      // Sync first, because the new server may lag behind the leader.
       await this.#deps.client.sync(this.path);
       const exists = await this.#exists(this.path, {});
       if (generation === this.#generation && this.#hold === 'unsure') this.#setState(exists ? 'held' : 'lost');
     } catch (error) {
-      // After a state change, the next connection repeats the check.
+      // The connection was lost again. The check is repeated on the next connection.
       if (generation !== this.#generation || error instanceof ConnectionLostError) return;
       this.#deps.logger?.log('warn', `could not check whether ${this.path} still exists`, { error });
     }

@@ -38,7 +38,11 @@ export interface DistributedQueueEntry {
 }
 
 export interface DistributedQueue {
-  /** @param priority From 0 to 999. Entries with lower values are taken first. The default is 100. */
+  /**
+   * Adds an entry to the queue.
+   *
+   * @param priority From 0 to 999. Entries with lower values are taken first. The default is 100.
+   */
   put(
     data: Uint8Array | null,
     options?: { readonly priority?: number; readonly signal?: CancelSignal | undefined },
@@ -47,7 +51,11 @@ export interface DistributedQueue {
   take(options?: { readonly signal?: CancelSignal | undefined }): Promise<DistributedQueueEntry>;
 }
 
-/** @param path The path of the queue. It is created if it does not exist. */
+/**
+ * Opens a distributed work queue.
+ *
+ * @param path The path of the queue. It is created if it does not exist.
+ */
 export function openQueue(deps: RecipeDeps, path: string): DistributedQueue {
   const entries = joinPath(path, 'entries');
   const taken = joinPath(path, 'taken');
@@ -60,8 +68,8 @@ export function openQueue(deps: RecipeDeps, path: string): DistributedQueue {
       const create = Op.create(prefix, data, { mode: CreateMode.PERSISTENT_SEQUENTIAL, ...toAclOption(deps) });
       for (;;) {
         try {
-          // After a lost reply, the entry's existence cannot show whether the create succeeded: a worker may finish it
-          // before this session reconnects.
+          // Use a receipt znode to detect success after a lost reply. Checking for the entry would not work, because a
+          // worker may already have processed and deleted it.
           return await commitOnce(deps, create, { parent: path, suffix: 'put', signal });
         } catch (error) {
           if (!isKeeperError(error, 'NoNode')) throw error;
@@ -109,7 +117,7 @@ function parseSortKey(name: string): { readonly rank: number; readonly sequence:
   return { rank: Number(rank), sequence: splitSequenceSuffix(name)?.sequence ?? 0 };
 }
 
-/** @returns Null if another worker has claimed or finished the entry. */
+/** Claims an entry by creating its marker znode. Returns null if another worker has claimed or finished the entry. */
 async function claim(
   deps: RecipeDeps,
   entry: string,
@@ -159,8 +167,8 @@ async function removeOrphanedMarker(deps: RecipeDeps, mark: string, id: string):
 }
 
 /**
- * Checks the marker's owner before each attempt, because another worker may have created a marker at the same path in
- * the meantime.
+ * Deletes a marker if it still belongs to this claim. The owner is checked before each attempt, because another worker
+ * may have created a marker at the same path in the meantime.
  */
 async function removeMarker(deps: RecipeDeps, mark: string, id: string): Promise<void> {
   try {

@@ -1,7 +1,7 @@
 /**
- * Exactly-once writes whose own effect cannot be recognised later, because other clients may overwrite or delete it.
- * The write shares a transaction with an ephemeral receipt znode. After a lost reply, the receipt shows whether the
- * transaction was committed.
+ * Commits a write exactly once, even if other clients may overwrite or delete its result. The same transaction also
+ * creates an ephemeral "receipt" znode. After a lost reply, the existence of the receipt shows whether the transaction
+ * was committed.
  */
 
 import type { CancelSignal } from '../../base/signal.ts';
@@ -24,7 +24,10 @@ export interface ReceiptOptions {
   readonly signal?: CancelSignal | undefined;
 }
 
-/** For each session, the parents whose ACL does not let it delete receipts. They would pile up there. */
+/**
+ * For each session, the parent znodes under which it may not delete its receipts. No more receipts are created there,
+ * because they would pile up.
+ */
 const undeletableParents = new WeakMap<ZooKeeper, Set<string>>();
 
 /**
@@ -57,7 +60,8 @@ async function commitWithReceipt(deps: RecipeDeps, operation: MultiOp, options: 
     try {
       return (await client.exists(receipt, { signal })).stat === null ? null : true;
     } catch (error) {
-      // Newer servers check the ACL in `exists`, but only for a znode that exists.
+      // NoAuth proves that the receipt exists, because newer servers check the ACL in `exists` only for an existing
+      // znode.
       if (isKeeperError(error, 'NoAuth')) return true;
       throw error;
     }
@@ -73,7 +77,10 @@ async function commitWithReceipt(deps: RecipeDeps, operation: MultiOp, options: 
   }
 }
 
-/** Never rejects: the write has its outcome already, and the receipt is deleted with the session at the latest. */
+/**
+ * Deletes a receipt znode. It never rejects, because the write is already finished, and the server deletes the receipt
+ * when the session ends.
+ */
 async function deleteReceipt(deps: RecipeDeps, parent: string, receipt: string): Promise<void> {
   try {
     await deleteNodeWithRetry(deps, receipt);

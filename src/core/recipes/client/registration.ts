@@ -35,8 +35,8 @@ const ACTIVE_REGISTRATIONS = new WeakMap<ZooKeeper, Map<string, () => Promise<vo
 
 /**
  * Registers an instance under `<base>/<service>`, and recreates its znode whenever it is deleted, for as long as the
- * session lives. An existing registration with the same id is replaced atomically. If that registration belongs to
- * another session, it comes back when this one ends.
+ * session lives. An existing registration with the same id is replaced atomically. If another session owned it, that
+ * session registers again when this registration ends.
  *
  * @param atMs The registration time, as Unix time in milliseconds.
  * @throws UsageError BadArguments if the service name or the instance is invalid.
@@ -66,7 +66,7 @@ export async function registerService(
     if (!stopped && event.path !== null) pending = pending.then(ensureRegistered).catch(() => undefined);
   };
   /**
-   * Resolves when no more writes are pending. A create that is retried after a connection loss must not run after the
+   * Stops recreating the znode, and waits for pending writes. Otherwise a retried create could run after the final
    * delete.
    */
   const stop = (): Promise<void> => {
@@ -133,7 +133,7 @@ function buildInstanceNode(
   return { path, data };
 }
 
-/** @returns False if the znode already exists. */
+/** Creates the ephemeral znode and its missing parents. Returns false if the znode already exists. */
 async function tryCreate(deps: RecipeDeps, path: string, data: Uint8Array, signal?: CancelSignal): Promise<boolean> {
   for (;;) {
     try {

@@ -1,11 +1,17 @@
-/** Recognises UTF-8 text that was decoded in a Windows code page, such as `涓枃` for `中文` in code page 936. */
+/**
+ * Detects UTF-8 text that was wrongly decoded with a Windows code page. For example, code page 936 turns `中文` into
+ * `涓枃`.
+ */
 
 import { encodeUtf8 } from '../../base/utf8.ts';
 import { decodeTextLeniently } from '../../values/charsets/unicode.ts';
 
 const HIGH_BYTES = Uint8Array.from({ length: 128 }, (_, index) => 0x80 + index);
 
-/** The characters of the bytes 0x80 to 0xFF. TextDecoder lacks 437 and 850, and some Node releases get 1252 wrong. */
+/**
+ * For each single-byte code page, the characters of the bytes 0x80 to 0xFF. Some are listed here because TextDecoder
+ * lacks 437 and 850, and some Node releases get 1252 wrong.
+ */
 const SINGLE_BYTE: Readonly<Record<number, () => string>> = {
   437: () =>
     'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑªº¿⌐¬½¼¡«»░▒▓│┤╡╢╖╕╣║╗╝╜╛┐└┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█▄▌▐▀αßΓπΣσµτΦΘΩδ∞φε∩≡±≥≤⌠⌡÷≈°∙·√ⁿ²■\u00a0',
@@ -18,12 +24,18 @@ const SINGLE_BYTE: Readonly<Record<number, () => string>> = {
 };
 const DOUBLE_BYTE: Readonly<Record<number, string>> = { 936: 'gbk', 932: 'shift_jis', 949: 'euc-kr', 950: 'big5' };
 
-/** A double-byte code page loses the bytes that form none of its characters, so only most of the text is restored. */
+/**
+ * The fraction of the non-ASCII bytes that must form valid UTF-8 after re-encoding with a double-byte code page. It is
+ * below 1 because such a code page loses the bytes that it cannot decode.
+ */
 const DOUBLE_BYTE_SHARE_MIN = 0.7;
 
 type ByteTable = ReadonlyMap<string, readonly number[]>;
 
-/** The tables are built when a file first fails a check, because each has over 20,000 entries. */
+/**
+ * Caches the character-to-bytes table of each code page. The tables are built on first use, because a double-byte table
+ * has over 20,000 entries.
+ */
 const tables = new Map<string, ByteTable>();
 
 function getTable(page: string, build: () => ByteTable): ByteTable {
@@ -41,7 +53,10 @@ function buildDoubleByteTable(label: string): ByteTable {
   return new Map(codes.map((code, index) => [characters[index] ?? '', code]));
 }
 
-/** Encodes the text with a table, and returns the non-ASCII UTF-8 characters in the result and their share of it. */
+/**
+ * Encodes the text with a code page, and decodes the bytes as UTF-8. Returns the valid non-ASCII characters, and the
+ * fraction of the non-ASCII bytes that they cover.
+ */
 function restore(text: string, table: ByteTable): { readonly characters: string[]; readonly share: number } {
   const INVALID = [0xff];
   const bytes = [...text].flatMap((char) =>
@@ -53,7 +68,10 @@ function restore(text: string, table: ByteTable): { readonly characters: string[
   return { characters, share: encodeUtf8(characters.join('')).length / bytes.filter((byte) => byte >= 0x80).length };
 }
 
-/** @returns the code page that turned UTF-8 into this text; null if the text looks genuine */
+/**
+ * Returns the code page that garbled this text when it was used to decode UTF-8, or null if the text does not look
+ * garbled.
+ */
 export function findWrongCodePage(text: string): number | null {
   for (const [page, listCharacters] of Object.entries(SINGLE_BYTE)) {
     const table = getTable(page, () => new Map([...listCharacters()].map((char, index) => [char, [0x80 + index]])));
@@ -67,7 +85,8 @@ export function findWrongCodePage(text: string): number | null {
         getTable(page, () => buildDoubleByteTable(label)),
       ),
     }))
-    // One genuine Chinese character in five is also a valid two-byte sequence of UTF-8.
+    // Require more than a few two-byte characters, because one in five ordinary Chinese characters is also valid UTF-8
+    // by chance.
     .filter(({ characters }) => characters.length >= 3 || characters.some((char) => char >= '\u0800'))
     .filter(({ share }) => share >= DOUBLE_BYTE_SHARE_MIN);
   return candidates.sort((a, b) => b.share - a.share)[0]?.page ?? null;

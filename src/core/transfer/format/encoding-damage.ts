@@ -1,6 +1,7 @@
 /**
- * Distinguishes an export whose encoding a shell or an editor damaged from one that was edited on purpose. Both fail
- * the checksum, but accepting the first would store garbage. The lines are analysed only after a check has failed.
+ * Detects an export whose text encoding was damaged by a shell or an editor. Such a file fails the checksum, just like
+ * a file that was edited on purpose, but importing it would store garbled data. The analysis runs only after a
+ * validation check has failed.
  */
 
 import { decodeUtf8Strict } from '../../base/utf8.ts';
@@ -8,9 +9,15 @@ import { UsageError } from '../../model/errors.ts';
 import { findWrongCodePage } from './code-pages.ts';
 
 const SAMPLE_LENGTH_MAX = 500;
-/** A question mark within a word, but not that of a URL's query or of a regular expression's group. */
+/**
+ * Matches a question mark inside a word, where it may have replaced a non-ASCII letter. URL queries and regular
+ * expression groups are excluded.
+ */
 const LOST_LETTER = /(?:[A-Za-z]\?|(?<!\()\?(?=[A-Za-z]))(?![\w.-]+=)/;
-/** A double-byte code page joins the last byte of a text with its closing quote, and replaces both. */
+/**
+ * Matches a JSON string that has lost its closing quote. A double-byte code page can read the last byte of the string
+ * and the quote as one invalid character.
+ */
 const LOST_QUOTE = /(?:[^\0-\x7f]|":")[?\ufffd](?:,"\w+":|\}$)/;
 
 const EXPLANATIONS = {
@@ -27,7 +34,7 @@ function createError(kind: keyof typeof EXPLANATIONS, line: number): UsageError 
 }
 
 export class EncodingDamage {
-  /** The non-ASCII parts of the first lines that have any. */
+  /** A sample of the non-ASCII text, taken from the first lines that contain any. */
   #sample = '';
   #firstNonAsciiLine = 0;
   #firstInvalidLine = 0;
@@ -35,7 +42,11 @@ export class EncodingDamage {
   #firstLostLetterLine = 0;
   #questionMarks = 0;
 
-  /** @param text the decoded `bytes`, without the line ending */
+  /**
+   * Records the signs of encoding damage in one line.
+   *
+   * @param text The decoded `bytes`, without the line ending.
+   */
   observe(bytes: Uint8Array, text: string, line: number): void {
     if (text.includes('\ufffd') && decodeUtf8Strict(bytes) === null) this.#firstInvalidLine ||= line;
     if (text.length !== bytes.length - 1) {
@@ -49,26 +60,30 @@ export class EncodingDamage {
     }
   }
 
-  /** Damage that no deliberate edit resembles. */
+  /**
+   * Returns an error if the file has invalid UTF-8 or was garbled by a code page, and null otherwise. A deliberate edit
+   * causes neither.
+   */
   findCodePageDamage(): UsageError | null {
     if (this.#firstInvalidLine > 0) return createError('notUtf8', this.#firstInvalidLine);
     if (this.#sample === '' || findWrongCodePage(this.#sample) === null) return null;
     return createError('codePage', this.#firstNonAsciiLine);
   }
 
-  /** Explains a line that is not valid JSON. */
+  /** Returns an encoding error that explains why a line is not valid JSON, or null if the encoding is not the cause. */
   explainSyntaxError(text: string, line: number): UsageError | null {
     return this.findCodePageDamage() ?? (LOST_QUOTE.test(text) ? createError('codePage', line) : null);
   }
 
   /**
-   * Explains a failed check of the order or of the trailer.
+   * Returns an encoding error that explains a wrong znode order or a trailer mismatch, or null if the encoding is not
+   * the cause.
    *
-   * @param lostBytes how much less data the file has than its trailer says; null before the trailer
+   * @param lostBytes The data size in the trailer minus the actual size, or null if the trailer has not been read yet.
    */
   explainMismatch(lostBytes: number | null): UsageError | null {
     if (this.#firstNonAsciiLine > 0 || this.#firstInvalidLine > 0) return this.findCodePageDamage();
-    // A question mark replaces one to three bytes.
+    // Each question mark replaces a character of up to three bytes, so it explains up to two lost bytes.
     const isPlausible = lostBytes === null || (lostBytes >= 0 && lostBytes <= 2 * this.#questionMarks);
     const line = this.#firstDoubleMarkLine || ((lostBytes ?? 0) > 0 ? this.#firstLostLetterLine : 0);
     return isPlausible && line > 0 ? createError('questionMarks', line) : null;

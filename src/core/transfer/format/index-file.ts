@@ -22,7 +22,9 @@ import { parseExportLineJson, ExportLineProblem, parseExportNode } from './parse
 import { ExportReader, type ExportStreamItem } from './read.ts';
 import { isExportOrderError } from './unordered.ts';
 
-/** Each indexed znode takes about 150 bytes of memory. */
+/**
+ * The maximum number of znodes in an export that can be browsed. Each indexed znode takes about 150 bytes of memory.
+ */
 export const MAX_INDEXED_NODES = 4_000_000;
 
 export interface IndexedExportFile {

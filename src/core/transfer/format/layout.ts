@@ -13,7 +13,7 @@ export const EXPORT_FORMAT_VERSION = 1;
 export const MAX_EXPORT_LINE_BYTES = 64 * 1024 * 1024;
 
 /**
- * The trailer ends with this text, the checksum and `"}`. The checksum covers everything up to and including this text.
+ * The text before the checksum in the trailer line. The checksum covers the whole file up to and including this text.
  */
 export const TRAILER_CHECKSUM_PREFIX = ',"sha256":"';
 export const EXPORT_TRAILER_PREFIX = '{"end":true';
@@ -24,8 +24,8 @@ export interface ExportHeaderOptions {
   /** Whether the export includes ACLs. */
   readonly acl: boolean;
   /**
-   * The source of the znode kinds: the protocol, which reports container and TTL znodes as persistent, or a data
-   * directory.
+   * Where the znode kinds came from. With `protocol`, container and TTL znodes appear as persistent. With
+   * `data-directory`, the kinds are exact.
    */
   readonly kinds: 'protocol' | 'data-directory';
 }
@@ -67,7 +67,10 @@ export interface ExportTrailer {
   readonly zxid: bigint | null;
 }
 
-/** Marks the errors that do not apply if the user confirms that the file was edited on purpose (ExportInput.edited). */
+/**
+ * The message key of the errors that report an edited export. The user can bypass them by confirming that the edit was
+ * intended (ExportInput.edited).
+ */
 export const EDITED_EXPORT_MESSAGE_KEY = 'reason.editedExport';
 
 /** Creates the error for a file whose lines are valid, but whose order or trailer shows that it was edited. */

@@ -22,7 +22,9 @@ const INITIAL_CAPACITY = 1024;
 /** The information about a znode that is available without reading the file. */
 export interface IndexedExportNode {
   readonly place: number;
-  /** `dataLength` and `numChildren` are always set. The other fields are 0 if `hasStat` is false. */
+  /**
+   * The znode's Stat. `dataLength` and `numChildren` are always set, but the other fields are 0 if `hasStat` is false.
+   */
   readonly stat: Stat;
   readonly hasStat: boolean;
   readonly kind: NodeKind;

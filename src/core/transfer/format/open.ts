@@ -116,7 +116,10 @@ async function validateZooscopeExport(
   return { facts: info, nodes, bytes, records: () => readZooscopeRecords(input, tools) };
 }
 
-/** The file may have changed since it was validated, so it is validated again while it is read. */
+/**
+ * Streams the znodes of a Zooscope export. The file is validated again while it is read, because it may have changed
+ * since the first validation.
+ */
 async function* readZooscopeRecords(
   input: ExportInput,
   tools: TransferPlatformUtils,

@@ -138,7 +138,9 @@ function parseAclField(value: unknown): readonly Acl[] | null {
   });
 }
 
-/** The server accepts any 32-bit value as permissions (PrepRequestProcessor.fixupACL does not check them). */
+/**
+ * Parses ACL permissions. Any 32-bit value is valid, because the server accepts it too (PrepRequestProcessor.fixupACL).
+ */
 function parsePermsField(value: unknown): number {
   return Number.isInteger(value) && ((value as number) | 0) === value
     ? (value as number)

@@ -31,7 +31,7 @@ import {
 /** An export yields one header, then batches of znodes, and then one trailer. */
 export type ExportStreamItem =
   | { readonly kind: 'header'; readonly header: ExportHeader }
-  /** `positions` holds the offset of each znode's line in the uncompressed file. */
+  /** A batch of znodes. `positions` holds the offset of each znode's line in the uncompressed file. */
   | { readonly kind: 'nodes'; readonly nodes: readonly NodeRecord[]; readonly positions: readonly number[] }
   | { readonly kind: 'trailer'; readonly trailer: ExportTrailer };
 
@@ -156,8 +156,8 @@ export class ExportReader {
     if (this.#ended) return [];
     const at = this.#line + 1;
     if (this.#header === null && this.#lines.pendingBytes === 0) throw createBadExportError(0, 'empty');
-    // Even an edited export needs a trailer. A pipe that broke between two lines would look the same, but with znodes
-    // missing.
+    // Even an edited export needs a trailer. Without one, a file that was cut off between two lines would look
+    // complete.
     throw createBadExportError(
       at,
       `truncated: the export ends here without its trailer${this.#edited ? `; where that was taken away on purpose, a last line ${EXPORT_TRAILER_PREFIX}} stands for it` : ''}`,
@@ -166,8 +166,7 @@ export class ExportReader {
 
   #consumeLine(line: Uint8Array): ExportStreamItem | { readonly kind: 'node'; readonly node: NodeRecord } {
     if (this.#ended) throw createBadExportError(this.#line, 'something stands behind the trailer');
-    // An edited file has no valid checksum, so only strict decoding can detect that an editor saved it in a legacy code
-    // page.
+    // Decode an edited file strictly. Its checksum is not verified, so nothing else would detect a legacy code page.
     const text = this.#edited
       ? decodeExportLine(line.subarray(0, -1), this.#line)
       : decodeUtf8(line, 0, line.length - 1);
@@ -179,7 +178,8 @@ export class ExportReader {
     } catch (error) {
       if (error instanceof ExportLineProblem)
         throw this.#damage.explainSyntaxError(text, this.#line) ?? createBadExportError(this.#line, error.reason);
-      // Damaged names are out of order or equal. The trailer is explained where its counts are known.
+      // Encoding damage can make names look duplicated or out of order, so check for that cause. `#verifyTrailer` does
+      // its own check.
       if (error instanceof UsageError && !this.#ended && !this.#edited)
         throw this.#damage.explainMismatch(null) ?? error;
       throw error;
@@ -226,7 +226,8 @@ export class ExportReader {
     this.#ended = true;
     const { nodes, bytes, changed } = this;
     if (this.#edited) {
-      // A bare trailer, without a checksum, declares that text which looks garbled is meant.
+      // Check for encoding damage only if the checksum is wrong. The user can accept text that looks garbled by
+      // removing the checksum.
       const damage =
         parseExportLineJson(text)['sha256'] === undefined || this.#hasValidChecksum(text)
           ? null
@@ -237,7 +238,7 @@ export class ExportReader {
     const { sha256, ...trailer } = parseExportTrailer(parseExportLineJson(text));
     const mismatch = this.#findMismatch(text, trailer, sha256);
     if (mismatch === null) return trailer;
-    // A conversion of the encoding neither adds nor removes znodes.
+    // Encoding damage never changes the number of znodes. If that number differs, look only for code page damage.
     const damage =
       trailer.nodes === nodes ? this.#damage.explainMismatch(trailer.bytes - bytes) : this.#damage.findCodePageDamage();
     throw damage ?? createEditedExportError(this.#line, `edited: ${mismatch}`);
@@ -252,7 +253,7 @@ export class ExportReader {
     return this.#hasValidChecksum(text) ? null : 'the checksum does not match what stands above';
   }
 
-  /** Finishes the checksum, so it may be called only once. */
+  /** Whether the trailer's checksum is correct. This finalizes the hash, so it may be called only once. */
   #hasValidChecksum(trailer: string): boolean {
     const covered = trailer.slice(0, trailer.lastIndexOf(TRAILER_CHECKSUM_PREFIX) + TRAILER_CHECKSUM_PREFIX.length);
     this.#hash.update(encodeUtf8(covered));

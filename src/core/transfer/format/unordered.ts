@@ -12,10 +12,7 @@ import { normalizeTextStream } from './normalize-text.ts';
 import { createBadExportError, EDITED_EXPORT_MESSAGE_KEY, type ExportHeader } from './layout.ts';
 import { ExportReader } from './read.ts';
 
-/**
- * Whether reading an edited export failed only because its znodes are out of order. No other edit causes this error for
- * such a file.
- */
+/** Whether reading an export that the user marked as edited failed only because its znodes are out of order. */
 export function isExportOrderError(input: ExportInput, error: unknown): boolean {
   return input.edited === true && error instanceof UsageError && error.reason?.key === EDITED_EXPORT_MESSAGE_KEY;
 }

@@ -16,7 +16,7 @@ import {
 
 /** Data that starts with a lower byte than this is almost certainly binary. */
 const FIRST_PRINTABLE = 0x09;
-/** Escapes may always add this many bytes, so that a short text is never converted to base64. */
+/** The number of bytes that JSON escapes may always add, so that a short text is never converted to base64. */
 const ESCAPE_ALLOWANCE_BYTES = 64;
 
 export function formatExportHeaderLine({ version, source, server, root, atMs, zxid, options }: ExportHeader): string {
@@ -102,7 +102,10 @@ function formatStatField(stat: Stat): string {
   );
 }
 
-/** A badly wrong clock can produce a time outside the safe integer range, which is then written as a string. */
+/**
+ * Formats a time as a JSON number. A time outside the safe integer range, which a very wrong clock can produce, is
+ * written as a string.
+ */
 function formatTime(time: bigint): string {
   const ms = Number(time);
   return Number.isSafeInteger(ms) ? `${ms}` : `"${time}"`;

@@ -43,7 +43,7 @@ export async function runCompareJob(
   }
 }
 
-/** When two files are compared, an error message needs the file name to be unambiguous. */
+/** Adds the file name to a BadExport error, so that the user knows which of two compared files is invalid. */
 function addFileNameToError(side: SubtreeRef, error: unknown): unknown {
   if (side.kind !== 'file' || !(error instanceof UsageError) || error.code !== 'BadExport') return error;
   return new UsageError(error.code, `${side.input.name}: ${error.message}`, error.reason);
@@ -67,7 +67,10 @@ export class NodePairComparer {
     this.#strict = strict;
   }
 
-  /** @returns Null for a descendant of a znode that either side skipped, because it cannot be compared. */
+  /**
+   * Compares one pair of znodes. Returns null if an ancestor was skipped on either side, because the pair then cannot
+   * be compared.
+   */
   compare({ path, a, b }: NodeEntryPair): JobNodeResult | null {
     if (this.#skipBelow !== null && isInRelativeSubtree(path, this.#skipBelow)) return null;
     this.#skipBelow = null;

@@ -62,7 +62,9 @@ async function finish({ meter }: JobRunContext, to: ExportOutput): Promise<void>
 }
 
 /**
- * @param isParent Whether the znode has descendants in the file. If so, it needs its own line only when it has a value.
+ * Returns the zkui line for a znode, and adds its result to the report.
+ *
+ * @param isParent Whether the znode has descendants in the file. If so, it needs its own line only when it has data.
  */
 function formatAndReportNode(
   run: JobRunContext,

@@ -19,8 +19,8 @@ import { isSkippedEntry, type NodeRecordSource, type NodeStreamEntry } from '../
 import { reportSkippedNode } from './report-skipped.ts';
 
 /**
- * A checkpoint is written when both minimums are reached, or after the maximum interval. That limits the work that a
- * crash loses.
+ * A checkpoint is written once both the minimum number of znodes and the minimum interval have passed, or after the
+ * maximum interval. This limits the work that a crash loses.
  */
 const MIN_CHECKPOINT_NODES = 1_000;
 const MIN_CHECKPOINT_INTERVAL_MS = 500;
@@ -215,7 +215,10 @@ class ExportWriter {
   }
 }
 
-/** Counts a znode. It also emits a result if the znode is notable or if this is a dry run. */
+/**
+ * Counts a znode in the report. It also emits a result if the znode was skipped, has changed or has a masked ACL, or if
+ * this is a dry run.
+ */
 function reportEntry(run: JobRunContext, entry: NodeStreamEntry): void {
   if (isSkippedEntry(entry)) return reportSkippedNode(run, entry);
   const { path, kind } = entry;

@@ -79,7 +79,11 @@ async function pairWithTarget(
   );
 }
 
-/** @throws UsageError MoveIncomplete if a znode that could be copied is missing or different at the target. */
+/**
+ * Compares the copy with the source.
+ *
+ * @throws UsageError MoveIncomplete if a znode that should have been copied is missing or different at the target.
+ */
 async function verifyCopy(run: JobRunContext, from: LiveSubtreeRef, to: LiveSubtreeRef): Promise<void> {
   const { acl } = run.options;
   const comparer = new NodePairComparer(false, acl, false);
@@ -122,8 +126,8 @@ function resetCheckpointToCopy(run: JobRunContext): void {
 }
 
 /**
- * Znodes that a copy always skips count as copied, because they stay at the source. A znode with a masked ACL does not,
- * because deleting the source would lose that ACL.
+ * Whether a source znode has an exact copy at the target. Skipped and ephemeral znodes pass this check, because the
+ * move leaves them at the source. A znode with a masked ACL fails it, because deleting the source would lose that ACL.
  */
 function wasCopied(comparer: NodePairComparer, pair: NodeEntryPair, acl: boolean): boolean {
   if (pair.a === null || isSkippedEntry(pair.a) || pair.a.kind === 'ephemeral') return true;
@@ -136,7 +140,10 @@ async function* swapSides(batches: AsyncIterable<readonly NodeEntryPair[]>): Asy
   for await (const batch of batches) yield batch.map(({ path, a, b }) => ({ path, a: b, b: a }));
 }
 
-/** Deletes a source znode only if it equals its copy. Otherwise it was created or changed after the copy. */
+/**
+ * Creates the strategy that deletes a source znode only if it equals its copy. A znode that differs was created or
+ * changed after the copy was made.
+ */
 function createRemovalStrategy(run: JobRunContext): NodeWriteStrategy {
   const remove = createDeleteStrategy(false, true);
   const comparer = new NodePairComparer(false, run.options.acl, false);

@@ -67,7 +67,8 @@ async function assertNoOverlap(
     { endpoint: run.endpoint(to), side: to },
   ] as const;
   const target = { client: await run.prepare(to), path: to.path };
-  // This must be the first use of the source, because the check observes the creation of the source's session.
+  // Call this before anything else uses the source, because `isSameEnsemble` must observe the source's session being
+  // created.
   const same = await isSameEnsemble(...ends);
   const source = { client: await run.prepare(from), path: from.path };
   const inOneNetwork = ends[0].endpoint.source.network === ends[1].endpoint.source.network;
@@ -122,7 +123,11 @@ export interface WriteSubtreeOptions {
   readonly from: JobCheckpoint | null;
 }
 
-/** @returns The znodes that would not reach the target, as found by a dry run. */
+/**
+ * Writes the source to the target.
+ *
+ * @returns A summary of the znodes that would not reach the target, as found by a dry run.
+ */
 export async function writeSubtree(
   run: JobRunContext,
   { source }: OpenedSubtree,
@@ -191,7 +196,10 @@ async function* countChanged(
   }
 }
 
-/** Other programs export masked digests (`user:x`) without marking them. */
+/**
+ * Sets `aclMasked` if the ACL has a masked digest (`user:x`), because other programs export such digests without
+ * marking them.
+ */
 function markMasked(entry: NodeStreamEntry): NodeStreamEntry {
   if (isSkippedEntry(entry) || entry.acl === null || entry.aclMasked || !hasMaskedDigest(entry.acl)) return entry;
   return { ...entry, aclMasked: true };

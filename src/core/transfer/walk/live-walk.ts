@@ -36,7 +36,7 @@ export interface LiveWalkOptions extends NodeRecordOptions {
 }
 
 const READ_AHEAD_NODES = 1_024;
-/** The read-ahead limits for data and for child lists. The znode at the front of the stream may exceed them. */
+/** The read-ahead limits for znode data and for child lists. The next znode to be emitted may exceed them. */
 const READ_AHEAD_DATA_BYTES = 8 * 1024 * 1024;
 const READ_AHEAD_NAMES_BYTES = 8 * 1024 * 1024;
 /** The assumed size of a child's name before the list has been read. */
@@ -149,7 +149,7 @@ export class LiveSubtreeWalker implements NodeRecordSource {
       this.#planScheduled = false;
       this.#plan();
       const { first } = this.#list;
-      // Wake the consumer only if it can make progress, because it would scan the whole list again.
+      // Wake the consumer only if it can make progress, because each wake-up scans the whole list again.
       if (this.#failure === null && first?.isSlot === true && !first.isComplete) return;
       this.#wake?.();
       this.#wake = null;
@@ -183,8 +183,8 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     // While many requests are in flight, wait for the batch to fill up instead of sending it.
     if (this.#inFlight < FLUSH_BELOW_IN_FLIGHT) this.#batch.flush();
     this.#evict();
-    // Other users of the session may have filled the request window. No reply will then trigger this walk, so wait for
-    // room explicitly.
+    // Other readers on this session may fill the request window. This walk then has no reply to wake it, so wait for
+    // room.
     if (this.#inFlight === 0 && !this.#endpoint.pace.hasRoom)
       void this.#endpoint.pace.waitForRoom().then(() => this.#planSoon());
   }
@@ -362,8 +362,8 @@ export class LiveSubtreeWalker implements NodeRecordSource {
   }
 
   /**
-   * Descending into a subtree pushes later siblings out of the read-ahead window. Evicts the furthest znodes, which are
-   * read again later.
+   * Evicts the furthest znodes when the read-ahead is too large, as after descending into a subtree. They are read
+   * again later.
    */
   #evict(): void {
     const list = this.#list;
@@ -373,13 +373,13 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     ) {
       let marker = list.last;
       if (marker === null || marker.isSlot) return;
-      // The list ends with the markers of nested parents. The last slot belongs to the innermost of them.
+      // The list ends with the child cursors of nested parents. Find the innermost cursor, which owns the last slot.
       while (marker.prev !== null && !marker.prev.isSlot && marker.prev.prev !== marker.prev.slot) marker = marker.prev;
       const last = marker.prev;
       if (last === null || last === list.first || (last.isSlot && last.from !== marker)) return;
       if (last.isSlot) {
         this.#drop(last);
-        // Rewind to the slot's own index, because filtered names without slots may follow it.
+        // Rewind to the slot's own index instead of by one, because filtered names have no slots.
         marker.nextIndex = last.index;
       } else {
         last.slot.namesPart = 'none';

@@ -1,5 +1,5 @@
 /**
- * Reads znodes in two steps: first the Stat and ACL, and then the data, once its length is known. Small values are
+ * Reads znodes in two steps: first the Stat and ACL, and then the data, once its length is known. Small reads are
  * batched in a multiRead. A server error for a znode is returned as a result, while all other errors of
  * `TransferEndpoint.read` are thrown.
  */
@@ -23,7 +23,7 @@ export interface UnavailableNode {
 export interface NodeMetadataResult {
   readonly absent: null;
   readonly stat: Stat;
-  /** Null if the reader does not read ACLs. */
+  /** The znode's ACL, or null if the reader does not read ACLs. */
   readonly acl: readonly Acl[] | null;
   readonly masked: boolean;
 }

@@ -19,8 +19,8 @@ export interface NodeRecordOptions {
 const PERSISTENT: NodeKindInfo = { kind: 'persistent', ttlMs: null };
 
 /**
- * A znode's children are listed in a later reply than its Stat. A child that was created in between is marked as changed
- * itself, and one that was deleted shows as a different child count.
+ * Builds the record of a completely read znode. The znode counts as changed if its child list differs from
+ * `stat.numChildren`, because the two come from separate replies.
  */
 export function toNodeRecord(slot: ReadAheadSlot, options: NodeRecordOptions, chroot: string): NodeRecord {
   const { stat, acl, masked } = slot.head as NodeMetadataResult;
@@ -38,8 +38,8 @@ export function toNodeRecord(slot: ReadAheadSlot, options: NodeRecordOptions, ch
 }
 
 /**
- * A Stat reveals only whether a znode is ephemeral. The server hides the owner of container and TTL znodes
- * (DataNode.copyStat).
+ * Determines a znode's kind. A Stat reveals only whether it is ephemeral (DataNode.copyStat), so container and TTL
+ * znodes are looked up in `options.kinds`.
  */
 export function resolveNodeKind(options: NodeRecordOptions, chroot: string, path: string, stat: Stat): NodeKindInfo {
   if (stat.ephemeralOwner !== 0n) return { kind: 'ephemeral', ttlMs: null };

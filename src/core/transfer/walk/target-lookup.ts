@@ -23,7 +23,7 @@ const READ_AHEAD_BYTES = 8 * 1024 * 1024;
 const BATCH_NODES = 256;
 const FLUSH_BELOW_IN_FLIGHT = 16;
 
-/** Whether a target znode exists. This is all that its descendants need after its own lookup is complete. */
+/** Records whether a target znode exists, so that the lookups of its descendants can be skipped if it does not. */
 interface NodeExistence {
   readonly relative: string;
   there: 'unknown' | 'yes' | 'no';

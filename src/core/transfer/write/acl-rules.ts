@@ -1,6 +1,6 @@
 /**
- * Decides which ACLs a job writes. A masked ACL is never written, and a temporary entry only ever names an identity of
- * the job's own session, because a killed job leaves it behind.
+ * Decides which ACLs a job writes. A masked ACL is never written. A temporary ACL entry grants access only to the job's
+ * own identities, because the entry stays in place if the job is killed.
  */
 
 import { resolveAuthEntries } from '../../model/acl-change.ts';
@@ -15,13 +15,16 @@ import {
 import { WORLD_ANYONE_ID, equalIds, Perms, type Acl, type Id } from '../../model/acl.ts';
 import { maskDigestHashes, areAclsEquivalent, dedupeAclEntries, type NodeRecord } from '../record.ts';
 
-/** Lets the session create the children of a znode and then set its final ACL. */
+/**
+ * The permissions of a temporary ACL entry. They let the session create the children of a znode and then set its final
+ * ACL.
+ */
 const TEMPORARY_PERMS = Perms.CREATE | Perms.ADMIN;
 
 /** The ACL with which a znode is created. */
 export interface InitialAclPlan {
   readonly acl: readonly Acl[];
-  /** Replaces `acl` once all descendants exist. Null if `acl` is already final. */
+  /** The ACL that replaces `acl` once all descendants exist, or null if `acl` is already final. */
   readonly final: readonly Acl[] | null;
   /** Whether the source's ACL is only partly known, so that `acl` is a substitute. */
   readonly masked: boolean;
@@ -63,7 +66,8 @@ export function chooseInitialAcl(
   if (mayCreate === true) return { acl, final: null, masked: false };
   const logins = listAuthenticatedIdentities(session);
   const ids = logins.length > 0 ? logins : listAddresses(session);
-  // A server before 3.7 does not report the session's address, which may match. The server then decides.
+  // A server before 3.7 does not report the session's IP address, so the ACL may still allow the create. In that case,
+  // try it.
   if (ids.length === 0) return mayCreate === null ? { acl, final: null, masked: false } : NEEDS_LOGIN;
   return { acl: [...acl, ...ids.map((id) => ({ perms: TEMPORARY_PERMS, id }))], final: acl, masked: false };
 }
@@ -74,8 +78,8 @@ export function getSessionPermissions(acl: readonly Acl[], session: SessionIdent
 }
 
 /**
- * Whether a znode still has the ACL that an interrupted job created it with: the wanted entries, followed by temporary
- * ones. Earlier releases used `world:anyone` for a session without a login.
+ * Whether a znode still has a temporary ACL from an interrupted job: the wanted entries, followed by temporary entries.
+ * In earlier releases, the temporary entry could also be `world:anyone`.
  */
 export function hasTemporaryAcl(current: NodeRecord, wanted: readonly Acl[], session: SessionIdentities): boolean {
   if (current.acl === null || current.stat?.aversion !== 0 || current.acl.at(-1)?.perms !== TEMPORARY_PERMS)
@@ -94,15 +98,18 @@ export function aclExposesData(current: readonly Acl[], wanted: readonly Acl[]):
   return compareAcls(current, wanted).lost.some(({ perms }) => (perms & Perms.READ) !== 0);
 }
 
-/** The ACL during an overwrite: only the new readers can read, and the session keeps its other permissions. */
+/**
+ * Builds the temporary ACL for overwriting a znode's data. It grants the wanted ACL, plus all current permissions
+ * except READ. So the session can still write, but former readers cannot see the new data.
+ */
 export function buildInterimAcl(current: readonly Acl[], wanted: readonly Acl[]): readonly Acl[] {
   const rest = current.map(({ perms, id }) => ({ perms: perms & ~Perms.READ, id }));
   return dedupeAclEntries([...wanted, ...rest.filter(({ perms }) => perms !== 0)]);
 }
 
 /**
- * Whether a znode's ACL can be the result of writing `written`. The server replaces each `auth` entry with the
- * session's logins, and masks digests or hides the whole ACL from a session that has locked itself out.
+ * Whether a znode's current ACL could be the result of writing `written`. The two need not be equal: the server expands
+ * `auth` entries, and it may mask digests or hide the whole ACL.
  */
 export function matchesWrittenAcl(current: Pick<NodeRecord, 'acl' | 'aclMasked'>, written: readonly Acl[]): boolean {
   const stored = current.acl;
@@ -117,7 +124,10 @@ export function matchesWrittenAcl(current: Pick<NodeRecord, 'acl' | 'aclMasked'>
   );
 }
 
-/** The session's address as the server sees it. Many servers reject IPv6 addresses in an ACL. */
+/**
+ * Returns the session's IPv4 addresses as the server sees them. IPv6 is excluded, because many servers reject it in an
+ * ACL.
+ */
 function listAddresses({ reported }: SessionIdentities): Id[] {
   return (reported ?? []).filter(({ scheme, id }) => scheme === 'ip' && !id.includes(':'));
 }

@@ -7,7 +7,11 @@ import type { Acl } from '../../model/acl.ts';
 import type { JobWarningKind } from '../../model/job-warnings.ts';
 import { getSessionPermissions } from './acl-rules.ts';
 
-/** @param before The current ACL, or null for a new znode. */
+/**
+ * Returns the warnings for writing the ACL `after` to a znode.
+ *
+ * @param before The current ACL, or null for a new znode.
+ */
 export function findAclWarnings(
   before: readonly Acl[] | null,
   after: readonly Acl[],
@@ -15,7 +19,8 @@ export function findAclWarnings(
 ): JobWarningKind[] {
   const warnings: JobWarningKind[] = [];
   const { admin, read, write } = getSessionPermissions(after, session);
-  // A session with ADMIN can grant itself the rest, and one that can read and write is not locked out.
+  // The session is locked out only if it lacks ADMIN and also lacks READ or WRITE. With ADMIN, it could grant itself
+  // the others.
   if (admin === false && (read === false || write === false)) warnings.push('lockout');
   else if (admin !== true && (read !== true || write !== true)) warnings.push('possibleLockout');
   if (before !== null && widensAccess(before, resolveAuthEntries(after, session))) warnings.push('widensAccess');

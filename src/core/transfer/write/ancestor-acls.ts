@@ -10,7 +10,7 @@ import type { NodeWriteRefusal } from './acl-rules.ts';
 
 interface Ancestor {
   readonly path: string;
-  /** Null if the session may not read the ACL. It may contain masked digests. */
+  /** The ancestor's ACL, which may contain masked digests. Null if the session may not read it. */
   readonly acl: readonly Acl[] | null;
 }
 
@@ -62,9 +62,10 @@ export class AncestorAclTracker {
   }
 
   /**
-   * Returns the ACL for a child of the parent that was last loaded or looked up.
+   * Returns the ACL that a new znode inherits. Call `hasParentOf` or `loadParentOf` for the znode first.
    *
-   * @param limit The znode's ACL at the source. The result grants nothing beyond it or beyond the parent's ACL.
+   * @param limit The znode's ACL at the source. The result grants no more than this ACL, and no more than the parent's
+   *   ACL.
    */
   inherit(limit: NodeRecord['acl']): { readonly acl: readonly Acl[] } | NodeWriteRefusal {
     const parent = this.#stack.at(-1)?.acl ?? null;

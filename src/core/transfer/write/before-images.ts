@@ -44,7 +44,7 @@ export function createBeforeImages(
 }
 
 /**
- * Creates the entry that lets undo delete a new znode.
+ * Creates the History entry that lets undo delete a new znode.
  *
  * @param stat Null if it is unknown whether the create was applied.
  */
@@ -60,8 +60,8 @@ export function createNewNodeImage(
 }
 
 /**
- * Creates the entry for a znode that is deleted without being read, so that undo reports it instead of claiming
- * success.
+ * Creates the History entry for a znode that is deleted without being read. Undo then reports that it cannot restore
+ * the znode.
  */
 export function createUnreadableNodeImage(path: string, { kind, stat }: NodeRecord): BeforeImage {
   const image = { path, action: 'delete', data: null, acl: null, aclMasked: true, kind, ttlMs: null } as const;
@@ -69,9 +69,9 @@ export function createUnreadableNodeImage(path: string, { kind, stat }: NodeReco
 }
 
 /**
- * Returns the images for a write that is retried after a conflict or a lost reply. Data or an ACL whose version is
- * unchanged is skipped: its first image is still correct, and the znode may be in an intermediate state that the job
- * itself caused.
+ * Returns the before-images for a write that is retried after a conflict or a lost reply. If the version of the data or
+ * the ACL is unchanged, no new image is made for it. The first image is still correct, whereas a new one could capture
+ * the job's own partial write.
  */
 export function createRetryBeforeImages(
   tools: TransferPlatformUtils,

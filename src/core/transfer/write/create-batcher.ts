@@ -20,8 +20,8 @@ import {
 export const MAX_CREATES_PER_MULTI = 32;
 const MAX_BATCH_BYTES = 16 * 1024;
 /**
- * In a multi, this many creates cost Apache's server no more than a single one. With four, other clients see higher
- * latency.
+ * The number of batched creates that count as one request in the concurrency limit. In a multi, two creates cost
+ * Apache's server no more than a single one. A value of four raises the latency for other clients.
  */
 const CREATES_PER_WINDOW_SLOT = 2;
 /**
@@ -52,8 +52,8 @@ export class CreateBatcher {
   }
 
   /**
-   * Executes a write step. If the step is `free`, it may be delayed until the next microtask and batched with others.
-   * Never rejects.
+   * Executes a write step. A create that may be reordered (`free`) can be delayed until the next microtask and batched
+   * with others. Never rejects.
    */
   perform({ path, act, czxid, free }: WriteStep): Promise<JobWriteOutcome> {
     if (!free || act.kind !== 'create' || act.want.kind !== 'persistent')
@@ -88,7 +88,10 @@ export class CreateBatcher {
     }
   }
 
-  /** @returns The outcome of all creates, or null if the multi failed and each create must be retried separately. */
+  /**
+   * Sends a batch as one multi. Returns the outcome of all its creates, or null if each create must be retried
+   * separately.
+   */
   async #createInMulti(batch: readonly BatchedCreate[]): Promise<JobWriteOutcome | null> {
     try {
       const ops = batch.map(({ path, act }) => Op.create(path, act.want.data, { acl: act.acl }));

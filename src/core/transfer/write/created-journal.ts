@@ -2,7 +2,10 @@
 
 import type { BeforeImage, BeforeImageSink } from '../api.ts';
 
-/** An entry takes about 450 bytes, so one large import would otherwise evict everything else from History. */
+/**
+ * The maximum number of created znodes that a job records in History. An entry takes about 450 bytes, so without a
+ * limit one large import would evict everything else.
+ */
 export const MAX_RECORDED_CREATES = 250_000;
 
 export class CreatedNodeJournal {
@@ -37,7 +40,7 @@ export class CreatedNodeJournal {
     this.throwFailure();
   }
 
-  /** Writes what has accumulated during the previous write as one batch. */
+  /** Writes the pending entries in batches. Entries that are added during one write form the next batch. */
   async #write(): Promise<void> {
     while (this.#pending.length > 0) {
       const images = this.#pending;

@@ -94,7 +94,8 @@ function decideForExisting(
   if (differences.every((each) => each === 'kind')) return { ...decision, action: 'leave' };
   const isUnchanged = rules.policy === 'unchanged' && isUnchangedSinceExport(desired, current);
   if (rules.policy === 'overwrite' || isUnchanged || rules.isOwnChange(path, current, desired)) {
-    // A masked ACL is not written, so nothing would protect the new data.
+    // A masked ACL is not written, so the target keeps its own ACL. Fail if that would let more clients read the new
+    // data.
     const exposes =
       masked &&
       desired.acl !== null &&

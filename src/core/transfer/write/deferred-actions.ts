@@ -28,7 +28,11 @@ export interface DeferredWrite {
 export class DeferredWriteStack {
   #entries: DeferredWrite[] = [];
 
-  /** @param at The relative path of the checkpoint. */
+  /**
+   * Rebuilds the stack from a checkpoint.
+   *
+   * @param at The relative path of the checkpoint.
+   */
   static restore(postponed: readonly DeferredNodeAction[], at: string | null): DeferredWriteStack {
     const stack = new DeferredWriteStack();
     const names = at === null ? [] : splitRelativePath(at);
@@ -59,7 +63,7 @@ export class DeferredWriteStack {
     this.#entries.push(deferred);
   }
 
-  /** Marks all ancestors as not removable, because the current znode stays. */
+  /** Marks all ancestors as not removable, because the current znode is not removed. */
   blockAll(): void {
     for (const entry of this.#entries) entry.blocked = true;
   }
@@ -73,7 +77,7 @@ export class DeferredWriteStack {
       const top = this.#entries[this.#entries.length - 1];
       if (top === undefined || (path !== null && isInRelativeSubtree(path, top.relative))) return out;
       this.#entries.pop();
-      // A znode that stays also prevents the removal of its ancestors.
+      // A znode that cannot be removed also prevents the removal of its ancestors.
       if (top.blocked) this.blockAll();
       out.push(top);
     }

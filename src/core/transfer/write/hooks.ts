@@ -15,7 +15,7 @@ export interface PipelineHookDeps {
   /** The absolute path of the target. */
   readonly root: string;
   readonly planner: WritePlanner;
-  /** Null if the job records nothing for undo. */
+  /** The journal of created znodes, or null if the job records nothing for undo. */
   readonly created: CreatedNodeJournal | null;
   readonly temporary: TemporaryAclTracker;
 }
@@ -59,8 +59,8 @@ function trackTemporaryAcl(
 }
 
 /**
- * If the session can no longer read a znode's ACL, it has lost the ADMIN permission from the temporary ACL. The final
- * ACL must therefore be in place.
+ * Whether the session was denied access to the znode. The temporary ACL grants it ADMIN, so this shows that the final
+ * ACL is already in place.
  */
 function isLockedOut(outcome: JobWriteOutcome): boolean {
   return outcome.kind === 'refused' && (outcome.reason === 'unreadable' || outcome.reason === 'NoAuth');
@@ -80,12 +80,15 @@ function updateJournal(
   } else if (outcome.kind === 'refused' && !maybeApplied) {
     if (act.kind === 'remove') before?.discard?.(path, 'delete');
     if (act.kind === 'change' && act.data !== null) before?.discard?.(path, 'setData');
-    // Keep the image if this is a follow-up step, because the first step may have written an interim ACL.
+    // Keep the before-image if this is a follow-up step, because the first step may have written a temporary ACL.
     if (act.kind === 'change' && act.acl !== null && !step.second) before?.discard?.(path, 'setAcl');
   }
 }
 
-/** The znode was counted with its first step, so only a problem with its ACL remains to be reported. */
+/**
+ * Reports a failure to set a znode's final ACL. Success is not reported, because the znode was already counted with its
+ * first write.
+ */
 function reportFinalAcl(run: JobRunContext, step: WriteStep, report: NodeWriteReport): void {
   const { action, differences, reason, message, kind, dataLength } = report;
   if (action !== 'fail' && (action !== 'leave' || reason === 'unreadable')) return;

@@ -15,7 +15,10 @@ export const DEFAULT_SKIP_REPORT: NodeWriteReport = {
   exists: true,
 };
 
-/** Whether the znode was skipped by a general rule, and not because of a conflict with its state. */
+/**
+ * Whether the znode was skipped because it is ephemeral, a system znode, unreadable or deleted, and not because of a
+ * conflict.
+ */
 export function isSkippedByRule({ reason }: NodeWriteReport): boolean {
   return reason === 'ephemeral' || reason === 'system' || reason === 'unreadable' || reason === 'vanished';
 }

@@ -29,7 +29,9 @@ export type NodeWriteOperation =
       readonly kind: 'change';
       readonly data: { readonly value: Uint8Array | null; readonly version: number } | null;
       readonly acl: VersionedAclWrite | null;
-      /** The current ACL would expose the new data, so the data is sent only after the ACL has been set. */
+      /**
+       * Whether to send the data only after the ACL has been set, because the current ACL would expose the new data.
+       */
       readonly aclFirst?: boolean;
     }
   | { readonly kind: 'remove'; readonly version: number };
@@ -53,7 +55,10 @@ export type JobWriteOutcome =
       readonly blocks: boolean;
       readonly partial?: boolean;
     }
-  /** `partial` is set if one of the two requests of a change has succeeded. */
+  /**
+   * The znode must be read again before a retry. `partial` is set if either setData or setACL has succeeded, but not
+   * both.
+   */
   | { readonly kind: 'again'; readonly error: ZooError; readonly partial?: boolean }
   | { readonly kind: 'ends'; readonly error: unknown };
 
@@ -75,10 +80,9 @@ export const toCreatedOutcome = (stat: Stat): JobWriteOutcome => ({
 /**
  * Sends a write without waiting for a connection, so that requests keep their call order. Never rejects.
  *
- * The server can check only a version (PrepRequestProcessor.checkAndIncVersion), and a recreated znode starts at
- * version 0 again. Minutes can pass between reading and writing a znode, for example while a job is paused. So the
- * czxid is checked just before the write, which narrows the race to the time between two requests. If the session
- * cannot read the stat, only the version is checked.
+ * A version check cannot detect that a znode was deleted and recreated, because the version starts at 0 again
+ * (PrepRequestProcessor.checkAndIncVersion). Minutes can pass between reading and writing a znode, for example while a
+ * job is paused. So the czxid is also checked just before the write, if the session can read the stat.
  *
  * @param czxid The czxid that the znode must have. Null if the job created the znode or cannot read its stat.
  */
@@ -111,7 +115,7 @@ async function writeIfSameNode(
     }
   } catch (error) {
     const outcome = classifyWriteError(error);
-    // Only the check was lost. The write itself was never sent, so it is safe to retry.
+    // The connection was lost during the czxid check. The write itself was never sent, so it is safe to retry.
     return outcome.kind === 'again' && isConnectionFailure(error)
       ? { kind: 'again', error: new ConnectionLostError(error.message, false) }
       : outcome;
@@ -188,7 +192,7 @@ async function change(
     [dataResult, aclResult].find(({ kind }) => kind === 'ends') ??
     [dataResult, aclResult].find(({ kind }) => kind === 'again');
   const isPartial = data !== null && acl !== null && (dataResult.kind === 'done' || aclResult.kind === 'done');
-  // A version conflict on one request must not hide that the other request's reply was lost.
+  // If the reply to one request was lost, report that, even if the other request had a version conflict.
   const lost = [dataResult, aclResult].find(
     (outcome) => outcome.kind === 'again' && isConnectionFailure(outcome.error),
   );

@@ -18,15 +18,17 @@ import { performNodeWrite, computeWriteRequestBytes, type JobWriteOutcome } from
 /** The maximum number of unsettled steps, including finished ones that wait for earlier steps. */
 const MAX_PENDING_STEPS = 2_048;
 const MAX_IN_FLIGHT_BYTES = 4 * 1024 * 1024;
-/** After this many recovery rounds without progress, one of our own requests is probably closing the connection. */
+/**
+ * The maximum number of recovery rounds without progress. Beyond it, one of the job's requests probably closes the
+ * connection.
+ */
 const MAX_RECOVERY_ROUNDS = 8;
-/** How often a znode is read again after conflicting writes by other clients. */
+/** The maximum number of times that a znode is read again after conflicting writes by other clients. */
 const MAX_RECHECKS = 6;
 const RECHECK_CONCURRENCY = 32;
 /**
- * A session's requests run in order, so a request that closes the connection is always the first one that was not
- * applied. After being that request this many times, it is sent alone. If it keeps losing the connection when alone, it
- * fails.
+ * After a connection loss, the first unapplied request is the suspected cause. A request that is suspected this many
+ * times is sent alone. If it still keeps losing the connection, it fails.
  */
 const MAX_TIMES_SUSPECTED = 3;
 const MAX_ISOLATED_LOSSES = 3;
@@ -43,8 +45,8 @@ interface PendingStep {
   /** Whether the step's data or its ACL has been written, but not both. */
   partial?: boolean;
   /**
-   * Connection losses while this step was in flight: all recent ones (`losses`), those where it was the first unapplied
-   * request (`blamed`), and those where it was the only request (`lossesAlone`).
+   * The number of recent connection losses while this step was in flight. `blamed` counts the losses that it is
+   * suspected of causing, and `lossesAlone` those where it was the only request.
    */
   losses: number;
   blamed: number;
@@ -86,10 +88,7 @@ export class WritePipeline {
   /** The path of a failed znode whose subtree is being skipped. */
   #blockedPath: string | null = null;
   #wake: (() => void)[] = [];
-  /**
-   * The state of each step that has a follow-up step for the same znode. The next map holds the follow-ups that are
-   * waiting for such a step.
-   */
+  /** The state of each step that has a follow-up step for the same znode, by relative path. */
   readonly #firstSteps = new Map<string, 'open' | 'done' | 'refused'>();
   readonly #waitingFollowUps = new Map<string, PendingStep>();
 
@@ -150,7 +149,7 @@ export class WritePipeline {
     this.#waitingFollowUps.delete(step.relative);
     this.#firstSteps.delete(step.relative);
     if (done && this.#needsRecovery) {
-      // Earlier steps must be resent first, so leave this one to the recovery.
+      // Earlier steps must be resent first, so let `#recover` send this follow-up.
       followUp.sent = true;
       followUp.outcome = NOT_SENT;
     } else if (done) this.#send(followUp, followUp.step as WriteStep);
@@ -272,8 +271,8 @@ export class WritePipeline {
       this.#hooks.onSettled(step, { ...note, reason, message: outcome.message ?? note.message });
       return;
     }
-    // If the parent is missing, all its other children would fail the same way. Block the parent, so that this is
-    // reported only once.
+    // If the parent is missing, its other children would fail too. Skip its whole subtree, so that this is reported
+    // once.
     if (outcome.blocks)
       this.#blockedPath =
         step.act.kind === 'create' && outcome.reason === 'NoNode'
@@ -301,7 +300,7 @@ export class WritePipeline {
     if (this.#endpoint.signal.aborted && this.#endpoint.ready === null) throw new CancelledError();
     if (isRetryableError(last) && !isConnectionFailure(last))
       await cancellableSleep(this.#endpoint.clock, BUSY_BACKOFF_MS * this.#rounds, this.#endpoint.signal);
-    // The new server may lag behind the one that received the write.
+    // Sync first, because the new server may lag behind the one that received the write.
     await this.#endpoint.read('write', (client) => client.sync('/'));
     const rechecks = await mapWithConcurrency(open, RECHECK_CONCURRENCY, undefined, async (pending) => {
       const step = pending.step as WriteStep;
@@ -363,7 +362,7 @@ function mayBeApplied({ lost, partial = false, outcome }: PendingStep): boolean 
 }
 
 /**
- * Charges a connection loss to the first request that was not applied.
+ * Marks the first unapplied request as the suspected cause of a connection loss.
  *
  * @param alone Whether that request will now be sent alone.
  */

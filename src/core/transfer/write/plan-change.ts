@@ -15,7 +15,11 @@ export interface NodeUpdatePlan {
   readonly postponed: VersionedAclWrite | null;
 }
 
-/** @param postponesAcl Whether the new ACL would block the writes below the znode. */
+/**
+ * Plans the order of the data and ACL writes for an existing znode.
+ *
+ * @param postponesAcl Whether the new ACL must be set last, because it would block the writes below the znode.
+ */
 export function planNodeUpdate(
   update: NodeUpdateOperation,
   current: readonly Acl[] | null,
@@ -30,7 +34,7 @@ export function planNodeUpdate(
   }
   const interim = buildInterimAcl(current, acl.value);
   const keepsWrite = getSessionPermissions(acl.value, session).write === true;
-  // An interim ACL is useless if the session may not write under it either.
+  // Set the final ACL directly if it lets the job continue, or if a temporary ACL would not allow the write either.
   if ((keepsWrite && !postponesAcl) || getSessionPermissions(interim, session).write === false) {
     return { first: { ...update, aclFirst: true }, postponed: null };
   }

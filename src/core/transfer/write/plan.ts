@@ -24,7 +24,7 @@ export interface ReportOnlyStep {
   readonly kind: 'note';
   readonly relative: string;
   readonly note: NodeWriteReport;
-  /** Whether a general rule skipped the znode. */
+  /** Whether the znode was skipped by a fixed rule, for example because it is ephemeral. */
   readonly leftOut: boolean;
   /** Whether the znode is only counted, without emitting a result. */
   readonly silent: boolean;
@@ -68,11 +68,11 @@ export interface WriteStep {
   /** Whether this is a follow-up step for a znode that an earlier step has already counted. */
   readonly second: boolean;
   /**
-   * Whether this create may be reordered after later steps. That requires that none of them needs the znode or revokes
-   * the permission to create it.
+   * Whether this create may be delayed for batching. That is safe only if no later step needs the znode or revokes the
+   * permission to create it.
    */
   free: boolean;
-  /** The state key of the znode when its before-image was saved. */
+  /** The znode's state (see `getNodeStateKey`) when its before-image was saved, or null if none was saved. */
   imaged: string | null;
   /**
    * Reads the znode again after a conflicting write or an unknown outcome.

@@ -1,7 +1,7 @@
 /**
  * Turns znode pairs into ordered write steps. Parents are created before their children. Removals, and ACLs that would
- * lock the session out, wait until the subtree is complete, so only ancestors of the current znode are ever deferred. A
- * znode is changed only after its before-image and write intent are durable.
+ * lock the session out, are deferred until the znode's subtree is complete. A znode is changed only after its
+ * before-image and write intent are durable.
  */
 
 import { OPEN_ACL } from '../../model/acl.ts';
@@ -166,7 +166,7 @@ export class WritePlanner {
     const carried = acls && want !== null && !want.aclMasked && !this.#inheritsAcl(want) ? want.acl : null;
     const mayRepair = choice.decision.action !== 'change' && want !== null && now !== null && carried !== null;
     if (mayRepair && hasTemporaryAcl(now, carried, session)) {
-      // An interrupted job left this ACL, so it is replaced under every policy. The policy still decides on the data.
+      // An interrupted job left this temporary ACL, so always replace it. The conflict policy applies only to the data.
       this.#change(out, path, toNodeReport(ACL_REPAIR_DECISION, want), want, now, hasChildren);
       choice = strategy.choose(path, a, b !== null && isSkippedEntry(b) ? b : { ...now, acl: carried }, false);
       if (choice === null || choice.decision.action === 'same') return;
@@ -187,7 +187,7 @@ export class WritePlanner {
     this.missing.first ??= path;
   }
 
-  /** Recognizes a znode that the job created before an interruption, but cannot read until its final ACL is set. */
+  /** Returns the target entry. If the job created it but cannot read it, assumes it holds the source's data. */
   #assumeOwn({ path, a, b }: NodeEntryPair): NodeStreamEntry | null {
     if (a === null || isSkippedEntry(a) || b === null || !isSkippedEntry(b)) return b;
     const assumed = toRecordWithAssumedData(b, a.data);

@@ -12,13 +12,17 @@ import type { NodeWriteDecision } from './decide.ts';
 import type { WriteRecheckResult, NodeWriteReport } from './plan.ts';
 import { ANY_VERSION, toCreatedOutcome, WRITE_SUCCEEDED, type NodeWriteOperation } from './perform-write.ts';
 
-/** A planned write, with the function that decides it again. */
+/** A planned write, with a function that plans it again for a changed znode. */
 export interface PlannedWrite {
   readonly act: NodeWriteOperation;
   readonly note: NodeWriteReport;
   /** The znode's state when the write was planned. */
   readonly former: NodeRecord | null;
-  /** @param ours Whether the job's own request may have caused the difference. */
+  /**
+   * Decides again what to write, given the znode's current state.
+   *
+   * @param ours Whether the job's own request may have caused the change.
+   */
   readonly redecide: (
     current: NodeStreamEntry | null,
     ours: boolean,
@@ -26,6 +30,8 @@ export interface PlannedWrite {
 }
 
 /**
+ * Decides whether a write is done, must be repeated or must be abandoned.
+ *
  * @param lost Whether a reply was lost, so that the write may have been applied.
  * @param seen The znode's current state.
  */
@@ -99,14 +105,15 @@ function mayBeOverwritten(
   return version > (act.data?.version ?? version) + 1 || aversion > (act.acl?.aversion ?? aversion) + 1;
 }
 
-/** Reconstructs a znode from its stat when the job's own ACL may have made it unreadable. */
+/** Reconstructs an unreadable znode from its stat. The ACL that the job wrote may be what made it unreadable. */
 function assumeOwnWrite(act: NodeWriteOperation, former: NodeRecord | null, seen: SkippedNodeEntry): NodeRecord | null {
   if (act.kind === 'create') return toRecordWithAssumedData(seen, act.want.data);
   const stat = seen.head?.stat;
   if (act.kind === 'remove' || stat === undefined) return null;
   if (act.data === null) return stat.aversion === (act.acl?.aversion ?? 0) + 1 ? toUnreadableNodeRecord(seen) : null;
   if (stat.version === act.data.version + 1) return toRecordWithAssumedData(seen, act.data.value);
-  // The data is still the old one. Any value that differs from the new data leads to the same decision.
+  // An unchanged version means that the data was not written. The old data is unreadable, so use any placeholder that
+  // differs from the new data.
   const isUnwritten = stat.version === act.data.version && stat.czxid === former?.stat?.czxid;
   return isUnwritten
     ? { ...toUnreadableNodeRecord(seen), data: act.data.value === null ? new Uint8Array(0) : null }
@@ -152,8 +159,8 @@ export function toRecordWithAssumedData(node: SkippedNodeEntry, data: Uint8Array
 }
 
 /**
- * Returns the report for a znode that already has the desired state. It counts as our write if a reply was lost, and as
- * unchanged otherwise.
+ * Returns the report for a znode that already has the desired state. If a reply was lost, the znode counts as written
+ * by this job. Otherwise it counts as unchanged.
  */
 function reportAsMatching(note: NodeWriteReport, decision: NodeWriteDecision | null, lost: boolean): NodeWriteReport {
   return lost || decision === null ? note : { ...note, action: 'same', differences: [] };

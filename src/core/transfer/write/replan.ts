@@ -13,7 +13,11 @@ export interface ReplannedWrite {
   readonly act: NodeWriteOperation | null;
 }
 
-/** @param ours Whether the job's own request may have caused the difference. */
+/**
+ * Plans a step's write again for the znode's current state.
+ *
+ * @param ours Whether the job's own request may have caused the change.
+ */
 export function replanWrite(
   strategy: NodeWriteStrategy,
   step: WriteStep,

@@ -14,7 +14,10 @@ export interface WriteStrategyResult {
 }
 
 export interface NodeWriteStrategy {
-  /** @returns Null if there is nothing to do or report for the znode. */
+  /**
+   * Decides what to do with a znode, given its source entry `a` and its target entry `b`. Returns null if there is
+   * nothing to do or report.
+   */
   choose(
     path: string,
     a: NodeStreamEntry | null,
@@ -23,7 +26,7 @@ export interface NodeWriteStrategy {
   ): WriteStrategyResult | null;
   /** Whether a znode is changed only after all its descendants are complete. */
   readonly childrenFirst: boolean;
-  /** Whether the target's data is read. `acl` says the same for its ACLs. */
+  /** Whether the job reads the data of the target znodes. */
   readonly data: boolean;
   readonly acl: boolean;
 }
@@ -43,9 +46,11 @@ export function createCopyStrategy(rules: WriteDecisionRules): NodeWriteStrategy
 }
 
 /**
- * Creates the strategy that deletes a subtree. Deleting needs a permission only on the parent, so an unreadable znode
- * is deleted too, unless it has children that cannot be listed. If even its stat is hidden, it might be ephemeral. It
- * is then deleted only if ephemerals are included or it is the job's root.
+ * Creates the strategy that deletes a subtree.
+ *
+ * An unreadable znode is deleted too, because deleting needs a permission only on the parent. It is skipped if it has
+ * children. If even its stat is hidden, it might be ephemeral, so it is deleted only if `ephemerals` is set or it is
+ * the job's root.
  *
  * @param isJournaled Whether deleted znodes are saved for undo, which requires reading their data and ACLs.
  */
@@ -64,7 +69,11 @@ export function createDeleteStrategy(ephemerals: boolean, isJournaled: boolean):
   };
 }
 
-/** @param allowUnknownKind Whether to delete the znode even if its stat is hidden. */
+/**
+ * Decides whether to delete a znode that the session cannot read.
+ *
+ * @param allowUnknownKind Whether to delete the znode even if its stat is hidden.
+ */
 function decideUnreadableRemoval(
   { left, message, head }: SkippedNodeEntry,
   allowUnknownKind: boolean,

@@ -15,7 +15,7 @@ interface PendingAcl {
 }
 
 export class TemporaryAclTracker {
-  /** The keys are absolute paths. */
+  /** The znodes that still have a temporary ACL, by absolute path. */
   readonly #pending = new Map<string, PendingAcl>();
 
   /**
@@ -54,21 +54,21 @@ export class TemporaryAclTracker {
   }
 }
 
-/** @returns Whether the znode certainly no longer has a temporary ACL. */
+/** Sets a znode's final ACL. Returns whether the znode certainly no longer has a temporary ACL. */
 async function replaceTemporaryAcl(
   endpoint: TransferEndpoint,
   path: string,
   { final, written }: PendingAcl,
 ): Promise<boolean> {
   try {
-    // After a lost reply, the znode may be one that another client created.
+    // Check the current ACL first. If the reply to the create was lost, another client may have created this znode.
     const { acl } = await endpoint.sendImmediately('read', (client) => client.getACL(path));
     if (written !== null && !matchesWrittenAcl({ acl, aclMasked: hasMaskedDigest(acl) }, written)) return true;
     await endpoint.sendImmediately('write', (client) => client.setACL(path, final.value, final.aversion));
     return true;
   } catch (error) {
     if (!(error instanceof ZooError)) throw error;
-    // A temporary ACL gives this session ADMIN, so NoAuth also means that it has been replaced.
+    // NoAuth also means that the temporary ACL is gone, because that ACL grants this session ADMIN.
     return ['NoNode', 'BadVersion', 'NoAuth'].includes(error.code);
   }
 }

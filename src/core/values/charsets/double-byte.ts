@@ -1,7 +1,6 @@
 /**
  * Codecs for GBK, Big5 and Shift_JIS. The runtime can only decode them, so the encoding table is built by decoding
- * every code once. A character that has two codes is written with the code that the original value had at that
- * position.
+ * every code once. Some characters have two codes. An edit keeps the code that each character had in the original data.
  */
 
 import { ByteOutput } from '../byte-streams.ts';
@@ -19,7 +18,10 @@ interface Charset {
   readonly width: (lead: number, next: number) => number;
   /** The code ranges used to encode new characters. If a character has two codes, the first is used. */
   readonly written: Ranges;
-  /** The code ranges of punctuation and common characters. `usualTrailMin` is their lowest trail byte. */
+  /**
+   * The code ranges of punctuation and common characters, which are used to detect the encoding. `usualTrailMin` is the
+   * lowest second byte of these codes.
+   */
   readonly usual: Ranges;
   readonly usualTrailMin: number;
   /**
@@ -78,8 +80,8 @@ function listOriginalCodes(outer: Uint8Array, charset: Charset): Map<string, num
 }
 
 /**
- * Returns a function that gives the original code of each character of an edited text, called in text order.
- * Occurrences in the unchanged end of the text are counted from the end, and all others from the start.
+ * Returns a function that looks up the original code for each character of an edited text. It must be called in text
+ * order. Characters in the unchanged end of the text are matched from the end, and all others from the start.
  */
 function matchOriginalCodes(own: ReadonlyMap<string, readonly number[]>, original: string, edited: string) {
   let suffix = 0;
@@ -153,7 +155,10 @@ function createDoubleByteCodec(charset: Charset): ValueLayerCodec {
 const COMMON_HAN_CHARACTERS =
   '，。：的一是不了在人有我他中大上下到和地出也年生自用要以可方成主名文本日月分行定配置器接北京海台市你好世界新高正常信息理系支付商品';
 
-/** Also decodes the four-byte characters of GB18030, and preserves those that a value already contains. */
+/**
+ * The codec for GBK. It also decodes the four-byte characters of GB18030, and preserves those that a value already
+ * contains.
+ */
 export const gbkCodec = createDoubleByteCodec({
   label: 'GBK',
   decoder: 'gb18030',
@@ -169,7 +174,8 @@ export const gbkCodec = createDoubleByteCodec({
 });
 
 /**
- * Characters from the Hong Kong supplement (HKSCS) are preserved if a value already contains them, but cannot be added.
+ * The codec for Big5. Characters from the Hong Kong supplement (HKSCS) are preserved if a value already contains them,
+ * but cannot be added.
  */
 export const big5Codec = createDoubleByteCodec({
   label: 'Big5',
@@ -188,7 +194,7 @@ export const big5Codec = createDoubleByteCodec({
   frequent: new RegExp(`[${COMMON_HAN_CHARACTERS}這個為國時會發開關數資料庫服務測試連戶稱訂單統設產環境]`),
 });
 
-/** Includes the Windows extensions (Java's "windows-31j"). */
+/** The codec for Shift_JIS, including the Windows extensions (Java's "windows-31j"). */
 export const shiftJisCodec = createDoubleByteCodec({
   label: 'Shift_JIS',
   decoder: 'shift_jis',

@@ -7,7 +7,11 @@ import { startsWithBinaryData, decodeUtf8OrThrow, toUtf8Bytes } from './unicode.
 
 const WINDOWS_80_TO_9F = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ';
 
-/** @param upper The characters for the bytes 0x80 to 0x9F. */
+/**
+ * Creates the codec for Latin-1 or a variant of it.
+ *
+ * @param upper The characters for the bytes 0x80 to 0x9F.
+ */
 function createSingleByteCodec(label: string, upper: string): ValueLayerCodec {
   const decode = (bytes: Uint8Array): string =>
     decodeLatin1(bytes).replace(/[\x80-\x9f]/g, (char) => upper.charAt(char.charCodeAt(0) - 0x80));
@@ -38,5 +42,5 @@ export const latin1Codec = createSingleByteCodec(
   'Latin-1',
   decodeLatin1(Uint8Array.from({ length: 32 }, (_, at) => 0x80 + at)),
 );
-/** Extends Latin-1 with the euro sign, curly quotes and other characters. */
+/** The codec for Windows-1252, which extends Latin-1 with the euro sign, curly quotes and other characters. */
 export const windows1252Codec = createSingleByteCodec('Windows-1252', WINDOWS_80_TO_9F);

@@ -4,9 +4,9 @@ import { equalBytes, toDataView } from '../../base/bytes.ts';
 import type { ValueLayerCodec } from '../codec.ts';
 import { ValueError, assertWellFormed } from '../value-error.ts';
 
-// This is the only place where a pure layer uses TextDecoder and TextEncoder. They have no side effects, and exist in
-// both Node and the renderer. They also provide the East Asian encoding tables, which every bundle would otherwise have
-// to include.
+// Platform-independent code is compiled without the types of TextDecoder and TextEncoder, so they are declared here.
+// Both exist in Node and in the renderer. TextDecoder provides the East Asian encoding tables, which every bundle would
+// otherwise have to include.
 declare const TextDecoder: new (
   label: string,
   options: { fatal: boolean; ignoreBOM: boolean },
@@ -32,13 +32,13 @@ export function tryDecodeText(label: string, bytes: Uint8Array): string | null {
   }
 }
 
-/** Returns null if the bytes are not valid UTF-8. */
+/** Decodes UTF-8, or returns null if the bytes are not valid UTF-8. */
 export function tryDecodeUtf8(bytes: Uint8Array): string | null {
   const text = lenientUtf8.decode(bytes);
   return text.includes('\ufffd') && !equalBytes(encoder.encode(text), bytes) ? null : text;
 }
 
-/** A lone surrogate becomes U+FFFD. */
+/** Encodes text as UTF-8. A lone surrogate becomes U+FFFD. */
 export const toUtf8Bytes = (text: string): Uint8Array => encoder.encode(text);
 
 /**
@@ -107,7 +107,7 @@ function createUtf16Codec(label: string, littleEndian: boolean): ValueLayerCodec
   };
 }
 
-/** New values get a byte order mark, as with Java's "UTF-16". */
+/** The codec for big-endian UTF-16. New values get a byte order mark, as with Java's "UTF-16". */
 export const utf16beCodec = createUtf16Codec('UTF-16BE', false);
-/** The byte order that Windows uses. */
+/** The codec for little-endian UTF-16, which Windows uses. */
 export const utf16leCodec = createUtf16Codec('UTF-16LE', true);

@@ -18,7 +18,10 @@ const STANDARD = toMagicBytes(`${LETTERS}+/`);
 const URL_SAFE = toMagicBytes(`${LETTERS}-_`);
 const DIGITS = Int8Array.from({ length: 256 }, (_, byte) => Math.max(STANDARD.indexOf(byte), URL_SAFE.indexOf(byte)));
 const PAD = 0x3d;
-/** Shorter values are not detected as base64, because ordinary words also consist of base64 characters. */
+/**
+ * The minimum length at which a value is detected as base64. It is needed because ordinary words also consist of base64
+ * characters.
+ */
 const MIN_UNPADDED_LENGTH = 16;
 const MIN_PADDED_LENGTH = 8;
 
@@ -35,7 +38,7 @@ function write(bytes: Uint8Array, { alphabet, padded, lineLength, lineBreak, tai
   return out.put(toMagicBytes(tail)).written();
 }
 
-/** New values are encoded like Java's `Base64.getEncoder()`. */
+/** The codec for base64. New values are encoded like Java's `Base64.getEncoder()`. */
 export const base64LayerCodec: ValueLayerCodec = {
   label: 'base64',
   kind: 'packing',

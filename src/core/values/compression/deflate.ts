@@ -24,7 +24,10 @@ const ZLIB_HEADER = toMagicBytes('\x78\x9c');
 const GZIP_FLAG = { headerCrc: 2, extra: 4, name: 8, comment: 16 } as const;
 const ZLIB_DICTIONARY = 0x20;
 const WINDOW_BITS = 15;
-/** The settings to try: classic zlib (Java, Python) and Node's variant, each at the default, best and fastest level. */
+/**
+ * The compression settings that may reproduce a stored value: classic zlib (Java, Python) and Node's variant, each at
+ * the default, best and fastest level.
+ */
 const DEFAULT_SETTING = { level: 6, legacyHash: true };
 const SETTINGS = [true, false].flatMap((legacyHash) => [6, 9, 1].map((level) => ({ level, legacyHash })));
 const MAX_SETTING_DETECTION_BYTES = 256 * 1024;
@@ -53,8 +56,8 @@ function inflate(input: ByteInput, out: ByteOutput): Uint8Array {
 const compressWithDefaults: LayerEncodeFn = (inner) => zlibDeflate(inner, DEFAULT_SETTING);
 
 /**
- * Returns a compressor that uses the setting that turns `content` into `compressed`, or the default if none does. The
- * setting is detected on first use.
+ * Returns a compressor with the same settings as the program that wrote `compressed`. On first use, it tries each known
+ * setting on `content`. If none gives the same bytes, it uses the default.
  */
 function createMatchingCompressor(
   compressed: Uint8Array,
@@ -93,8 +96,8 @@ const writeGzip = (header: Uint8Array, compress: LayerEncodeFn, inner: Uint8Arra
     .writeUintLE(inner.length, 4);
 
 /**
- * Several gzip members are written back as one. Trailing bytes after the last member, which Java ignores, are
- * preserved.
+ * The codec for gzip. Several gzip members are written back as one. Bytes after the last member, which Java ignores,
+ * are preserved.
  */
 export const gzipCodec: ValueLayerCodec = {
   label: 'gzip',

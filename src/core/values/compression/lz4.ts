@@ -120,7 +120,11 @@ const JAVA_MAGIC = toMagicBytes('LZ4Block');
 const METHOD = { raw: 0x10, lz4: 0x20 } as const;
 const javaChecksum = (block: Uint8Array): number => (block.length === 0 ? 0 : xxh32(block, 0x9747b28c) & 0xfffffff);
 
-/** @param level The block size is 2^level KiB. */
+/**
+ * Creates an encoder for the format of lz4-java's LZ4BlockOutputStream.
+ *
+ * @param level The block size is 2^level KiB.
+ */
 const createJavaBlockWriter =
   (level: number): LayerEncodeFn =>
   (inner) => {

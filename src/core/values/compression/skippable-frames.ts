@@ -8,7 +8,7 @@ const MAGIC_TAIL = toMagicBytes('\x2a\x4d\x18');
 const SEEK_TABLE_FOOTER = toMagicBytes('\xb1\xea\x92\x8f');
 const HEADER_BYTES = 8;
 
-/** The first byte of the magic number is any of 0x50 to 0x5f. */
+/** Whether a skippable frame starts at the offset. The first byte of its magic number is any of 0x50 to 0x5f. */
 export const isSkippableFrame = (bytes: Uint8Array, at = 0): boolean =>
   (bytes[at] ?? 0) >> 4 === 5 && hasMagicBytes(bytes, MAGIC_TAIL, at + 1);
 
@@ -48,10 +48,10 @@ export function decodeFrameSequence(
   return { inner: out.written(), wrap };
 }
 
-/** Zstandard's seekable format ends with a table of frame sizes. */
+/** Whether a skippable frame is the table of frame sizes that ends Zstandard's seekable format. */
 const isSeekTable = (frame: Uint8Array): boolean =>
   frame[0] === 0x5e && hasMagicBytes(frame, SEEK_TABLE_FOOTER, frame.length - SEEK_TABLE_FOOTER.length);
 
-/** pzstd precedes each data frame with a skippable frame that holds its compressed size. */
+/** Whether a skippable frame only holds the compressed size of the next data frame, as pzstd writes it. */
 const announcesSize = (frame: Uint8Array | undefined, size: number): boolean =>
   frame?.[0] === 0x50 && frame.length === HEADER_BYTES + 4 && new ByteInput(frame, HEADER_BYTES).readUintLE(4) === size;

@@ -6,7 +6,7 @@ import type { ValueLayerCodec } from '../codec.ts';
 import { ValueError, assertWellFormed } from '../value-error.ts';
 import { maskedCrc32c } from './checksums.ts';
 
-/** A 3-byte copy instruction produces at most 64 bytes. */
+/** The highest ratio that Snappy can reach, because a 3-byte copy instruction produces at most 64 bytes. */
 const MAX_COMPRESSION_RATIO = 22;
 const STREAM_BLOCK_BYTES = 32 * 1024;
 
@@ -73,7 +73,10 @@ export const snappyJavaCodec: ValueLayerCodec = {
 };
 
 const FRAMED_MAGIC = toMagicBytes('\xff\x06\0\0sNaPpY');
-/** Skippable chunks survive an edit, except for padding and S2's index, which describe the old chunks. */
+/**
+ * The chunk types of the framing format. An edit preserves skippable chunks, except for padding and the S2 format's
+ * index, which would be out of date.
+ */
 const CHUNK = { packed: 0, plain: 1, firstSkippable: 0x80, index: 0x99, padding: 0xfe } as const;
 
 /** The Snappy framing format, as written by SnappyFramedOutputStream and Go's writer. */

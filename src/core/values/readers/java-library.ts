@@ -29,8 +29,8 @@ const INTERNALS = [
 ];
 
 /**
- * Block data has no type information. A block that is exactly one string, such as Flink's leader address, is shown as
- * that string.
+ * Decodes a block of primitive data, which has no type information. A block that holds exactly one string, such as
+ * Flink's leader address, is shown as that string. Any other block stays as bytes.
  */
 export function decodeJavaBlockData(block: Uint8Array): DecodedDatum {
   const found = tryReadJavaUtfAt(block);

@@ -227,7 +227,10 @@ class ObjectStream {
   }
 }
 
-/** Each object shows its class under `@class`, and any data from its own `writeObject` under `@data`. */
+/**
+ * The reader for serialized Java objects. Each object shows its class under `@class`, and any data from its own
+ * `writeObject` under `@data`.
+ */
 export const javaSerializationReader: BinaryFormatReader = {
   label: 'Java Serializable',
   hasMagic: (bytes) => hasMagicBytes(bytes, STREAM_MAGIC),

@@ -18,7 +18,9 @@ const TIMESTAMP = -1;
 
 const unsigned = (bytes: Uint8Array): bigint => bytes.reduce((value, byte) => (value << 8n) | BigInt(byte), 0n);
 const signed = (bytes: Uint8Array): bigint => BigInt.asIntN(8 * bytes.length, unsigned(bytes));
-/** Older encoders use the same type for strings and binary data. */
+/**
+ * Decodes a string, or returns its bytes if they are not UTF-8. Older encoders use the string type for binary data too.
+ */
 const decodeStringOrBytes = (bytes: Uint8Array): DecodedDatum => tryDecodeUtf8(bytes) ?? bytes;
 
 function readItems(input: ByteInput, count: number, depth: number): DecodedDatum[] {
@@ -65,7 +67,7 @@ function readItem(input: ByteInput, depth: number): DecodedDatum {
   return tag <= 0xdf ? toMapDatum(readItems(input, 2 * input.readUintBE(2 << (tag - 0xde)), depth)) : tag - 0x100;
 }
 
-/** The format is detected automatically only if the whole value is one map or array. */
+/** The reader for MessagePack. The format is detected automatically only if the whole value is one map or array. */
 export const messagePackReader: BinaryFormatReader = {
   label: 'MessagePack',
   mayBe: ([tag = 0]) => (tag > 0x80 && tag <= 0x9f) || (tag >= 0xdc && tag <= 0xdf),

@@ -16,8 +16,8 @@ function readInteger(bytes: Uint8Array, isLittleEndian: boolean): number | bigin
 }
 
 /**
- * Any four or eight bytes are a valid integer. So the format is detected automatically only if the number is small for
- * its width, as counters and timestamps are.
+ * The reader for big-endian integers. Any four or eight bytes are a valid integer, so the format is detected
+ * automatically only if the top byte is zero or the number is a small negative one.
  */
 export const bigEndianIntegerReader: BinaryFormatReader = {
   label: 'int/long',

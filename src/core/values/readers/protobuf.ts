@@ -13,7 +13,7 @@ export type ProtobufField =
 
 const PBUF = toMagicBytes('PBUF');
 const MAX_FIELD_NUMBER = 2 ** 29 - 1;
-/** Real schemas use low field numbers, so a higher number suggests that the bytes are not protobuf. */
+/** The highest field number that automatic detection accepts. Real schemas use low field numbers. */
 const MAX_PLAUSIBLE_FIELD_NUMBER = 2047;
 
 function readField(input: ByteInput): ProtobufField | null {
@@ -100,7 +100,7 @@ function decodeMessage(fields: readonly ProtobufField[], depth: number): Decoded
   return message;
 }
 
-/** A repeated field is shown as an array. */
+/** The reader for Protocol Buffers. A repeated field is shown as an array. */
 export const protobufReader: BinaryFormatReader = {
   label: 'protobuf',
   hasMagic: (bytes) => stripHbasePbufPrefix(bytes) !== null,

@@ -13,8 +13,8 @@ export interface BinaryFormatReader {
   /** Whether the bytes carry this format's magic number. */
   readonly hasMagic?: (bytes: Uint8Array) => boolean;
   /**
-   * Whether the bytes might be in this format. A reader without this and without `hasMagic` is used only if the user
-   * selects it.
+   * Whether the bytes might be in this format. A reader that has neither `mayBe` nor `hasMagic` is used only if the
+   * user selects it.
    */
   readonly mayBe?: (bytes: Uint8Array) => boolean;
   /** @throws ValueError unless the whole input is valid in this format. */
@@ -23,7 +23,10 @@ export interface BinaryFormatReader {
 
 /** The maximum nesting depth that readers decode. */
 export const MAX_DECODE_DEPTH = 100;
-/** The output needs its own limit, because a small Java stream may refer to one long string many times. */
+/**
+ * The maximum length of the JSON output. A small Java stream may refer to one long string many times, so limiting the
+ * input is not enough.
+ */
 const MAX_JSON_LENGTH = 16 * 1024 * 1024;
 
 /** Returns the shortest decimal that represents a 32-bit float, such as 0.1 instead of 0.10000000149011612. */

@@ -20,11 +20,11 @@ export class TruncatedError extends WireError {
 const longView = new DataView(new ArrayBuffer(8));
 
 /**
- * The strings of a vector are decoded in runs of up to this many bytes. A retained string may keep its whole run in
- * memory.
+ * The maximum number of bytes that `shortUstrings` decodes in one call. Each resulting string may keep all of that text
+ * in memory.
  */
 const RUN_BYTES = 1_024;
-/** Up to this length, all four bytes of a length prefix are valid ASCII. */
+/** The maximum length of a short string. Up to this length, the four bytes of its length prefix are valid ASCII. */
 const MAX_ASCII = 0x7f;
 
 /** Reads a big-endian int without a DataView, because creating one costs more than decoding most records. */
@@ -57,7 +57,7 @@ export class JuteReader {
     return ((this.#bytes[this.#advance(1, 'byte')] as number) << 24) >> 24;
   }
 
-  /** As in Java, any non-zero byte is true. */
+  /** Reads a boolean. As in Java, any non-zero byte is true. */
   bool(): boolean {
     return this.#bytes[this.#advance(1, 'boolean')] !== 0;
   }

@@ -36,7 +36,7 @@ export const SASL_OPERATION = defineOperation({
   label: 'NA',
 });
 
-/** The reply has no body, and the server closes the connection after sending it. */
+/** Closes the session. The reply has no body, and the server closes the connection after sending it. */
 export const CLOSE_SESSION_OPERATION = defineOperation({
   name: 'closeSession',
   code: -11,
@@ -47,7 +47,7 @@ export const CLOSE_SESSION_OPERATION = defineOperation({
   label: 'CLOS',
 });
 
-/** This operation is used only between servers. It is rejected if a client sends it. */
+/** Creates a session. This operation is used only between servers, and is rejected if a client sends it. */
 export const CREATE_SESSION_OPERATION = defineOperation({
   name: 'createSession',
   code: -10,

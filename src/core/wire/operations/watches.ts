@@ -11,7 +11,7 @@ import {
 import { defineOperation } from '../operation.ts';
 import { ErrorResponse } from '../records/headers.ts';
 
-/** The `type` field is a WatcherType. */
+/** The request record of checkWatches and removeWatches. Its `type` field is a WatcherType. */
 const WatchesRequest = defineRecordCodec('CheckWatchesRequest', { path: ustringCodec, type: intCodec });
 
 export const CHECK_WATCHES_OPERATION = defineOperation({
@@ -78,7 +78,7 @@ export const SET_WATCHES2_OPERATION = defineOperation({
 /** The `mode` field is an AddWatchMode. */
 const AddWatchRequest = defineRecordCodec('AddWatchRequest', { path: ustringCodec, mode: intCodec });
 
-/** This is the only operation whose successful reply is an ErrorResponse, with the code 0. */
+/** Adds a persistent watch. This is the only operation whose successful reply is an ErrorResponse, with the code 0. */
 export const ADD_WATCH_OPERATION = defineOperation({
   name: 'addWatch',
   code: 106,

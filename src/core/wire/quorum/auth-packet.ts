@@ -23,7 +23,7 @@ export interface QuorumAuthPacket {
 const MAGIC = 0x5f24_3501_3501_edccn;
 const MAGIC_BYTES = 8;
 const HEAD_BYTES = 16;
-/** This limit is larger than any DIGEST-MD5 token. */
+/** The maximum size of a SASL token, which is larger than any DIGEST-MD5 token. */
 const MAX_TOKEN_BYTES = 16 * 1024;
 
 export function encodeQuorumAuthPacket({ status, token }: QuorumAuthPacket): Uint8Array {

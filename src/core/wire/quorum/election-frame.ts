@@ -7,7 +7,7 @@ import { FrameDecoder, encodeFrame, rawFramePart } from '../framing.ts';
 import { WireError } from '../../model/errors.ts';
 import { QuorumWireError } from './quorum-wire-error.ts';
 
-/** This limit is the same as QuorumCnxManager.PACKETMAXSIZE. */
+/** The maximum size of an election message (QuorumCnxManager.PACKETMAXSIZE). */
 const MAX_ELECTION_FRAME_BYTES = 512 * 1024;
 
 export function encodeElectionFrame(payload: Uint8Array): Uint8Array {

@@ -1,6 +1,6 @@
 /**
  * The initial message, or greeting, on an election connection (QuorumCnxManager.InitialMessage). The connecting server
- * sends its id and the addresses at which it can be called back. The other side sends none.
+ * sends its id and the addresses at which it can be called back. The accepting server sends no such message.
  */
 
 import { EMPTY_BYTES, concatBytes } from '../../base/bytes.ts';
@@ -26,7 +26,7 @@ const VERSIONS: ReadonlyMap<bigint, 1 | 2> = new Map([
   [-65_535n, 2],
 ]);
 const VERSION_NUMBERS = { 1: -65_536n, 2: -65_535n } as const;
-/** This limit is the same as QuorumCnxManager.maxBuffer. */
+/** The maximum size of the address list (QuorumCnxManager.maxBuffer). */
 const MAX_ADDRESS_BYTES = 2048;
 const MAX_PORT = 65_535;
 
@@ -108,7 +108,7 @@ function parseHostPort(text: string): HostPort {
   return { host: parsed.host, port };
 }
 
-/** A wildcard address is useless to another machine, which cannot connect to it. */
+/** Whether a host is a wildcard address such as 0.0.0.0, to which another machine cannot connect. */
 function isWildcard(host: string): boolean {
   return /^0+(\.0+){0,3}$/.test(host) || /^[0:]*:[0:]*$/.test(host) || host === '';
 }

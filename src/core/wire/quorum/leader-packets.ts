@@ -99,7 +99,8 @@ export function buildLeaderQuorumPacket(message: LeaderPacket): QuorumPacket {
 }
 
 /**
- * Parses a packet from the leader. Returns null for a type that Apache's learners only log.
+ * Parses a packet from the leader. Returns null for an unexpected packet type, which Apache's learners also just log
+ * and ignore.
  *
  * @throws QuorumWireError (PayloadMissing or PayloadTruncated) if the packet's data is incomplete.
  */

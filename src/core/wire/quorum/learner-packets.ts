@@ -86,7 +86,8 @@ export function buildLearnerQuorumPacket(message: LearnerPacket): QuorumPacket {
 }
 
 /**
- * Parses a packet from a learner. Returns null for a type that Apache's leader only logs.
+ * Parses a packet from a learner. Returns null for an unexpected packet type, which Apache's leader also just logs and
+ * ignores.
  *
  * @throws QuorumWireError (PayloadMissing or PayloadTruncated) if the packet's data is incomplete.
  */
@@ -135,7 +136,7 @@ function infoPacket(message: Extract<LearnerPacket, { kind: 'info' }>): QuorumPa
   return packet(type, makeZxid(message.acceptedEpoch, 0), info);
 }
 
-/** Older learners omit the later fields, or send no data at all. */
+/** Parses FOLLOWERINFO or OBSERVERINFO. Older learners omit the later fields, or send no data at all. */
 function readInfo(packet: QuorumPacket): LearnerPacket {
   const bytes = packet.data?.length ?? 0;
   const observer = packet.type === QUORUM_PACKET_TYPE.observerInfo;

@@ -31,7 +31,9 @@ export interface ElectionNotification {
 }
 
 const OLDEST_BYTES = 28;
-/** Since 3.4.6, a message of this length contains a version, but every reader treats it as unversioned. */
+/**
+ * The length of a ZooKeeper 3.4 notification. Since 3.4.6 it contains a version field, but receivers ignore that field.
+ */
 const UNVERSIONED_BYTES = 40;
 const VERSIONED_BYTES = 40;
 const WITH_CONFIG_BYTES = 44;

@@ -50,13 +50,13 @@ export function encodeQuorumPacketNoCopy(packet: QuorumPacket): Uint8Array {
 /** The largest buffer or string that Apache's BinaryInputArchive accepts, which is twice the default jute.maxbuffer. */
 export const MAX_QUORUM_BUFFER_BYTES = 2 * 0xf_ffff;
 
-/** A generous limit, because a client has only a few identities. Each one takes at least 8 bytes. */
+/** The maximum number of identities in a packet's `authinfo`. It is generous, because a client has only a few. */
 const MAX_IDENTITIES = 4096;
 const HEAD_BYTES = 16;
 
 /** Receives the raw snapshot bytes that follow a SNAP packet. */
 export interface SnapshotByteSink {
-  /** @returns The bytes after the end of the snapshot, or null if more data is needed. */
+  /** Consumes snapshot bytes. Returns the bytes after the end of the snapshot, or null if more data is needed. */
   take(bytes: Uint8Array): Uint8Array | null;
 }
 

@@ -42,14 +42,17 @@ export const StatRecord: JuteCodec<Stat> = {
   },
 };
 
-/** The id of the `auth` scheme is empty, and some clients encode that as null. */
+/**
+ * The Id record of an ACL entry. A null id is read as empty, because some clients encode the empty id of the `auth`
+ * scheme as null.
+ */
 export const IdRecord: JuteCodec<Id> = defineRecordCodec('Id', { scheme: ustringCodec, id: lenientUstringCodec });
 
 export const AclRecord: JuteCodec<Acl> = defineRecordCodec('ACL', { perms: intCodec, id: IdRecord });
 
 /**
- * An ACL entry in a request. Apache's server rejects a null scheme as invalid, like an empty one. It fails on a null id
- * unless the scheme is `auth`, for which it fills in the id (PrepRequestProcessor.fixupACL).
+ * An ACL entry in a request. It treats nulls as Apache's server does (PrepRequestProcessor.fixupACL). A null scheme is
+ * read as empty, and later rejected as invalid. A null id is an error unless the scheme is `auth`.
  */
 export const RequestedAclRecord: JuteCodec<Acl> = {
   ...AclRecord,

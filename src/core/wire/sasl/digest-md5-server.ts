@@ -26,8 +26,8 @@ export interface DigestMd5ServerOptions {
   readonly random: Random;
   readonly digests: MessageDigests;
   /**
-   * The passwords by user name. An unknown user is rejected, whereas Apache 3.8.0 accepts one with the previous user's
-   * password.
+   * The passwords by user name. An unknown user is rejected. (Apache 3.8.0 accepts an unknown user who sends the
+   * password of the previous login.)
    */
   readonly users: ReadonlyMap<string, string>;
   /** The service that clients log in to. Defaults to the service of the client port. */

@@ -28,7 +28,10 @@ export const QUORUM_SASL_SERVICE: DigestMd5Service = {
   forOneself: true,
 };
 
-/** Each nonce is used only once. Java's server uses its own count and ignores the client's. */
+/**
+ * The nonce count, which is always 1 because each nonce is used only once. Java's server uses its own count and ignores
+ * the client's.
+ */
 export const DIGEST_NONCE_COUNT = '00000001';
 const NONCE_WORDS = 8;
 
@@ -91,7 +94,10 @@ function md5(digests: MessageDigests, bytes: Uint8Array): Uint8Array {
   return hash;
 }
 
-/** RFC 2831 requires hashing text as ISO 8859-1 whenever it fits, regardless of the charset. */
+/**
+ * Encodes text for hashing. RFC 2831 requires ISO 8859-1 if it can represent the text, regardless of the negotiated
+ * charset.
+ */
 function latin1OrUtf8(text: string): Uint8Array {
   const units = Array.from({ length: text.length }, (_, at) => text.charCodeAt(at));
   return units.every((unit) => unit <= 0xff) ? Uint8Array.from(units) : encodeUtf8(text);

@@ -1,4 +1,7 @@
-/** Sets one ACL on many znodes. Each znode is journaled first, and is written only if it has the previewed aversion. */
+/**
+ * Sets one ACL on many znodes. Each znode is first saved in the undo journal. It is written only if its ACL version has
+ * not changed since the preview.
+ */
 
 import type { Clock } from '../../../core/base/clock.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -23,7 +26,7 @@ import type { UndoJournal, OpenJournalOperation } from '../../../app/service/his
 import { mayWriteHaveApplied } from '../../../app/service/history/write-recorder.ts';
 
 const MAX_CONCURRENCY = 16;
-/** The number of znodes that are journaled together, with their data. */
+/** The number of znodes that are saved in the undo journal at a time, including their data. */
 const BATCH_SIZE = 64;
 
 type AclTarget = CommandParams<'bulkEdit.writeAcl'>['nodes'][number];
@@ -122,7 +125,7 @@ async function writeBatch(context: WriteContext, targets: readonly AclTarget[]):
     const image = images[index] ?? null;
     if (fatalErrors.length > 0 || signal.aborted) return operation.discard(path, 'setAcl');
     try {
-      // Skip a znode whose before-image could not be read, because its change could not be undone with the others.
+      // Skip a znode whose previous state could not be read, because the change could not be undone.
       if (image === null) throw new KeeperError(ErrorCode.NoAuth, path);
       if (image.stat.czxid !== target.czxid) throw new KeeperError(ErrorCode.BadVersion, path);
       const { stat, reply } = await setAclOnce(client, clock, { ...target, acl, identities }, signal);

@@ -147,7 +147,7 @@ class BatchWriter {
       if (applied === null) this.unconfirmed = changes.map(({ path }) => path);
       else for (const { path } of changes) this.#operation.discard(path, 'setData');
       if (isKeeperError(error, 'BadVersion', 'NoNode')) return false;
-      // The check has shown that the transaction had no effect, so the failure must not say that it may have.
+      // Reading the znodes showed that the transaction was not applied. Throw an error that says so.
       if (applied === false && error instanceof ConnectionLostError) {
         throw new ConnectionLostError(error.message, false);
       }
@@ -165,10 +165,10 @@ class BatchWriter {
   }
 
   /**
-   * Checks whether a transaction was applied after its reply was lost. A transaction is atomic, so one znode with a
-   * clear verdict decides for all.
+   * Checks whether a transaction was applied after its reply was lost. A transaction is atomic, so it is enough to know
+   * the result for one znode.
    *
-   * @returns Null if no znode gives a clear verdict.
+   * @returns Null if the result cannot be determined for any znode.
    */
   async #wasApplied(changes: readonly BulkValueChange[]): Promise<boolean | null> {
     const { client, ended } = this.#connection;

@@ -15,7 +15,10 @@ import { encodeUtf8Text, decodeUtf8Text } from '../../../app/view/editor/value/u
 import { applyTextSplices, type TextSplice, type ValueEditFn } from '../../../app/view/editor/value/value-edits.ts';
 import type { HighlightedSnippet } from '../../../app/view/components/patterns/highlighted-snippet.ts';
 
-/** The number of characters shown on each side of a change. It is large enough to include the name of a secret. */
+/**
+ * The number of characters shown on each side of a change. The context must include the key of a secret value, so that
+ * the value can be masked.
+ */
 const MAX_CONTEXT_CHARS = 160;
 /** The limit on the total decoded size of all values in one preview. */
 export const MAX_PREVIEW_DECODED_BYTES = 32 * 1024 * 1024;

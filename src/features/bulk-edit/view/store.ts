@@ -23,7 +23,10 @@ export interface BulkEditState {
   refused: readonly Failure[];
   /** The number of znodes for which the result of the last write is unknown. */
   unconfirmed: number;
-  /** Znodes that were overwritten after a lost reply, and may already contain the change. */
+  /**
+   * The paths of the znodes that may already contain the change. The reply to the write was lost, and another client
+   * has written them since.
+   */
   uncertain: readonly string[];
   failure: Failure | null;
   busy: 'reading' | 'writing' | null;
@@ -77,7 +80,8 @@ async function writeValues(context: WriteContext, nodes: readonly NewValue[]): P
   state.refused = outcome.refused === undefined ? [] : [outcome.refused];
   state.failure = outcome.stopped ?? null;
   state.unconfirmed = unconfirmedPaths.size > 0 ? unconfirmedPaths.size : state.unconfirmed;
-  // After a failure the old versions stay in the preview. A retry with them cannot be applied a second time.
+  // After a failure, the preview is not reloaded. A retry then sends the old znode versions, so the server cannot apply
+  // a change twice.
   if (state.failure !== null) return { written: writtenPaths.size, path: outcome.path, whole: false };
 
   try {
@@ -90,7 +94,10 @@ async function writeValues(context: WriteContext, nodes: readonly NewValue[]): P
   return { written: writtenPaths.size, path: outcome.path, whole: changes.every(({ path }) => writtenPaths.has(path)) };
 }
 
-/** If the call fails, for example because the link to the backend broke, any of the changes may have been written. */
+/**
+ * Sends the new values to the backend. If the call fails with an unknown result, all changes are reported as
+ * unconfirmed.
+ */
 async function sendValues(
   { connectionId, signal }: WriteContext,
   changes: BulkValueChange[],

@@ -28,7 +28,7 @@ export class UnconfirmedWrites {
       const verdicts = (this.#attempts.get(node.path) ?? []).map((attempt) => determineWriteOutcome(attempt, node));
       if (verdicts.includes('applied')) resolved.applied.add(node.path);
       else if (verdicts.includes('unknown')) resolved.uncertain.add(node.path);
-      // The request for an unchanged znode may still be in flight, so its attempts are retained.
+      // The write to an unchanged znode may still be in flight, so keep tracking it.
       if (!verdicts.includes('unchanged')) this.#attempts.delete(node.path);
     }
     return resolved;

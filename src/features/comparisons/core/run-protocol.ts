@@ -25,8 +25,10 @@ function verdictOf({ finally: decisions, blocked }: SimulationResult): ProtocolS
 }
 
 /**
- * @param requestedMoment The number of leader actions before the fault. Null selects the latest moment with the worst
- *   outcome.
+ * Simulates a commit protocol in which the leader fails.
+ *
+ * @param requestedMoment The number of leader actions before the fault. If null, the number that gives the worst
+ *   outcome is used.
  */
 export function simulateProtocolUnderFault(
   protocol: CommitProtocolName,

@@ -28,7 +28,12 @@ export interface MachineEnvironment<Message> {
   readonly nowMs: number;
   /** This machine's decision, which survives a crash. Null while it is undecided. */
   readonly decision: ProtocolDecision | null;
-  /** @param label Null for a message that is not drawn and does not count as an action, such as a heartbeat. */
+  /**
+   * Sends a message to another machine.
+   *
+   * @param label The text in the diagram. If null, as for a heartbeat, the message is not shown and does not count as
+   *   an action.
+   */
   send(to: number, label: string | null, message: Message): void;
   note(what: ProtocolEventKind): void;
   decide(decision: ProtocolDecision): void;
@@ -43,10 +48,11 @@ export interface SimulatedMachine<Message> {
   request(): void;
   receive(from: number, message: Message): void;
   /**
-   * Represents the endless retries of an undecided machine. The simulation runs only the one retry that can succeed.
+   * Called once on a blocked machine after the leader recovers. A real machine would retry continuously, but only this
+   * retry can succeed.
    */
   retry?(): void;
-  /** Whether the machine is blocked until a decision is made, because it has a pending write or cannot serve. */
+  /** Whether the machine is blocked. It is blocked while it has an undecided write or cannot serve clients. */
   readonly waits: boolean;
 }
 
@@ -130,7 +136,10 @@ class Simulation<Message> {
     throw new Killed();
   }
 
-  /** Messages that the leader sent before the fault still arrive. Messages in flight to the leader are lost. */
+  /**
+   * Sends a message over the simulated network. When the leader fails, its earlier messages still arrive, but messages
+   * in flight to it are lost.
+   */
   #send(from: number, to: number, label: string | null, message: Message): void {
     const step = {
       kind: 'message' as const,

@@ -19,7 +19,9 @@ import { createRandomId } from '../../../app/service/util/ids.ts';
 import { runLockRace, type LockRaceDeps } from './lock-race.ts';
 import { createInMemoryLockStore, type LockStore, type LockStoreKind, type LockStoreFactory } from './lock-store.ts';
 
-/** Deliberately short, so that the servers raise it to their minimum session timeout. */
+/**
+ * The requested session timeout. It is deliberately too short, so that the servers grant their minimum timeout instead.
+ */
 const SESSION_TIMEOUT_MS = 1_000;
 const REPLY_TIMEOUT_MS = 5_000;
 
@@ -31,8 +33,8 @@ interface ComparisonDeps extends JobSessionDeps {
 }
 
 /**
- * Deletes the lock's znode and its children, including that of a holder whose session has not expired yet. If the
- * connection is lost, only a container znode remains, which the server removes by itself.
+ * Deletes the lock's znode and all its children, because the holder's session may not have expired yet. Errors are
+ * ignored: the lock's znode is a container, which the server eventually removes.
  */
 async function removeLock({ client }: OpenConnection, clock: Clock, path: string): Promise<void> {
   await withTimeout(

@@ -1,6 +1,6 @@
 /**
  * Compares a database lock, a Redis lock and a ZooKeeper lock. The holder of each lock suffers the same fault while a
- * second client waits for it. All reported times are measured, and nothing is left behind however the race ends.
+ * second client waits for the lock. All reported times are measured, not simulated.
  */
 
 import type { Clock } from '../../../core/base/clock.ts';
@@ -18,20 +18,20 @@ import type { LockStore, LockStoreKind } from './lock-store.ts';
 
 const POLL_INTERVAL_MS = 250;
 /**
- * How long the holder keeps working, as a multiple of the lease. Servers expire sessions only at tick boundaries, and
- * the shortest session lasts two ticks.
+ * How long the holder keeps working, as a multiple of the lease. The value allows for late session expiry: servers
+ * expire sessions only at tick boundaries, and the shortest session lasts two ticks.
  */
 const HOLD_TIME_IN_LEASES = 1.75;
 const RACE_TIME_IN_LEASES = 2;
-/** Extra time added to the lease-based durations, because a short lease alone is too tight on a busy machine. */
+/** Extra time added to the hold time and the total time, to allow for delays on a busy machine. */
 const SLACK_MS = 700;
 
 export interface LockRaceDeps {
   readonly clock: Clock;
   readonly random: Random;
   /**
-   * Opens a session with the shortest timeout that the servers allow, or resumes the given session. The provider of
-   * this function closes the sessions.
+   * Opens a session with the shortest timeout that the servers allow, or resumes the given session. The caller of the
+   * comparison closes these sessions.
    */
   readonly openSession: (session?: ClientOptions['session']) => Promise<ZooKeeper>;
   readonly stores: Readonly<Record<LockStoreKind, LockStore>>;

@@ -3,7 +3,10 @@ import { comparisonCommands, comparisonEvents } from '../contract.ts';
 import { createComparisonHandlers } from './comparison-handlers.ts';
 import type { LockStoreFactory } from './lock-store.ts';
 
-/** Without `openLockStore`, in-memory models replace the other lock stores. */
+/**
+ * Creates the comparisons feature. If `openLockStore` is undefined, in-memory models replace the real SQLite and Redis
+ * locks.
+ */
 export function createComparisonsFeature(openLockStore: LockStoreFactory | undefined): BackendFeature {
   return defineFeature({
     commands: comparisonCommands,

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /**
- * Compares four protocols under the same fault. Each column shows the outcome of one protocol, with its sequence
+ * Compares four commit protocols under the same fault. Each column shows the outcome of one protocol, with its sequence
  * diagram below.
  */
 import { computed, ref } from 'vue';

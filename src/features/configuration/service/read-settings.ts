@@ -12,9 +12,9 @@ import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import type { NodeReadOperations } from '../../../app/service/scan/budgeted-reader.ts';
 import { asContractData } from '../../../app/service/util/plain-bytes.ts';
 
-/** A larger value is not read; only its size is reported. */
+/** The maximum size of a value that is read. For a larger value, only the size is reported. */
 export const MAX_SETTING_VALUE_BYTES = 64 * 1024;
-/** The limit for all values together. Once it is reached, only the sizes of further values are reported. */
+/** The maximum total size of all values that are read. After this limit, only the sizes of values are reported. */
 const MAX_TOTAL_BYTES = 16 * 1024 * 1024;
 const MAX_CONCURRENCY = 16;
 
@@ -61,7 +61,7 @@ class SettingsCollector {
   requests = 0;
   /** The number of znodes that did not exist, or were deleted after their parent was listed. */
   gone = 0;
-  /** Whether a znode was not listed because it has more children than the limit allows. */
+  /** Whether the children of any znode were skipped because there were more than the limit allows. */
   tooWide = false;
 
   constructor(nodes: NodeReadOperations) {

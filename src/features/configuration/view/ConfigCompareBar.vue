@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Selects the subtree to compare the settings with: the same subtree on another connection or in an open export file,
- * or another subtree on this connection.
+ * Lets the user choose the subtree that the settings are compared with. The subtree can be on this connection, on
+ * another connection or in an open export file.
  */
 import { X } from '@lucide/vue';
 import { computed, onMounted, ref, watch } from 'vue';

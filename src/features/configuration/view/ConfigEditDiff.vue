@@ -16,7 +16,7 @@ import IconButton from '../../../app/view/components/base/IconButton.vue';
 import { findChangedLines } from '../../../core/model/line-diff.ts';
 import { isSecretName } from '../../../core/values/secrets.ts';
 
-/** The limit applies to each side of the diff. */
+/** The maximum number of lines shown on each side of the diff. */
 const MAX_LINES_SHOWN = 12;
 
 const { edit, root } = defineProps<{ edit: PendingConfigEdit; root: string }>();

@@ -93,7 +93,10 @@ const canUseComparedValue = computed(
     row.there?.value.kind === 'read' &&
     !isSameConfigData(data.value, comparedData.value),
 );
-/** A znode that exists only in the compared subtree is created by a copy job, which has its own preview. */
+/**
+ * Whether the znode exists only in the compared subtree and can be copied here. A copy job creates it and shows its own
+ * preview.
+ */
 const canCopy = computed(() => access.value.canWrite && row.here === null && row.there !== null);
 function copyFromCompared(): void {
   const from = store.of(connectionId).beside;

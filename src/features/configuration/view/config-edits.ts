@@ -29,8 +29,8 @@ export interface PendingConfigEdit {
 export type PendingConfigEdits = ReadonlyMap<string, PendingConfigEdit>;
 
 /**
- * Compares two values, and treats null as equal to zero bytes. So typing into a null value and deleting the text again
- * is not an edit.
+ * Compares two znode values, and treats null as equal to an empty value. Typing into a null value and deleting the text
+ * again therefore does not count as an edit.
  */
 export function isSameConfigData(one: ConfigEntryData, other: ConfigEntryData): boolean {
   const a = one ?? new Uint8Array(0);

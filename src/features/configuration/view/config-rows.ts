@@ -13,8 +13,8 @@ export interface ConfigTableRow {
   readonly here: ConfigEntry | null;
   readonly there: ConfigEntry | null;
   /**
-   * Whether the two sides differ. It is null if there is no comparison, or if a value was not read and the sizes do not
-   * decide it.
+   * Whether the two values differ. It is null if no subtree is being compared, or if the result is unknown because a
+   * value was not read.
    */
   readonly differs: boolean | null;
 }

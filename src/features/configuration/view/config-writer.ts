@@ -101,8 +101,8 @@ function send(connectionId: string, edits: readonly PendingConfigEdit[]): Promis
 }
 
 /**
- * Removes the written edits, even if the znodes could not be read again. An edit whose bytes were found on the server
- * counts as written: after a lost reply, a retry conflicts with this client's own write.
+ * Removes the written edits from the pending edits, and corrects the outcome. An edit also counts as written if the
+ * server already has the new value. This happens when the user retries after a lost reply.
  */
 function removeWrittenEdits(
   { of, update }: ConfigViewStateRegistry,

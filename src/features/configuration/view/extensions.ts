@@ -2,5 +2,8 @@
 
 import { defineExtensionPoint } from '../../../app/view/base/extension-point.ts';
 
-/** Each lists the paths below which a connection is known to keep settings. The view offers them to the user. */
+/**
+ * Lets other features register a function that lists the paths of configuration subtrees on a connection. The
+ * Configuration view offers these paths to the user.
+ */
 export const configurationPathSources = defineExtensionPoint<(connectionId: string) => readonly string[]>();

@@ -40,7 +40,10 @@ const OPTION_ALIASES: ReadonlyMap<string, readonly string[]> = new Map([
   ['--connect-timeout', ['--timeout']],
   ['--tunnel', ['--ssh']],
 ]);
-/** Commands that zkCli users are likely to try first. Zooscope offers them in `zooscope sh`. */
+/**
+ * Common zkCli commands that users may try to run directly, as in `zooscope ls`. They are available only in
+ * `zooscope sh`.
+ */
 const CONSOLE_COMMANDS = [
   'ls',
   'get',
@@ -82,7 +85,7 @@ const createOptions = (): Option[] => [
   ...createEnsembleTargetOptions(),
 ];
 
-/** Points a user who typed a zkCli command as a command of `zooscope` to the console. */
+/** Returns a hint to use `zooscope sh` if the argument is a zkCli command, as in `zooscope ls`. */
 export const suggestConsole = (argument: string): string | undefined =>
   CONSOLE_COMMANDS.includes(argument) ? `the console has it: zooscope sh <connect> ${argument}` : undefined;
 

@@ -86,7 +86,8 @@ function createConsoleHost(options: RunShOptions, output: TerminalOutput, signal
     machine: {
       ...machine,
       readFile: (name, maxBytes) => (name === '-' ? readInput(maxBytes) : machine.readFile(name, maxBytes)),
-      // Opening standard output again would truncate a redirected file, and fails for a socket.
+      // Write to the existing standard output stream. Opening /dev/stdout as a file would truncate a redirected file,
+      // and fails for a socket.
       writeFile: async (name, data) => (name === '/dev/stdout' ? output.bytes(data) : machine.writeFile(name, data)),
     },
     open: createConsoleSessionOpener(command, options),

@@ -35,7 +35,8 @@ export function createConsoleSessionOpener(
   deps: Omit<OpenEnsembleDeps, 'signal'>,
 ): ConsoleHost['open'] {
   const { at, readOnly, texts, words, file } = command;
-  // Only the interactive prompt asks for confirmation. Scripts get a warning and keep their exit codes.
+  // Only interactive sessions ask the user to confirm writes to a production ensemble. Scripts only get a warning, so
+  // their exit codes do not change.
   const isInteractive = texts.length + words.length === 0 && file === null && deps.terminal.isTty;
   let first: CliEnsembleConnection | undefined;
 

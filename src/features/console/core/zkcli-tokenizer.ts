@@ -5,7 +5,7 @@
 
 import type { CommandToken, TokenizedCommands } from '../../../core/model/command-tokenizer.ts';
 
-/** Java's `\s` covers only ASCII whitespace. */
+/** Returns whether the character is ASCII whitespace, which is what `\s` matches in Java. */
 const isSpace = (char: string): boolean => char !== '' && ' \t\n\v\f\r'.includes(char);
 
 /**
@@ -24,8 +24,8 @@ export function splitZkCliLine(line: string, offset = 0): CommandToken[] {
     const isQuote = first === '"' || first === "'";
     const closing = isQuote ? line.indexOf(first, start + 1) : -1;
     if (closing < 0 && (isQuote || first === '')) {
-      // zkCli drops an unclosed quote, unless unconsumed whitespace precedes it. In that case the argument starts at
-      // the last whitespace character.
+      // This is an unclosed quote or the end of the line. If no whitespace was just skipped, zkCli drops the quote.
+      // Otherwise zkCli starts the argument at the last whitespace character.
       if (start === at) {
         at++;
         continue;
@@ -53,12 +53,15 @@ export function splitZkCliCommands(text: string): TokenizedCommands {
   return { commands, open: null };
 }
 
-/** Converts an argument that the user's own shell has already split. */
+/** Converts a command-line argument to a token. The user's shell has already removed any quotes. */
 export function toZkCliToken(text: string): CommandToken {
   return { text, plain: isPlain(text, true), start: 0, end: 0 };
 }
 
-/** zkCli treats even a quoted `-x` as a flag, and has neither `@file` nor redirection. */
+/**
+ * Returns whether an argument may have a special meaning, such as a flag. In zkCli even a quoted `-x` is a flag, while
+ * `@file` and redirection operators are ordinary text.
+ */
 function isPlain(text: string, isUnquoted: boolean): boolean {
   return text.startsWith('-') || (isUnquoted && !/^[@|<>&]/.test(text));
 }

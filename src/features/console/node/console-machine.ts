@@ -22,8 +22,8 @@ interface ConsoleMachineOptions {
    */
   readonly confined?: boolean;
   /**
-   * Allows output to pipes and devices. The app does not allow it, because a pipe without a reader blocks a shared
-   * thread.
+   * Allows output to pipes and devices. The desktop app disables this, because writing to a pipe without a reader
+   * blocks a shared thread.
    */
   readonly writesToDevices?: boolean;
 }

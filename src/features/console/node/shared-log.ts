@@ -51,18 +51,18 @@ class SharedLog implements AppendOnlyLog {
   }
 
   /**
-   * Replaces the content of the log. Does nothing if another process has written to the log, because its lines would be
-   * lost. The next process then reads all lines.
+   * Replaces the content of the log. Does nothing if another process has written to the log, because those lines would
+   * be lost.
    */
   async replace(lines: readonly string[]): Promise<void> {
-    // Another process may append to the old file just before it is replaced, so that file is read once more. A hard
-    // link keeps it readable. An open handle would too, but Windows cannot replace an open file.
+    // Another process may append to the old file just before it is replaced. Keep a hard link to the old file, so that
+    // those lines can be copied afterwards. An open handle would not work, because Windows cannot replace an open file.
     const alias = `${this.#file}.old-${process.pid}`;
     const isLinked = await link(this.#file, alias).then(
       () => true,
       () => false,
     );
-    // Some file systems have no hard links.
+    // Some file systems have no hard links, so fall back to an open handle.
     if (!isLinked) return this.#withOpenFile((old) => this.#replaceIfUnchanged(lines, (work) => work(old)));
     try {
       await this.#replaceIfUnchanged(lines, (work) => this.#withOpenFile(work, alias));

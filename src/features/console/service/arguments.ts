@@ -59,7 +59,11 @@ export class CommandArguments {
   readonly #given = new Map<string, CommandToken[]>();
   readonly #slots: PositionalParameter[];
 
-  /** @throws ConsoleError if a flag is unknown or there are too many arguments. */
+  /**
+   * Parses the tokens of one command.
+   *
+   * @throws ConsoleError if a flag is unknown or there are too many arguments.
+   */
   constructor({ flags, slots }: CommandSyntax, words: readonly CommandToken[]) {
     this.#slots = [...slots];
     let flagsEnded = false;

@@ -14,8 +14,8 @@ import {
 } from './texts/texts.ts';
 
 /**
- * How a command ended. `failed` means that it was rejected or only partly done, and `usage` that it was invalid and
- * nothing was sent.
+ * How a command ended. `failed` means that the command was rejected or only partly done. `usage` means that the command
+ * was invalid and nothing was sent.
  */
 export type CommandOutcome = 'done' | 'failed' | 'usage' | 'unreached' | 'cancelled';
 
@@ -29,7 +29,8 @@ export class ConsoleError extends Error {
     super(key);
     this.outcome = outcome;
     this.key = key;
-    // `word` is an argument that the message quotes, and a misplaced or malformed ACL may contain a password.
+    // Mask credentials in `word`, the argument that the message quotes. A misplaced or malformed ACL may contain a
+    // password.
     const { word } = params;
     this.params = typeof word === 'string' ? { ...params, word: maskCredentials(word) } : params;
   }

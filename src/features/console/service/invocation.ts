@@ -19,8 +19,10 @@ import { formatConsoleText, type ConsoleTextKey, type ConsoleTextParams } from '
 export interface ConsoleCommand extends CommandUsage {
   readonly aliases?: readonly string[];
   /**
-   * What the command requires. The default is a connected session. `write` also requires that it is not read-only,
-   * `servers` requires only a route to the servers, and `nothing` requires no session.
+   * What the command requires. The default is a connected session.
+   * - `write`: a connected session that is not read-only.
+   * - `servers`: only a network route to the servers.
+   * - `nothing`: no session.
    */
   readonly needs?: 'write' | 'servers' | 'nothing';
   readonly run: (call: CommandInvocation) => Promise<void> | void;
@@ -135,7 +137,7 @@ export class CommandInvocation {
     return word === undefined ? '' : toFileName(word, this.host.machine.platform);
   }
 
-  /** zkCli has no `\uXXXX` escapes in paths, so with its rules those characters are part of the name. */
+  /** In zkCli quoting mode, escapes the path so that `\uXXXX` stays literal text. zkCli has no such escapes. */
   #escapeForZkCli(typed: string): string {
     return this.state.quoting === 'zkcli' ? escapeForDisplay(typed) : typed;
   }
@@ -145,7 +147,7 @@ export class CommandInvocation {
   }
 
   /**
-   * Prints one result: `fields` with `--json`, otherwise `printed`. Nothing is printed if the selected form is null.
+   * Prints one result: `fields` with `--json`, otherwise `textForm`. Nothing is printed if the selected form is null.
    */
   printResult(printed: PrintableLine | null, fields: JsonResultFields | null, kind: 'data' | 'event' = 'data'): void {
     const line = this.scope.flags.json ? fields && formatJsonLine(fields) : printed;

@@ -28,7 +28,8 @@ export function appendJsonMember(text: string, parent: JsonNode, member: string)
 /**
  * Sets the field at a JSON path without wildcards, and creates any missing parent objects.
  *
- * @returns Null if that would need a new array item, or a member of something that is not an object.
+ * @returns The new text. Null if the path refers to a missing array item, or to a member of a value that is not an
+ *   object.
  */
 export function setJsonField(text: string, parent: JsonNode, path: JsonPath, value: string): string | null {
   const [step, ...rest] = path;
@@ -41,7 +42,10 @@ export function setJsonField(text: string, parent: JsonNode, path: JsonPath, val
   return appendJsonMember(text, parent, `${JSON.stringify(step.key)}${colon}${nested}`);
 }
 
-/** Finds an existing key with dots, such as `retention.ms`, that equals the last steps of the path joined together. */
+/**
+ * Finds an existing key that contains dots and that the user may have meant. For the path `config.retention.ms`, this
+ * could be the key `retention.ms`.
+ */
 export function findDottedJsonKey(root: JsonNode, path: JsonPath): string | null {
   for (let from = 0; from < path.length - 1; from++) {
     const key = path

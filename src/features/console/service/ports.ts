@@ -19,9 +19,9 @@ export interface ConsoleSession {
   readonly readOnly: boolean;
   readonly client: ZooKeeper;
   readonly asking: ServerQueryContext;
-  /** Gives jobs access to this same session. */
+  /** Lets subtree jobs, such as copy and move, run on this session. */
   readonly source: JobSessionProvider;
-  /** Returns why the session could not connect if the host has already waited for it, otherwise null. */
+  /** Returns the reason why the initial connection attempt failed, or null if no failure is known yet. */
   readonly getConnectError?: () => string | null;
   /** Called before each write. The command line uses it to warn about production servers. */
   readonly beforeWrite?: () => void;

@@ -3,7 +3,10 @@
 import { tokenizeCommands, type TokenizedCommands } from '../../../core/model/command-tokenizer.ts';
 import { splitZkCliCommands } from '../core/zkcli-tokenizer.ts';
 
-/** `default` and `shell` follow the same rules, but only `default` warns where zkCli would write something else. */
+/**
+ * The sets of rules for splitting a line into arguments. `default` and `shell` split in the same way, but `default`
+ * also warns if zkCli would interpret the line differently.
+ */
 export const QUOTING_MODES = ['default', 'shell', 'zkcli'] as const;
 export type QuotingMode = (typeof QUOTING_MODES)[number];
 

@@ -25,7 +25,7 @@ export interface ConsoleCreatedNode extends NodeToDelete {
   readonly print?: string;
 }
 
-/** The information that `undo` needs about one command that wrote. */
+/** The information that `undo` needs about one write command. */
 export interface ConsoleWriteRecord {
   readonly profileId: string;
   readonly command: string;
@@ -50,8 +50,8 @@ export class ConsoleShellState {
   flags = { json: false, yes: false, dryRun: false };
   quoting: QuotingMode = 'default';
   /**
-   * Whether the current command has passed the confirmation step and may have sent a write. Only then does a lost reply
-   * make the outcome unknown.
+   * Whether the current command may have sent a write. If so, a lost connection leaves the outcome of the command
+   * unknown.
    */
   writeStarted = false;
   directory = '/';
@@ -144,7 +144,7 @@ export class ConsoleShellState {
     return session;
   }
 
-  /** Resets a console that stays on screen after `quit`. The next command opens a new session. */
+  /** Resets the console after `quit`, for hosts in which it stays on screen. The next command opens a new session. */
   async restart(): Promise<void> {
     await this.close();
     this.#session = null;

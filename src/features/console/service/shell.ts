@@ -66,14 +66,19 @@ export class ConsoleShell implements CommandInterpreter {
     return this.#completer.complete(text, signal);
   }
 
-  /** @param scriptLine The line number at which the text starts, if it comes from a script. */
+  /**
+   * Parses and runs a text of one or more commands.
+   *
+   * @param scriptLine The line number at which the text starts, if it comes from a script.
+   */
   async execute(text: string, scope: CommandScope, scriptLine: number | null = null): Promise<void> {
     const { quoting } = this.state;
     const { commands, open } = splitByQuotingMode(text, quoting);
     const warns = quoting === 'default' && scope.depth === 0;
     const differences = warns ? findZkCliDifferences(text, scriptLine !== null) : [];
     const firstLine = scriptLine ?? (text.includes('\n') ? 1 : null);
-    // A pasted block may start with a `quoting` command that selects the rules under which its quotes are valid.
+    // Reject an unclosed quote, unless the text starts with a `quoting` command. That command may switch to rules under
+    // which the quote is valid.
     if (open !== null && commands[0]?.[0]?.text !== 'quoting') {
       for (const difference of differences) this.#warnOfDifference(difference, firstLine);
       throw createUsageError('unclosed', { quote: open });
@@ -112,7 +117,7 @@ export class ConsoleShell implements CommandInterpreter {
     try {
       await getConsoleCommand(call.name).command.run(call);
     } catch (error) {
-      // A dry run ends where the command would begin to write.
+      // A dry run stops the command by throwing a ConsoleError with the outcome `done`, which is not a failure.
       if (!(error instanceof ConsoleError) || error.outcome !== 'done') throw error;
       call.note(error.key);
     } finally {

@@ -18,7 +18,10 @@ import { formatLayerChain, decodeValueAsText } from '../../../core/values/value-
 import { createCommandError } from './console-error.ts';
 import { formatHexDump } from './formats.ts';
 
-/** Plain text is never decoded: a short word may happen to be valid base64, and `get` should show what was set. */
+/**
+ * Returns whether the value is plain text. Such a value is never decoded, because a short word can be valid base64 by
+ * accident.
+ */
 const isPlainText = (data: Uint8Array): boolean => tryDecodePlainText(data) !== null;
 
 /** Formats a value for the user: plain text unchanged, otherwise the decoded text, otherwise a hex dump. */

@@ -8,7 +8,10 @@ import { CONSOLE_COMMAND_NAMES } from './commands/registry.ts';
 import type { ConsoleTextKey, ConsoleTextParams } from './texts/texts.ts';
 import { findArgumentsIgnoredByZkCli, parseZkCliWriteArguments, type ZkCliWriteArguments } from './zkcli-syntax.ts';
 
-/** A difference never includes a value, because values may be secrets and warnings end up in logs. */
+/**
+ * Describes a command that zkCli would parse differently from the console. It never includes znode data, because the
+ * data may be secret and warnings end up in logs.
+ */
 export interface ZkCliDifference {
   /** The position of the first affected command in the text. */
   readonly start: number;
@@ -20,7 +23,7 @@ export interface ZkCliDifference {
 
 type Command = readonly CommandToken[];
 
-/** The commands that share physical lines, which is usually one command on one line. */
+/** A range of input lines and the commands on them. Usually this is one command on one line. */
 interface LineGroup {
   readonly start: number;
   end: number;
@@ -119,7 +122,7 @@ function compareWrite(words: Command, theirs: ZkCliWriteArguments, { isScript, i
     const sizes = { ours: encodeUtf8(ourText ?? '').length, theirs: encodeUtf8(theirText ?? '').length };
     return { key: 'zkcliValue', values: { path, ...sizes } };
   }
-  // Interactive input may use the console's extended forms, such as `deleteall /a /b`. Other extra arguments cause
-  // their own error message.
+  // Warn about extra arguments only in a script. Interactive input may deliberately use the console's extended forms,
+  // such as `deleteall /a /b`.
   return isScript && findArgumentsIgnoredByZkCli(words).length > 0 ? otherArguments : null;
 }

@@ -23,7 +23,8 @@ const WRITE_SYNTAX = new Map<string, WriteSyntax>([
   ['setAcl', { switches: 'sR', valued: 'v', operands: ['path', 'acl'], required: 2 }],
   ['setquota', { switches: '', valued: 'nbNB', operands: ['path'], required: 1 }],
   ['delquota', { switches: 'nbNB', valued: '', operands: ['path'], required: 1 }],
-  // The credentials decide which digest a later `auth:` ACL entry stores.
+  // `addauth` counts as a write command, because its credentials determine the digest that a later `auth:` ACL entry
+  // stores.
   ['addauth', { switches: '', valued: '', operands: ['scheme', 'auth'], required: 2 }],
 ]);
 

@@ -202,7 +202,7 @@ textarea:focus-visible {
   visibility: hidden;
 }
 
-/* Appears after a delay, so that it does not flash for the many commands that finish quickly. */
+/* Shows the progress text and the Stop button after a delay, so that they do not flash for fast commands. */
 .late {
   animation: appear 300ms step-end;
 }

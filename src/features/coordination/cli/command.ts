@@ -6,7 +6,10 @@ import { parsePathArgument, parseRateArgument } from '../../../app/cli/arguments
 import type { EnsembleTargetArguments, OneEnsembleOptions } from '../../../app/cli/one-ensemble-options.ts';
 import { addQueryCommand } from '../../../app/cli/query-command.ts';
 
-/** A null `path` searches the well-known paths. `rate` is the maximum number of znodes to read per second. */
+/**
+ * The arguments of `zooscope locks`. A null `path` searches the well-known paths. `rate` is the maximum number of
+ * znodes to read per second.
+ */
 interface LocksTask {
   readonly path: string | null;
   readonly rate: number | null;

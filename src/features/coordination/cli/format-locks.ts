@@ -26,7 +26,7 @@ const KIND_LABELS: Readonly<Record<DetectedRecipe['kind'], string>> = {
   nameTable: 'name table',
   sequence: 'sequence',
 };
-/** The label for a holder, for the recipe kinds in which the holder does not hold a lock. */
+/** The label for a holder in each recipe kind that is not a lock, such as "leads" in an election. */
 const HOLDER_ROLE_LABELS: Readonly<Partial<Record<DetectedRecipe['kind'], string>>> = {
   election: 'leads',
   barrier: 'inside',

@@ -46,7 +46,7 @@ interface ListLocksOptions {
   readonly signal: AbortSignal;
 }
 
-/** @returns the exit code */
+/** Runs `zooscope locks` and returns the exit code. */
 export function runLocks(options: QueryDeps & { readonly command: LocksCommand }): Promise<number> {
   const { command, dataDirectory, stdout, stderr, signal } = options;
   const { task, at } = command;

@@ -1,4 +1,7 @@
-/** Lets a product's lens overrule what generic pattern matching made of that product's znodes. */
+/**
+ * Corrects the recipes that generic pattern matching detected, if a lens identifies their znodes as belonging to a
+ * product such as Kafka.
+ */
 
 import type { DetectedRecipe } from '../contract.ts';
 import type { DetectedProduct } from '../../lenses/contract.ts';
@@ -26,7 +29,10 @@ export async function applyLensOwnership(
 const isDoubtful = ({ coordination: { confidence, holders, waiting } }: RecipeMatch): boolean =>
   confidence !== 'confirmed' || [...holders, ...waiting].some(({ lasting }) => lasting === true);
 
-/** A product might have a reason for a persistent participant, so it must not be offered for deletion. */
+/**
+ * Lowers the confidence of a doubtful recipe whose owner could not be determined. A product may need its persistent
+ * znodes, so the UI must not offer to delete them.
+ */
 const markUnverified = (found: RecipeMatch): RecipeMatch =>
   isDoubtful(found) && found.recipe.ephemeral && found.coordination.kind !== 'service'
     ? { ...found, coordination: { ...found.coordination, confidence: 'inferred' } }
@@ -39,7 +45,8 @@ function assignProduct(found: RecipeMatch, { lens, name, root, certain }: Detect
   const confidence = certain ? 'confirmed' : 'inferred';
   if (kind === 'election' && holders[0]?.node === path)
     return { ...found, coordination: { ...coordination, confidence } };
-  // Kafka's brokers have a host and a port, as the instances of a service do. They are only members of their cluster.
+  // Kafka's brokers look like service instances because they have a host and a port. Report such znodes as group
+  // members instead.
   const isGroup = (kind === 'group' || kind === 'service') && holders.some(({ lasting }) => lasting === false);
   if (!isGroup) return null;
   return {

@@ -23,7 +23,7 @@ const MAX_CONCURRENCY = 4;
 export const isDubboInterface = ({ coordination }: RecipeMatch): boolean =>
   coordination.kind === 'service' && coordination.madeBy === 'Dubbo';
 
-/** The recipe has the names of all providers and consumers, even of those that are not shown. */
+/** Returns the znode names of all providers and consumers, including those that the report omits. */
 const toListing = ({ recipe }: RecipeMatch) =>
   ({
     providers: recipe.holders.map(({ node }) => nodeName(node)),
@@ -45,7 +45,7 @@ function hasUnmatchedConsumer(found: RecipeMatch): boolean {
 export async function resolveDubboServices(found: readonly RecipeMatch[], reader: LensReader): Promise<RecipeMatch[]> {
   const registries = new Map<string, DubboRegistryReader>();
   const interfaces = found.filter(isDubboInterface);
-  // The budget goes first to the interfaces that may have a problem.
+  // Read the interfaces that may have a problem first, because the request budget may run out.
   const ordered = new Set([...interfaces.filter(hasUnmatchedConsumer), ...interfaces]);
   const resolved = await mapWithConcurrency([...ordered], MAX_CONCURRENCY, reader.source.signal, async (match) => {
     const path = match.coordination.path.replace(/(?<=.)\/providers$/, '');
@@ -79,7 +79,10 @@ function describe(coordination: DetectedRecipe, service: DubboService, ruleFiles
   };
 }
 
-/** A rule file is named after its interface (`NAME:VERSION:GROUP.TYPE`) or its application (`NAME.TYPE`). */
+/**
+ * Returns whether the provider URLs alone determine how calls are routed. A routing rule file applies if it is named
+ * after the interface (`NAME:VERSION:GROUP.TYPE`) or an application (`NAME.TYPE`).
+ */
 function hasPlainRouting(
   { name, providers, consumers, instances, rules }: DubboService,
   ruleFiles: readonly string[],
@@ -91,7 +94,8 @@ function hasPlainRouting(
     rules.length === 0 &&
     !ruleFiles.some((path) => subjects.has(nodeName(path).replace(/:.*|\.[\w-]+$/, ''))) &&
     new Set(providers.map(({ protocol }) => protocol)).size <= 1 &&
-    // A consumer uses either the URLs or the instances, so both must name the same providers.
+    // A consumer uses either the provider URLs or the application instances, so both lists must contain the same
+    // providers.
     (instances.length === 0 ||
       (withInstance === providers.length && instances.every(({ address }) => addresses.has(address))))
   );

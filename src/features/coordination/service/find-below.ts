@@ -21,7 +21,11 @@ export interface RecipeScanResult {
   readonly more: boolean;
 }
 
-/** @param maxDepth The number of levels to scan below each root. */
+/**
+ * Finds the recipes below the given roots.
+ *
+ * @param maxDepth The number of levels to scan below each root.
+ */
 export async function findRecipesBelow(
   reader: BudgetedNodeReader,
   roots: readonly string[],

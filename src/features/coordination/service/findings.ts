@@ -13,17 +13,17 @@ import type { RecipeMatch } from './inspect-recipe.ts';
 import { collectServiceFindings } from './service-findings.ts';
 
 /**
- * A hold is reported as long if others are waiting and it has lasted both this many times the average and at least
- * MIN_LONG_HOLD_MS.
+ * A lock is reported as held too long if clients are waiting and the hold time exceeds this multiple of the average.
+ * The hold time must also exceed MIN_LONG_HOLD_MS.
  */
 const LONG_HOLD_FACTOR = 5;
 const MIN_LONG_HOLD_MS = 60_000;
 /**
- * Under contention, threads that share a session form short-lived cycles. A cycle younger than this is reported only as
- * information.
+ * The minimum age at which a wait cycle is reported as an error instead of as information. Threads that share a session
+ * often form short-lived cycles.
  */
 const MIN_DEADLOCK_AGE_MS = 10_000;
-/** The number of empty sibling znodes from which they are unlikely to be a coincidence. */
+/** The minimum number of empty sibling znodes that are reported as probably left over from locks. */
 const MIN_EMPTY_SIBLINGS = 20;
 const MAX_PATHS = 100;
 
@@ -54,14 +54,14 @@ const createFinding = (
   ...overrides,
 });
 
-/** The recipes in which a holder excludes others, who wait for it or follow it. */
+/** The recipe kinds in which other participants must wait for the holder. */
 const EXCLUSIVE_KINDS: readonly DetectedRecipe['kind'][] = ['lock', 'readWriteLock', 'semaphore', 'election'];
 
 const SEVERITY_ORDER = { wrong: 0, risky: 1, note: 2 } as const;
 
 export function collectRecipeFindings({ found, empty, nowMs }: RecipeFindingsInput): Finding[] {
-  // A product's znodes are checked only by its lens. The exception is a disconnected holder, which concerns the session
-  // and applies to every product.
+  // Apply the generic checks only to recipes that no known product owns. The check for disconnected holders is the
+  // exception, because it is valid for every product.
   const generic = found.filter(({ coordination }) => coordination.product === null);
   const all = [
     ...found.flatMap(({ coordination }) => findDisconnectedHolders(coordination)),
@@ -167,8 +167,8 @@ function findLongHolds({ path, holders, waiting, waitingTotal, usualMs }: Detect
   const [next] = waiting;
   if (usualMs === null || holder?.sinceMs == null || next === undefined) return [];
   const heldMs = nowMs - holder.sinceMs;
-  // The age of the holder's znode includes its time in the wait queue, which is assumed to have been about as long as
-  // it is now.
+  // The age of the holder's znode includes the time it spent waiting. Estimate that time from the current number of
+  // waiters.
   if (heldMs < Math.max(MIN_LONG_HOLD_MS, usualMs * (LONG_HOLD_FACTOR + waitingTotal))) return [];
   return [
     createFinding('heldLong', 'risky', path, {

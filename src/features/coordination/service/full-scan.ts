@@ -30,7 +30,11 @@ export interface RecipeScanDeps {
   readonly onProgress: (nodes: number, found: number) => void;
 }
 
-/** @throws The same errors as the tree walk of an export, or CancelledError. */
+/**
+ * Walks the whole subtree and returns the recipes in it.
+ *
+ * @throws The same errors as the tree walk of an export, or CancelledError.
+ */
 export async function scanSubtreeForRecipes(
   root: string,
   { endpoint, reader, wish: options, control, onProgress }: RecipeScanDeps,

@@ -21,7 +21,9 @@ import { recognizeRecipe } from '../../../core/recipes/recognize.ts';
 import type { NodeChildListing, BudgetedNodeReader } from '../../../app/service/scan/budgeted-reader.ts';
 
 export interface RecipeInspectOptions {
-  /** The maximum number of holders whose znodes are read. `waitingMax` is the same limit for waiters. */
+  /**
+   * `holdersMax` is the maximum number of holders whose znodes are read. `waitingMax` is the same limit for waiters.
+   */
   readonly holdersMax: number;
   readonly waitingMax: number;
   readonly watch: boolean;
@@ -47,7 +49,7 @@ export interface RecipeMatch {
 const MAX_CONCURRENCY = 16;
 /** The minimum number of lock znodes ever created under a parent before the average hold time is estimated. */
 const MIN_SAMPLES_FOR_HOLD_TIME = 10;
-/** For an id sequence, only this many of the newest znodes are shown. */
+/** The maximum number of znodes shown for an ID sequence. The newest ones are shown. */
 const MAX_SEQUENCE_NODES_SHOWN = 5;
 
 /**

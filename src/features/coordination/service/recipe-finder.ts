@@ -24,7 +24,10 @@ import { scanSmallTreeForRecipes } from './small-tree.ts';
 
 /** The request budget of the automatic search, which runs without the user's confirmation. */
 export const MAX_RECIPE_FIND_REQUESTS = 1_000;
-/** The scan of the tree leaves this many requests for inspecting what it finds. */
+/**
+ * The number of requests that the tree scan must leave unused, so that the candidate znodes can be inspected
+ * afterwards.
+ */
 const MIN_CANDIDATE_REQUESTS = 200;
 const MAX_CONCURRENCY = 16;
 const MAX_DEPTH = 4;
@@ -35,7 +38,7 @@ const MAX_LISTED_WAITERS = 20;
 
 export interface RecipeSearchContext {
   readonly findPlaces: SessionLocator;
-  /** The lenses that overrule generic pattern matching. The default is the built-in ones. */
+  /** The lenses that identify the znodes of known products. The default is the built-in lenses. */
   readonly lenses?: readonly Lens[];
   /** The current wall-clock time, in milliseconds since the epoch. */
   readonly nowMs: number;
@@ -100,11 +103,12 @@ async function findElsewhere(
   const scanBudget = Math.max(0, reader.remaining - MIN_CANDIDATE_REQUESTS);
   const scan = await scanSmallTreeForRecipes(reader.fork(scanBudget), new Set(roots), signal);
   const ephemerals = scan.isComplete || reader.isBudgetSpent ? null : ((await listEphemerals?.()) ?? null);
-  // A registry may have thousands of parents, so the znodes that are named like locks come first.
+  // Inspect the znodes that are named like locks first. A service registry may have thousands of parent znodes, which
+  // could use up the request budget.
   const toCandidates = (paths: readonly string[]): string[] =>
     paths.flatMap((path) => findRecipeCandidates(path, true));
   const listed = [...toCandidates(ephemerals?.filter(isLockName) ?? []), ...toCandidates(ephemerals ?? [])];
-  // A well-known path such as /app/leases may be one half of a semaphore.
+  // A Curator semaphore has a `leases` child, so the parent of a path such as /app/leases may be a semaphore.
   const semaphores = roots.filter((root) => root.endsWith('/leases')).map((root) => parentPath(root) ?? '/');
   const candidates = [...new Set([...semaphores, ...listed, ...scan.candidates])].filter(
     (candidate) => !roots.some((root) => isInSubtree(candidate, root)),

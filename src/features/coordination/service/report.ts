@@ -21,7 +21,10 @@ import { openLensReader } from '../../lenses/service/lens-reads.ts';
 /** Looks up the client address and server of each session. For a file, the result is always empty. */
 export type SessionLocator = (sessions: readonly bigint[], signal: CancelSignal) => Promise<SessionLookupResult>;
 
-/** The request budget for recognizing products, if the search itself has a budget. */
+/**
+ * The maximum number of requests that the lenses may send to recognize products. It applies if the search has a request
+ * budget.
+ */
 const MAX_LENS_REQUESTS = 100;
 const MAX_LENS_REQUESTS_UNBOUNDED = 2_000;
 /** The request budget for checking that the znodes of disconnected sessions still exist. */
@@ -36,7 +39,7 @@ export interface RecipeReportDeps {
   readonly places: readonly string[];
   readonly coverage?: RecipeReport['coverage'];
   readonly findPlaces: SessionLocator;
-  /** Defaults to the built-in lenses. */
+  /** The lenses that identify the znodes of known products. The default is the built-in lenses. */
   readonly lenses?: readonly Lens[];
   /** The current wall-clock time, in milliseconds since the epoch. */
   readonly nowMs: number;
@@ -53,7 +56,7 @@ export async function buildRecipeReport(
   const unspent = reader.remaining;
   const lensRequests = unspent === Infinity ? MAX_LENS_REQUESTS_UNBOUNDED : MAX_LENS_REQUESTS;
   const lensReader = openLensReader(reader, parts, lensRequests);
-  // An export without ephemeral znodes would make every service appear empty, so none is reported.
+  // Do not report empty services for an export without ephemeral znodes, because every service would appear empty.
   const services = lensReader.source.hasEphemerals ? findEmptyServices(outermost, empty) : [];
   const idle = new Set(services.map(({ coordination }) => coordination.path));
   const owned = await applyLensOwnership([...outermost, ...services], new ProductOwnershipResolver(lensReader, lenses));
@@ -86,15 +89,14 @@ export async function buildRecipeReport(
 }
 
 /**
- * Looks up the sessions of all participants. A client that shuts down cleanly after its znode was read has no
- * connection either, so a session counts as disconnected only if its znode still exists after the connections were
- * listed.
+ * Looks up the sessions of all participants. If a session has no connection, its znode is read again. The session
+ * counts as disconnected only if the znode still exists, because the client may just have shut down cleanly.
  */
 async function locateSessions(
   found: readonly RecipeMatch[],
   { reader, findPlaces, signal }: RecipeReportDeps,
 ): Promise<SessionLookupResult> {
-  // Holders come first, because the budget for the second read may not cover every session.
+  // Put holders first, because the request budget may not allow every znode to be read again.
   const participants = [
     ...found.flatMap(({ coordination }) => coordination.holders),
     ...found.flatMap(({ coordination }) => coordination.waiting),

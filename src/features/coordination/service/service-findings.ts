@@ -11,7 +11,10 @@ import type { RecipeMatch } from './inspect-recipe.ts';
 
 const MAX_PATHS = 100;
 
-/** No finding offers to delete a znode, because the znodes never prove that an instance is dead. */
+/**
+ * Creates a finding about a service. The finding never offers to delete a znode, because znodes cannot prove that an
+ * instance is dead.
+ */
 const createFinding = (
   code: string,
   tone: Finding['tone'],
@@ -73,8 +76,8 @@ function identifyDubboApplications(services: readonly RecipeMatch[]): (path: str
 
 function checkAvailability(service: DetectedRecipe, isDubboApplication: (path: string) => boolean): Finding[] {
   const { path, holders, holdersTotal } = service;
-  // Dubbo's consumers also watch retired applications, so an empty one is only information. Missing providers are
-  // detected per interface instead.
+  // An empty Dubbo application is only reported as information, because consumers also watch retired applications.
+  // Missing providers are detected for each interface instead.
   if (holdersTotal === 0) return [createFinding('noInstance', isDubboApplication(path) ? 'note' : 'wrong', service)];
   const isOutOfService =
     holders.length === holdersTotal && holders.every(({ instance }) => instance?.enabled === false);
@@ -138,8 +141,8 @@ function checkDubboInterface(service: DetectedRecipe, dubbo: DubboService): Find
 }
 
 /**
- * Returns one finding for all unverified interfaces together, because with application-level registration every
- * interface would have one.
+ * Returns one combined finding for all Dubbo interfaces whose providers could not be verified. With application-level
+ * registration, separate findings would appear for every interface.
  */
 function findUnverifiedInterfaces(services: readonly RecipeMatch[]): Finding[] {
   const paths = services

@@ -2,5 +2,8 @@
 
 import { defineLazySlot } from '../../../app/view/base/lazy-slot.ts';
 
-/** Buttons at the end of the view's toolbar. `recipe` tells which of the two views it is. */
+/**
+ * A slot in which other features add buttons to the toolbar of the Locks and Services views. `recipe` identifies the
+ * view.
+ */
 export const recipeToolsSlot = defineLazySlot<{ connectionId: string; recipe: 'lock' | 'service' }>();

@@ -1,6 +1,7 @@
 /**
- * Holds the detected recipes of each connection, and polls them while the Locks or Services view is visible. Paths that
- * a subtree search found are added to the poll. If there are too many, polling pauses until the user clears the search.
+ * Holds the detected recipes of each connection, and polls them while the Locks or Services view is visible. The paths
+ * that a subtree search finds are polled too. If the search finds too many paths, polling pauses until the user clears
+ * the search.
  */
 
 import { defineStore } from 'pinia';
@@ -31,10 +32,10 @@ export interface RecipeScanState {
 
 const EMPTY_STATE: RecipeScanState = { report: null, failure: null, searched: null, also: [], search: null };
 const MAX_EXTRA_PATHS = 50;
-/** Local servers are polled often because they are used for experiments. Other servers may carry a real workload. */
+/** The poll interval for local ensembles. It is shorter than for other servers, which may carry a real workload. */
 const LOCAL_POLL_INTERVAL_MS = 3_000;
 const POLL_INTERVAL_MS = 15_000;
-/** The poll interval is at least this long for each request of the last poll, so large trees are polled less often. */
+/** The minimum poll interval per request that the last poll sent. Large trees are therefore polled less often. */
 const POLL_DELAY_PER_REQUEST_MS = 100;
 const LOCAL_POLL_DELAY_PER_REQUEST_MS = 20;
 
@@ -157,8 +158,8 @@ function mergeSearchResult(before: RecipeScanState, path: string, report: Recipe
 }
 
 /**
- * Updates a lock's table row as soon as its holder changes. With a stale row, the user might break the lock a second
- * time.
+ * Updates a lock's table row as soon as its holder changes. Otherwise the row would show the old holder, and the user
+ * might break the lock again.
  */
 function updateTableRow(connectionId: string, current: DetectedRecipe): void {
   const store = useCoordinationStore();
@@ -225,11 +226,10 @@ const MIN_RELOAD_DELAY_MS = 250;
 const RELOAD_DELAY_PER_REQUEST_MS = 10;
 
 /**
- * Returns one lock with all its waiters. Watches on its znodes keep it up to date while the calling component is
- * mounted.
+ * Returns one lock with all its waiters. Watches keep the result up to date while the calling component is mounted.
  *
- * @param getListedLock Returns the lock's row in the table; its path must not change. A disconnect changes no znode and
- *   fires no watch, so it is detected from this row.
+ * @param getListedLock Returns the lock's row in the table. Its path must not change. The row is used to detect client
+ *   disconnects, which fire no watch.
  */
 export function useLiveLock(
   connectionId: string,

@@ -50,7 +50,9 @@ import {
 const EXIT_DOES_NOT_START = 1;
 const FLUSH_LENGTH = 32 * 1024;
 const DEFAULT_DELETIONS_SHOWN = 20;
-/** The clients of the listed sessions are identified below the list only if there are at most this many sessions. */
+/**
+ * The maximum number of sessions whose clients are identified after a listing. With more sessions, none is identified.
+ */
 const MAX_IDENTIFIED_SESSIONS = 10;
 
 export interface RunDataDirOptions extends OpenDataDirDeps {

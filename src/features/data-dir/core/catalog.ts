@@ -73,7 +73,11 @@ export function formatSnapshotName({ file: { name, content }, zxid }: SnapshotFi
 export const decompressSnapshot = ({ gzip }: DataDirFileSet, file: DataDirFile): ByteChunks =>
   new SnapshotCodecs(gzip).decompress(formatSnapshotName({ file, zxid: 0n }), file.chunks());
 
-/** @returns 0 for a damaged snapshot. `inspect` reports the damage later. */
+/**
+ * Reads a snapshot to find its last zxid.
+ *
+ * @returns 0 for a damaged snapshot. `zooscope inspect` reports the damage separately.
+ */
 async function readSnapshotZxid(files: DataDirFileSet, file: DataDirFile, signal: CancelSignal): Promise<bigint> {
   const target = { ...NOOP_SNAPSHOT_TARGET, addNode: () => throwIfCancelled(signal) };
   return readUploadedSnapshot(decompressSnapshot(files, file), target).catch((error: unknown) => {
@@ -98,7 +102,7 @@ async function identifySnapshots(files: DataDirFileSet, candidates: readonly Dat
   return { snapshots: snapshots.sort(byZxid), skipped };
 }
 
-/** An unreadable log stays in the catalog, so that only the commands that need it fail. */
+/** Ignores an error from reading a log. The log stays in the catalog, so only the commands that need it fail. */
 function ignoreFileFailure(error: unknown): null {
   if (error instanceof UsageError) return null;
   throw error;
@@ -128,6 +132,8 @@ async function identifyLogs(
 }
 
 /**
+ * Classifies the files of a data directory as snapshots, logs or skipped files.
+ *
  * @throws UsageError FileFailed if a file cannot be read.
  * @throws CancelledError if the signal is cancelled.
  */

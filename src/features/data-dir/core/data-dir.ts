@@ -67,8 +67,8 @@ export class DataDir implements DataDirCatalog {
   }
 
   /**
-   * Returns the logs that may contain `zxid` or later transactions. An empty log is no starting point, because it does
-   * not show where the previous log ends.
+   * Returns the logs that may contain `zxid` or later transactions. The list never starts at an empty log, because the
+   * log before it may still contain `zxid`.
    */
   logsFrom(zxid: bigint): IndexedTxnLog[] {
     return this.logs.slice(
@@ -100,8 +100,8 @@ export class DataDir implements DataDirCatalog {
   }
 
   /**
-   * Whether no transaction is missing between two zxids. At an epoch change, only a snapshot named after a zxid in
-   * between can reveal a gap.
+   * Returns whether no transaction is missing between two zxids. Across an epoch change, the zxids alone cannot show a
+   * gap. A snapshot with a zxid between the two then proves that there is one.
    */
   hasNoGapBetween(before: bigint, after: bigint): boolean {
     if (after <= before + 1n) return true;

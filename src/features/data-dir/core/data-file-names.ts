@@ -13,7 +13,7 @@ export function parseZxidFromFileName(name: string, kind: DataFileKind): bigint 
   return prefix === kind && /^0*[0-7]?[0-9a-f]{1,15}$/i.test(hex) ? BigInt(`0x${hex}`) : null;
 }
 
-/** The server chooses the decompression by the last suffix alone. */
+/** Returns the compression that a file name indicates. Like the server, it uses only the last suffix. */
 export function parseCompressionSuffix(name: string): DataFileFormat['compression'] {
   const suffix = name.split('.').at(-1)?.toLowerCase();
   return suffix === 'gz' || suffix === 'snappy' ? suffix : null;

@@ -19,6 +19,8 @@ import type { DataDirReadOptions } from './ports.ts';
 import { listContiguousLogSpans } from './summary.ts';
 
 /**
+ * Checks every snapshot and log, and predicts whether a server would start from them.
+ *
  * @param dir The result of `withoutIndexes`, so that every byte is checked.
  * @param maxBuffer The server's jute.maxbuffer, if it is known.
  * @throws UsageError FileFailed if a file cannot be read.
@@ -65,7 +67,10 @@ export async function inspectDataDir(
   };
 }
 
-/** A log that may be from another ensemble affects the verdict only if a server would replay it. */
+/**
+ * Reports the logs that may be from another ensemble. Such a log lowers the confidence of the result only if a server
+ * would replay it.
+ */
 function checkSuspectLogs({ dir, baseZxid }: DataDirCheckContext): DataDirCheckProblem[] {
   return dir.suspectLogs.map(({ name, other, lastZxid, confidence }) =>
     createDataDirProblem('otherHistory', { file: name, detail: other, confidence, castsDoubt: lastZxid > baseZxid }),
@@ -92,8 +97,8 @@ function checkTree(context: DataDirCheckContext): DataDirCheckProblem[] {
   const problems: DataDirCheckProblem[] = [];
   if (past?.snapshot == null) {
     const hasFullLog = past !== null && past.precision !== 'partial';
-    // With complete logs, 3.4 starts without a snapshot, and so do later releases with snapshot.trust.empty. The files
-    // show neither the release nor the setting.
+    // If the logs are complete, ZooKeeper 3.4 starts without a snapshot. Later releases do so only with
+    // snapshot.trust.empty. The files show neither the release nor that setting, so the problem is only inferred.
     const confidence = hasFullLog ? 'inferred' : 'confirmed';
     if (dir.snapshots.length > 0 || !(isIncomplete || hasFullLog))
       problems.push(createDataDirProblem('noSnapshot', { fatal: true, confidence }));
@@ -129,7 +134,7 @@ export async function countTransactionsAfter(
     if (damage !== undefined && (blocks.at(-1)?.lastZxid ?? log.zxid) >= zxid)
       lost += damage.entriesAfter + (damage.torn ? 0 : 1);
   }
-  // A log with a corrupt header contained at least one transaction.
+  // A log with a corrupt header must have contained at least one transaction, so count it too.
   for (const log of dir.unusedLogs)
     if (log.zxid > zxid && log.file.content.kind === 'other') lost += (await log.index(signal)).damages.length;
   return lost;

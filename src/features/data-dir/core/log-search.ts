@@ -24,7 +24,10 @@ export interface MatchedTransaction {
 export interface TxnLogSearchOptions extends TxnSearchFilter {
   /** Whether to search backwards, newest first. */
   readonly back?: boolean;
-  /** Matches only the creation and closing of the session, and the ephemeral znodes that it created. */
+  /**
+   * If true, matches only the transactions that help to identify a session: its creation, its closing, and the
+   * ephemeral znodes that it created.
+   */
   readonly introductions?: boolean;
 }
 

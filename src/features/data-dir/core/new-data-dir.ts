@@ -14,7 +14,7 @@ import type { ReplayedTree } from './replayed-tree.ts';
 import type { NewDataDirFiles } from './ports.ts';
 
 /**
- * The caller must not use the tree afterwards.
+ * Returns the files of a new data directory that contains the tree. The caller must not use the tree afterwards.
  *
  * @throws UsageError NoSuchMoment if the tree is incomplete.
  */
@@ -23,7 +23,8 @@ export function createDataDirFiles(past: ReplayedTree): Map<string, ByteChunks> 
   // The server must not reuse a zxid that a znode already has.
   if (past.horizon > past.zxid) past.tree.lastZxid = past.horizon;
   const source = past.database.snapshot();
-  // With digests switched off, 3.9 mistakes a digest for the last zxid and rejects the snapshot.
+  // Omit the digest if the original files had none. With digests switched off, ZooKeeper 3.9 mistakes a digest for the
+  // last zxid and rejects the snapshot.
   const chunks = serializeSnapshotFile(past.hasDigests ? source : { ...source, digest: () => null });
   return new Map([[`version-2/${formatSnapshotFileName(past.zxid)}`, chunks]]);
 }

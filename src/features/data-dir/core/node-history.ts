@@ -25,7 +25,7 @@ const MAX_CHANGED_FIELDS = 4;
 
 /**
  * Yields the changes of a znode, newest first. Before 3.6, a closeSession transaction does not list the ephemeral
- * znodes that it deletes, so it is looked up by session.
+ * znodes that it deletes. The function therefore also searches for the closeSession of the znode's owner.
  */
 export async function* searchNodeChanges(
   dir: DataDir,

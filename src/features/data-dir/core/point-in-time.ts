@@ -81,7 +81,8 @@ export async function rebuildTreeAtZxid(
     await past.advance(dir, zxid, readOptions);
     if (past.zxid !== zxid) break;
     if (past.precision === 'exact') return past;
-    // This second snapshot was already complete at the target zxid, so older snapshots would give the same result.
+    // Two snapshots have given an inexact tree. The older one was complete before the target zxid, so even older
+    // snapshots would give the same result.
     if (inexact !== null) return inexact;
     inexact = past;
   }
@@ -101,7 +102,7 @@ function createZxidNotFoundError(wanted: bigint, nearest: bigint | null): UsageE
 }
 
 /**
- * Guards operations that write a tree anywhere, which require complete values and ACLs.
+ * Rejects a tree that lacks values and ACLs, before it is written anywhere.
  *
  * @throws UsageError NoSuchMoment if the tree was built without a snapshot and is incomplete.
  */

@@ -65,6 +65,8 @@ export interface DataDirFileSystem {
   /** Whether the path refers to a server's data files, as opposed to an export file. */
   recognises(path: string): Promise<boolean>;
   /**
+   * Opens a data directory, a zoo.cfg, a single file or an archive.
+   *
    * @throws UsageError BadDataDirectory or FileFailed if the path cannot be opened as a data directory.
    * @throws CancelledError if the signal is cancelled.
    */

@@ -17,8 +17,8 @@ import type { DataDirReadOptions } from './ports.ts';
 import { parseZxidFromFileName } from './data-file-names.ts';
 
 /**
- * An upper bound on the time needed to write a snapshot. Before 3.6, a snapshot does not record when it was finished,
- * and deletes during the write leave no trace in it.
+ * The longest time that writing a snapshot is assumed to take. Before 3.6, a snapshot does not record when it was
+ * finished, so it may reflect any delete made within this time.
  */
 const MAX_SNAPSHOT_DURATION_MS = 10 * 60_000;
 
@@ -37,13 +37,19 @@ export class ReplayedTree {
   #partial = false;
   /** Whether the snapshot certainly contains no changes after `horizon`. */
   #bounded = true;
-  /** A renamed snapshot does not say where it began, so changes made while it was written may be missing. */
+  /**
+   * Whether changes may be missing from the tree. This can happen with a renamed snapshot, because the original name
+   * held the zxid at which replay must start.
+   */
   #mayLackChanges = false;
   #snapshotHasDigest = false;
   #firstMs: number | null = null;
   #last: Transaction | null = null;
 
-  /** Returns null if the snapshot is damaged. Throws the same errors as `DataDir.readSnapshot`. */
+  /**
+   * Loads a tree from a snapshot. Returns null if the snapshot is damaged. Throws the same errors as
+   * `DataDir.readSnapshot`.
+   */
   static async fromSnapshot(
     dir: DataDir,
     snapshot: SnapshotFile,
@@ -116,8 +122,8 @@ export class ReplayedTree {
   }
 
   /**
-   * How exact the tree is. Since 3.6, each transaction carries the digest of the resulting tree, which settles the
-   * question.
+   * How exact the tree is. Since 3.6, each transaction carries the digest of the resulting tree, so the tree can be
+   * verified.
    */
   get precision(): ReconstructionPrecision {
     if (this.#partial) return 'partial';
@@ -157,8 +163,8 @@ export class ReplayedTree {
         this.#firstMs ??= this.atMs;
       }
     }
-    // The snapshot cannot extend past the start of the next snapshot, because a server writes one at a time. Nor can it
-    // extend past the end of the logs.
+    // Check whether the replay has passed every change that the fuzzy snapshot could contain. That is true at the next
+    // snapshot, because a server writes one at a time, and at the end of the logs.
     const base = this.snapshot?.zxid ?? 0n;
     this.#bounded ||=
       dir.snapshots.some((next) => next.zxid > base && next.zxid <= this.zxid) ||

@@ -46,7 +46,10 @@ export async function listContiguousLogSpans(
   return spans;
 }
 
-/** Throws the same errors as `listContiguousLogSpans`. */
+/**
+ * Returns the zxid ranges, deletion bursts and election times of all logs. Throws the same errors as
+ * `listContiguousTxnRanges`.
+ */
 export async function summarizeTxnLogs(dir: DataDir, readOptions: DataDirReadOptions): Promise<TxnLogSummary> {
   const spans = await listContiguousLogSpans(dir, readOptions);
   const runs = new DeletionRunCollector();
@@ -57,8 +60,8 @@ export async function summarizeTxnLogs(dir: DataDir, readOptions: DataDirReadOpt
     for (const { firstZxid, firstMs } of blocks)
       if (getZxidCounter(firstZxid) === 1 && getZxidEpoch(firstZxid) > 1) electionsMs.push(firstMs);
   }
-  // If a lock znode was created in one log and deleted in the next, the index does not know that it was ephemeral.
-  // Recognize it by its name.
+  // Omit single deletes of znodes that are named like locks. If such a znode was created in an earlier log, the index
+  // does not know that it was ephemeral.
   const deletions = runs
     .getLargestRuns()
     .filter(({ nodes, path }) => nodes > 1 || parseRecipeNodeName(nodeName(path))?.row == null);
@@ -66,8 +69,8 @@ export async function summarizeTxnLogs(dir: DataDir, readOptions: DataDirReadOpt
 }
 
 /**
- * Returns the largest deletion runs that match a query. It reads the logs themselves, because the indexes omit small
- * runs.
+ * Returns the largest deletion bursts that match a query. It reads the logs themselves, because the indexes omit small
+ * bursts.
  */
 export async function findLargestDeletionRuns(
   dir: DataDir,

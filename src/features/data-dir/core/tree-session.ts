@@ -126,7 +126,11 @@ function readNode(tree: DataTree, type: number, path: string): object | null {
   return stat === undefined ? null : { type, stat, ...NODE_READS[type]?.(tree, path) };
 }
 
-/** @returns The response record, or an error code if the reply has no body. */
+/**
+ * Executes one request against the tree.
+ *
+ * @returns The response record, or an error code if the reply has no body.
+ */
 function executeRequest(tree: DataTree, type: number, reader: JuteReader): object | number {
   if (type in NODE_READS) return readNode(tree, type, ustringCodec.read(reader)) ?? ErrorCode.NoNode;
   switch (type) {

@@ -17,7 +17,7 @@ import { throwIfPartialTree, rebuildTreeAtZxid } from './point-in-time.ts';
 import { ReplayedTree } from './replayed-tree.ts';
 import type { DataDirReadOptions } from './ports.ts';
 
-/** The maximum number of individual znodes that can be passed to a job. */
+/** The maximum number of znodes that one restore job can list individually. */
 export const MAX_SESSION_UNDO_NODES = 100_000;
 
 export interface SessionUndoState {
@@ -28,6 +28,8 @@ export interface SessionUndoState {
 }
 
 /**
+ * Rebuilds the state of each znode just before the session first changed it.
+ *
  * @throws UsageError NothingToPutBack if the session changed nothing, NoSuchMoment if the files lack the earlier state,
  *   or FileFailed if a file cannot be read.
  * @throws CancelledError if the signal is cancelled.

@@ -7,7 +7,11 @@ import type { DataDirFileSystem } from '../core/ports.ts';
 import { createNodeDataDirFileSystem } from './data-dir-file-system.ts';
 import { readTextFile } from '../../../platform/files/text-files.ts';
 
-/** @param dataDirectory The app's own data directory, in which the indexes are cached. */
+/**
+ * Creates the adapter that opens servers' data directories.
+ *
+ * @param dataDirectory The app's own data directory, in which the log indexes are cached.
+ */
 export const createAppDataDirFileSystem = (dataDirectory: string): DataDirFileSystem =>
   createNodeDataDirFileSystem(join(dataDirectory, 'indexes'), readConfiguredFolders);
 

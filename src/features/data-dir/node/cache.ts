@@ -16,8 +16,10 @@ const OWNER_ONLY = { recursive: true, mode: 0o700 };
 const sha256 = (text: string): Buffer => createHash('sha256').update(text).digest();
 
 /**
- * Returns functions that load and save the cached index of a file. There is one cache file for each source path. It
- * starts with the hash of `stamp`, so an index is ignored after its source has changed.
+ * Returns functions that load and save the cached index of a file.
+ *
+ * @param stamp Identifies the version of the file. Its hash is stored with the index, so the index is ignored after the
+ *   file has changed.
  */
 export function createFileIndexCache(
   cacheFolder: string,

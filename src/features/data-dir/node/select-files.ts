@@ -46,6 +46,8 @@ function selectFolder(path: string, kind: Kind, found: readonly DataDirFileEntry
 }
 
 /**
+ * Selects the snapshot and log directories of one server, and sorts the found files accordingly.
+ *
  * @param configured The dataDir and, if it differs, the dataLogDir. Empty unless `path` is a zoo.cfg.
  * @throws UsageError with code BadDataDirectory if the files belong to no server or to several servers.
  */

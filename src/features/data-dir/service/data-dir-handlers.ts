@@ -42,7 +42,10 @@ export interface DataDirDeps {
   readonly emit: EmitEvent;
 }
 
-/** Every handler throws UsageError (UnknownConnection) if the id does not belong to an open data directory. */
+/**
+ * Creates the handlers. Each one throws UsageError (UnknownConnection) if the id does not belong to an open data
+ * directory.
+ */
 export function createDataDirHandlers(deps: DataDirDeps): HandlersOf<keyof typeof dataDirCommands> {
   const { ports, sources, connections, emit } = deps;
   const provider = new DataDirProvider(ports, sources.files);

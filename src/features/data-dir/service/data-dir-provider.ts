@@ -34,7 +34,11 @@ export class DataDirProvider implements SourceProvider {
     this.#files = files;
   }
 
-  /** @throws UsageError BadDataDirectory if this host cannot read data directories. */
+  /**
+   * The adapter that reads and writes data directories.
+   *
+   * @throws UsageError BadDataDirectory if this host cannot read data directories.
+   */
   get dataDisk(): DataDirFileSystem {
     if (this.#ports.dataDisk === undefined)
       throw new UsageError('BadDataDirectory', 'data directories cannot be read here');
@@ -105,7 +109,10 @@ export class DataDirProvider implements SourceProvider {
   }
 }
 
-/** The properties are getters, because the directory's tree changes whenever the user moves in time. */
+/**
+ * Returns a live view of the data directory's selected point in time. The properties are getters, because the user can
+ * select another time.
+ */
 function trackPointInTime(dataDir: OpenDataDir): PointInTime {
   return {
     get atMs() {

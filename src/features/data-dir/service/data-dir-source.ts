@@ -12,7 +12,11 @@ import { asContractData } from '../../../app/service/util/plain-bytes.ts';
 import { encodeChildNames, UNKNOWN_RIGHTS } from '../../../app/service/sources/file-source.ts';
 import type { NodeSource } from '../../../app/service/sources/node-source.ts';
 
-/** @param name The name that is reported in place of a server for each read. */
+/**
+ * Creates a read-only znode source for an open data directory.
+ *
+ * @param name The name that each read result shows instead of a server address.
+ */
 export function createDataDirSource(name: string, open: OpenDataDir): NodeSource {
   const toReadInfo = ({ zxid, atMs }: ReplayedTree): ReadOrigin => ({ server: name, zxid, atMs });
   const withNode = <T>(

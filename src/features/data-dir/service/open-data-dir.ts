@@ -14,7 +14,10 @@ import { rebuildStateBeforeSession, type SessionUndoState } from '../core/undo-s
 import { createCancelSource, throwIfCancelled } from '../../../core/tasks/cancel.ts';
 import type { PastSessionResolver } from './past-sessions.ts';
 
-/** Replaying more transactions than this in place is slower than loading a snapshot, and cannot be cancelled. */
+/**
+ * The maximum number of transactions that a seek replays onto the current tree. Replaying more is slower than loading a
+ * snapshot, and cannot be cancelled.
+ */
 const MAX_IN_PLACE_REPLAY_TXNS = 100_000n;
 
 export class OpenDataDir {

@@ -18,8 +18,9 @@ type SessionIdentity = Pick<PastSessionInfo, 'address' | 'who' | 'toldBy'>;
 const MAX_SESSIONS = 500_000;
 const MAX_LINE_LENGTH = 4_096;
 /**
- * Log lines that name both a session and its client. Only 3.4 logs every session at INFO. Later releases do so at
- * DEBUG, and otherwise only when a client adds credentials or disconnects without closing its session.
+ * Patterns for the server log lines that name both a session and its client. ZooKeeper 3.4 logs every session at INFO
+ * level. At that level, later releases log only clients that add credentials or disconnect without closing their
+ * session.
  */
 const SESSION_LOG_PATTERNS = [
   // Written by Apache's AuditEvent.

@@ -18,6 +18,8 @@ import { toRelativePath } from '../../../core/transfer/relative-path.ts';
 import type { OpenDataDir } from './open-data-dir.ts';
 
 /**
+ * Returns the specification of a transfer job that performs the requested restore.
+ *
  * @throws UsageError (NoSuchMoment, NothingToPutBack, TooManyNodes, or BadPath if the znodes are outside the target's
  *   chroot).
  */
@@ -40,8 +42,8 @@ export async function planRestore(
       'BadPath',
       `${sharedAncestor} does not lie within ${chroot}, the chroot of that connection: use one without a chroot`,
     );
-  // Choose the deepest possible root. A job needs the parent of its root to exist, and any ancestor may have been
-  // deleted.
+  // Choose the deepest root whose parent exists on the target ensemble. A job requires that parent, and any ancestor
+  // may have been deleted.
   let root = chroot;
   for (const path of listPathsFromRoot(sharedAncestor).filter(
     (each) => each.length > chroot.length && past.tree.has(each),

@@ -5,7 +5,7 @@ import { SESSIONS_FOLDER } from '../../sessions/service/session-history.ts';
 import type { DataDirFileSystem } from '../core/ports.ts';
 import { createDataDirHandlers } from './data-dir-handlers.ts';
 
-/** Without a disk, no data directory can be opened. */
+/** Creates the data directory feature. If `dataDisk` is undefined, this host cannot open data directories. */
 export function createDataDirFeature(dataDisk: DataDirFileSystem | undefined): BackendFeature {
   return defineFeature({
     commands: dataDirCommands,

@@ -12,7 +12,10 @@ import type { ScanSource } from '../../../app/service/scan/scan-source.ts';
 
 const BATCH_SIZE = 512;
 
-/** The tree must not be modified while the scan is running. */
+/**
+ * Returns a source from which a search reads the znodes of a replayed tree. The tree must not be modified while the
+ * scan is running.
+ */
 export function createTreeScanSource({ tree }: ReplayedTree, { yieldToEventLoop }: TransferPlatformUtils): ScanSource {
   return {
     endpoint: null,

@@ -29,7 +29,8 @@ const commands = useCommandsStore();
 const connections = useConnectionsStore();
 
 /**
- * A log that one of the restore options would use and that may come from another server or ensemble, if there is one.
+ * A transaction log that the restore would read but that may come from another server or ensemble. Undefined if there
+ * is none.
  */
 const suspectLog = computed(() => {
   const logs = connections.byId.get(connectionId)?.source?.dataDir?.suspectLogs ?? [];

@@ -37,7 +37,7 @@ const toasts = useToastsStore();
 const trees = useTreeStore();
 const state = dataDirs.of(connectionId);
 
-/** Larger directories are checked only when the user requests it. */
+/** The largest directory that is checked automatically. A larger one is checked only when the user requests it. */
 const MAX_AUTO_CHECK_BYTES = 1e9;
 const MAX_DELETIONS_SHOWN = 6;
 

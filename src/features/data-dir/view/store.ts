@@ -117,8 +117,8 @@ function createSessionCache(connectionId: string): DataDirViewState['session'] {
 }
 
 /**
- * Updates all views after a seek, so that none shows another point in time. Cheap data is reloaded, and the results of
- * full-tree scans are discarded.
+ * Updates all views after the user selects another point in time. Data that is cheap to read is reloaded, and the
+ * results of full-tree scans are discarded.
  */
 function refreshViewsAfterSeek(connectionId: string): void {
   void useTreeStore().of(connectionId).refreshAll();

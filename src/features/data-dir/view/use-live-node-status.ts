@@ -78,7 +78,10 @@ function useNodeChangesSinceSnapshot(connectionId: string): (path: string) => No
   };
 }
 
-/** Marks the rows of a data directory's tree whose nodes have since been changed or deleted. */
+/**
+ * Adds a badge to each row of a data directory's tree whose znode has since been changed or deleted in the live
+ * ensemble.
+ */
 export function useSinceThenDecorations({ connectionId, source }: ConnectionState): TreeDecorations {
   if (source?.dataDir === undefined) return {};
   const { t } = useText();

@@ -113,7 +113,7 @@ const createExportOptions = (): Option[] => [
 /**
  * Registers the `check`, `watch` and `rules` commands with the commander program.
  *
- * @param argv The command-line arguments. If they name a saved connection, no connect string is expected.
+ * @param argv The command-line arguments. If they name a saved connection, the commands take no connect string.
  */
 export function addHealthCommands(
   program: Command,

@@ -25,7 +25,8 @@ import { jsonLine } from '../../../app/cli/json.ts';
 
 const CLEAR_LINE = '\r\u001b[K';
 /**
- * Output is dropped while more than this is buffered, so that a stalled reader cannot block alerts or exhaust memory.
+ * The limit for unwritten output. Beyond it, new output is dropped, so that a stalled reader cannot block alerts or
+ * exhaust memory.
  */
 const MAX_BUFFERED_OUTPUT_BYTES = 1 << 20;
 const STATUS_LINE_METRICS: readonly (readonly [HealthMetricName, string])[] = [
@@ -126,7 +127,11 @@ export class HealthMonitorOutput {
     this.#ensemble = ensemble;
   }
 
-  /** @param printEverySample Whether to print a separate status line for every sample. */
+  /**
+   * Prints the result of one poll.
+   *
+   * @param printEverySample Whether to print a separate status line for every sample.
+   */
   print(outcome: HealthPollResult, alarms: AlertTracker, printEverySample: boolean): void {
     if (this.#stdout.writableLength > MAX_BUFFERED_OUTPUT_BYTES) return;
     const messages = outcome.news.map((change) => toAlertMessage(this.#ensemble.name, change));

@@ -116,7 +116,10 @@ export async function runHealthMonitor(ensemble: MonitoredEnsemble, deps: Health
   }
 }
 
-/** Returns the problems that prevent alerts from firing. The user must be told about them immediately. */
+/**
+ * Returns the problems that prevent alerts from firing, such as a server that reports no metrics. The user should see
+ * these problems immediately.
+ */
 function findMonitoringGaps(
   { serversWithoutMetrics, alarms }: HealthMonitor,
   { status }: AlertRuleInput,

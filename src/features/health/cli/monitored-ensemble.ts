@@ -1,4 +1,6 @@
-/** The ensemble that `check` and `watch` poll. Its session is replaced after it expires. */
+/**
+ * Provides the ensemble that `zooscope check` and `zooscope watch` poll. An expired session is replaced with a new one.
+ */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { decodeUtf8 } from '../../../core/base/utf8.ts';
@@ -74,8 +76,8 @@ export class MonitoredEnsemble implements MonitorTarget {
     const { clock, ask: query, servers, config } = this.asking;
     const { connect } = this.#ensemble;
     if (isClientConnected(this.client)) this.#connectedMs = clock.monotonicMs();
-    // Servers that were rebuilt from scratch reject a client that has seen a higher zxid, but never report its session
-    // as expired. So the session is also replaced after a minute without a connection.
+    // The session is also replaced after a minute without a connection. Servers that were rebuilt from scratch reject a
+    // client that has seen a higher zxid, and they never report its session as expired.
     else if (
       this.client.state === 'expired' ||
       (this.client.state !== 'authFailed' &&

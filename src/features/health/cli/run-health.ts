@@ -26,8 +26,8 @@ import { runHealthMonitor, sendTestAlert } from './monitor.ts';
 import { MonitoredEnsemble } from './monitored-ensemble.ts';
 
 /**
- * Each request in flight adds a listener to the abort signal, and by default Node warns about a leak above 10
- * listeners.
+ * The listener limit for the abort signal. Each request in flight adds a listener, and by default Node warns about a
+ * leak above 10 listeners.
  */
 const MAX_SIGNAL_LISTENERS = 1_000;
 const RULE_EXAMPLES = `

@@ -1,12 +1,12 @@
-/** Combines the status of an ensemble with its alarms. */
+/** Combines the status of an ensemble with its alerts. */
 
 import { isEnsembleLeaderless, type EnsembleStatus } from '../../../app/core/cluster/ensemble-status.ts';
 import type { HealthAlert } from '../contract.ts';
 import { AVAILABILITY_RULE_NAMES } from './rules/rules.ts';
 
 /**
- * Returns whether the current status shows that an availability alert's problem is over. The alert itself resolves only
- * after a delay.
+ * Returns whether the ensemble has recovered from the outage that an availability alert reports. The status shows a
+ * recovery immediately, whereas the alert resolves only after a delay.
  */
 export function hasAlertRecovered({ rule, code, servers }: HealthAlert, { health, states }: EnsembleStatus): boolean {
   const anyUp = [...states.values()].includes('up');
@@ -18,15 +18,15 @@ export function hasAlertRecovered({ rule, code, servers }: HealthAlert, { health
   return servers.every((server) => states.get(server) === 'up' && !noted.includes(server));
 }
 
-/** Whether an alarm turns the status of its ensemble red. */
+/** Returns whether an alert turns the status indicator of its ensemble red. */
 export function isCritical({ tone, rule }: HealthAlert): boolean {
-  // A missing server is already reflected in the quorum's tone.
+  // The `down` rule is excluded, because the quorum status already shows how serious a stopped server is.
   return tone === 'wrong' && rule !== 'down';
 }
 
 /**
- * Availability alerts are not counted, because the verdict already covers them. The exception is the alert about two
- * leaders.
+ * Returns whether the ensemble's health verdict already reports an alert's problem, so that the alert need not be
+ * counted again. This is true of every availability alert except the one about two leaders.
  */
 export const isInVerdict = ({ rule, code }: HealthAlert): boolean =>
   code !== 'twoLeaders' && AVAILABILITY_RULE_NAMES.includes(rule);

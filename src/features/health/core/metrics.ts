@@ -8,7 +8,10 @@ export interface HealthMetricDefinition {
   readonly thin: 'max' | 'mean' | 'sum';
   /** How the servers' values are combined into one value for the ensemble. */
   readonly overall: 'leader' | 'total' | 'max';
-  /** Set if an idle server has no value for this metric, so that a missing value is not a sampling gap. */
+  /**
+   * Whether the metric is normally missing while a server is idle. A missing value then does not indicate a gap in the
+   * samples.
+   */
   readonly sparse?: true;
 }
 
@@ -52,8 +55,8 @@ export interface HealthSample {
   readonly epoch: number | null;
   readonly servers: readonly string[];
   /**
-   * The metric values of each server in turn, in the order of HEALTH_METRIC_NAMES. NaN marks a value that was not
-   * reported.
+   * The metric values as a flat array: all values of the first server in the order of HEALTH_METRIC_NAMES, then those
+   * of the next server. NaN marks a value that was not reported.
    */
   readonly values: readonly number[];
 }

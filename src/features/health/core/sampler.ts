@@ -16,8 +16,8 @@ import { MS_PER_SECOND } from './units.ts';
 import { ERROR_METRICS, LATENCY_METRICS, SIZE_METRICS } from '../../../app/core/cluster/figures.ts';
 
 /**
- * Two polls that are further apart than this have a gap between them. The slowest regular polling interval is one
- * minute.
+ * If two polls are further apart than this, the samples are considered to have a gap. The slowest regular polling
+ * interval is one minute.
  */
 export const SAMPLING_GAP_THRESHOLD_MS = 150 * MS_PER_SECOND;
 
@@ -53,8 +53,8 @@ function computeMetricValues(
 ): ServerMetricValues {
   const getMetric = (name: string): number => getMntrMetric(now, name);
   const getIncrease = (name: string): number => getCounterIncrease(getMetric(name), getMntrMetric(before, name));
-  // The maximum size persists until a server restarts, and the last size persists while it is idle. A size therefore
-  // counts only if it has changed.
+  // Count a packet size only if it has changed since the previous poll. A server keeps reporting its maximum size until
+  // it restarts, and its last size while it is idle.
   const packets = SIZE_METRICS.flatMap((name) => [`max_${name}`, `last_${name}`])
     .filter((name) => before !== undefined && getMetric(name) !== getMntrMetric(before, name))
     .map(getMetric);
@@ -79,7 +79,8 @@ function computeMetricValues(
 }
 
 /**
- * Computes metrics over a server's whole uptime, for callers that have not polled it long enough to use differences.
+ * Computes a server's metrics over its whole uptime. Use this when there are too few polls to compute metrics from the
+ * difference between them.
  */
 export function computeLifetimeMetrics(status: ServerStatus, packetBytesMax: number): ServerMetricValues {
   return {
@@ -190,7 +191,10 @@ export class HealthSampler {
     return { kind: 'election', atMs, server: witness.role === 'leader' ? witness.server : '', leaderlessMs };
   }
 
-  /** Keeper's zxid has no epoch, so only a change of the leader reveals an election. */
+  /**
+   * Detects an election on ClickHouse Keeper. Keeper's zxid has no epoch, so only a change of leader reveals an
+   * election.
+   */
   #detectKeeperElection(atMs: number, { server, role }: ServerStatus): (HealthEvent & { kind: 'election' }) | null {
     const previous = this.#keeperLeader;
     this.#leaderlessSinceMs = null;

@@ -102,7 +102,7 @@ export function createAlertReceivers(
     ...webhooks
       .flatMap((text) => parseWebhook(text) ?? [])
       .map((webhook, index) => {
-        // Several bots can share a host, and the rest of a URL is secret, so the position identifies each.
+        // Number the webhooks to tell them apart. Several webhooks can share a host, and the rest of the URL is secret.
         const position = webhooks.length > 1 ? `${index + 1} at ` : '';
         return createWebhookReceiver(`webhook ${position}${getWebhookHost(webhook)}`, webhook, messenger, clock);
       }),
@@ -114,7 +114,11 @@ export function createAlertReceivers(
   ];
 }
 
-/** @returns The reason why delivery failed, or null on success. */
+/**
+ * Makes one delivery attempt.
+ *
+ * @returns The reason why delivery failed, or null on success.
+ */
 const sendOnce = (receiver: AlertReceiver, message: AlertMessage): Promise<string | null> =>
   receiver.send(message).then(
     () => null,

@@ -1,7 +1,9 @@
 /**
  * Runs the health checks that have their own intervals: memory and disk usage, the watch probe, path rules, and the
- * search for the busiest client. They are started only by a status poll, never delay one, and never overlap with their
- * own previous run.
+ * search for the busiest client.
+ *
+ * A status poll starts the checks that are due, but does not wait for them. A check never overlaps with its own
+ * previous run.
  */
 
 import type { Logger } from '../../../core/base/logger.ts';

@@ -1,6 +1,7 @@
 /**
- * Measures watch delivery on each server: a session connected only to that server writes to its own znode and waits for
- * the notification. Each session creates just one ephemeral znode, so nothing is left behind however this process ends.
+ * Measures how long each server takes to deliver a watch notification. For each server, a dedicated session writes to
+ * its own znode and waits for the notification. The znode is ephemeral, so nothing is left behind even if this process
+ * crashes.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -57,7 +58,7 @@ export class WatchDeliveryProbe {
     return result;
   }
 
-  /** Closes the sessions on all other servers, which also deletes their znodes. */
+  /** Closes the probe's sessions on all servers that are not listed. Closing a session also deletes its znode. */
   async closeAllExcept(servers: readonly string[]): Promise<void> {
     await Promise.all(
       [...this.#sessions.keys()]

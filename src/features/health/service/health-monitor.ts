@@ -64,7 +64,10 @@ export class HealthMonitor {
     return this.#last === null ? [] : listUnmeasuredRules(this.#rules, this.#last, this.#hasResources);
   }
 
-  /** Replaces the rules from the next poll on. The probe's znodes are deleted before the promise resolves. */
+  /**
+   * Replaces the rules. The new rules apply from the next poll. The write probe's znodes are deleted before the promise
+   * resolves.
+   */
   async setRules(rules: AlertRulesConfig): Promise<void> {
     this.#rules = rules;
     await this.#backgroundChecks.stop();

@@ -14,11 +14,11 @@ export interface MonitorTarget {
   /** Whether the servers are already known to require a login that the session does not have. */
   readonly lacksLogin?: boolean;
   /**
-   * Whether the ensemble is in the Lab, where faults are deliberate. Its elections and expired sessions then do not
-   * accumulate into an alert.
+   * Whether the ensemble runs in the Lab, where faults are deliberate. In the Lab, elections and expired sessions are
+   * not added up over time to raise an alert.
    */
   readonly inLab?: boolean;
-  /** Whether this is a local ensemble that the user has stopped. Being unreachable then raises no alert. */
+  /** Whether this is a local ensemble that the user has stopped. A stopped ensemble raises no alerts. */
   readonly stopped?: boolean;
   /** The servers' jute.maxbuffer, in bytes. */
   readonly packetBytesMax: number;

@@ -1,5 +1,5 @@
 /**
- * Ties together the health monitor of an open connection, its stored metrics and rules, and its alert outbox. A disk
+ * Combines the health monitor of an open connection with its stored metrics, its rules and its alert outbox. A disk
  * failure never prevents an alert.
  */
 
@@ -47,7 +47,7 @@ export class MonitoredConnection implements ClusterMetricsConsumer {
   readonly #problems = new Map<string, MonitorProblem>();
   #busy = false;
 
-  /** @param previousClosed Resolves when the previous user of the same files has finished writing them. */
+  /** @param previousClosed Resolves when earlier monitors have closed. They may still be writing to the same files. */
   constructor(parts: MonitoredConnectionDeps, previousClosed: Promise<unknown>) {
     this.#parts = parts;
     this.monitor = new HealthMonitor(parts.target, DEFAULT_ALERT_RULES, parts.logger);

@@ -47,8 +47,8 @@ export async function checkPathRule(
     const { stat } = await target.client.exists(rule.path, { signal });
     // Report a missing path, or else a mistyped path would look healthy.
     if (stat === null) return { ...result, missing: true };
-    // `numChildren` is enough only if no child has to be excluded. /zookeeper and the probe's znodes must not be
-    // counted.
+    // Use `numChildren` instead of a scan if every child counts. A scan is needed to exclude /zookeeper and the write
+    // probe's znodes.
     const countsAll =
       !rule.deep && rule.path !== '/' && rule.path !== probe && listFilterConditions(rule.filter).length === 0;
     if (countsAll) return { ...result, found: stat.numChildren };
@@ -70,7 +70,8 @@ async function scanForRule(
   const { client, asking, name, packetBytesMax } = target;
   const control = new JobController(asking.clock, NODES_PER_SECOND, () => undefined);
   const release = onCancel(signal, () => control.cancel());
-  // Do not batch reads: many values in one reply would look like a znode that is close to jute.maxbuffer.
+  // Do not batch reads. A batched reply is large, and the packet size metric would mistake it for a znode that is close
+  // to jute.maxbuffer.
   const source = {
     name,
     requestBytesMax: packetBytesMax,

@@ -1,10 +1,13 @@
-/** The ports through which Health stores its data and delivers alerts. */
+/** Defines the platform interfaces through which health monitoring stores its data and delivers alerts. */
 
 import type { LogFolder } from '../../../app/service/ports.ts';
 import type { WebhookSigner } from '../core/webhooks/request.ts';
 import type { WebhookResponse } from '../core/webhooks/response.ts';
 
-/** Sends health alerts. Each method ends within seconds, and its errors are one English line without secrets. */
+/**
+ * Sends health alerts. Each method finishes within seconds. Error messages are single English lines that contain no
+ * secrets.
+ */
 export interface Messenger {
   /** Posts JSON to a webhook. Resolves for any HTTP status. */
   post(url: string, json: string): Promise<WebhookResponse>;

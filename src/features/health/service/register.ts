@@ -4,7 +4,7 @@ import { LOCAL_ENSEMBLES } from '../../local-ensemble/service/local-ensemble-ser
 import { HealthService } from './health-service.ts';
 import type { MonitoringPorts } from './ports.ts';
 
-/** Without ports, connections are not monitored. */
+/** Creates the backend part of the health feature. If no ports are given, connections are not monitored. */
 export function createHealthFeature(monitoring: MonitoringPorts | undefined): BackendFeature {
   return defineFeature({
     commands: monitoringCommands,

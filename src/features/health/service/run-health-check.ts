@@ -29,7 +29,7 @@ import { queryServingServers, addAdminServerMetrics, type ServerDetailsQuery } f
 import { isClientConnected, type MonitorTarget } from './monitor-target.ts';
 
 export const MAX_CHECKED_ACLS = 100;
-/** The children of the root are not listed if there are more than this. */
+/** The largest number of children for which the root znode is still listed. */
 const MAX_ROOT_CHILDREN = 10_000;
 const MAX_CONCURRENCY = 8;
 const POLL_GAP_MS = 1_000;
@@ -44,7 +44,11 @@ export interface HealthCheckDeps {
   readonly requests: () => number;
 }
 
-/** @throws CancelledError if `signal` aborts. */
+/**
+ * Polls the ensemble twice, reads the other inputs of the health checks and returns the report.
+ *
+ * @throws CancelledError if `signal` aborts.
+ */
 export async function runHealthCheck(
   { target, rules, round, requests }: HealthCheckDeps,
   signal: CancelSignal,
@@ -131,7 +135,7 @@ async function fetchServerDetails(
   query: ServerDetailsQuery,
   status: ServerStatus,
 ): Promise<HealthCheckServerDetails> {
-  // No check uses Keeper's connections, and it has no AdminServer.
+  // Skip two queries for ClickHouse Keeper. No check uses its list of connections, and it has no AdminServer.
   const isKeeper = status.product === 'keeper';
   const settings = await query.fetchSettings();
   const clients = isKeeper ? null : await query.fetchClients();
@@ -152,7 +156,7 @@ async function readTopAcls(client: ZooKeeper, isKeeper: boolean, signal: CancelS
     .filter((name) => name !== (isKeeper ? 'keeper' : 'zookeeper') && !name.startsWith(PROBE_NODE_PREFIX))
     .sort();
   const paths = names.slice(0, MAX_CHECKED_ACLS).map((name) => `/${name}`);
-  // Keeper returns an empty list for an open znode.
+  // ClickHouse Keeper returns an empty ACL for a znode that is open to everyone.
   const orOpen = ({ acl }: typeof root): typeof OPEN_ACL => (acl.length === 0 ? OPEN_ACL : acl);
   const acls = await mapWithConcurrency(paths, MAX_CONCURRENCY, signal, (path) =>
     client.getACL(path, { signal }).then(orOpen, (error: unknown) => {

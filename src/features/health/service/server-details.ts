@@ -1,6 +1,6 @@
 /**
- * Fetches server details that the regular status poll does not include. It uses four-letter commands, and falls back to
- * the AdminServer if they are refused. A result is null or NaN if neither provides it.
+ * Fetches server details that the regular status poll does not include. Four-letter commands are tried first, and the
+ * AdminServer is used if they are refused. A result is null or NaN if the server provides it in neither way.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -29,8 +29,8 @@ const MAX_CONCURRENT_SERVERS = 16;
 /** Queries one server. Every method may throw CancelledError. */
 export class ServerDetailsQuery {
   /**
-   * Marks the servers whose AdminServer has been verified to belong to them. The key is the server's set of refused
-   * commands, so the check is repeated when that set is discarded.
+   * The ZooKeeper servers whose AdminServer is known to be their own. Each server is represented by its set of refused
+   * commands, so the verification is repeated when that set is discarded.
    */
   static readonly #confirmed = new WeakSet<Set<string>>();
   readonly address: ServerAddress;
@@ -106,7 +106,7 @@ export class ServerDetailsQuery {
   /**
    * Runs a four-letter command and parses its reply into key-value pairs.
    *
-   * @param command The equivalent AdminServer command, if there is one.
+   * @param adminCommand The equivalent AdminServer command, if there is one.
    * @returns Null if no reply contains a pair.
    */
   async #fetchPairs(word: string, command: string | null): Promise<Map<string, string> | null> {
@@ -169,7 +169,8 @@ export async function queryServingServers<T>(
 }
 
 /**
- * Adds the AdminServer's metrics to the status of each server that refuses `mntr`, which servers do by default.
+ * Adds metrics from the AdminServer to the status of each server that refuses `mntr`. ZooKeeper refuses `mntr` by
+ * default.
  *
  * @throws CancelledError if `signal` aborts.
  */

@@ -15,7 +15,10 @@ import { HEALTH_METRIC_NAMES, type HealthSample } from '../core/metrics.ts';
 import { MS_PER_DAY, MS_PER_SECOND } from '../core/units.ts';
 import type { LogFolder } from '../../../app/service/ports.ts';
 
-/** The most data that a crash can lose. Syncing after each sample would disturb servers that share this disk. */
+/**
+ * How often samples are written to disk, which limits what a crash can lose. Syncing after each sample would disturb
+ * servers that share this disk.
+ */
 const FLUSH_INTERVAL_MS = 30 * MS_PER_SECOND;
 /** How long each kind of file is retained. The files are loaded in the order of these keys. */
 const RETENTION_MS = { thin: DOWNSAMPLED_RETENTION_MS, raw: RAW_SAMPLE_RETENTION_MS, events: DOWNSAMPLED_RETENTION_MS };
@@ -89,7 +92,7 @@ export class StoredHealthTimeline {
   /**
    * Adds a sample and its events.
    *
-   * @returns True if they were written to disk now, false if they were only buffered.
+   * @returns True if the data was written to disk, or false if it was only buffered.
    */
   async add(sample: HealthSample, events: readonly HealthEvent[]): Promise<boolean> {
     this.#addToTimeline(sample);

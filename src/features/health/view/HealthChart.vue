@@ -127,7 +127,7 @@ const at = computed(() =>
 );
 const atMs = computed(() => times.value[at.value] ?? span.toMs);
 
-/** Returns the overall value, with a note for the hovered server, a server over the limit, or yesterday. */
+/** Returns a row's overall value and a note: the value of the hovered or worst server, or of yesterday. */
 function readOut({ metric, top, limit }: HealthChartRow, index: number): { value: string; note: string; bad: boolean } {
   const text = (value = NaN): string =>
     Number.isNaN(value) ? '–' : formatMetricValue(value, HEALTH_METRICS[metric].unit);

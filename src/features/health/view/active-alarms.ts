@@ -1,4 +1,4 @@
-/** The firing alarms of a connection, for the places outside the Health view that show them. */
+/** Provides the firing alerts of a connection to the parts of the UI outside the Health view. */
 
 import { useEnsembleStatusStore, type StatusAlarm } from '../../../app/view/stores/status-store.ts';
 import type { HealthAlert } from '../contract.ts';
@@ -14,7 +14,10 @@ export const listStatusAlarms = (connectionId: string): StatusAlarm[] =>
     hasRecovered: (status) => hasAlertRecovered(alarm, status),
   }));
 
-/** The alarms that the status of the ensemble neither contradicts nor already reports. */
+/**
+ * Lists the firing alerts that add information to the ensemble's status. An alert is left out if the status already
+ * reports its problem, or shows that the problem is over.
+ */
 export function listAlarmsBeyondVerdict(connectionId: string): HealthAlert[] {
   const status = useEnsembleStatusStore().of(connectionId);
   if (status === null) return [];

@@ -40,8 +40,8 @@ export interface HealthChartRow {
 }
 
 /**
- * These metrics get a row only if a value exceeds the threshold. Elections never get one, because the leader band and
- * the events show them.
+ * The value that a metric must exceed to get a row in the chart. Elections never get a row, because the leader band and
+ * the events already show them.
  */
 const VISIBILITY_THRESHOLDS: Partial<Record<HealthMetricName, number>> = {
   packet: 10,
@@ -50,9 +50,12 @@ const VISIBILITY_THRESHOLDS: Partial<Record<HealthMetricName, number>> = {
   elections: Infinity,
   leaderless: Infinity,
 };
-/** Every server reports these metrics, starting with its second sample. */
+/** The metrics that always get a row. Every server reports them, starting with its second sample. */
 const ALWAYS_SHOWN: readonly HealthMetricName[] = ['latency', 'requests'];
-/** The minimum top of the scale for each unit, so that a single request or millisecond does not look like a spike. */
+/**
+ * The smallest upper bound of the y axis for each unit, so that a single request or millisecond does not look like a
+ * spike.
+ */
 const MIN_SCALE_TOP = { count: 10, ms: 10, bytes: 1_000, percent: 100 };
 
 const getMaxValue = (span: HealthTimeSeries | null, metric: HealthMetricName): number =>
@@ -91,7 +94,7 @@ function buildSvgPaths(
 /**
  * Builds one chart row for each visible metric.
  *
- * @param before The same time range one day earlier, or null if the comparison is off.
+ * @param previousDay The same time range one day earlier, or null if the comparison is off.
  */
 export function buildHealthChartRows(
   span: HealthTimeSeries,
@@ -123,8 +126,8 @@ export function buildHealthChartRows(
 }
 
 /**
- * Returns each server's value at a sample index, and the overall value. An idle server uses its last value from the
- * previous minute. Missing values are NaN.
+ * Returns each server's value at a sample index, and the overall value. For an idle server, the latest value within the
+ * previous minute is used. Missing values are NaN.
  */
 export function getMetricValuesAt(
   span: HealthTimeSeries,

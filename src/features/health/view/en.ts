@@ -1,6 +1,4 @@
-/**
- * Messages for the Health view. The English messages that the CLI also prints are imported from the monitoring code.
- */
+/** Messages for the Health view. The messages that the CLI also prints are imported from the feature's core code. */
 
 import { HEALTH_FINDING_TEXTS } from '../core/messages/findings.ts';
 import { KEEPER_FINDING_TEXT_OVERRIDES } from '../core/messages/keeper-findings.ts';

@@ -5,7 +5,11 @@ import { formatMetricValue } from '../core/units.ts';
 import { getShortServerName, formatConfidenceSuffix, localizeHealthFinding } from './finding-text.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 
-/** @param servers The addresses of all servers in the ensemble, which are needed to shorten server names. */
+/**
+ * Returns a short description of a health event in the UI language.
+ *
+ * @param servers The addresses of all servers in the ensemble, which are needed to shorten server names.
+ */
 export function formatHealthEvent(event: HealthEvent, servers: readonly string[]): string {
   const { t, any } = useText();
   if (event.kind === 'job') return any(`jobs.kinds.${event.job}`) ?? event.job;

@@ -29,7 +29,7 @@ registerView('health', {
   component: defineAsyncComponent(() => import('./HealthView.vue')),
 });
 
-// The store announces alarms, so it must exist before the view is opened.
+// The store shows notifications for new alerts, so it must exist before the view is opened.
 startHooks.add(() => void useHealthStore());
 
 viewBadges.add((connection) =>

@@ -17,7 +17,10 @@ import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 
-/** Returns `denied` if the Notification API is missing, as on a page that is served to another machine without TLS. */
+/**
+ * Returns the permission to show desktop notifications. It is `denied` if the Notification API is missing, as on a page
+ * that is served to another machine without TLS.
+ */
 export const getNotificationPermission = (): NotificationPermission =>
   'Notification' in globalThis ? Notification.permission : 'denied';
 
@@ -47,7 +50,7 @@ function notifyAboutAlert({ connectionId, desktop, news: { state, alarm } }: Eve
   }
 }
 
-/** Every action that calls the backend can throw ApiError. */
+/** The health state of each open connection. Every action that calls the backend can throw ApiError. */
 export const useHealthStore = defineStore('monitoring', () => {
   const states = shallowReactive(new Map<string, HealthMonitorState>());
   const checkReports = shallowReactive(new Map<string, HealthCheckReport>());

@@ -16,7 +16,7 @@ export const HEALTH_TIME_RANGES_MS = {
   week: 7 * MS_PER_DAY,
   month: DOWNSAMPLED_RETENTION_MS,
 };
-/** This gives about one point for every two pixels. */
+/** The maximum number of points in the chart, which is about one for every two pixels. */
 const MAX_CHART_POINTS = 360;
 const MIN_ZOOM_RANGE_MS = 20 * MS_PER_SECOND;
 

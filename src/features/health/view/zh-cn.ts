@@ -1,6 +1,4 @@
-/**
- * Messages for the Health view. The English messages that the CLI also prints are imported from the monitoring code.
- */
+/** Chinese messages for the Health view. */
 
 import type { healthMonitoringMessages as en } from './en.ts';
 import type { TranslationOf } from '../../../app/view/i18n/message-types.ts';

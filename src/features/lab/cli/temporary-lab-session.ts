@@ -34,8 +34,8 @@ export interface TemporaryLabSessionOptions extends ScriptEnsembleConfig {
 }
 
 /**
- * The limits that result from the usual tickTime of 2 s. A shorter tick should only speed up fault detection. It should
- * not shorten the time allowed for start-up or the maximum session timeout.
+ * The start-up limit and the maximum session timeout for the usual tickTime of 2 s. They also apply with a shorter
+ * tick, which should only speed up fault detection.
  */
 const INIT_LIMIT_MS = 20_000;
 const MAX_SESSION_TIMEOUT_MS = 40_000;

@@ -8,8 +8,8 @@ import type { LabReport } from './report.ts';
 
 const TAIL_LINES = 40;
 /**
- * If the timeline since the last fault is too long, this many lines from its start are shown before the last
- * `TAIL_LINES` lines.
+ * The number of lines that are kept from the start of a long failure timeline. The last `TAIL_LINES` lines are kept
+ * too.
  */
 const HEAD_LINES = 60;
 /** A series of similar lines is collapsed only if it has at least this many lines. */
@@ -38,8 +38,8 @@ export function buildLabTimeline(
 }
 
 /**
- * Collapses consecutive output lines of one program that differ only in their numbers. The first and last line keep
- * their timestamps, so it remains visible when two programs were active at the same time. A Lab action or a different
+ * Collapses a series of output lines from one program that differ only in their numbers. The first and last lines
+ * remain, so the timeline still shows whether two programs were active at the same time. A Lab action or a different
  * line from that program ends the series.
  */
 function collapseRepeatedLines(timeline: readonly LabTimelineEntry[]): LabTimelineEntry[] {
@@ -67,8 +67,8 @@ function collapseRepeatedLines(timeline: readonly LabTimelineEntry[]): LabTimeli
 }
 
 /**
- * Returns the end of the timeline, starting no later than the last fault. The middle is omitted if the result is too
- * long.
+ * Returns the part of the timeline that explains a failure. It covers at least the time from the last injected fault to
+ * the end. The middle is omitted if the result is too long.
  *
  * @returns The same array as `timeline` if nothing was omitted.
  */

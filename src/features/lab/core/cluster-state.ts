@@ -50,8 +50,8 @@ export function countTransactionsBehind({ servers }: LabClusterState, { zxid }: 
 }
 
 /**
- * Whether the server only appears to lag. Until the first write of a new epoch, only the leader's zxid carries that
- * epoch.
+ * Returns whether a server is up to date although its zxid is lower than the leader's. After an election, only the
+ * leader's zxid has the new epoch until the first write.
  */
 export function awaitsFirstWriteOfEpoch({ servers }: LabClusterState, { zxid, epoch }: Server): boolean {
   const leaderZxid = findCurrentLeader(servers)?.zxid ?? null;

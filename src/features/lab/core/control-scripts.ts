@@ -17,13 +17,16 @@ const WRITES_PATH_REPLY = new RegExp(`^create ${LAB_WRITES_PATH}(: (OK|NodeExist
 
 const getWriterName = (id: number): string => `writer${id}`;
 
-/** A client that is waiting for a reply is reused, because a new client with the same name would abort its write. */
+/**
+ * Returns whether a server already has a writer client. A client that is waiting for a reply counts too, because
+ * replacing it would abort its write.
+ */
 const hasWriter = ({ clients }: LabStateWithClients, id: number): boolean =>
   clients.some(({ name, server, waits }) => name === getWriterName(id) && (server === id || waits));
 
 /**
- * Checks the replies in the event log, because the create request may have been lost, or the znode may have been
- * deleted since.
+ * Returns whether `/lab` exists, according to the replies in the event log. An earlier create request may have been
+ * lost, or the znode may have been deleted since.
  */
 function writesPathExists(events: readonly LabEvent[]): boolean {
   const last = events.findLast((event) => event.kind === 'said' && WRITES_PATH_REPLY.test(event.text));
@@ -44,8 +47,8 @@ export function buildLabWriteScript(labState: LabStateWithClients, id: number, e
 }
 
 /**
- * Builds the script for a button's command. Creating a session requires a quorum, so the script connects a writer to
- * the leader before it cuts a link. Otherwise the isolated leader would have no client whose writes it could propose.
+ * Builds the script for a button's command. Before a link is cut, the script connects a writer client to the leader,
+ * because a session cannot be created without a quorum. That client can then send writes to the isolated leader.
  */
 export function buildLabControlScript(labState: LabStateWithClients, line: string): string {
   const id = findCurrentLeader(labState.servers)?.id;

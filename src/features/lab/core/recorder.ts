@@ -1,7 +1,6 @@
 /**
- * Records the user's manual actions as a Lab script. Buttons identify servers by id, but another run may elect another
- * leader, so the script names servers by their roles. A replay must either apply the same actions to the same roles, or
- * fail.
+ * Records the user's manual actions as a Lab script. The script refers to servers by role instead of by id, because a
+ * replay may elect a different leader. A replay must either apply the same actions to the same roles, or fail.
  */
 
 import { CREATE_WRITES_PATH_COMMAND, LAB_WRITES_PATH } from './control-scripts.ts';
@@ -9,7 +8,10 @@ import { findCurrentLeader, canReachQuorum, type LabClusterState } from './clust
 
 /** Matches the server ids in a command, including the ids in a comma-separated group. */
 const SERVER_ID_PATTERN = /(?<=[ ,])\d+(?=[ ,]|$)/g;
-/** The suffix is a letter, because a digit would be mistaken for a server id. */
+/**
+ * Builds a numbered name such as `followerA`. The suffix is a letter, because a digit would be mistaken for a server
+ * id.
+ */
 const appendLetterSuffix = (prefix: string, count: number): string =>
   `${prefix}${'ABCDEFGHIJKLMNOPQRSTUVWXYZ'[count] ?? `-${count + 1}`}`;
 
@@ -65,8 +67,8 @@ export class LabScriptRecorder {
   }
 
   /**
-   * Names all serving servers at the same time, in id order. Server ids break ties in elections, and `name follower`
-   * preserves their order.
+   * Returns the `name` lines for all running servers that have no name yet. The servers are named together and in id
+   * order. Ids break ties in elections, so a replay must keep their order.
    */
   #nameServers(labState: LabClusterState): string[] {
     const leader = findCurrentLeader(labState.servers);
@@ -77,8 +79,8 @@ export class LabScriptRecorder {
   }
 
   /**
-   * Returns the `expect` lines needed after an election, which may have another result in a replay. The new leader gets
-   * a new name, and a follower is checked to be a follower.
+   * Returns the `expect` line that verifies a server's role after an election, because a replay may elect a different
+   * leader. A new leader also gets a new name.
    */
   #assertRole(id: number, labState: LabClusterState): string[] {
     const leader = findCurrentLeader(labState.servers)?.id;

@@ -19,7 +19,7 @@ function sampleLossDelayMs(percent: number, random: Random): number {
 }
 
 /**
- * Forwards bytes until `from` closes.
+ * Forwards bytes from one socket to another, applying the link's current fault, until `from` closes.
  *
  * @returns A function that must be called whenever the fault changes.
  */

@@ -47,8 +47,8 @@ export class NodeLabNetwork implements LabNetwork {
       clientSockets.add(clientSocket.once('close', () => clientSockets.delete(clientSocket)));
       this.#proxy(clientSocket, route(), () => undefined);
     });
-    // A server that is not serving requests also accepts a connection, but closes it without sending data. So only
-    // connections that carried a reply count as in use.
+    // A connection counts as in use only after the server has replied on it. A server that is not serving requests also
+    // accepts connections, but closes them without sending data.
     return {
       ...port,
       isInUse: () => [...clientSockets].some((clientSocket) => clientSocket.writable && clientSocket.bytesWritten > 0),

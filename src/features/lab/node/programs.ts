@@ -26,6 +26,8 @@ function sendSignal(child: ChildProcess, action: keyof typeof SIGNALS): void {
 }
 
 /**
+ * Creates the function that starts the programs of a lab script.
+ *
  * @param cwd The working directory of the programs.
  * @param guard Notified when each process starts and when it exits.
  */

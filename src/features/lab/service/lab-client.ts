@@ -15,7 +15,7 @@ import { joinPath } from '../../../core/model/znode-path.ts';
 import { acquireLock } from '../../../core/recipes/client/lock.ts';
 import type { Lock } from '../../../core/recipes/client/lock-contender.ts';
 
-/** Converts a znode's value to the text that scripts compare with. */
+/** Converts znode data to the text that a script compares with its expected value. */
 export const decodeScriptValue = (data: Uint8Array | null): string => (data === null ? '' : decodeUtf8(data));
 
 /** A catch handler that returns null for NoNode and rethrows any other error. */
@@ -109,7 +109,8 @@ export class LabScriptClient {
   }
 
   /**
-   * Takes an entry as in ZooKeeper's queue recipe: the first child belongs to the client that succeeds in deleting it.
+   * Takes the first entry from a queue, as in ZooKeeper's queue recipe. An entry belongs to the client that succeeds in
+   * deleting its znode.
    */
   async #dequeue(path: string, signal: CancelSignal | undefined): Promise<string> {
     for (const name of [...(await this.session.getChildren(path, { signal })).children].sort()) {

@@ -28,8 +28,8 @@ export interface LabEnsembleProvider {
 }
 
 /**
- * `name follower` picks an unnamed server. So if a script names servers, release the names from earlier scripts that it
- * does not rely on.
+ * Forgets the server names that earlier scripts defined and this script does not use. This is needed before a `name`
+ * step, because `name follower` prefers a server that has no name.
  */
 function releaseUnusedNames({ names }: LabSession, steps: readonly LabScriptStep[]): void {
   if (!steps.some(({ form }) => form === 'name')) return;
@@ -74,8 +74,8 @@ export class LabService implements EnsembleController {
   }
 
   /**
-   * Returns the start options for the servers of a lab session. They must not outlive the app, because they depend on
-   * its proxy.
+   * Returns the start options for the servers of a lab session. The servers must stop when the app exits, because they
+   * depend on the app's proxy.
    */
   getStartOptions(labId: string): Partial<LocalServerStartOptions> {
     const lab = this.#open.get(labId);

@@ -51,7 +51,7 @@ export interface LabSessionDeps extends LocalClientDeps {
   readonly engine: () => LocalServerEngineName;
   readonly machine: LabMachine;
   readonly askServer: ServerCommandSender;
-  /** If undefined, scripts cannot start programs. */
+  /** Starts a program for a script. If this is undefined, scripts cannot start programs. */
   readonly startProgram?: LabProgramLauncher;
 }
 
@@ -285,8 +285,8 @@ export class LabSession {
   }
 
   /**
-   * Finds the server that a client or program is connected to. The proxy provides this, so it works for any program and
-   * for both server engines.
+   * Finds the server that a client or program is connected to. The information comes from the proxy, so this works for
+   * any program and for both server engines.
    */
   async #findConnectedServer(name: string, signal: CancelSignal): Promise<LabServerState> {
     const actor = this.actors.get(name);

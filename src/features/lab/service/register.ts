@@ -5,7 +5,7 @@ import { LOCAL_ENSEMBLES } from '../../local-ensemble/service/local-ensemble-ser
 import type { LabMachine } from './lab-ports.ts';
 import { LabService } from './lab-service.ts';
 
-/** Without a machine, the Lab cannot be opened. */
+/** Creates the backend part of the Lab. If `machine` is undefined, lab sessions cannot be opened. */
 export function createLabFeature(machine: LabMachine | undefined): BackendFeature {
   return defineFeature({
     commands: stageCommands,

@@ -9,7 +9,9 @@ import { joinPath } from '../../../core/model/znode-path.ts';
 import { ignoreNoNodeError, decodeScriptValue } from './lab-client.ts';
 import { createStepError, type LabSession } from './lab-session.ts';
 
-/** This value marks the root znode as created by the Lab, so that it is safe to delete. */
+/**
+ * The data of the walkthroughs' root znode. It shows that the Lab created the znode, which is therefore safe to delete.
+ */
 const WALKTHROUGH_MARKER = 'Made by a walkthrough of the lab, and deleted with all below it when that ends.';
 
 async function deleteSubtree(session: ZooKeeper, path: string, signal: CancelSignal): Promise<void> {

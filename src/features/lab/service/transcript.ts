@@ -19,7 +19,10 @@ export class LabOutputTranscript {
   #since: { readonly atMs: number; readonly isSwitch: boolean };
   /** For each text that the script will check, the number of discarded lines that contained it. */
   readonly #discardedCounts = new Map<string, number>();
-  /** For each such text, the first and last discarded line of the current section that contained it. */
+  /**
+   * For each text that the script will check, the first and last discarded lines of the current section that contained
+   * the text.
+   */
   readonly #discardedMatches = new Map<string, readonly LabOutputLine[]>();
 
   /**

@@ -83,8 +83,8 @@ function getAvailableActions(server: LabServerState): ('kill' | 'pause' | 'resum
 }
 
 /**
- * Returns the applied and logged zxids of an isolated or electing server whose log is ahead of its tree. On other
- * servers, the two differ only for milliseconds.
+ * Returns a server's last applied and last logged zxids if its log is ahead. Only isolated servers and servers in an
+ * election are considered, because on other servers the difference lasts only milliseconds.
  */
 function getUnappliedZxids({
   id,

@@ -105,7 +105,7 @@ const progress = computed(() => {
   if (!state?.doing) return isWalkthroughActive.value ? t('lab.guided') : '';
   return played === 'running' && state.step ? t('lab.stepOf', { ...state.step, line: state.doing }) : state.doing;
 });
-/** The status always fits on one line, so that the controls below it do not move under the pointer. */
+/** The status text. It must fit on one line, so that the controls below it do not move under the pointer. */
 const statusLine = computed(() => {
   const problem = obstacle.value
     ? t(`lab.${obstacle.value}`)

@@ -79,7 +79,10 @@ const index = computed(() => {
 });
 const selectedMark = computed(() => marks.value[index.value]);
 const sceneAfter = computed(() => live?.sceneAfter ?? 0);
-/** Marks from before the current scene are drawn only when the user has moved back to them. */
+/**
+ * Returns whether a mark is drawn. Marks from before the last walkthrough started or ended are hidden, unless the user
+ * has moved back to them.
+ */
 const isInVisibleScene = ({ event }: TimelineMark): boolean =>
   event.seq > sceneAfter.value || (paused.value?.seq ?? Infinity) <= sceneAfter.value;
 const drawnMarks = computed(() =>

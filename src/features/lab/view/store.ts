@@ -130,8 +130,8 @@ function createManualActions(viewState: LabViewState, run: (script: string) => P
   let lastAction = Promise.resolve();
 
   /**
-   * Queues an action. Its script lines are computed from the state after the previous action, then run, and recorded
-   * together with the time since that action.
+   * Queues an action. When the previous action has finished, the script lines are computed from the current state and
+   * run. They are then recorded, together with the time since the previous action.
    */
   function enqueue(getLines: (state: LabSessionState) => string, signal: AbortSignal): Promise<void> {
     lastAction = lastAction.then(async () => {

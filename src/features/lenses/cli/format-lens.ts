@@ -90,7 +90,11 @@ function formatFinding({ tone, confidence, title, text, steps, paths }: LensFind
     .join('')}`;
 }
 
-/** @param isDetailed Whether to include the repair steps, the questions with their answers, and the tables. */
+/**
+ * Formats a product's report as text.
+ *
+ * @param isDetailed Whether to include the repair steps, the questions with their answers, and the tables.
+ */
 export function formatLensReport(
   { product, headline, findings, answers, tables }: LensReport,
   isDetailed: boolean,
@@ -116,9 +120,7 @@ export const formatDetectedProducts = (products: readonly DetectedProduct[]): st
 export const formatNodeExplanation = ({ product, text, fields, secret }: NodeExplanation): string =>
   `${formatProductLocation(product)}: ${line(text)}${secret ? ' Its value is secret.' : ''}\n${fields.map(([name, value]) => `  ${line(name)}: ${line(value)}\n`).join('')}`;
 
-/**
- * This function and those below build the objects that `--json` prints. The lens documentation describes their fields.
- */
+/** Converts a detected product to the object that `--json` prints. The lens documentation describes the fields. */
 export const toDetectedProductJson = ({ lens, name, root, certain, brief }: DetectedProduct) => ({
   lens,
   name,

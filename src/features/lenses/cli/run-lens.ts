@@ -124,8 +124,8 @@ async function withSource(run: RunLensOptions, work: (source: LensSource) => Pro
 }
 
 /**
- * Prints what a znode means to its product. A missing znode is explained too, because the user then wants to know what
- * it would be for.
+ * Prints what a znode means to its product. A znode that does not exist is explained too, if its path is known to a
+ * lens.
  */
 async function printNodeExplanation(
   source: LensSource,

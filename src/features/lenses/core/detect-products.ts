@@ -57,8 +57,8 @@ export async function findProductsAtDefaultPaths(
 }
 
 /**
- * Returns whether a product at `root` includes `path`. A product at `/` does not include its descendants, because other
- * installations may have chroots there.
+ * Returns whether a product at `root` includes `path`. A product at `/` does not include the paths below it, because
+ * other installations may have their chroots there.
  */
 const coversPath = (lens: Lens, root: string, path: string): boolean =>
   root === '/' && lens.mergesSubtrees !== true ? path === root : isInSubtree(path, root);
@@ -95,7 +95,10 @@ export async function findProductsBelow(
   return found.sort((a, b) => rank(a) - rank(b) || compareNamesNaturally(a.root, b.root));
 }
 
-/** For a lens with `mergesSubtrees`, moves the product's root up to its highest ancestor within `top`. */
+/**
+ * Moves a product's root up to its highest ancestor within `top`, so that neighbouring subtrees count as one product.
+ * This applies only to a lens that sets `mergesSubtrees`.
+ */
 async function widenProductRoot(
   reader: LensReader,
   lens: Lens,

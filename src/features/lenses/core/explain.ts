@@ -9,8 +9,8 @@ import type { LensReader } from './kit/reader.ts';
 import { LensTree } from './kit/tree.ts';
 
 /**
- * Explains a znode using the nearest product that describes it. It reads at most that znode, and never reads one that
- * is marked as secret.
+ * Explains a znode using the nearest enclosing product whose lens describes it. The znode's data is read only if it
+ * must be decoded, and never if it is marked as secret.
  */
 export async function explainNode(
   reader: LensReader,

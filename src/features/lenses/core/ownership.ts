@@ -1,4 +1,7 @@
-/** Determines which product a znode belongs to, so that generic pattern matching can defer to that product's lens. */
+/**
+ * Determines which product a znode belongs to, so that other features can leave its interpretation to that product's
+ * lens.
+ */
 
 import type { DetectedProduct } from '../contract.ts';
 import { listPathsFromRoot } from '../../../core/model/znode-path.ts';
@@ -7,7 +10,10 @@ import type { Lens } from './kit/lens.ts';
 import { matchPathPattern, splitPathSegments } from './kit/patterns.ts';
 import type { LensReader, NullableOrUnknown } from './kit/reader.ts';
 
-/** A product owns the znodes below its root that its lens describes in `nodes`. Each root is examined once. */
+/**
+ * Finds the product that owns a znode. A product owns the znodes below its root that its lens describes in `nodes`. The
+ * result for each root is cached.
+ */
 export class ProductOwnershipResolver {
   readonly #reader: LensReader;
   readonly #lenses: readonly Lens[];

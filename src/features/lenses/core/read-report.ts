@@ -61,6 +61,8 @@ const createFindings = createLensFindingFactory({
 });
 
 /**
+ * Runs a lens on the product at `root` and returns its report.
+ *
  * @returns Null if the product is not at `root`.
  * @throws Any error from the source other than NoNode and NoAuth.
  */
@@ -87,7 +89,7 @@ export async function readLensReport(reader: LensReader, lens: Lens, root: strin
       ...reportPaths('noEphemerals', reader.missedEphemerals ? [root] : []),
       ...reportPaths('partial', isPartial ? [root] : []),
       ...reportPaths('denied', reader.denied),
-      // A finding about a product is no more certain than the recognition of that product.
+      // If the product was not recognised with certainty, its findings are at most `inferred`.
       ...findings.map((each) => capFindingConfidence(each, product.certain ? 'confirmed' : 'inferred')),
       ...reportPaths('malformed', reader.malformed),
     ].sort((a, b) => SEVERITY_ORDER.indexOf(a.tone) - SEVERITY_ORDER.indexOf(b.tone)),

@@ -31,7 +31,10 @@ export interface LensHandlerDeps {
   readonly emit: EmitEvent;
 }
 
-/** All requests use the connection's own session, and so appear in its request log. */
+/**
+ * Creates the handlers of the `lenses.*` calls. All requests use the connection's own session, and so appear in its
+ * request log.
+ */
 export function createLensHandlers(
   deps: LensHandlerDeps,
 ): HandlersOf<'lenses.find' | 'lenses.read' | 'lenses.explain'> {

@@ -4,7 +4,7 @@ import type { BudgetedNodeReader, NodeReadOperations } from '../../../app/servic
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { LENS_READ_BUDGETS, LensReader, type LensSource } from '../core/kit/reader.ts';
 
-/** Adapts `nodes` to the read operations of a lens's source. */
+/** Adapts the app's znode read operations to the interface that lenses use. */
 export const toLensReads = (nodes: NodeReadOperations): Pick<LensSource, 'stat' | 'listChildren' | 'read'> => ({
   stat: (path) => nodes.stat(path),
   read: (path) => nodes.read(path),
@@ -14,7 +14,10 @@ export const toLensReads = (nodes: NodeReadOperations): Pick<LensSource, 'stat' 
   },
 });
 
-/** A reader for lenses, with its own budget. Its requests count for `parent` too. It cannot locate sessions. */
+/**
+ * Creates a lens reader that has its own request budget. Its requests also count against the budget of `parent`. It
+ * cannot look up the owners of sessions.
+ */
 export function openLensReader(
   parent: BudgetedNodeReader,
   { nowMs, signal }: { readonly nowMs: number; readonly signal: CancelSignal },

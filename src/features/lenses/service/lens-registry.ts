@@ -17,7 +17,7 @@ export interface CustomLensFolder {
   files(): Promise<readonly ({ readonly file: string } & ({ readonly text: string } | { readonly problem: string }))[]>;
 }
 
-/** The folder of user-defined lenses, if the host has one. */
+/** The service key for the folder of custom lenses. The value is undefined if the host has no such folder. */
 export const LENS_FOLDER = new ServiceKey<CustomLensFolder | undefined>('lens folder');
 
 export interface LensRegistry {

@@ -3,7 +3,7 @@ import { lensCommands, lensEvents } from '../contract.ts';
 import { createLensHandlers } from './lens-handlers.ts';
 import { LENS_FOLDER, type CustomLensFolder } from './lens-registry.ts';
 
-/** Without a folder, only the built-in lenses are available. */
+/** Creates the backend part of the lenses feature. If no folder is given, only the built-in lenses are available. */
 export function createLensesFeature(lensFolder: CustomLensFolder | undefined): BackendFeature {
   return defineFeature({
     commands: lensCommands,

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Scans the whole tree for known applications, and then checks them one at a time. */
+/** Scans the whole tree for known products such as Kafka, and then checks them one at a time. */
 import { shallowRef } from 'vue';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useLensesStore } from './store.ts';

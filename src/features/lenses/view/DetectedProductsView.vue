@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Lists all detected applications and the user's custom lenses, and offers a search for applications at non-default
- * paths.
+ * Lists all detected products, such as Kafka, and the user's custom lenses. It also offers a search for products at
+ * non-default paths.
  */
 import { computed, onMounted, ref } from 'vue';
 import type { DetectedProduct } from '../contract.ts';

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * A line above an open znode that explains its purpose in the application that wrote it. Renders nothing for other
- * znodes.
+ * A line above an open znode that explains its purpose in the product that wrote it, such as Kafka. It renders nothing
+ * if no lens knows the znode.
  */
 import { computed, shallowRef, watch } from 'vue';
 import type { NodeExplanation } from '../contract.ts';
@@ -12,7 +12,7 @@ import { formatProductName, localizePhrase } from './lens-text.ts';
 const { connectionId, path, mzxid } = defineProps<{
   connectionId: string;
   path: string;
-  /** In a dialog, the application name is plain text instead of a link. */
+  /** Whether the line is shown in a dialog. The product name is then plain text instead of a link. */
   inDialog?: boolean | undefined;
   /** The mzxid of the displayed value. The decoded fields are reloaded when it changes. */
   mzxid: bigint | undefined;

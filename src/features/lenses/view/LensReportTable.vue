@@ -15,7 +15,7 @@ import type { TableColumn } from '../../../app/view/components/patterns/table-ro
 import ReplicaChip from './ReplicaChip.vue';
 import { formatLensCell, getCellReplicas, getCellSeverity, localizePhrase } from './lens-text.ts';
 
-/** The initial count is small because several tables share the page. */
+/** The number of rows that are shown at first. It is small because several tables share the page. */
 const INITIAL_ROW_COUNT = 10;
 const NUMERIC_COLUMN_WIDTHS: Partial<Record<LensColumn['kind'], number>> = {
   number: 48,
@@ -131,8 +131,8 @@ const columns = computed<TableColumn<LensRow>[]>(() => [
 ]);
 
 /**
- * Returns a path relative to the application's root. An encoded URL is replaced by an ellipsis, because its parameters
- * may contain secrets.
+ * Returns a path relative to the product's root. An encoded URL is replaced by an ellipsis, because its parameters may
+ * contain secrets.
  */
 const formatRelativePath = (path: string): string =>
   escapeForDisplay(

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Shows the lens report of one application: its problems, answers to common operator questions, and its tables. This
- * view never writes.
+ * Shows the lens report of one product: its problems, answers to common operator questions, and its tables. This view
+ * never writes.
  */
 import { computed, ref, shallowRef, watch } from 'vue';
 import type { LensRow, LensTable } from '../contract.ts';

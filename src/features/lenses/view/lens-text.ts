@@ -9,8 +9,8 @@ const { t, language } = useText();
 const { bytes, number, span } = useFormat();
 
 /**
- * Returns a phrase in the current language. It is sanitized, so that control characters in a znode name cannot reorder
- * the surrounding text.
+ * Returns a lens's text in the current language. The text is sanitized, so that control characters in a znode name
+ * cannot reorder the surrounding text.
  */
 export const localizePhrase = (phrase: LocalizedText): string =>
   escapeControlCharacters(typeof phrase === 'string' ? phrase : phrase[language.value === 'en' ? 'en' : 'zh']);

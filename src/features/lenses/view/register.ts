@@ -36,7 +36,7 @@ registerView('products', {
   order: 110,
   icon: Share2,
   place: 'tab',
-  // The list above the tree shows each product instead of this view.
+  // This view is not listed above the tree, because each detected product has its own row there.
   hasContent: () => false,
   each: {
     component: defineAsyncComponent(() => import('./LensReportView.vue')),

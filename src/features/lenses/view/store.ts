@@ -1,6 +1,6 @@
 /**
- * Holds the detected applications of each connection and their latest lens reports. A report is loaded when the user
- * opens it.
+ * Holds the products that were detected on each connection, such as Kafka, and their latest lens reports. A report is
+ * loaded when the user opens it.
  */
 
 import { defineStore } from 'pinia';
@@ -23,7 +23,7 @@ export interface ProductDetectionState {
 }
 
 export interface LensReportState {
-  /** The latest report. It is undefined before the first read, and null if the application no longer exists. */
+  /** The latest report. It is undefined before the first read, and null if the product no longer exists. */
   readonly report: LensReport | null | undefined;
   readonly failure: Failure | null;
   /** Whether the report was read with the higher request limit. */
@@ -47,16 +47,14 @@ const EMPTY_REPORT_STATE: LensReportState = {
   requests: 0,
 };
 
-/**
- * Encodes an application as a tab ID. For example, `kafka/prod/kafka` means the lens `kafka` at the path `/prod/kafka`.
- */
+/** Encodes a product as a tab ID. For example, `kafka/prod/kafka` means the lens `kafka` at the path `/prod/kafka`. */
 export const toProductTabId = ({ lens, root }: ProductRef): string => lens + root;
 export const parseProductTabId = (subject: string): ProductRef => ({
   lens: subject.slice(0, subject.indexOf('/')),
   root: subject.slice(subject.indexOf('/')),
 });
 
-/** Removes duplicates, and applications that are nested inside another application of the same lens. */
+/** Removes duplicates, and products that are nested inside another product of the same lens. */
 const dedupeProducts = (products: readonly DetectedProduct[]): DetectedProduct[] =>
   [...new Map(products.map((product) => [toProductTabId(product), product])).values()].filter(
     ({ lens, root }) =>
@@ -70,9 +68,12 @@ function createProductRegistry() {
   const of = (connectionId: string): ProductDetectionState => all.get(connectionId) ?? EMPTY_DETECTION_STATE;
   const update = (connectionId: string, patch: Partial<ProductDetectionState>): void =>
     void all.set(connectionId, { ...of(connectionId), ...patch });
-  /** The display name of each lens. It is cached so that a tab keeps its title after its application disappears. */
+  /** The display name of each lens. It is cached so that a tab keeps its title after its product disappears. */
   const names = new Map<string, string>();
-  /** The time at which each application's summary was read. Every search or read creates a new object as the key. */
+  /**
+   * The time at which each product's summary was read. Every search or read returns new product objects, which get new
+   * entries.
+   */
   const seenTimes = new WeakMap<DetectedProduct, number>();
   const seenAtMs = (product: DetectedProduct): number => seenTimes.get(product) ?? 0;
   function add(connectionId: string, newProducts: readonly DetectedProduct[]): void {
@@ -85,16 +86,15 @@ function createProductRegistry() {
       products: of(connectionId).products.filter((each) => !removed.map(toProductTabId).includes(toProductTabId(each))),
     });
 
-  /**
-   * Searches the default paths, or the subtree at `below`, for applications. Results of other searches are retained.
-   */
+  /** Searches the default paths, or the subtree at `below`, for products. Results of other searches are retained. */
   async function find(connectionId: string, below: string | null = null): Promise<void> {
     const { busy, search: before } = of(connectionId);
     if (busy && below === null) return;
     update(connectionId, { busy: true });
     try {
       const search = await getBackend().call('lenses.find', { connectionId, below });
-      // An incomplete search does not prove that an application is gone. Reading its report will determine that.
+      // Remove missing products only after a complete search. An incomplete search does not prove that a product is
+      // gone.
       if (before?.below === below && !search.more)
         drop(
           connectionId,
@@ -115,7 +115,7 @@ function createProductRegistry() {
 }
 
 /**
- * Holds the latest report of each application. A read also adds the application to the list, or removes it if it is
+ * Holds the latest report of each product. Reading a report also adds the product to the list, or removes it if it is
  * gone.
  */
 function createReportCache({ add, drop }: Pick<ReturnType<typeof createProductRegistry>, 'add' | 'drop'>) {
@@ -201,7 +201,7 @@ export const useLensesStore = defineStore('lenses', () => {
         .map((finding) => ({ ...finding, product })),
     );
 
-  /** Returns the application's name, followed by its path if the same lens has matched more than once. */
+  /** Returns the product's name, followed by its path if the same lens has matched more than once. */
   function getProductTitle(connectionId: string, { lens, root }: ProductRef): string {
     const same = of(connectionId).products.filter((each) => each.lens === lens);
     return `${names.get(lens) ?? lens}${same.length > 1 ? ` ${root}` : ''}`;

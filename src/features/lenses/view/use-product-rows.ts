@@ -1,6 +1,6 @@
 /**
- * Builds the sidebar rows for detected applications: at most three, plus one row for the rest. Detection starts when
- * the connection is established.
+ * Builds the sidebar rows for detected products such as Kafka: at most three, plus one row for the rest. Detection
+ * starts when the connection is established.
  */
 
 import { computed, watch, type ComputedRef } from 'vue';
@@ -16,14 +16,20 @@ const MAX_PRODUCT_ROWS = 3;
 export interface ProductSidebarRow {
   readonly tab: 'products' | `products:${string}`;
   readonly name: string;
-  /** The result and time of the application's last check. */
+  /** The result and time of the product's last check. */
   readonly note: string;
-  /** The number of problems, or, in the overflow row, the number of applications that are not listed. */
+  /**
+   * The number that the row shows. It counts the product's problems. In the "More products" row, it counts the products
+   * that are not listed.
+   */
   readonly figure: number;
   readonly troubled: boolean;
 }
 
-/** Call this in the component that lists the views of a connection. */
+/**
+ * Returns the sidebar rows for a connection's detected products. Call this in the component that lists the connection's
+ * views.
+ */
 export function useProductSidebarRows(connection: () => ConnectionState): ComputedRef<ProductSidebarRow[]> {
   const { t } = useText();
   const { number } = useFormat();
@@ -37,7 +43,7 @@ export function useProductSidebarRows(connection: () => ConnectionState): Comput
     },
     { immediate: true },
   );
-  // Detect again when a data directory moves to another point in time.
+  // Detect the products again when the user selects another point in time of a data directory.
   watch(
     () => connection().source?.zxid,
     () => {

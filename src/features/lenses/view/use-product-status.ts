@@ -1,6 +1,6 @@
 /**
- * Formats the one-line status of a detected application. Lenses do not poll, so every result includes the time at which
- * it was read.
+ * Formats the one-line status of a detected product. Lenses do not poll, so every result includes the time at which it
+ * was read.
  */
 
 import type { DetectedProduct } from '../contract.ts';

@@ -1,4 +1,4 @@
-/** Marks the rows of the tree at which a lens has found a problem. */
+/** Marks the znodes in the tree view at which a lens has found a problem. */
 
 import { computed } from 'vue';
 import type { ConnectionState } from '../../../app/contract/connections.ts';

@@ -1,4 +1,7 @@
-/** Connects the launcher to its own servers as a client, to verify that they work and to create the sample tree. */
+/**
+ * Lets `zooscope ensemble` connect to the servers that it started, to verify that they work and to create the sample
+ * tree.
+ */
 
 import { connectZooKeeper } from '../../../core/client/connect-zookeeper.ts';
 import { sendFourLetterCommand } from '../../../core/client/four-letter.ts';
@@ -21,8 +24,8 @@ const deps: LocalClientDeps = {
 };
 
 /**
- * Waits until the ensemble commits a transaction that does not change the tree. It then waits briefly for servers that
- * are not serving yet, so that clients can connect to any server.
+ * Waits until the ensemble accepts a test write, which does not change the tree. It then waits briefly for the
+ * remaining servers, so that clients can connect to any server.
  *
  * @throws UsageError with code NoQuorum if no write succeeds in time.
  * @throws CancelledError if the signal is aborted.

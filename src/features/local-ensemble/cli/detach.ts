@@ -1,7 +1,7 @@
 /**
- * Implements `zooscope ensemble --detach`. The launcher runs in a background process and sends its output to the
- * foreground command until the ensemble is ready. After that it holds none of the foreground command's streams, so that
- * `$(zooscope ensemble --detach)` returns.
+ * Implements `zooscope ensemble --detach`. The launcher, which is the process that runs the servers, starts in the
+ * background. It sends its output to the foreground command until the ensemble is ready. It does not inherit that
+ * command's streams, so that `$(zooscope ensemble --detach)` returns.
  */
 
 import { spawn } from 'node:child_process';

@@ -1,4 +1,4 @@
-/** Formats the launcher's messages. Standard output is for programs, and standard error is for the user. */
+/** Formats the messages of `zooscope ensemble`. Standard output is for programs, and standard error is for the user. */
 
 import type { LocalServerEngineName } from '../contract.ts';
 import type { ServerProcessExit } from '../../../platform/processes/server-process.ts';

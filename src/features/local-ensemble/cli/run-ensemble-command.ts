@@ -1,6 +1,6 @@
 /**
- * The entry point of `zooscope ensemble`. It connects the launcher to the files and environment of this process, and
- * selects the run mode.
+ * The entry point of `zooscope ensemble`. It selects the run mode (foreground, `--exec`, `--detach` or `--stop`) and
+ * passes this process's files and environment to the code that runs the servers.
  */
 
 import { mkdtemp, readFile, rm } from 'node:fs/promises';

@@ -53,7 +53,7 @@ export interface RunEnsembleOptions {
 
 const EXIT_OK = 0;
 const EXIT_FAILED = 1;
-/** The timeout is long because loading a large tree takes time. */
+/** The default time allowed until the first successful write. It is long because loading a large tree takes time. */
 const START_TIMEOUT_MS = 120_000;
 
 /**

@@ -1,6 +1,6 @@
 /**
- * Starts, monitors and stops the server processes of an ensemble. Each process is registered with the guard before it
- * is allowed to run.
+ * Starts, monitors and stops the server processes of an ensemble. Before a server may run, it is registered with the
+ * guard process, which stops it if this process dies.
  */
 
 import {

@@ -1,6 +1,6 @@
 /**
- * Implements `zooscope ensemble --stop`. It stops the launcher of a directory, which stops its servers, and then any
- * servers that were started manually.
+ * Implements `zooscope ensemble --stop`. It first stops the `zooscope ensemble` process that uses the directory,
+ * together with its servers. It then stops any servers that were started manually.
  */
 
 import { existsSync } from 'node:fs';
@@ -54,8 +54,8 @@ export async function stopLocalEnsemble(directory: string, stderr: (line: string
 }
 
 /**
- * Returns the servers configured in the directory. The list is empty if the directory has no readable ensemble, because
- * no server can then be running from it.
+ * Returns the servers configured in the directory, or an empty list if it has no valid ensemble. No server can be
+ * running from such a directory.
  */
 async function readServers(directory: string): Promise<readonly LocalServerLayout[]> {
   try {

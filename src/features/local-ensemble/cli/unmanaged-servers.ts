@@ -1,6 +1,6 @@
 /**
- * Detects servers of an ensemble directory that were started without the launcher, for example with `zooscope server`
- * or with Apache's scripts. The four-letter command `conf` reveals the data directory of each server.
+ * Detects servers of an ensemble directory that were not started by `zooscope ensemble`, but for example by
+ * `zooscope server` or Apache's scripts. The four-letter command `conf` reveals the data directory of each server.
  */
 
 import { existsSync } from 'node:fs';

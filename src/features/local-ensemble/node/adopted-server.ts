@@ -1,6 +1,7 @@
 /**
  * Monitors, stops and kills a server that an earlier run of the app left running. That server is not a child of this
- * process. Before each signal, the process is checked to be the recorded one, because process ids are reused.
+ * process. Process ids are reused, so before sending a signal this module verifies that the id still belongs to the
+ * server.
  */
 
 import { dirname, join } from 'node:path';
@@ -46,7 +47,8 @@ export function adoptRunningServer(
     onExit({ code: null, signal: null, logTail: readLogTail(logFile) });
   };
   const checkExited = async (): Promise<boolean> => {
-    // Outside Linux, checking the identity of a process starts a program, which is too expensive for polling.
+    // Outside Linux, only check that the process id exists. Verifying that it is the same server would start a program
+    // on every poll.
     if (
       !hasExited &&
       !(platform === 'linux' ? await isRecordedServerRunning(configFile, identity, platform) : processExists(pid))

@@ -11,14 +11,17 @@ export interface AppProcessGuard {
   setOutlivesApp(pid: number, outlivesApp: boolean): void;
   /** Stops tracking a process that has exited. */
   remove(pid: number): void;
-  /** Resolves when the guard of an earlier app instance has exited. That guard may still be stopping servers. */
+  /**
+   * Resolves when the guard process of an earlier app instance has exited. Until then it may still be stopping servers.
+   */
   waitForPreviousGuard(): Promise<void>;
   /** Stops the servers that should not outlive the app. */
   close(): Promise<void>;
 }
 
 /**
- * Creates a guard whose process is started only when it is first needed.
+ * Creates the app's guard, which stops the local servers if the app dies. The guard process is started when it is first
+ * needed.
  *
  * @param directory The directory that holds the guard's lock. There is one for each app data directory.
  * @param onLost Called if the guard process was killed too often to be restarted.

@@ -36,7 +36,10 @@ export function createLocalServerError(message: string, why: TranslatableMessage
   return new UsageError('LocalServerFailed', message, why);
 }
 
-/** Creates a UsageError with code PortTaken. It has its own code because the server's log has no further details. */
+/**
+ * Creates a UsageError with code PortTaken. It is separate from LocalServerFailed, because the server's log has no
+ * details about this problem.
+ */
 function createPortTakenError(message: string, why: TranslatableMessage): UsageError {
   return new UsageError('PortTaken', message, why);
 }

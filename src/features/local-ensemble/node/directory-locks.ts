@@ -1,6 +1,6 @@
 /**
- * Holds one lock for each ensemble directory while any of its servers is known to be running. The CLI launcher uses the
- * same lock.
+ * Holds one lock for each ensemble directory while any of its servers is known to be running. `zooscope ensemble` uses
+ * the same lock.
  */
 
 import { join } from 'node:path';

@@ -37,11 +37,11 @@ export interface EnsembleMemberConfig extends PeerPorts {
 }
 
 export interface OpenEnsembleDirectoryOptions {
-  /** An absolute path. */
+  /** The absolute path of the ensemble's directory. */
   readonly directory: string;
   /**
-   * For `servers` and `observers`, null means the number that the directory already has, or the default for a new
-   * directory.
+   * The number of voting servers. Null means the number that the directory already has, or the default for a new
+   * directory. The same applies to `observers`.
    */
   readonly servers: number | null;
   readonly observers: number | null;
@@ -125,8 +125,8 @@ function createDirectoryError(message: string): UsageError {
 }
 
 /**
- * Returns whether the creation of the ensemble was interrupted: a zoo.cfg is missing, and there are only the files that
- * the creation itself writes.
+ * Returns whether the creation of the ensemble was interrupted. That is the case if a server's zoo.cfg is missing and
+ * no server has written any data.
  */
 async function wasCreationInterrupted(directory: string, ids: readonly number[]): Promise<boolean> {
   let isComplete = true;

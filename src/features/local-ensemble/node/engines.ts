@@ -15,8 +15,8 @@ export interface ServerLaunchSpec {
   /** @param configFile The absolute path of zoo.cfg. */
   buildArgs(configFile: string): readonly string[];
   /**
-   * True if the process starts the server only after it reads a line on standard input. This lets the caller register
-   * it with the guard first.
+   * True if the process starts the server only after it reads a line on standard input. The caller can then first
+   * register it with the guard process, which stops servers after a crash.
    */
   readonly waitsForLine: boolean;
   /** Warnings about environment variables that were ignored. Each one says what was used instead. */
@@ -26,8 +26,8 @@ export interface ServerLaunchSpec {
 /** The same default heap size as in zkServer.sh. */
 const DEFAULT_HEAP_MB = '1000';
 
-// --enable-source-maps is not used. The build keeps all names, and loading the maps would cost each server 10 MB and a
-// tenth of its start-up time.
+// The servers run without --enable-source-maps. The build keeps all function names, and the maps would cost each server
+// 10 MB and 10% of its start-up time.
 
 /**
  * Describes how to start an embedded server that exits together with its parent process.
@@ -41,7 +41,8 @@ export function createEmbeddedLaunchSpec(command: string, entry: string): Server
     command,
     env: getRunAsNodeEnv(),
     buildArgs: (configFile) => [entry, '--exit-with-parent', configFile],
-    // The server detects by itself that its parent has exited, so it does not need to wait for the guard.
+    // The server detects by itself that its parent has exited, so it can start before it is registered with the guard
+    // process.
     waitsForLine: false,
   };
 }
@@ -131,8 +132,8 @@ function warnAboutIgnoredVariable(
 }
 
 /**
- * Wraps a command in a shell that first waits for a line on standard input. If the launcher is killed before it has
- * registered the process with the guard, the server therefore never starts.
+ * Wraps a command in a shell that first waits for a line on standard input. The parent sends that line after
+ * registering the server with the guard process. If the parent is killed earlier, the server never starts.
  */
 function delayUntilStdinLine(
   platform: string,

@@ -1,7 +1,7 @@
 /**
- * The guard process, which stops local servers after their launcher has died. It reads the lines `add PID` and
- * `remove PID` from standard input, and the end of the input means that the launcher is gone. It prints one line that
- * says whether it acquired the directory's lock.
+ * The guard process, which stops local servers after the process that started them has died. It reads the lines
+ * `add PID` and `remove PID` from standard input. The end of the input means that the parent is gone. It prints one
+ * line that says whether it acquired the directory's lock.
  */
 
 import { join } from 'node:path';
@@ -16,7 +16,10 @@ const GUARD_BUSY_MESSAGE = 'busy';
 const STOP_TIMEOUT_MS = 4_000;
 const KILL_TIMEOUT_MS = 2_000;
 const POLL_INTERVAL_MS = 20;
-/** This is longer than the guard of an earlier launcher needs to stop its servers and release the lock. */
+/**
+ * How long to wait for the directory's lock. It gives an earlier guard process enough time to stop its servers and
+ * release the lock.
+ */
 const LOCK_TIMEOUT_MS = STOP_TIMEOUT_MS + KILL_TIMEOUT_MS + 2_000;
 
 /**
@@ -26,7 +29,7 @@ const LOCK_TIMEOUT_MS = STOP_TIMEOUT_MS + KILL_TIMEOUT_MS + 2_000;
  * @returns The exit code.
  */
 export async function runGuardProcess([directory = '.', ...initialPids]: readonly string[]): Promise<number> {
-  // Ignore termination signals, because the guard is needed exactly when the other processes receive them.
+  // Ignore termination signals. When its parent is terminated, this process must keep running to stop the servers.
   for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const) process.on(signal, () => undefined);
   process.stdout.on('error', () => undefined);
   const pids = new Set<number>();
@@ -47,7 +50,7 @@ export async function runGuardProcess([directory = '.', ...initialPids]: readonl
 function applyCommand(pids: Set<number>, line: string): void {
   const [verb, text] = line.split(' ');
   const pid = Number(text);
-  // Never accept such an id: `kill` treats 0 and negative ids as process groups.
+  // Reject invalid process ids and ids below 2. `kill` treats 0 and negative ids as process groups.
   if (!Number.isSafeInteger(pid) || pid < 2) return;
   if (verb === 'add') pids.add(pid);
   else pids.delete(pid);
@@ -72,7 +75,7 @@ async function acquireLock(directory: string, inputClosed: Promise<void>): Promi
 }
 
 async function terminateAll(pids: Set<number>): Promise<void> {
-  // On Windows, SIGTERM kills the processes immediately. No acknowledged write is lost by that.
+  // On Windows, SIGTERM kills the servers immediately. They do not lose any acknowledged write.
   signalAll(pids, 'SIGTERM');
   // A paused process handles SIGTERM only after it resumes.
   if (process.platform !== 'win32') signalAll(pids, 'SIGCONT');

@@ -68,8 +68,8 @@ class Guard implements ProcessGuard {
   start(): void {
     this.#starts++;
     const { command, args, env } = this.#command;
-    // The guard is detached, so that it survives a signal to this process group and, on Windows, the exit of this
-    // process. Running processes are passed as arguments, so that a restarted guard knows them from its first moment.
+    // Detach the guard process, so that it survives a signal to this process group and, on Windows, the exit of this
+    // process. Pass the running servers as arguments, so that a restarted guard knows them immediately.
     const child = spawn(command, [...args, this.#directory, ...[...this.#pids].map(String)], {
       env: { ...process.env, ...env },
       stdio: ['pipe', 'pipe', 'ignore'],

@@ -100,8 +100,8 @@ export function formatServerConfigLine({ id, observer, peers }: LocalServerLayou
 }
 
 /**
- * Escapes a path for java.util.Properties, which reads its file byte by byte. Windows separators become slashes, which
- * Java accepts on every system. Other backslashes and non-ASCII characters are escaped.
+ * Escapes a path for zoo.cfg, which Java reads as ISO-8859-1 with java.util.Properties. Windows separators become
+ * slashes, which Java accepts on every system. Other backslashes and non-ASCII characters are escaped.
  */
 export function escapePathForProperties(path: string): string {
   const normalized = process.platform === 'win32' ? path.replaceAll('\\', '/') : path.replaceAll('\\', '\\\\');

@@ -1,9 +1,9 @@
 /**
- * Runs local servers, embedded or Apache's, as separate processes. Each ensemble has a directory with the same layout
- * that `zooscope ensemble` uses, so the app and the CLI can open each other's ensembles.
+ * Runs local servers, embedded or Apache's, as separate processes. The app and `zooscope ensemble` use the same
+ * directory layout, so each can open the other's ensembles. Only one process at a time runs the servers of a directory.
  *
- * Only one process at a time, the app or a CLI launcher, runs the servers of a directory. Before a server is allowed to
- * run, it is recorded on disk and, unless it should outlive the app, registered with the guard.
+ * Before a server may run, its process id is recorded on disk. Unless the server should outlive the app, it is also
+ * registered with the guard process, which stops it if the app dies.
  */
 
 import { existsSync } from 'node:fs';
@@ -59,7 +59,10 @@ export interface LocalServersOptions {
   readonly guard: GuardProcessCommand;
   /** The directory that holds the guard's lock. */
   readonly guardDirectory: string;
-  /** Defaults to `process.env` and `process.platform`. Tests can override it. */
+  /**
+   * The environment variables and the platform. They default to `process.env` and `process.platform`, and tests can
+   * override them.
+   */
   readonly surroundings?: HostEnvironment;
   /** Called if the guard process is lost, which means that servers would keep running if the app were killed. */
   readonly onGuardLost?: () => void;
@@ -67,7 +70,10 @@ export interface LocalServersOptions {
 
 const ENSEMBLE_ID_PATTERN = /^[A-Za-z0-9]{1,64}$/;
 const MAX_REMOVE_RETRIES = 5;
-/** Apache's timeout is longer because a JVM starts slowly on a busy machine. */
+/**
+ * How long a server may take to open its client port. Apache's timeout is longer because a JVM starts slowly on a busy
+ * machine.
+ */
 const LISTEN_TIMEOUT_MS = { embedded: 20_000, apache: 60_000 };
 
 /** Creates the manager for the local ensembles below one parent directory. */
@@ -80,7 +86,7 @@ class NodeLocalServers implements LocalServerManager {
   readonly #hostEnv: HostEnvironment;
   readonly #locks = createEnsembleDirectoryLocks();
   readonly #guard: AppProcessGuard;
-  /** The pending removals of the records of exited processes, by configuration file. */
+  /** The deletions of process record files that are still in progress, by the path of the server's zoo.cfg. */
   readonly #pendingRecordRemovals = new Map<string, Promise<void>>();
 
   constructor(options: LocalServersOptions) {
@@ -167,7 +173,8 @@ class NodeLocalServers implements LocalServerManager {
   ): ReturnType<LocalServerManager['find']> {
     const { configFile, logFile } = await readLocalServer(dir, id);
     if ((await findRunningServer(configFile)) === null) return null;
-    // If the previous app instance was killed, its guard may be about to stop this server.
+    // If the previous app instance was killed, its guard process may still be stopping this server. Wait, then check
+    // again.
     await this.#guard.waitForPreviousGuard();
     const found = await findRunningServer(configFile);
     if (found === null) return null;
@@ -178,7 +185,8 @@ class NodeLocalServers implements LocalServerManager {
       onExit(exit);
     });
     const handle = { ...this.#toProcessHandle(server, found.clientPort), paused: found.paused };
-    // The guard kills by process id alone, so it must not be given a process that may be another program.
+    // Do not register an unverified process with the guard process. The guard kills by process id, and this id may now
+    // belong to another program.
     if (found.unverified === true) return { ...handle, setStays: () => undefined };
     this.#guard.add(found.pid, outlivesApp);
     return handle;
@@ -239,8 +247,8 @@ class NodeLocalServers implements LocalServerManager {
   }
 
   /**
-   * Starts the server process. The server is allowed to run only after it is registered with the guard and recorded on
-   * disk.
+   * Starts the server process. It may run the server only after it is registered with the guard process and its id is
+   * recorded on disk.
    */
   async #launch(
     serverLayout: ConfiguredLocalServer,
@@ -250,7 +258,8 @@ class NodeLocalServers implements LocalServerManager {
   ): Promise<SpawnedServerProcess> {
     const { configFile, directory, logFile, clientPort } = serverLayout;
     const { env = {} } = this.#options;
-    // The `info` level adds only a few lines, such as elections, and a user who injects faults wants to read them.
+    // Log at the `info` level by default. It adds only a few lines, such as elections, which help a user who injects
+    // faults.
     const logging = { ZOOSCOPE_LOG: this.#hostEnv.env['ZOOSCOPE_LOG'] ?? 'info' };
     const command = {
       command: engine.command,

@@ -1,7 +1,8 @@
 /**
- * Records a running server's process in a file next to its zoo.cfg, so that a later run of the app can find it. A
- * process matches the record only if it has the same id and start time and its command line contains the configuration
- * file. An exiting process also matches: it has no command line any more, but still holds its ports.
+ * Records a running server's process in a file next to its zoo.cfg, so that a later run of the app can find it.
+ *
+ * A process matches the record if it has the same id and start time, and its command line contains the configuration
+ * file. An exiting process has no command line any more. It still matches, because it still holds its ports.
  */
 
 import { readFile, rm } from 'node:fs/promises';
@@ -13,8 +14,8 @@ import { queryProcessInfo, ProcessQueryError, type ProcessInfo } from '../../../
 export interface ServerProcessRecord {
   readonly pid: number;
   /**
-   * The start time that the operating system reports. On Windows, it is the time at which the record was written, in
-   * the same unit.
+   * The start time of the process, as the operating system reports it. On Windows, the time at which this record was
+   * written is stored instead.
    */
   readonly started: string;
   /** The client port with which the server was started. */
@@ -25,8 +26,8 @@ export interface ServerProcessRecord {
 export interface RunningServerInfo extends ServerProcessRecord {
   readonly paused: boolean;
   /**
-   * Set if the process exists and the port is open, but the operating system did not confirm that it is the server.
-   * Never send it a signal.
+   * Set if the operating system could not confirm that this process is the server, although the server's port is open.
+   * Never send such a process a signal.
    */
   readonly unverified?: true;
 }
@@ -35,7 +36,10 @@ const RECORD_FILE_NAME = 'running.json';
 /** Windows counts time in steps of 100 ns since 1601. */
 const TICKS_PER_MS = 10_000n;
 const MS_FROM_1601_TO_1970 = 11_644_473_600_000n;
-/** The clocks of Node and of the kernel have different resolutions. */
+/**
+ * The tolerance for comparing process start times, because the clocks of Node and of the kernel have different
+ * resolutions.
+ */
 const CLOCK_TOLERANCE_MS = 1_000n;
 
 /**
@@ -63,8 +67,8 @@ export async function writeServerProcessRecord(
  * and the command line alone then identifies the server.
  */
 async function readStartTime(pid: number, platform: string): Promise<string | undefined> {
-  // Querying PowerShell would delay every start by seconds. The current time is enough, because a process that reuses
-  // the id starts later.
+  // On Windows, record the current time, because querying PowerShell would delay every start by seconds. Another
+  // process that reuses the id must start after this time, so it can still be told apart.
   if (platform === 'win32') return String((BigInt(Date.now()) + MS_FROM_1601_TO_1970) * TICKS_PER_MS);
   try {
     return (await queryProcessInfo(pid, platform))?.started;

@@ -1,4 +1,6 @@
-/** Reads the settings that the launcher needs from a zoo.cfg and its dynamic configuration file. */
+/**
+ * Reads the data directory, client port and members of a local server from its zoo.cfg and dynamic configuration file.
+ */
 
 import { resolve } from 'node:path';
 import { ConfigError } from '../../../server/config/config-error.ts';
@@ -40,7 +42,7 @@ export async function readLocalServerConfig(file: string): Promise<ParsedZooCfg>
 function parseMembers(config: ReadonlyMap<string, string>, dynamic: string | null): ParsedZooCfg['members'] {
   const entries = dynamic === null ? config : parseJavaProperties(dynamic);
   if (![...entries.keys()].some(isMembershipKey)) return new Map();
-  // The server decides whether a single voter with observers is valid, so it is accepted here.
+  // Accept a single voting server with observers here. The server itself decides whether that configuration is valid.
   const { members } =
     (dynamic === null ? null : parsePartialDynamicConfigFile(dynamic, 1n)) ??
     parseMembership(entries, { standaloneEnabled: false });

@@ -7,9 +7,15 @@ import { spawn } from 'node:child_process';
 import type { Socket } from 'node:net';
 import type { SampleClientsProcess } from '../service/ports.ts';
 
-/** This is longer than the clients need to give up closing their sessions if the servers are gone. */
+/**
+ * How long to wait for the demo process to exit before killing it. It exceeds the time that the demo allows for closing
+ * its sessions.
+ */
 const STOP_TIMEOUT_MS = 4_000;
-/** The start is delayed so that the app's window, which was waiting for the same servers, gets the CPU first. */
+/**
+ * The delay before the demo clients start. It leaves the CPU to the app's window, which is connecting to the new
+ * servers at the same time.
+ */
 const START_DELAY_MS = 600;
 
 /**

@@ -4,9 +4,12 @@ import type { LocalServerEngineName } from '../contract.ts';
 import type { LocalEnsembleRunner } from './ensemble-runner.ts';
 import type { LocalServerStartOptions } from './ports.ts';
 
-/** While an ensemble is controlled, its sample clients do not run and its servers cannot outlive the app. */
+/**
+ * Lets another feature, such as the Lab, take over local ensembles. During that time, an ensemble's sample clients do
+ * not run and its servers cannot outlive the app.
+ */
 export interface EnsembleController {
-  /** Whether it controls the ensemble now. */
+  /** Returns whether this controller currently controls the ensemble. */
   has(labId: string): boolean;
   /** Overrides the options with which the ensemble's servers start. */
   getStartOptions(labId: string): Partial<LocalServerStartOptions>;
@@ -14,7 +17,7 @@ export interface EnsembleController {
   close(labId: string): Promise<boolean>;
 }
 
-/** Gives a controller direct access to an ensemble's servers and files. */
+/** A local ensemble's server runner, directory and engine. A feature that controls the ensemble uses them directly. */
 export interface EnsembleRuntime {
   readonly run: LocalEnsembleRunner;
   readonly dir: string;

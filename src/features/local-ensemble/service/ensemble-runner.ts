@@ -1,6 +1,7 @@
 /**
  * Starts, stops, kills and polls the servers of one local ensemble, and reports their state after every change. Only
- * `start`, `startServer` and `restartServer` launch a process. A server that is already running is adopted.
+ * `start`, `startServer` and `restartServer` launch a process. If a server is already running, its existing process is
+ * used.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -20,14 +21,20 @@ export interface LocalEnsembleRunnerDeps extends LocalClientDeps {
   readonly dir: string;
   /** Returns the start options that the user chose. */
   readonly how: () => LocalServerStartOptions;
-  /** @param moved True if a server started, exited or changed its role. False if only its zxid advanced. */
+  /**
+   * Called when the status of the ensemble changes.
+   *
+   * @param stateChanged True if a server started, exited or changed its role. False if only its zxid advanced.
+   */
   readonly changed: (moved: boolean) => void;
 }
 
 /** Writes initial data to an ensemble that has just started serving. It stops when `signal` aborts. */
 export type InitialDataWriter = (signal: CancelSignal) => Promise<void>;
 
-/** Apache's Java server takes longer to start than the embedded one. */
+/**
+ * How long to wait for the first successful write. Apache's Java server takes longer to start than the embedded one.
+ */
 const FIRST_WRITE_TIMEOUT_MS = { embedded: 20_000, apache: 60_000 };
 const SERVING_ROLES: ReadonlySet<LocalServerInfo['role']> = new Set([
   'leader',
@@ -52,8 +59,8 @@ export class LocalEnsembleRunner {
   }
 
   /**
-   * Reads the ensemble's files and adopts the servers that are already running. An error is stored as the ensemble's
-   * failure instead of being thrown.
+   * Reads the ensemble's files and takes control of any servers that are already running. An error is stored as the
+   * ensemble's failure instead of being thrown.
    */
   async load(): Promise<void> {
     try {
@@ -133,7 +140,8 @@ export class LocalEnsembleRunner {
     this.#stopping = true;
     this.#cancel?.cancel();
     await Promise.all([...this.#members.values()].map((member) => member.terminate('stopped')));
-    // Keep `#stopping` set until an interrupted start has finished, so that it can see that the stop was deliberate.
+    // Wait for the cancelled start to finish before clearing `#stopping`. The start uses that flag to tell a requested
+    // stop from a failure.
     await this.#starting?.catch(() => undefined);
     this.#stopping = false;
     this.#failure = null;
@@ -296,7 +304,11 @@ export class LocalEnsembleRunner {
     }
   }
 
-  /** @throws The error of the first server that failed to start, if there is no quorum. Also CancelledError. */
+  /**
+   * Starts the given servers concurrently.
+   *
+   * @throws The error of the first server that failed to start, if there is no quorum. Also CancelledError.
+   */
   async #launch(members: readonly LocalEnsembleMember[], { signal }: CancelSource): Promise<void> {
     const outcomes = await Promise.allSettled(members.map((member) => member.start()));
     throwIfCancelled(signal);
@@ -344,8 +356,8 @@ export class LocalEnsembleRunner {
 }
 
 /**
- * Returns a CancelledError, because the user who stopped the servers does not need an error saying that they did not
- * start.
+ * Creates the error for a start that the user interrupted by stopping the servers. It is a CancelledError, so that it
+ * is not reported as a failure.
  */
 function createStoppedError(): CancelledError {
   return new CancelledError('the servers were stopped while they started');

@@ -7,7 +7,7 @@ import type { LocalEnsembleService, LocalServerAction } from './local-ensemble-s
 type LocalEnsembleCommand = Extract<CommandName, `localEnsemble.${string}`>;
 type ServerRef = { readonly labId: string; readonly serverId: number };
 
-/** The calls that change an ensemble return its new state. */
+/** Creates the handlers of the `localEnsemble.*` calls. A call that changes an ensemble returns its new state. */
 export function createLocalEnsembleHandlers(ensembles: LocalEnsembleService): HandlersOf<LocalEnsembleCommand> {
   const createServerHandler =
     (action: LocalServerAction) =>

@@ -235,7 +235,7 @@ class EnsembleManager implements LocalEnsembleService {
 
   async stopAll(): Promise<void> {
     this.#poll.stop();
-    // Servers that should keep running are restarted without the Lab's proxy, which exits with the app.
+    // End any lab sessions. Servers that should outlive the app restart without the Lab's proxy, which exits with it.
     await Promise.allSettled(
       [...this.#loaded].map(async ({ stored, run }) => {
         const wasActive = run.isActive;
@@ -250,7 +250,7 @@ class EnsembleManager implements LocalEnsembleService {
     await localServers.close();
   }
 
-  /** Stops the clients first. Otherwise their ephemeral znodes would linger after the next start. */
+  /** Stops the sample clients, then the servers. In reverse order, the clients' ephemeral znodes would remain. */
   async #stop({ run, clients }: Entry): Promise<void> {
     await clients.stop();
     await run.stop();
@@ -263,7 +263,7 @@ class EnsembleManager implements LocalEnsembleService {
 
   /** Starts the sample clients if the ensemble is running and was created with the sample tree. */
   #startClients({ stored, run: { state, connectString }, clients }: Entry): void {
-    // In the Lab's timeline, their requests would hide the user's own actions.
+    // Do not start the clients in a lab session, where their requests would hide the user's actions in the timeline.
     if (this.#controller.has(stored.labId)) return;
     if (stored.clients && state === 'running' && connectString !== null) clients.start(connectString);
   }
@@ -324,7 +324,7 @@ class EnsembleManager implements LocalEnsembleService {
     this.moved.emit(profileId);
   }
 
-  /** Updates the saved connection, because a server moves to another port if its own is in use. */
+  /** Writes the current client ports to the saved connection. A server changes its port if that port is in use. */
   async #syncProfile(entry: Entry): Promise<void> {
     const {
       stored,
@@ -352,7 +352,9 @@ class EnsembleManager implements LocalEnsembleService {
     return this.#describe(entry);
   }
 
-  /** Returns the ZooKeeper folder to store. @throws UsageError (NoZooKeeper, NoJava) with the searched paths. */
+  /**
+   * Verifies that the engine is installed, and returns the folder to store. @throws UsageError (NoZooKeeper, NoJava).
+   */
   async #checkEngine(engine: LocalServerEngineName, folder: string | null): Promise<string | null> {
     if (engine === 'embedded') return null;
     const { java, javaLooked, zookeeper, zookeeperLooked } = await this.findApache(folder);

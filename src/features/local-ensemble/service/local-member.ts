@@ -1,6 +1,6 @@
 /**
- * One server of a local ensemble: its process, which was started here or adopted, and its last reported role. The
- * server is marked `failed` if its process exits without being stopped from here.
+ * Manages one server of a local ensemble: its process and its last reported role. The server is marked `failed` if its
+ * process exits although this app did not stop it.
  */
 
 import type { LocalEnsembleInfo, LocalServerInfo } from '../contract.ts';
@@ -202,7 +202,7 @@ export class LocalEnsembleMember {
       if (end !== null) throw this.#createStartError(end);
       this.#process = process;
       this.#clientPort = process.clientPort;
-      // Apply the option again, because the user may have changed it during the start.
+      // Apply the keep-running option again, because the user may have changed it while the server was starting.
       process.setStays(how().stays);
       this.#setState('running', null);
     } catch (error) {

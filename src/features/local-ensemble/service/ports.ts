@@ -1,4 +1,4 @@
-/** The ports through which local ensembles use processes and files. */
+/** The interfaces through which the local ensemble service uses processes and files. */
 
 import type { ApacheInstallationInfo, LocalServerEngineName, LocalServerFiles } from '../contract.ts';
 
@@ -12,7 +12,7 @@ export interface LocalServerExit {
 /** A running server. */
 export interface LocalServerProcess {
   readonly pid: number;
-  /** On 127.0.0.1. */
+  /** The client port on 127.0.0.1. */
   readonly clientPort: number;
   /** Sends SIGTERM, then SIGKILL if needed. Resolves when the process has exited. Safe to call twice. */
   stop(): Promise<void>;
@@ -20,7 +20,7 @@ export interface LocalServerProcess {
   kill(): Promise<void>;
   /** Sends SIGSTOP. @throws UsageError `LocalServerFailed` if the platform has no such signal. */
   pause(): Promise<void>;
-  /** SIGCONT. */
+  /** Resumes a paused server with SIGCONT. */
   resume(): Promise<void>;
   /** Sets whether the server keeps running after the app exits or crashes. Takes effect immediately. */
   setStays(stays: boolean): void;
@@ -35,7 +35,7 @@ export interface AdoptedLocalServer extends LocalServerProcess {
 export interface LocalServerConfig {
   /** The server id from `myid`, starting at 1. */
   readonly id: number;
-  /** On 127.0.0.1. */
+  /** The client port on 127.0.0.1. */
   readonly clientPort: number;
   readonly observer: boolean;
 }
@@ -55,7 +55,9 @@ export interface LocalServerStartOptions {
   readonly stays: boolean;
   /** Whether to choose another client port if the one in zoo.cfg is in use. */
   readonly movesPort: boolean;
-  /** Returns a server's proxy port and event port. Set only during a Lab session. */
+  /**
+   * Returns the ports of the Lab's network proxy and event listener for a server. It is set only during a lab session.
+   */
   readonly staged?: (id: number) => Promise<{ readonly proxy: number; readonly events: number }>;
 }
 
@@ -94,8 +96,8 @@ export interface LocalServerManager {
     onExit: (exit: LocalServerExit) => void,
   ): Promise<LocalServerProcess>;
   /**
-   * Adopts a server that is running but was not started by this run of the app. An unrelated process that only has the
-   * server's former pid is ignored.
+   * Takes control of a running server that this run of the app did not start. An unrelated process that has reused the
+   * server's pid is ignored.
    *
    * @param onExit Called once when the process exits, also after `stop()`. Its code and signal are unknown.
    * @returns null if the server is not running.
@@ -110,7 +112,11 @@ export interface LocalServerManager {
   files(dir: string, id: number): Promise<LocalServerFiles>;
   /** Locates Apache ZooKeeper and Java. @param zookeeper If not null, only this folder is searched. */
   findApache(zookeeper: string | null): Promise<ApacheInstallationInfo>;
-  /** Deletes an ensemble directory. @throws UsageError `LocalServerFailed` if it is in use or not this app's. */
+  /**
+   * Deletes an ensemble directory.
+   *
+   * @throws UsageError `LocalServerFailed` if the directory is in use or was not created by this app.
+   */
   remove(dir: string): Promise<void>;
   /** Stops all servers except those that are set to outlive the app. */
   close(): Promise<void>;
@@ -125,8 +131,8 @@ export interface SampleClientsProcess {
 export interface LocalEnsemblePorts {
   readonly localServers: LocalServerManager;
   /**
-   * Starts the sample clients in a child process that always ends with this one. It is harmless if that process fails
-   * to start or exits early. If omitted, sample trees have no clients.
+   * Starts the sample clients in a child process that exits with the app. A failure of that process is ignored. If this
+   * function is omitted, no sample clients run.
    */
   readonly startSampleClients?: (connectString: string) => SampleClientsProcess;
   /** Reads a text file from the app's resources. */

@@ -43,8 +43,8 @@ export function createLocalEnsembleFeature(ports: LocalEnsemblePorts): BackendFe
 }
 
 /**
- * Returns a hook that starts a profile's local ensemble before connecting. It does nothing if any server is running,
- * because the others may have been stopped on purpose.
+ * Returns a hook that starts a profile's local ensemble before connecting. The hook does nothing if any server is
+ * running, because the user may have stopped the other servers on purpose.
  */
 function labStarter(lab: LocalEnsembleService, profiles: ProfilesService) {
   return async (profile: ConnectionProfile): Promise<ConnectionProfile> => {

@@ -1,6 +1,6 @@
 /**
- * Schedules the polling of local servers for their roles. It polls quickly for a limited time after a change until
- * there is a leader, slowly while a view shows the servers, and otherwise not at all. Polls never overlap.
+ * Schedules the polling of local servers for their roles. After a change, it polls quickly until there is a leader or a
+ * time limit is reached. Otherwise it polls slowly, and only while a view shows the servers. Polls never overlap.
  */
 
 import type { CancelTimer, Clock } from '../../../core/base/clock.ts';

@@ -1,5 +1,6 @@
 /**
- * Runs the demo clients of an ensemble's sample tree. They run only while its servers do, and are never started twice.
+ * Runs the demo clients that use an ensemble's sample tree. The clients run only while the servers run, and are never
+ * started twice.
  */
 
 import type { SampleClientsProcess, LocalEnsemblePorts } from './ports.ts';

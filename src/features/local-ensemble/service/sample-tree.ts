@@ -25,15 +25,20 @@ const AclEntrySchema = v.object({
 
 const NodeSpec = v.object({
   path: v.string(),
-  /** At most one of `text`, `lines`, `json` and `hex` is given. Without any, the data is null. */
+  /**
+   * The znode data, as plain text. At most one of `text`, `lines`, `json` and `hex` may be set. If none is set, the
+   * data is null.
+   */
   text: v.optional(v.string()),
   lines: v.optional(v.array(v.string())),
   json: v.optional(v.unknown()),
   hex: v.optional(v.pipe(v.string(), v.regex(/^([0-9a-f]{2})*$/i))),
   sequential: v.optional(v.boolean(), false),
-  /** The server deletes a container znode when its last child is deleted. */
+  /** Whether to create a container znode, which the server deletes when its last child is deleted. */
   container: v.optional(v.boolean(), false),
-  /** The server deletes a TTL znode if it has no children and has not been modified for this long. */
+  /**
+   * The TTL in seconds. The server deletes a TTL znode that has no children and has not been modified for this long.
+   */
   ttlSeconds: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1))),
   acl: v.optional(v.array(AclEntrySchema)),
   /** The number of copies to create. `#` in the path and text is replaced by the copy's number, starting at 1. */

@@ -43,7 +43,10 @@ const hasInactiveServer = computed(() => lab.servers.some(({ state }) => state !
 const healthSummary = computed(() =>
   lab.servers.length > 1 && lab.phase === null ? ensembleStatus.ofLocalEnsemble(lab) : null,
 );
-/** A lost quorum is shown as `running` here, because the health line below reports it. */
+/**
+ * The state to display. `noQuorum` is shown as `running`, because the card's health summary already reports the lost
+ * quorum.
+ */
 const state = computed(() => (healthSummary.value !== null && lab.state === 'noQuorum' ? 'running' : lab.state));
 const statusText = computed(() =>
   lab.phase === null ? t(`localEnsemble.state.${state.value}`) : t(`localEnsemble.phase.${lab.phase}`),

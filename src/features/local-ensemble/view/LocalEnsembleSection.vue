@@ -151,7 +151,7 @@ onBeforeUnmount(store.unsubscribe);
       </li>
     </ul>
     <p v-else class="note">{{ t('localEnsemble.empty') }}</p>
-    <!-- This is a secondary button, because the user usually wants to start an existing ensemble from its own card. -->
+    <!-- Creating another ensemble is a secondary action, because the user usually wants to start an existing one. -->
     <Button
       v-if="store.ensembles.length > 0"
       class="another"

@@ -20,7 +20,7 @@ const {
 const { t } = useText();
 const dialogs = useDialogsStore();
 const failedServerId = computed(() => serverId ?? failure.reason?.params['id']);
-/** The hint only says where to find the log, so it is removed when the log button is shown. */
+/** The failure to display. If the log button is shown, the hint that says where to find the log is removed. */
 const displayedFailure = computed<Failure>(() =>
   typeof failedServerId.value === 'number' && failure.hint === 'hint.localServer'
     ? { ...failure, hint: null }

@@ -23,7 +23,8 @@ const open = computed({ get: () => true, set: (next) => next || busy.value || em
 
 async function remove(): Promise<void> {
   if (busy.value || typedName.value !== lab.name) return;
-  // Copy these fields first, because the removal event may arrive before the reply.
+  // Read the id and name before the call. The `localEnsemble.removed` event may arrive before the reply and remove the
+  // ensemble from the store.
   const { labId, name } = lab;
   await attempt(async () => {
     await store.remove(labId, typedName.value);

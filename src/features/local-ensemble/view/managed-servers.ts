@@ -1,4 +1,4 @@
-/** Tells the session banner about a connection's local servers. */
+/** Provides the state of a connection's local servers, and an action that starts them, to the banner above the tree. */
 
 import type { ConnectionState } from '../../../app/contract/connections.ts';
 import type { ManagedServers } from '../../../app/view/components/workbench/extensions.ts';
@@ -7,8 +7,8 @@ import { useToastsStore } from '../../../app/view/stores/toasts.ts';
 import { useLocalEnsemblesStore } from './store.ts';
 
 /**
- * Starts the local ensemble. A failure is shown in a toast, because the start page, which also reports it, is not
- * visible.
+ * Starts the local ensemble. A failure is shown in a toast, because the user cannot see the start page's error message
+ * from here.
  */
 async function startServers(labId: string): Promise<void> {
   try {

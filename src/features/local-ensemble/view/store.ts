@@ -122,8 +122,8 @@ function createEnsembleActions(
 }
 
 /**
- * For an ensemble with demo clients, adds a `/readme` tab next to the Overview, unless the user already has a saved
- * layout.
+ * Adds a `/readme` tab next to the Overview for an ensemble with the sample tree. It does nothing if the user already
+ * has a saved tab layout.
  */
 function addReadmeTab({ clients, profileId }: LocalEnsembleInfo): void {
   if (clients !== true || profileId === '' || loadWorkbenchLayout(profileId) !== DEFAULT_WORKBENCH_LAYOUT) return;

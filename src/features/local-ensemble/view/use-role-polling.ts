@@ -28,7 +28,7 @@ export function useRolePolling() {
   });
 
   function resubscribeOnReconnect(): void {
-    // The backend forgets the subscription when the link is lost, so subscribe again after a reconnect.
+    // The backend stops polling when its connection to the UI is lost, so request polling again after a reconnect.
     getBackend().onLinkState((link) => {
       if (link.kind === 'open' && subscriberCount > 0 && isWindowVisible.value) setRolePolling(true);
     });

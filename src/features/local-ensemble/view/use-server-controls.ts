@@ -1,4 +1,4 @@
-/** The state and the menu of a local server, for its row in the cluster panel. */
+/** Provides the state and the menu of a local server for its row in the cluster panel. */
 
 import type { FindServerControls } from '../../../app/view/components/panels/server-controls.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';

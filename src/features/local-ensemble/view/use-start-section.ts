@@ -1,4 +1,4 @@
-/** The local ensembles on the start page, and the commands that create one. */
+/** Provides the start page's section of local ensembles, and handles the commands that create one. */
 
 import { Play, SlidersHorizontal, Waypoints } from '@lucide/vue';
 import { computed, ref, type ComputedRef } from 'vue';
@@ -28,7 +28,8 @@ export function useStartSection(): ComputedRef<StartSection> {
     labSection = instance as SectionInstance | null;
   };
   /**
-   * Set when the user clicks "Start with options" on the empty page, which then gives way to the list of local servers.
+   * Whether the user clicked "Start with options" on the welcome page. The list of local servers then replaces that
+   * page and opens the options dialog.
    */
   const asksOptions = ref<boolean>(false);
   /**

@@ -16,7 +16,10 @@ import type { NodeSource } from '../../../app/service/sources/node-source.ts';
 import { findPathsInNamespaces } from '../../../app/core/discovery/namespaces.ts';
 import { PRODUCT_MARKER_PATHS, WELL_KNOWN_NODE_NAMES } from '../../../app/core/discovery/well-known.ts';
 
-/** Enough for an ensemble that has every kind of usage. A typical one needs about a third of this. */
+/**
+ * The maximum number of requests for one detection. It is enough for an ensemble that has every kind of usage, and a
+ * typical ensemble needs about a third.
+ */
 const MAX_READS = 52;
 /** If a znode has more children than this, only their number is reported. */
 const MAX_LISTED_CHILDREN = 2_000;
@@ -30,7 +33,7 @@ interface ChildListing {
   readonly names: readonly string[] | null;
 }
 
-/** Whether a product's lens describes a lock or its holder. */
+/** Returns whether a lock or its holder znode belongs to a known product, such as Kafka. */
 type OwnershipCheck = (path: string, holder: string) => Promise<boolean>;
 
 /** Reads znodes until MAX_READS requests have been sent. */
@@ -73,7 +76,11 @@ class BoundedReader {
   }
 }
 
-/** @throws Any error of the source except KeeperError. */
+/**
+ * Detects what an ensemble is used for, such as locks, elections or known products.
+ *
+ * @throws Any error of the source except KeeperError.
+ */
 export async function detectEnsembleUsage(
   source: NodeSource,
   signal: CancelSignal,
@@ -133,16 +140,18 @@ function listContenders(path: string, names: readonly string[]): readonly string
 type Holder = Extract<DetectedUsage, { kind: 'election' }>['leader'];
 
 /**
- * Reads the first participant, and rates the recipe's confidence as the Locks view does. Returns null if it turns out
- * not to be a lock.
+ * Reads the znode of the first contender, and rates how certain it is that the path is a lock or election. Returns null
+ * if it is neither.
  */
 async function readHolder(reader: BoundedReader, path: string, line: readonly string[]): Promise<Holder | null> {
   const [name = ''] = line;
   const node = await reader.read(joinPath(path, name));
-  // Assume that a just deleted or unreadable znode is ephemeral, as recipes create it, so that it causes no warning.
+  // If the znode was just deleted or is unreadable, assume that it is ephemeral. Recipes create ephemeral znodes, and a
+  // persistent one would cause a warning.
   const ephemeral = node?.stat.ephemeralOwner !== 0n;
   if (!ephemeral && (await reader.isOwnedByProduct(path, joinPath(path, name)))) return null;
-  // An ephemeral znode behind a persistent holder shows that clients really use the lock.
+  // If the holder is persistent, also read the last contender. If that znode is ephemeral, real clients are using the
+  // lock.
   const last = ephemeral || line.length === 1 ? null : await reader.read(joinPath(path, line.at(-1) ?? ''));
   const statAt = (at: number): Stat | undefined =>
     at === 0 ? node?.stat : at === line.length - 1 ? last?.stat : undefined;
@@ -164,7 +173,8 @@ async function detectLocks(reader: BoundedReader, path: string): Promise<Detecte
     const children = name === '' ? listed : await reader.list(at);
     const line = listContenders(at, children?.names ?? []);
     if (line.length > 0) queues.push({ name, at, line });
-    // An unreadable child, a semaphore or a further level of paths may contain held locks.
+    // The count is incomplete, because this child may still contain held locks. It could be unreadable, a semaphore, or
+    // a parent of further locks.
     else if (children?.count !== 0) isComplete = false;
   }
   const shown = queues.toSorted((a, b) => b.line.length - a.line.length).slice(0, MAX_LOCKS_SHOWN);

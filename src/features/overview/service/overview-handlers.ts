@@ -16,7 +16,8 @@ export const createOverviewHandlers = (
     const source = sources.get(connectionId);
     let ownership: ProductOwnershipResolver | undefined;
     return detectEnsembleUsage(source, signal, async (path, holder) => {
-      // Recognizing a product needs no session lookups, so a live source can be read like a file.
+      // The lens source for files also works for a live connection here, because recognizing a product needs no session
+      // information.
       ownership ??= new ProductOwnershipResolver(
         new LensReader(await createFileLensSource(source, signal), LENS_READ_BUDGETS.glance),
         (await loadLenses(lensFolder)).lenses,

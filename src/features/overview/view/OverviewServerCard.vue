@@ -103,8 +103,8 @@ function runMenuAction(actionId: 'start' | 'stop'): void {
   border: 1px solid var(--line);
   border-radius: var(--radius-l);
   /*
-   * CSS cannot animate a gradient. So a fixed gradient covers the background colour, which fades when the leader
-   * changes.
+   * CSS cannot animate a gradient. The gradient therefore stays fixed, and the background colour below it fades when
+   * the leader changes.
    */
   background-image: linear-gradient(transparent, var(--bg-sheet));
   transition:

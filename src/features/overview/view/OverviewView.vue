@@ -69,7 +69,10 @@ const servers = computed(() => cluster.of(connectionId).status?.servers ?? []);
 const healthSummary = computed(() => ensembleStatus.of(connectionId));
 const state = computed(() => overview.of(connectionId));
 const products = computed(() => lenses.of(connectionId).products.filter(({ ordinary }) => !ordinary));
-/** Omits usages that belong to a detected application. For example, Patroni's `/service` is not a service registry. */
+/**
+ * The detected usages, except those that belong to a detected product. For example, Patroni's `/service` is not a
+ * service registry.
+ */
 const usages = computed(() =>
   (state.value.inhabitants ?? []).filter(
     ({ path }) =>
@@ -77,7 +80,10 @@ const usages = computed(() =>
   ),
 );
 
-/** The statistics come from the leader, or from the first reachable server if there is no leader. */
+/**
+ * The ensemble's statistics, such as the znode count. They come from the leader, or from the first reachable server if
+ * there is no leader.
+ */
 const stats = computed(() => {
   const up = servers.value.filter(({ reach }) => reach === 'up');
   const told = up.find(({ role }) => role === 'leader') ?? up[0];

@@ -30,7 +30,7 @@ const workbench = useWorkbenchStore();
 const health = computed(() => ensembleStatus.of(connectionId)?.health);
 const unavailableNotes = computed(() => (health.value === undefined ? [] : formatNotes(health.value)));
 const persistentHolders = computed(() => findPersistentLockHolders(overview.of(connectionId).inhabitants ?? []));
-/** Omits availability alerts, because the notes about unavailable servers already cover them. */
+/** The active health alerts, except those about unavailable servers, which `unavailableNotes` already reports. */
 const alerts = computed(() =>
   listAlarmsBeyondVerdict(connectionId).map((alert) => ({
     ...alert,

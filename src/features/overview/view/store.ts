@@ -26,14 +26,20 @@ export interface DetectedUsageChange {
 }
 
 const EMPTY_STATE: OverviewState = { inhabitants: null, atMs: 0, failure: null, news: [] };
-/** Local servers are polled often because they are used for experiments. Other servers may carry a real workload. */
+/**
+ * The poll interval for local servers. It is short because they are used for experiments, while other servers may carry
+ * a real workload.
+ */
 const LOCAL_POLL_INTERVAL_MS = 3_000;
 /** The second poll comes early, because the demo clients start shortly after their servers. */
 const LOCAL_SECOND_POLL_DELAY_MS = 1_200;
 const POLL_INTERVAL_MS = 60_000;
 const MAX_USAGE_CHANGES = 10;
 
-/** Returns a server's connection count minus one, because the server also counts the connection that queries it. */
+/**
+ * Returns the number of client sessions on a server. It is the connection count minus one, because the server also
+ * counts the connection of the status query.
+ */
 export const countServerSessions = ({ connections }: { readonly connections: number | null }): number =>
   Math.max(0, (connections ?? 0) - 1);
 
@@ -49,8 +55,8 @@ export function countConnectedSessions(
 }
 
 /**
- * Adds the usages that differ from the previous poll to the list of changes. Each path appears once, so that a busy
- * queue cannot displace the other entries.
+ * Adds the usages that differ from the previous poll to the list of changes. Each path appears only once, so that a
+ * path that changes often cannot displace the other entries.
  */
 export function mergeUsageChanges(
   { inhabitants: before, news }: OverviewState,

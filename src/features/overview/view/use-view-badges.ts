@@ -1,4 +1,4 @@
-/** The counts of sessions, locks and services in the view list. */
+/** Provides the counts of sessions, locks and services that are shown next to the view names. */
 
 import { computed, watch, type ComputedRef } from 'vue';
 import type { ConnectionState } from '../../../app/contract/connections.ts';
@@ -22,7 +22,7 @@ export function useViewBadges(connection: () => ConnectionState): ComputedRef<Vi
   const sessions = useSessionsStore();
   const workbench = useWorkbenchStore();
 
-  // The rows and their counts come from the overview's data, so load it even if another tab is active.
+  // The counts come from the Overview's data, so load that data even if the Overview tab is not active.
   watch(
     () => connection().state,
     () => {
@@ -40,7 +40,8 @@ export function useViewBadges(connection: () => ConnectionState): ComputedRef<Vi
       overview.of(connectionId),
       coordination.of(connectionId).report,
     );
-    // The Sessions view's own list is refreshed only while it is open, so the count comes from the servers' status.
+    // Take the session count from the servers' status, because the Sessions view refreshes its list only while it is
+    // open.
     const connected = countConnectedSessions(cluster.of(connectionId).status?.servers ?? []);
     const clients = sessions.of(connectionId).report === null ? 0 : (connected ?? 0);
     const locks = [

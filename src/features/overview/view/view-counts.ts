@@ -24,8 +24,8 @@ function countRecipes(found: RecipeReport['found']): ViewBadgeCounts {
 }
 
 /**
- * Uses the coordination report if it is complete and at least as recent as the overview, and otherwise the overview.
- * Incomplete data gives a count of 0.
+ * Computes the lock and service counts. They come from the Locks view's report if it is complete and at least as recent
+ * as the Overview's data. Otherwise they come from the Overview's data. An incomplete count is reported as 0.
  */
 export function computeViewBadgeCounts(
   { inhabitants, atMs }: OverviewState,
@@ -34,7 +34,8 @@ export function computeViewBadgeCounts(
   if (report !== null && !report.more && report.atMs >= atMs) return countRecipes(report.found);
   const usages = inhabitants ?? [];
   const lockFolders = usages.filter((item) => item.kind === 'locks');
-  // The overview scans fewer paths, so keep the report's results for the paths that it does not cover.
+  // The Overview scans fewer paths than the Locks view. For the other paths, use the counts from the Locks view's
+  // report.
   const elsewhere = countRecipes(
     (report?.more === false ? report.found : []).filter(
       ({ path }) => !usages.some((item) => isInSubtree(path, item.path)),

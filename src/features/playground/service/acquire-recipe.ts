@@ -90,7 +90,7 @@ async function acquireLockOrLeadership(
   const { parts, path, name, signal, onDeleted } = request;
   const contender = await joinWaitQueue(parts, path, kind, { signal, data: encodeUtf8(name) });
   let isFirst = false;
-  // Only a holder needs this callback. A client that is still waiting gets an error from the wait below.
+  // Call `onDeleted` only if this client holds the lock. While it is still waiting, `waitUntilFirst` throws instead.
   contender.onChange((state) => state === 'lost' && isFirst && onDeleted());
   void reportQueuePosition(request, contender).catch(() => undefined);
   await contender.waitUntilFirst(signal);
@@ -105,8 +105,8 @@ async function acquireLockOrLeadership(
 }
 
 /**
- * Reports the number of clients ahead after every change. The recipe itself watches only its predecessor, so that a
- * long queue stays cheap.
+ * Reports the number of clients ahead after every change of the wait queue. This needs its own child watch, because the
+ * lock recipe watches only the preceding znode.
  */
 async function reportQueuePosition(
   { parts, path, signal, onWaiting }: RecipeAcquireRequest,

@@ -1,6 +1,6 @@
 /**
  * One client in the playground. It performs the user's actions and reports every change of its state. It has a session
- * only while it waits for or holds something, and never regains what it has lost.
+ * only while it waits for or holds something, such as a lock. It does not reacquire a lock that it has lost.
  */
 
 import type { Clock } from '../../../core/base/clock.ts';
@@ -21,7 +21,7 @@ const RETRY_DELAY_MS = 1_000;
 
 export interface PlaygroundSession {
   readonly client: ZooKeeper;
-  /** The identities that the session certainly has. */
+  /** The ACL identities that the session is known to be authenticated as. */
   readonly identities: readonly Id[];
   /** Closes the session and its route to the servers. It is safe to call twice. */
   close(): Promise<void>;
@@ -31,7 +31,7 @@ export interface PlaygroundParticipantDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly openSession: () => Promise<PlaygroundSession>;
-  /** Returns a separate session that stays alive when this participant's session is abandoned. */
+  /** Returns the connection's own session. It is used to watch this participant's znodes after a simulated crash. */
   readonly observer: () => ZooKeeper;
   readonly onChange: () => void;
 }
@@ -165,8 +165,8 @@ export class PlaygroundParticipant {
   }
 
   /**
-   * Recipes create znodes with the open ACL by default. In the app they inherit the parent's ACL, like every other new
-   * znode.
+   * Returns the recipe's dependencies, with the ACL for its new znodes. They inherit the parent's ACL, like all znodes
+   * that the app creates, instead of the recipes' default open ACL.
    */
   async #prepareRecipe(
     { client, identities }: PlaygroundSession,
@@ -258,7 +258,7 @@ export class PlaygroundParticipant {
         });
       } catch (error) {
         if (signal.aborted) throw error;
-        // The observing session may have been replaced, so retry after a delay.
+        // The connection may have replaced its session, so wait and retry with the current one.
         await cancellableSleep(clock, RETRY_DELAY_MS, signal);
       }
     }

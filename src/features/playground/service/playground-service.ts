@@ -14,7 +14,10 @@ import type { HandlersOf, EmitEvent } from '../../../app/service/context.ts';
 import { createJobEndpointSource, type JobSessionDeps } from '../../../app/service/jobs/job-sessions.ts';
 import { PlaygroundParticipant, type PlaygroundSession } from './participant.ts';
 
-/** Long enough to see that the others wait for a crashed client, and short enough to see what happens next. */
+/**
+ * The session timeout of playground clients. It is long enough to watch the other client wait after a crash, and short
+ * enough to see the takeover soon.
+ */
 const SESSION_TIMEOUT_MS = 10_000;
 
 export interface PlaygroundDeps extends JobSessionDeps {

@@ -18,7 +18,10 @@ export type { PlaygroundClientInfo, PlaygroundRecipe, PlaygroundClientId } from 
  */
 export type LongRunningPlaygroundRecipe = Exclude<PlaygroundRecipe, 'counter'>;
 
-/** These paths are below the well-known paths that the Locks and Services views scan by default. */
+/**
+ * The default path of each recipe. They are below the well-known paths that the Locks and Services views scan by
+ * default.
+ */
 const DEFAULT_PATHS: Readonly<Record<PlaygroundRecipe, string>> = {
   lock: '/locks/try',
   election: '/election/try',

@@ -1,6 +1,6 @@
 /**
- * Reads and writes quotas exactly as zkCli's `listquota`, `setquota` and `delquota` do, because the servers do not
- * validate quota znodes.
+ * Reads and writes quotas. The servers do not validate quota znodes, so the format must be exactly that of zkCli's
+ * `listquota`, `setquota` and `delquota`.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -165,7 +165,11 @@ async function writeQuota(
   feed.addWrite('delete', node, reply, null, command);
 }
 
-/** @throws UnsupportedError if there is a hard limit that the server would not enforce. */
+/**
+ * Checks that the server supports the given limits.
+ *
+ * @throws UnsupportedError if there is a hard limit that the server would not enforce.
+ */
 export async function assertQuotaLimitsSupported(
   client: ZooKeeper,
   limits: ReadonlyMap<string, number>,

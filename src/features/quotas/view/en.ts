@@ -1,4 +1,4 @@
-/** The quota dialog and the quota summary of a znode. */
+/** Messages for the quota dialog and the quota summary of a znode. */
 
 export const quota = {
   all: 'Quotas',

@@ -1,4 +1,4 @@
-/** The quota dialog and the quota summary of a znode. */
+/** Messages for the quota dialog and the quota summary of a znode. */
 
 import type { TranslationOf } from '../../../app/view/i18n/message-types.ts';
 import type * as en from './en.ts';

@@ -54,8 +54,8 @@ export function formatSpaceReport(
 }
 
 /**
- * Formats the notes below the `du` table. They say what the table omits, and list the largest value, the largest child
- * list, and all others above half of jute.maxbuffer.
+ * Formats the notes below the `du` table. They say what the table omits, and name the largest value and the largest
+ * child list. Any other value or child list above half of jute.maxbuffer is named too.
  */
 export function formatSpaceNotes(
   { subtrees, values, lists, estimated, counts }: SpaceUsageReport,

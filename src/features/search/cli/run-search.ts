@@ -47,7 +47,10 @@ import {
 
 const EXIT_INCOMPLETE = 1;
 const PROGRESS_INTERVAL_MS = 5_000;
-/** A smaller scan finishes before the user could read a notice about its cost. */
+/**
+ * The minimum scan size for which a notice about the load is printed. A smaller scan finishes before the user could
+ * read it.
+ */
 const MIN_NODES_FOR_COST_NOTICE = 10_000;
 
 export interface RunSearchOptions extends OpenEnsembleDeps {

@@ -25,6 +25,8 @@ import { recordUnreadablePath, scanSubtree, type ScanContext } from '../../../ap
 const MAX_EXCERPT_LENGTH = 160;
 
 /**
+ * Scans for the znodes that match the filter, and calls `onHit` for each one.
+ *
  * @throws UsageError (KindsUnknown, NotInFile) if the source lacks the data that the filter needs, or any error of
  *   `scanSubtree`.
  */
@@ -117,7 +119,8 @@ function buildExcerpt(filter: NodeFilter, text: string | null): SearchHit['excer
   if (range === null) return null;
   const { start } = range;
   const end = Math.min(range.end, start + MAX_EXCERPT_LENGTH);
-  // Copy the text, because a slice would keep the whole value in memory and may end in half a surrogate pair.
+  // Copy the text through UTF-8. A plain slice would keep the whole value in memory, and could end in half a surrogate
+  // pair.
   const copySlice = (from: number, to: number): string => decodeUtf8(encodeUtf8(text.slice(Math.max(0, from), to)));
   return {
     before: copySlice(start - MAX_EXCERPT_LENGTH, start).replace(/^[^]*[\r\n]/, ''),

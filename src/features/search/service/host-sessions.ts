@@ -14,10 +14,10 @@ import type { ServerQueryContext } from '../../../app/service/server-queries/ser
 import { indexConnectionsBySession } from '../../sessions/service/find-sessions.ts';
 
 /**
- * Returns the sessions of each host that a filter names. No server is queried if it names none.
+ * Returns the session ids of each client host that a filter names. If the filter names no host, no server is queried.
  *
- * @param queryContext Null for a file.
- * @throws UsageError (ClientsUnknown) unless every serving server lists its clients, or CancelledError.
+ * @param queryContext Null when searching a file.
+ * @throws UsageError (ClientsUnknown) if a serving server does not list its clients, or CancelledError.
  */
 export async function resolveFilterHostSessions(
   filter: NodeFilter,

@@ -10,7 +10,7 @@ import { nodeName, parentPath } from '../../../core/model/znode-path.ts';
 import { isSkippedEntry } from '../../../core/transfer/source.ts';
 import { recordUnreadablePath, scanSubtree, type ScanContext } from '../../../app/service/scan/scan-source.ts';
 
-/** The number of largest subtrees that are kept by size, and again by znode count. */
+/** The report keeps this many of the largest subtrees by bytes, and as many by znode count. */
 const MAX_SUBTREES = 1_000;
 const MAX_LARGEST_REPLIES = 50;
 /** The size of a getChildren reply with no names: the header and the count. */
@@ -20,7 +20,8 @@ const EMPTY_LIST_BYTES = 20;
 const getListEntrySize = (path: string): number => 4 + encodeUtf8(nodeName(path)).length;
 
 /**
- * Keeps the largest items of a stream. On a tie the shorter path wins, so that no znode is kept without its ancestors.
+ * Keeps the largest items among those added. On a tie the shorter path wins, so that a znode's ancestors are always
+ * kept with it.
  */
 class TopItems<T extends { readonly path: string }> {
   readonly #limit: number;
@@ -64,8 +65,8 @@ const toSubtreeSize = ({ path, bytes, nodes, ephemerals }: SubtreeSize): Subtree
 export class SpaceReportBuilder {
   readonly #maxDepth: number;
   /**
-   * The children of the root have separate lists, so that the contents of one large subtree cannot push out its smaller
-   * siblings.
+   * The largest subtrees, by bytes and by znode count. The root's children have a second pair of lists, so that the
+   * descendants of one large child cannot displace its smaller siblings.
    */
   readonly #subtrees = [0, 1].map(() => [
     new TopItems<SubtreeSize>(MAX_SUBTREES, ({ bytes }) => bytes),
@@ -118,7 +119,7 @@ export const createMeasuredSubtree = (
 /**
  * Adds a child's sizes to its parent.
  *
- * @param weight The number of children that this one represents in a sample.
+ * @param weight When sampling, the number of children that this child represents. Otherwise 1.
  */
 export function addChildMeasurement(parent: MeasuredSubtree, child: MeasuredSubtree, weight: number): void {
   parent.bytes += child.bytes * weight;

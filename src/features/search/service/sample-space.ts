@@ -23,16 +23,22 @@ import {
 
 export const MAX_SPACE_SAMPLE_NODES = 10_000;
 const MAX_NODES_PER_LEVEL = 1_000;
-/** Parents of one level with a similar number of children are listed until this many names have been received. */
+/**
+ * The maximum number of child names to list per level for each width class, which is a group of parents with a similar
+ * number of children.
+ */
 const MAX_NAMES_PER_WIDTH_CLASS = 20_000;
 /**
- * The limit on names for the whole sample. Listing is costly, because the server builds each child list as a single
- * reply.
+ * The maximum number of child names to list for the whole sample. Listing is costly, because the server builds each
+ * child list as a single reply.
  */
 const MAX_TOTAL_NAMES = 1_000_000;
 const MAX_CONCURRENCY = 16;
 
-/** Groups parents by their number of children. The counts in one class are within a factor of four. */
+/**
+ * Returns the width class of a parent. The parents in one class have child counts within a factor of four of each
+ * other.
+ */
 const getWidthClass = ({ children }: MeasuredSubtree): number => Math.floor(Math.log2(children) / 2);
 
 /**
@@ -93,8 +99,9 @@ class SpaceSampler {
   }
 
   /**
-   * Estimates a parent's subtree. An unlisted parent is assumed to resemble the sampled ones of its level and width
-   * class. If there are none, its children count as empty.
+   * Estimates the size of a parent's subtree from its sampled children. If its children were not sampled, it uses those
+   * of parents at the same level with a similar child count. If there are no such samples either, its children count as
+   * empty.
    */
   #estimate(folder: MeasuredSubtree, level: readonly MeasuredSubtree[]): void {
     const own = this.#samples.get(folder);
@@ -134,7 +141,8 @@ class SpaceSampler {
       counts,
     } = this.#context;
     let budget = Math.min(MAX_NODES_PER_LEVEL, Math.ceil((MAX_SPACE_SAMPLE_NODES - counts.nodes) / 4));
-    // Parents with few children come first, so that the unused part of their share goes to those with many.
+    // Divide the sample budget among the parents. Those with few children come first, so that their unused share goes
+    // to the larger ones.
     const parents = this.#selectParents(level, budget).sort((a, b) => a.children - b.children);
     const shares = parents.map(({ children }, index) => {
       const share = Math.min(children, Math.floor(budget / (parents.length - index)));

@@ -32,7 +32,7 @@ import { estimateSpaceUsage } from './sample-space.ts';
 
 export const MAX_CONCURRENT_SCANS = 4;
 const PROGRESS_INTERVAL_MS = 150;
-/** More hits in one event would make the renderer drop a frame. */
+/** The maximum number of hits per progress event. More would make the UI drop a frame. */
 const MAX_HITS_PER_EVENT = 500;
 
 export interface ScanServiceDeps extends JobSessionDeps {

@@ -45,7 +45,10 @@ const choices = computed(() =>
           .map((path) => quoteFilterTextIfNeeded(escapeForDisplay(path)))
       : completions.value.words,
 );
-/** An error at the caret is not shown until the user submits, because the token may be incomplete. */
+/**
+ * The syntax error to display. An error at the caret is hidden until the user submits, because the user may still be
+ * typing that token.
+ */
 const visibleProblem = computed(() =>
   problem !== null && (submitted.value || problem.end < caret.value) ? problem : null,
 );

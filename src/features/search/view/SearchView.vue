@@ -112,8 +112,8 @@ function start(filterText = search.typed): void {
 }
 
 /**
- * Starts a replacement in the selected results, or in all results if none is selected. On a read-only connection it
- * only selects them, and the selection bar offers to allow writes.
+ * Starts find-and-replace in the selected results, or in all results if none is selected. On a read-only connection it
+ * only selects the results, and the selection bar then offers to allow writes.
  */
 function replace(): void {
   if (selection.value.names.size === 0)
@@ -127,8 +127,8 @@ function fill(filter: string): void {
 }
 
 /**
- * Handles a request from another view. On a production connection the search does not start automatically, so that the
- * user sees the cost first.
+ * Handles another view's request to focus the input or run the search. On a production connection the search does not
+ * start automatically, so that the user sees the cost first.
  */
 function handlePendingRequest(): void {
   if (search.wish === 'run' && !access.value.production) start();

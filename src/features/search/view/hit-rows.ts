@@ -38,8 +38,8 @@ export const groupSearchHitsByParent = (
   );
 
 /**
- * Returns the znode versions and the search text for a bulk edit of the hits. The replacement must match everything
- * that the search matched, so it ignores case when necessary.
+ * Returns the znode versions and the search text for a bulk edit of the hits. If some hits matched the text in a
+ * different letter case, the returned search text is a case-insensitive regular expression.
  */
 export function toSearchResultSelection(filter: NodeFilter | null, hits: readonly SearchHit[]): SearchResultSelection {
   const [pattern] = (filter === null ? [] : listFilterConditions(filter, true)).flatMap((each) =>

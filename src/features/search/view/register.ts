@@ -45,7 +45,8 @@ registerView('search', {
   order: 20,
   icon: Search,
   place: 'tab',
-  // Microsoft Pinyin uses Ctrl+Shift+F to switch between simplified and traditional characters.
+  // The second shortcut is an alternative for users of the Microsoft Pinyin input method, which intercepts
+  // Ctrl+Shift+F.
   keys: ['Mod+Shift+F', 'Mod+Alt+S'],
   component: defineAsyncComponent(() => import('./SearchView.vue')),
 });

@@ -102,7 +102,7 @@ export class ScanController {
       this.#applyProgress(progress);
       if (progress.hits.length > 0) onHits?.(progress.hits);
     });
-    // Errors of the count are ignored. The same error also fails the scan, which reports it.
+    // Ignore an error while counting the znodes. The scan fails with the same error and reports it.
     if (root !== null)
       this.countNodes(root).then(
         (total) => update({ total }),

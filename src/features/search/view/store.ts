@@ -52,7 +52,7 @@ function createViewStates(connectionId: string, isProduction: boolean): ViewStat
  * @returns A function that removes the watchers.
  */
 function stopScansOnTabClose(states: ViewStates, isTabOpen: (view: keyof ViewStates) => boolean): () => void {
-  // The scope is detached so that it outlives the component that first asked for the state.
+  // Use a detached effect scope, so that the watchers outlive the component that first requested this state.
   const scope = effectScope(true);
   for (const view of ['search', 'space'] as const) {
     scope.run(() =>

@@ -1,4 +1,7 @@
-/** Commands that look at one ensemble and change nothing: `sessions` and `who`. What was asked for, and how it is written. */
+/**
+ * Defines the command-line syntax of the read-only commands `zooscope sessions` and `zooscope who`, and the result of
+ * parsing it.
+ */
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { parseHexId } from '../../../core/model/zxid.ts';
@@ -30,7 +33,7 @@ interface RawOptions extends OneEnsembleOptions {
 }
 
 /**
- * Registers the `sessions`, `who` and `locks` commands with the commander program.
+ * Registers the `sessions` and `who` commands with the commander program.
  *
  * @param argv The command-line arguments. If they name a saved connection, no connect string is expected.
  * @param env The environment variables, which may hold credentials.
@@ -76,7 +79,11 @@ export function addEnsembleQueryCommands(
 const createWatchesOption = (): Option =>
   new Option('--watches', 'also ask who watches what: with many watches this slows the servers down');
 
-/** @throws InvalidArgumentError if the text is not an integer from 1024 to 2^31 - 1. */
+/**
+ * Parses the argument of `zooscope who`.
+ *
+ * @throws InvalidArgumentError if it is neither a znode path nor a hexadecimal session id.
+ */
 function parsePathOrSession(argument: string): { readonly path: string } | { readonly session: bigint } {
   if (argument.startsWith('/')) return { path: parsePathArgument(argument) };
   const session = parseHexId(argument);

@@ -59,8 +59,8 @@ const formatWho = ({ who, whoFromPath }: Pick<ClientSession, 'who' | 'whoFromPat
   who === null ? '' : `${escapeForDisplay(who)}${whoFromPath ? formatConfidenceLabel('inferred') : ''}`;
 
 /**
- * Formats where and when a session was last seen. The source of a remembered name is not stored, so the name is always
- * labelled as inferred.
+ * Formats where and when a session was last seen. The client's name is always labelled as inferred, because the history
+ * does not record how it was determined.
  */
 export const formatSessionLastSeen = ({ address, who, server, atMs }: SessionLastSeen): string =>
   `${address}${who === null ? '' : ` (${formatWho({ who, whoFromPath: true })})`} on ${server} until ${new Date(atMs).toISOString()}`;

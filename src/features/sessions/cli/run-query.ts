@@ -1,4 +1,4 @@
-/** Runs `zooscope sessions`, `who` or `locks`. */
+/** Runs `zooscope sessions` or `zooscope who`. */
 
 import { join } from 'node:path';
 import { formatHexId } from '../../../core/model/zxid.ts';
@@ -29,7 +29,7 @@ export interface RunEnsembleQueryOptions extends QueryDeps {
   readonly command: EnsembleQueryCommand;
 }
 
-/** Runs `zooscope sessions`, `who` or `locks` and returns the exit code. */
+/** Runs `zooscope sessions` or `zooscope who` and returns the exit code. */
 export function runEnsembleQueryCommand(options: RunEnsembleQueryOptions): Promise<number> {
   const { task, at } = options.command;
   const path = pathOf(task);
@@ -60,7 +60,7 @@ function look(
   const registry = new ClientRegistry({
     asking: () => ensemble.asking,
     client: () => ensemble.client,
-    // Only the app records sessions. The CLI just reads those records.
+    // The CLI reads the session history but does not add to it. Only the app records sessions.
     memory: {
       recordConnected: () => Promise.resolve(),
       find: (session, servers) => rememberedSessions.find(session, servers),
@@ -73,8 +73,8 @@ function look(
 }
 
 /**
- * Servers may respond to four-letter commands even without a session, so the ensemble is unreachable only if both have
- * failed.
+ * Returns whether no session could be opened and no server replied to a four-letter command. Those commands can work
+ * without a session.
  */
 const isUnreachable = ({ stands }: CliEnsembleConnection, { servers }: Report): boolean =>
   !stands && servers.every(({ connections }) => connections === null);

@@ -9,9 +9,9 @@ export interface ClientIdentityHint {
   readonly machine: string | null;
 }
 
-/** A longer value is not treated as a name. */
+/** The maximum length of znode data that is treated as a client's name. */
 const MAX_NAME_LENGTH = 40;
-/** A larger value is not even decoded to look for a host. */
+/** The maximum size of znode data that is searched for a client's name or host. */
 const MAX_PARSED_BYTES = 16 * 1024;
 
 const IP = String.raw`\d{1,3}(?:\.\d{1,3}){3}`;
@@ -44,7 +44,10 @@ const CLIENT_PATH_PATTERNS: readonly (readonly [path: RegExp, name: string])[] =
   [/\/(?:members?|instances|workers)\/([^/]+)$/, '$1'],
 ];
 
-/** Returns a name derived from the paths, or else the name from the hint. Returns null if there is neither. */
+/**
+ * Guesses a client's name from the paths of its ephemeral znodes, or else uses the name found in their data. Returns
+ * null if neither gives a name.
+ */
 export function guessClientName(paths: readonly string[], hint: ClientIdentityHint | undefined): string | null {
   return guessNameFromPaths(paths) ?? hint?.name ?? null;
 }

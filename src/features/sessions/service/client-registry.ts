@@ -1,7 +1,7 @@
 /**
  * Builds the table of an ensemble's clients, and caches what was read about them. The number of queries does not grow
- * with the number of clients, expensive ones run only at the user's request, and all paths are relative to the
- * session's chroot.
+ * with the number of clients. Expensive queries run only at the user's request. All paths are relative to the session's
+ * chroot.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
@@ -26,7 +26,7 @@ import {
 import { suggestWhitelistSetting } from './whitelist-setting.ts';
 import { parseClientIdentityHint, type ClientIdentityHint } from './client-name.ts';
 
-/** The maximum number of values that are read per refresh to find the names of clients. */
+/** The maximum number of znodes that are read per refresh to find the names of clients. */
 const MAX_NAME_READS = 50;
 const MAX_CONCURRENT_READS = 8;
 /** Limits the list of a session's ephemeral znodes, and the list of its watches. */
@@ -43,7 +43,9 @@ export interface ClientRegistryDeps {
 }
 
 export interface SessionListOptions {
-  /** Whether to discard the cached refusals and earlier results. */
+  /**
+   * Whether to discard the cached results, including the list of four-letter commands that the servers do not allow.
+   */
   readonly anew?: boolean | undefined;
   readonly everything?: boolean | undefined;
   readonly further?: boolean | undefined;
@@ -198,7 +200,7 @@ export class ClientRegistry {
     return this.#scannedOwners;
   }
 
-  /** Reads the value of each session's first ephemeral znode, which names the client if the paths do not. */
+  /** Reads the data of each new session's first ephemeral znode, which may contain the client's name or host. */
   async #learnNames(owned: EphemeralOwnership | null, signal: CancelSignal | undefined): Promise<void> {
     const client = this.#parts.client();
     if (!isConnected(client)) return;
@@ -213,7 +215,8 @@ export class ClientRegistry {
         try {
           this.#hints.set(session, parseClientIdentityHint((await client.getData(path, { signal })).data));
         } catch (error) {
-          // The znode may be deleted or unreadable. A lost connection is reported elsewhere.
+          // Ignore ZooKeeper errors. The znode may be deleted or unreadable, and a lost connection is reported
+          // elsewhere.
           if (!(error instanceof ZooError)) throw error;
           if (error instanceof KeeperError) this.#hints.set(session, { name: null, machine: null });
         }

@@ -16,7 +16,10 @@ export interface SessionLocation {
   readonly address: string | null;
   /** The server that the session is connected to, as host:port from the connect string. */
   readonly server: string | null;
-  /** Null if no server lists the session but the lists may be incomplete. */
+  /**
+   * Whether the session is connected to a server. Null if this is unknown, because the servers' connection lists may be
+   * incomplete.
+   */
   readonly connected: boolean | null;
   /**
    * The local wall-clock time in milliseconds at which the session expires if it sends nothing more, or null if
@@ -29,7 +32,7 @@ export interface SessionLookupResult {
   readonly at: ReadonlyMap<bigint, SessionLocation>;
   /** The zoo.cfg line that would make the servers report the missing details, or null if nothing is missing. */
   readonly setting: string | null;
-  /** Why `connected` is null for some of these sessions. */
+  /** The reason why the connection state of some of these sessions is unknown. */
   readonly gap?: ConnectionListGap | null;
 }
 

@@ -53,11 +53,12 @@ async function listWithCons(
   const reply = await queryFourLetterCommand(context, server, 'cons', signal);
   if (reply === null) return NO_CONNECTION_LIST;
   const isKeeper = report?.product === 'keeper';
-  // Keeper does not list the connection that sent `cons`, so its reply is empty when it has no clients.
+  // ClickHouse Keeper does not list the connection that sent `cons`, so its reply is empty when it has no clients.
   const clients = isKeeper && report.connections === 0 && reply.trim() === '' ? [] : parseCons(reply);
   if (clients === null) return NO_CONNECTION_LIST;
   if (hasUnreadableConsLine(reply)) return { toldBy: 'cons', clients, gap: 'noList' };
-  // ZooKeeper lists only the port that was queried (ConsCommand). Keeper lists all its ports.
+  // ZooKeeper lists only the connections on the port that was queried (ConsCommand). ClickHouse Keeper lists those on
+  // all ports.
   const isComplete =
     isKeeper ||
     accountsForAllConnections(clients, report) ||
@@ -66,16 +67,21 @@ async function listWithCons(
 }
 
 /**
- * Returns whether `cons` has listed as many connections as `srvr` counts. `srvr` counts both client ports, including
- * its own connection (ZooKeeperServer.getNumAliveConnections). Other sessionless connections are ignored, so that they
- * cannot hide a client on the other port.
+ * Returns whether `cons` has listed as many connections as `srvr` counts. `srvr` counts the connections on both client
+ * ports, including the one that sent `srvr` (ZooKeeperServer.getNumAliveConnections).
+ *
+ * Only connections with a session are counted from `cons`. Otherwise a connection without a session could make up for a
+ * missing client on the other port.
  */
 function accountsForAllConnections(clients: readonly ClientConnection[], report: SrvrReport | null): boolean {
   const sessions = clients.filter(({ session }) => session !== null).length;
   return report?.connections != null && sessions + 1 >= report.connections;
 }
 
-/** `conf` prints -1 for a port that is not open. ZooKeeper 3.4 has no secure port. */
+/**
+ * Returns whether the reply to `conf` shows exactly one open client port. A port that is not open is printed as -1, and
+ * ZooKeeper 3.4 has no secure port.
+ */
 function hasOneClientPort(conf: string | null): boolean {
   return [...(conf ?? '').matchAll(/^(?:clientPort|secureClientPort)=\d+\s*$/gm)].length === 1;
 }

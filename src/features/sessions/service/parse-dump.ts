@@ -8,7 +8,10 @@ import { splitIntoCopiedLines } from '../../../core/base/utf8.ts';
 import { parseHexId } from '../../../core/model/zxid.ts';
 
 export interface SessionDump {
-  /** All sessions, except local sessions on other servers. Null if the reply lists only those with ephemeral znodes. */
+  /**
+   * The ids of all sessions, except local sessions on other servers. Null if the reply lists only the sessions that own
+   * ephemeral znodes.
+   */
   readonly sessions: ReadonlySet<bigint> | null;
   /**
    * When each session expires if it sends nothing more, in milliseconds by the local wall clock. Empty if this server
@@ -23,10 +26,15 @@ export interface SessionDump {
 const EPHEMERALS_HEADING = /^Sessions with Ephemerals \((\d+)\):/;
 const DEADLINE = /^\d+ expire at \w{3} \w{3} \d+ \d+:(\d{2}):(\d{2}) /;
 const QUARTER_HOUR_MS = 15 * 60_000;
-/** A deadline may be this far in the past, because clocks differ and a session expires shortly after its deadline. */
+/**
+ * How far in the past a session's expiry time may be. Clocks differ, and a session is removed shortly after its expiry
+ * time.
+ */
 const MAX_DEADLINE_AGE_MS = 60_000;
 
 /**
+ * Parses the reply to the `dump` command.
+ *
  * @param nowMs The wall-clock time of the reply.
  * @returns Null if the reply has an unknown format or was truncated.
  */
@@ -75,8 +83,9 @@ function parseEphemerals(lines: readonly string[]): Map<bigint, string[]> {
 }
 
 /**
- * Converts the minutes and seconds of a Java date to a timestamp near `nowMs`. The date's time zone name is ambiguous,
- * but zones differ by multiples of 15 minutes and a session expires within that time, so the hour is not needed.
+ * Converts an expiry time in the `dump` reply to a timestamp near `nowMs`. The reply's time zone name is ambiguous, so
+ * only the minutes and seconds are used. That is enough, because time zones differ by multiples of 15 minutes, and a
+ * session expires less than 15 minutes from now.
  */
 function resolveDeadline(minutes: number, seconds: number, nowMs: number): number {
   const offsetMs = ((minutes % 15) * 60 + seconds) * 1_000;

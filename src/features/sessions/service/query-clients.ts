@@ -98,7 +98,7 @@ export async function fetchSessionDump(
   return (await queryDump(context, servers.find(isLeader), false, signal)).dump;
 }
 
-/** Reads the member list. Servers that match no member by address are queried for their id. */
+/** Reads the ensemble's member list. If a server's address matches no member, that server is queried for its id. */
 async function readMembers(
   context: ServerQueryContext,
   servers: readonly ServerReply[],
@@ -153,8 +153,8 @@ function hasUnlistedSession(servers: readonly ServerReply[], dump: SessionDump |
 }
 
 /**
- * Lists the connections a second time. A session that connected or moved during the query is in `dump`, but missing
- * from the first lists.
+ * Lists the connections a second time. A session may have connected or changed servers after the first query. It then
+ * appears in `dump` but in no connection list.
  */
 function listAgain(
   context: ServerQueryContext,
@@ -179,8 +179,8 @@ async function queryServerClients(
   const server = formatServer(address);
   const startMs = context.clock.monotonicMs();
   const srvr = await queryFourLetterCommand(context, address, 'srvr', signal);
-  // Give up on a server that hangs. Each further command would wait just as long, and meanwhile the UI would show a
-  // lock's old holder.
+  // Stop querying a server that hangs. Each further command would wait just as long and delay the result, such as a
+  // lock's current holder.
   if (srvr === null && context.clock.monotonicMs() - startMs > SERVER_QUERY_TIMEOUT_MS / 2)
     return { ...NO_CONNECTION_LIST, server, address, report: null, connections: null, watches: null, refused: [] };
   const report = srvr === null ? null : parseSrvr(srvr);
@@ -220,8 +220,8 @@ async function queryDump(
 }
 
 /**
- * Returns whether `dump` would be large. There cannot be more ephemeral znodes than znodes, so `mntr` is needed only
- * for a large tree.
+ * Returns whether the reply to `dump` would be large. A small tree cannot have many ephemeral znodes, so `mntr` is
+ * queried only for a large tree.
  */
 async function isDumpLarge(
   context: ServerQueryContext,

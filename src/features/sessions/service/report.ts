@@ -50,7 +50,8 @@ export function buildSessionsReport(inputs: SessionReportInputs): Omit<SessionsR
     looked: [...(owned?.looked ?? [])],
     dumpLeft: round.dumpLeft,
     gap: round.gap,
-    // Only `dump` lists disconnected sessions, and only `cons` lists local sessions.
+    // A complete list needs both sources: only `dump` lists disconnected sessions, and only `cons` lists local
+    // sessions.
     listsAllSessions: round.gap === null && round.dump?.sessions != null && sessions.length <= MAX_REPORTED_SESSIONS,
     watchesAtMs: watches?.atMs ?? null,
     setting: suggestWhitelistSetting(round, false),
@@ -87,7 +88,7 @@ export function buildClientSession(
     requests: connection?.received ?? null,
     perSecond: computeRequestRate(before?.get(session), connection, earlier?.atMs ?? 0, round.atMs),
     timeoutMs: connection?.timeoutMs ?? round.dump?.timeoutMs.get(session) ?? null,
-    // Finding no znode in a part of the tree does not mean that the session has none.
+    // If only part of the tree was scanned and none of this session's znodes was found, the count is unknown and not 0.
     ephemerals: owned === null || (owned.looked !== null && nodes.length === 0) ? null : nodes.length,
     countsAllEphemerals: owned?.looked === null,
     nodes: nodes.slice(0, MAX_NODES_SHOWN),
@@ -97,7 +98,7 @@ export function buildClientSession(
   };
 }
 
-/** Returns null unless the server that the session is connected to has listed its watches. */
+/** Returns the paths that a session watches, or null if the session's server has not listed its watches. */
 export function findWatchedPaths(
   session: bigint,
   connection: ServerClientConnection | undefined,
@@ -108,8 +109,8 @@ export function findWatchedPaths(
 }
 
 /**
- * Returns the requests per second between two polls. Returns null if the client has reconnected, because a new
- * connection counts from zero.
+ * Returns the requests per second between two polls. Returns null if the client has reconnected, because the server's
+ * request counter then restarts at zero.
  */
 function computeRequestRate(
   before: ServerClientConnection | undefined,

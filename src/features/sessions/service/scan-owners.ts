@@ -1,6 +1,6 @@
 /**
- * Finds the owners of ephemeral znodes by reading the tree, for servers that refuse `dump`. It reads a limited number
- * of znodes breadth first, samples long child lists, and sets no watches.
+ * Finds the owners of ephemeral znodes by reading the tree, for servers that do not allow the `dump` command. It reads
+ * a limited number of znodes breadth first, samples long child lists, and sets no watches.
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';

@@ -1,7 +1,7 @@
 /**
  * Stores the sessions that were seen in the last week, so that a session can still be identified after it has ended.
- * Each process appends to its own daily log, so that processes cannot corrupt each other's. Read and write failures are
- * only logged.
+ * Each process appends to its own daily log file, so that concurrent processes cannot corrupt a file. Read and write
+ * failures are only logged.
  */
 
 import * as v from 'valibot';
@@ -16,11 +16,11 @@ import type { LogFolder } from '../../../app/service/ports.ts';
 import { createRandomId } from '../../../app/service/util/ids.ts';
 import { ServiceKey } from '../../../app/service/service-registry.ts';
 
-/** The folder that stores the client sessions that the app has seen. */
+/** The service key of the folder that stores the session history. */
 export const SESSIONS_FOLDER = new ServiceKey<LogFolder>('sessions folder');
 
 export const SESSION_HISTORY_DAYS = 7;
-/** The limit per day and process. Further sessions are not written. */
+/** The maximum number of lines that one process writes per day. Further sessions are not written. */
 const MAX_LINES_PER_LOG = 50_000;
 /**
  * A session that stays connected is written again at this interval, so that its last-seen time is nearly current after
@@ -28,7 +28,7 @@ const MAX_LINES_PER_LOG = 50_000;
  */
 const REWRITE_INTERVAL_MS = 5 * 60_000;
 const DAY_MS = 86_400_000;
-/** The limit for sessions in memory. Beyond it, the oldest are evicted. */
+/** The maximum number of sessions that are kept in memory. Beyond it, the oldest are evicted. */
 const MAX_CACHED_SESSIONS = 200_000;
 
 const LogLineSchema = v.object({
@@ -108,8 +108,8 @@ export class SessionHistory {
   }
 
   /**
-   * Like `find`, but searches all servers. A session id contains its server's start time, so two ensembles are unlikely
-   * to share one.
+   * Returns where a session was last seen on any server in the history. A session id contains its server's start time,
+   * so two ensembles are unlikely to use the same id.
    */
   async findAnywhere(session: bigint): Promise<SessionLastSeen | null> {
     await (this.#loading ??= this.#load());

@@ -18,7 +18,7 @@ export interface SessionsDeps {
   readonly connections: ConnectionsService;
 }
 
-/** The handlers of `sessions.*`. */
+/** Creates the handlers of the `sessions.*` calls. */
 export function createSessionHandlers(
   deps: SessionsDeps,
 ): HandlersOf<'sessions.list' | 'sessions.watches' | 'sessions.belongings' | 'sessions.remembered' | 'sessions.who'> {

@@ -6,8 +6,8 @@ import type { EnsembleClientsSnapshot } from './query-clients.ts';
 const WATCH_COMMANDS = ['wchc', 'wchp'];
 
 /**
- * Returns the zoo.cfg line that enables the missing commands, or null if none is missing. It replaces the existing
- * line, so it also includes the commands that health monitoring needs.
+ * Returns the `4lw.commands.whitelist` line for zoo.cfg that enables the missing commands, or null if none is missing.
+ * The line also has the commands that health monitoring needs, because it replaces the user's existing line.
  *
  * @param watches Whether the watch lists were needed but unavailable.
  */

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Explains which information the servers withhold, and shows the zoo.cfg line that enables it. After the user dismisses
- * the note, only the connection's health checks mention it.
+ * Explains which information the servers do not report, and shows the zoo.cfg line that enables it. The user can
+ * dismiss the note. The missing setting then appears only in the connection's health checks.
  */
 import { X } from '@lucide/vue';
 import { computed, ref } from 'vue';

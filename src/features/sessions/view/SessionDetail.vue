@@ -34,7 +34,10 @@ const title = computed(() => {
     return lastSeen.value?.who ?? t(hasEnded.value ? 'sessions.detail.ended' : 'sessions.detail.unlisted');
   return client.who ?? t(client.own ? 'sessions.thisWindow' : 'sessions.unknownWho');
 });
-/** A name from an earlier poll is treated as inferred too, because its source is not stored. */
+/**
+ * Whether the client's name is a guess. A name from the session history always counts as one, because the history does
+ * not record how it was determined.
+ */
 const isNameInferred = computed(() => (client === null ? lastSeen.value?.who != null : client.whoFromPath));
 const rows = computed(() => {
   const all: [label: string, text: string | null | undefined, mono?: boolean][] = [

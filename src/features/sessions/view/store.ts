@@ -51,7 +51,10 @@ async function fetchSessionDetails(
   return { belongings: null, last: await getBackend().call('sessions.remembered', params) };
 }
 
-/** Refreshes a connection from `start` until `stop`. It skips a refresh while the window is hidden. */
+/**
+ * Creates a poller that calls `refresh` periodically for each connection, between `start` and `stop`. It skips a
+ * refresh while the window is hidden.
+ */
 function createPoller(refresh: (connectionId: string) => Promise<void>) {
   const timers = new Map<string, ReturnType<typeof setInterval>>();
   const stop = (connectionId: string): void => clearInterval(timers.get(connectionId));

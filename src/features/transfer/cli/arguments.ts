@@ -1,4 +1,7 @@
-/** Parsers for the arguments that only transfer commands have: sides, parts of a file and policies. */
+/**
+ * Parses the arguments that only transfer commands have: the source and target, a subtree inside an export file, and
+ * the conflict policy.
+ */
 
 import { InvalidArgumentError } from 'commander';
 import { CONFLICT_POLICIES, type ConflictPolicy } from '../../../core/transfer/api.ts';
@@ -7,9 +10,10 @@ import { looksLikeDataDirPath } from '../../../app/cli/server-files/data-dir-arg
 import type { FileSideArgument, LiveSideArgument, TransferSideArgument } from './parsed-command.ts';
 
 /**
- * Parses the source and path that identify a subtree of an ensemble. The source may be a saved connection.
+ * Parses the connect string and path that identify a subtree of an ensemble. The connect string may be the placeholder
+ * for a saved connection.
  *
- * @throws InvalidArgumentError if either is invalid.
+ * @throws InvalidArgumentError if the connect string or the path is invalid.
  */
 export function readLive(connect: string, path: string): LiveSideArgument {
   return { kind: 'live', connect: parseSourceArgument(connect), path: parsePathArgument(path) };
@@ -26,7 +30,11 @@ export function readPart(text: string): string {
   return path.slice(1);
 }
 
-/** @throws InvalidArgumentError if the text is not an integer from 1024 to 2^31 - 1. */
+/**
+ * Parses the value of `--policy`.
+ *
+ * @throws InvalidArgumentError if the text is not the name of a conflict policy.
+ */
 export function readPolicy(text: string): ConflictPolicy {
   const policy = CONFLICT_POLICIES.find((each) => each === text);
   if (policy === undefined) throw new InvalidArgumentError(`It must be one of ${CONFLICT_POLICIES.join(', ')}.`);
@@ -34,7 +42,7 @@ export function readPolicy(text: string): ConflictPolicy {
 }
 
 /**
- * Describes an export file as one side of a command.
+ * Creates the argument that names an export file as the source of an import or as one side of a diff.
  *
  * @param edited Whether the user has deliberately edited the file.
  */
@@ -46,8 +54,9 @@ export const fileText = (file: string, part: string, edited: boolean): FileSideA
 });
 
 /**
- * Parses the two sides of `diff`. A file takes one argument, and a subtree takes two (connect string and path). With
- * three arguments, the second decides which side is the file, because a connect string never starts with a slash.
+ * Parses the two sides of `diff`. A file takes one argument, and a subtree takes two (connect string and path). If
+ * there are three arguments and the second starts with a slash, the subtree normally comes first, because a connect
+ * string never starts with a slash.
  *
  * @throws InvalidArgumentError if the arguments do not form two valid sides.
  */

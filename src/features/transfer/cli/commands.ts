@@ -303,7 +303,7 @@ function parseConflictOptions({ policy = 'stop', removeExtra }: RawOptions): {
 }
 
 function createSharedOptions({ hasTwoEnsembles, isResumable }: CommandSpec): Option[] {
-  // The value is validated later, because commander's error message would repeat it and it may be a password.
+  // Validate the value later. Commander's error message would print it, and it may contain a password.
   const auth = (flags: string, what: string): Option =>
     new Option(flags, what).argParser((text: string, previous: readonly string[] = []) => [...previous, text]);
   return [

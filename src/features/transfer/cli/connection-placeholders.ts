@@ -11,8 +11,8 @@ import type { TransferCommandSettings } from './parsed-command.ts';
 type SideAccessSettings = Pick<TransferCommandSettings, 'accessFrom' | 'accessTo'>;
 
 /**
- * Inserts the saved-connection placeholder wherever a connect string was omitted. The omission can be detected because
- * a path starts with a slash and a connect string never does.
+ * Inserts a placeholder wherever `--connection` replaces a connect string. An omitted connect string can be detected,
+ * because the path that follows it starts with a slash and a connect string never does.
  *
  * @param usage The command's name followed by the names of its arguments.
  * @throws InvalidArgumentError if there are too few or too many arguments, or if a side has both a connect string and a
@@ -45,12 +45,16 @@ export function insertConnectionPlaceholders(
   return args;
 }
 
-/** Handles `diff`, where each side is a file, a path in a saved connection, or a connect string followed by a path. */
+/**
+ * Inserts the placeholders for `diff`. Each of its sides is a file, a path in a saved connection, or a connect string
+ * followed by a path.
+ */
 function insertDiffPlaceholders(args: string[], saved: readonly boolean[]): readonly string[] {
   const [from = false, to = false] = saved;
   const isPath = (at: number): boolean => startsWithSlash(args[at]) && !isExportFile(args[at] ?? '');
   if (from && isPath(0)) args.splice(0, 0, SAVED);
-  // A connect string is always followed by a path.
+  // Find the index at which the second side starts. The first side takes two arguments if it is a connect string and a
+  // path.
   const second = startsWithSlash(args[1]) && args.length > 2 ? 2 : 1;
   if (to && isPath(second) && args.length === second + 1) args.splice(second, 0, SAVED);
   const isLive = [

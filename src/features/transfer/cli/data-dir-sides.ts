@@ -1,4 +1,7 @@
-/** Determines which sides of a transfer are a server's files, and at which point in time they are read. */
+/**
+ * Determines whether the source or target of a transfer is a server's data directory, and at which point in time its
+ * tree is read.
+ */
 
 import { InvalidArgumentError } from 'commander';
 import {

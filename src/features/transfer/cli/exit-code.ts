@@ -9,7 +9,7 @@ const EXIT_DONE = 0;
  * The exit code if `diff` found differences, or if another command had znodes that failed or were unexpectedly skipped.
  */
 export const EXIT_TRANSFER_INCOMPLETE = 1;
-/** The job stopped early and can be continued with `--resume`. */
+/** The exit code of a job that stopped early and can be continued with `--resume`. */
 const EXIT_STOPPED = 3;
 /** The exit code of a job that stopped early and cannot be resumed. */
 export const EXIT_TRANSFER_FAILED = 4;
@@ -35,8 +35,8 @@ const USAGE_CODES = [
 ];
 
 /**
- * The error codes of a job that stops because znodes in the target differ. A dry run that ends with one of them has
- * done its task: it has found that the real job would be incomplete.
+ * The error codes of a job that stops because znodes in the target differ. In a dry run they are not a failure, and
+ * only show that the real job would be incomplete.
  */
 const CONFLICT_CODES = ['Exists', 'MoveIncomplete'];
 
@@ -56,7 +56,7 @@ export interface TransferExitInfo {
   readonly end: JobResult;
   readonly isDiff: boolean;
   readonly dryRun: boolean;
-  /** Whether the job reads a file. An unreadable file is then a usage error, like a damaged one. */
+  /** Whether the job reads an export file. If so, an unreadable file counts as a usage error. */
   readonly readsFile: boolean;
   /** The number of existing znodes that were skipped because the policy is `skip`. */
   readonly skipped: number;
@@ -70,8 +70,8 @@ export function getTransferExitCode({ end, isDiff, dryRun, readsFile, skipped, w
   const { counts, leftOut } = progress;
   if (dryRun && hasStoppedOnConflict(end)) return EXIT_TRANSFER_INCOMPLETE;
   if (state === 'stopped' || state === 'cancelled') {
-    // A file that changes during an import is rejected midway. That is not a usage error, because znodes were already
-    // written.
+    // An error counts as a usage error only if nothing was written. For example, an import fails midway if its file
+    // changes.
     const hasWritten = counts.create + counts.change + counts.remove > 0;
     const isUsageError =
       failure !== null &&

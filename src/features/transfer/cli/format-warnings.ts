@@ -5,7 +5,10 @@ import type { JobResult } from '../../../core/transfer/api.ts';
 import { formatNodeCount } from '../../../app/cli/text-format.ts';
 import type { TransferCommand } from './parsed-command.ts';
 
-/** Warnings about History are missing on purpose, because CLI transfers are not recorded in History. */
+/**
+ * The text of each warning that the CLI prints. Warnings about the undo history are omitted, because CLI transfers are
+ * not recorded in it.
+ */
 const WARNING_FORMATTERS: Partial<Record<JobWarningKind, (nodes: string, paths: string) => string>> = {
   lockout: (nodes, paths) =>
     `the new ACLs lock this session out of ${nodes}: ${paths}. To keep access, log in as a user that they name.`,

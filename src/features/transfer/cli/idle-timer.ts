@@ -1,6 +1,6 @@
 /**
- * Measures how long a job has made no progress. A server can keep a session alive by replying to pings while it replies
- * to no other request.
+ * Measures how long a job has made no progress. The session timeout cannot detect this, because a server may reply to
+ * pings and to nothing else.
  */
 
 import type { JobProgress } from '../../../core/transfer/api.ts';

@@ -17,7 +17,7 @@ export interface TransferJobFolder {
   readonly log: AppendOnlyLog;
   /** Whether the log has entries from an earlier run. */
   readonly interrupted: boolean;
-  /** Returns whether the log has any entries after the job's description. */
+  /** Returns whether the job has recorded any progress. The first line of the log only describes the job. */
   hasProgress(): Promise<boolean>;
   /**
    * Releases the folder's lock.

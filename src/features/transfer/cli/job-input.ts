@@ -125,7 +125,10 @@ async function createLiveSideOpeners(sides: TransferSides, deps: OpenDataDirDeps
   return { readDataDirSide, openSource, openTarget };
 }
 
-/** A dry run never opens its output file, so it needs this check to report that the real run would fail. */
+/**
+ * Throws if the output file already exists. A dry run never opens that file, so it needs this check to report that the
+ * real run would fail.
+ */
 async function rejectExistingFile(file: string): Promise<void> {
   if ((await stat(file).catch(() => null))?.isFile() !== true) return;
   throw new UsageError('FileExists', `${file} is there already; --overwrite-file replaces it`);

@@ -139,7 +139,7 @@ class KindCollector implements SnapshotTarget, NodeKindResolver {
   }
 
   finish(): void {
-    // The digest cannot be checked, because it covers znodes that this collector does not keep.
+    // The snapshot's digest cannot be verified, because it covers all znodes and this collector keeps only some.
   }
 
   clear(): void {

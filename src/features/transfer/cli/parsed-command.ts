@@ -57,7 +57,10 @@ export type TransferTask =
 export interface TransferCommandSettings {
   readonly dryRun: boolean;
   readonly acl: boolean;
-  /** If `acl` is false, new znodes inherit their parent's ACL instead of being open to everyone. */
+  /**
+   * Set by `--inherit-acl`. New znodes then inherit their parent's ACL instead of being open to everyone. It applies
+   * only if `acl` is false.
+   */
   readonly inheritAcl?: true;
   readonly ephemerals: boolean;
   /** The maximum number of znodes per second, or null for no limit. */

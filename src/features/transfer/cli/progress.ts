@@ -11,8 +11,8 @@ import { formatByteSize, formatCount, formatNodeCount, formatElapsedTime } from 
 const LOG_INTERVAL_MS = 10_000;
 
 /**
- * Every job starts by waiting for a connection, so waiting is not reported for this long. The delay is shorter if an
- * attempt has already failed.
+ * How long after the start "waiting for a connection" is not reported, because every job begins that way. The second,
+ * shorter delay applies if a connection attempt has already failed.
  */
 const INITIAL_QUIET_MS = 2_000;
 const INITIAL_QUIET_AFTER_FAILURE_MS = 1_000;
@@ -21,6 +21,8 @@ const REPORT_SILENCE_AFTER_MS = 5_000;
 
 export interface ProgressLine {
   /**
+   * Shows the current progress.
+   *
    * @param failure Why the ensemble is unreachable, or null if no reason is known.
    * @param silentMs The time since the last reply.
    */
@@ -55,7 +57,8 @@ export function createProgressLine({ columns, write, nowMs }: ProgressLineOption
         write(`\r${shown}\u001b[K`);
         return;
       }
-      // The wait has ended, but there is either no progress to report yet or the final report is about to be printed.
+      // The job has stopped waiting for a connection. Print nothing if there is no progress yet, or if the final report
+      // follows.
       if (state === 'waiting' && !isWaiting && (progress.nodes === 0 || progress.phase === 'finished')) {
         state = progress.state;
         shownAtMs = nowMs();

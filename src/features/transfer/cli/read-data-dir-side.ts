@@ -1,4 +1,4 @@
-/** Builds one side of a transfer job from a server's snapshots and transaction logs. */
+/** Builds the source of a transfer job, or one side of a diff, from a server's snapshots and transaction logs. */
 
 import { UsageError } from '../../../core/model/errors.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';

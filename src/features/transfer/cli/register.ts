@@ -14,7 +14,8 @@ export const transferCli: CliRegistration<TransferCommand> = {
   define: addTransferCommands,
   async run(command, { deps, env }) {
     const { runTransferCommand } = await import('./run-transfer-command.ts');
-    // The JSON report contains error messages. Exported data does not pass through this function.
+    // Mask any secrets from the command line in the JSON report, whose error messages may quote them. Exported data is
+    // written separately and is not masked.
     const mask = createArgumentMask(process.argv.slice(2));
     const report = { ...streams, stdout: (text: string) => streams.stdout(mask(text)) };
     return runTransferCommand({ ...deps, ...report, command, env });

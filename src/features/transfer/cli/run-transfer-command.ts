@@ -10,8 +10,8 @@ import { runTransfer, type RunTransferOptions } from './run-transfer.ts';
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 const DEFAULT_COLUMNS = 80;
 /**
- * Each request in flight adds a listener to the job's signal, and by default Node warns about a leak above 10
- * listeners.
+ * The listener limit for abort signals. Each request in flight adds a listener, and by default Node warns about a leak
+ * above 10.
  */
 const MAX_SIGNAL_LISTENERS = 1_000;
 

@@ -156,7 +156,9 @@ function isWithoutAcl({ action, reason }: JobNodeResult): boolean {
   return (action === 'create' || action === 'change') && (reason === 'aclMasked' || reason === 'aclNotSet');
 }
 
-/** Adds the cause to an Unreachable failure. The job knows only that it timed out, but the route knows why. */
+/**
+ * Appends the reason for the connection failure to an Unreachable error. The job itself reports only that it timed out.
+ */
 function addConnectionFailure(end: JobResult, connectionFailure: string | null): JobResult {
   if (connectionFailure === null || end.failure?.code !== 'Unreachable') return end;
   return { ...end, failure: new UsageError('Unreachable', `${end.failure.message}; ${connectionFailure}`) };
@@ -174,9 +176,7 @@ async function addMissingChrootHint(end: JobResult, sides: TransferSides): Promi
     : { ...end, failure: new UsageError('NoNode', `the chroot ${chroot} does not exist: ${failure.message}`) };
 }
 
-/**
- * Adds the command-line option that solves a failure to its message, because the original message does not mention it.
- */
+/** Appends a hint to a failure's message that names the command-line option that fixes it. */
 function addOptionHint(end: JobResult, isExport: boolean): JobResult {
   const { failure } = end;
   if (failure?.code === 'BadExport' && failure.message === 'empty')
@@ -210,7 +210,8 @@ async function addFailureHints(end: JobResult, sides: TransferSides, { verb }: T
 function printWarningsAndFailure(end: JobResult, { command: { settings }, stderr }: RunTransferOptions): void {
   const { state, failure, cautions = [] } = end;
   for (const warning of listPrintableJobWarnings(end)) {
-    // --quiet must not hide that a znode is more accessible than requested.
+    // Print the warning about a remaining temporary ACL even with --quiet, because the znode is more accessible than
+    // requested.
     if (!settings.quiet || warning.kind === 'temporaryAcl') stderr(`zooscope: ${formatCliJobWarning(warning)}\n`);
   }
   if (!settings.quiet)

@@ -13,7 +13,11 @@ import { formatByteSize, formatCount, formatNodeCount, formatElapsedTime } from 
 
 export interface TransferReport {
   items(items: readonly JobNodeResult[]): void;
-  /** @param isResumable Whether the job can be continued with `--resume`. */
+  /**
+   * Writes the final summary.
+   *
+   * @param isResumable Whether the job can be continued with `--resume`.
+   */
   end(end: JobResult, isResumable: boolean): void;
 }
 
@@ -113,7 +117,11 @@ function formatSummary(end: JobResult, task: TransferTask, dryRun: boolean, isRe
   return lines;
 }
 
-/** @param isWritten Whether an export has produced its file. */
+/**
+ * Formats the number of znodes for each outcome.
+ *
+ * @param isWritten Whether an export has produced its file.
+ */
 function formatCounts(task: TransferTask, counts: JobResult['progress']['counts'], isWritten: boolean): string {
   const exported = isWritten ? 'written' : 'read';
   const labelledCounts: readonly (readonly [number, string])[] =

@@ -44,8 +44,8 @@ export interface TransferSides {
   /** Creates the session factory for one side of the command. */
   createSource(side: LiveSideArgument, which: TransferSideName): Promise<JobSessionProvider>;
   /**
-   * Returns why an ensemble is currently unreachable, and which one if there are two. Returns null if no reason is
-   * known.
+   * Returns why an ensemble is currently unreachable, or null if no reason is known. If the command uses two ensembles,
+   * the text names the affected one.
    */
   describeFailure(): string | null;
   /** Returns the first chroot of the command's ensembles that does not exist, or null if none is missing. */
@@ -65,7 +65,11 @@ export interface OpenTransferSidesOptions {
   readonly logger: Logger;
 }
 
-/** @throws UsageError if the access options or the saved connections cannot be used. */
+/**
+ * Resolves the connection settings of the command's source and target, and prompts for any passwords.
+ *
+ * @throws UsageError if the access options or the saved connections cannot be used.
+ */
 export async function openTransferSides(options: OpenTransferSidesOptions): Promise<TransferSides> {
   const {
     command: { task, settings },
@@ -159,7 +163,7 @@ async function warnIfProduction(
   (await checkProductionTarget(options.dataDirectory, target, (text) => options.terminal.print(text))).warn();
 }
 
-/** @param promptAbort Cancels every prompt, in addition to each prompt's own signal. */
+/** Wraps a prompt function so that `promptAbort` cancels any open prompt. */
 function toCancellablePrompt(ask: RoutePrompter | undefined, promptAbort: AbortSignal): Pick<RouteSettings, 'ask'> {
   if (ask === undefined) return {};
   return {
@@ -203,7 +207,8 @@ function createAccessResolver({
 }
 
 /**
- * Returns the live side that is read and the live side that is written. For `diff`, returns its first and second side.
+ * Returns the ensemble subtrees that the task reads and writes, in that order. For `diff`, these are its first and
+ * second side. A side that is a file or absent is null.
  */
 function getLiveSides(task: TransferTask): readonly [LiveSideArgument | null, LiveSideArgument | null] {
   const live = (side: TransferSideArgument): LiveSideArgument | null => (side.kind === 'live' ? side : null);

@@ -47,7 +47,10 @@ const {
   path: string;
   /** Limits an export or a copy to these znodes. The paths are relative to `path`. */
   only?: readonly string[] | undefined;
-  /** Whether `only` holds search results. Their descendants are excluded unless the user opts in. */
+  /**
+   * Whether `only` holds search results. If so, the descendants of those znodes are excluded unless the user includes
+   * them.
+   */
   exact?: boolean | undefined;
   /** A complete job specification. If it is given, the form is skipped and the preview starts immediately. */
   ready?: WriteJobSpec | null | undefined;
@@ -110,8 +113,8 @@ const canWrite = computed(
     target.value?.readOnly === false,
 );
 /**
- * The action named on the submit button. A job that skipped the form can be a deletion, a restore or part of a
- * comparison.
+ * The action named on the submit button. If the dialog was opened with a complete job, the action can also be to
+ * delete, to restore, or to apply changes from a comparison.
  */
 const submitAction = computed(() => {
   if (kind === 'import' || kind === 'move' || kind === 'delete') return kind;

@@ -104,8 +104,8 @@ watch(
 
 const workbench = useWorkbenchStore();
 /**
- * A user who enters a parent path usually wants the znode to go below it under its current name, so that path is
- * suggested.
+ * Suggested target paths for a copy or move. A user who enters a parent path usually wants the znode to keep its name
+ * below that parent.
  */
 const suggestedPaths = computed(() => {
   if (many || (kind !== 'copy' && kind !== 'move')) return [];

@@ -1,4 +1,4 @@
-/** The dialogs that export, import, copy, move and compare subtrees. */
+/** Messages for the dialogs that export, import, copy, move and compare subtrees. */
 
 export const transfer = {
   titles: {

@@ -6,7 +6,10 @@ import type { TransferSide, TransferJobSpec } from '../../../app/view/stores/job
 import type { TransferSelectionEntry } from '../../../app/view/base/selection-choices.ts';
 
 export const TRANSFER_KINDS = ['export', 'import', 'copy', 'move', 'compare'] as const;
-/** `delete` has no form. The dialog receives it as a complete job specification. */
+/**
+ * The kinds of job that the transfer dialog can run. `delete` has no form, so the dialog receives it as a complete job
+ * specification.
+ */
 export type TransferKind = (typeof TRANSFER_KINDS)[number] | 'delete';
 export const TRANSFER_CONFLICT_POLICIES = ['skip', 'unchanged', 'overwrite', 'stop'] as const;
 export const EXPORT_COMPRESSIONS = ['gzip', 'zstd', 'none'] as const;
@@ -41,9 +44,9 @@ export interface TransferTargetContext {
 }
 
 /**
- * Returns the default target path. In another ensemble, it is the source path. In the same ensemble, it is below the
- * parent that was used last. Without such a parent, a copy gets a `-copy` suffix, and a move starts with the source
- * path for the user to edit.
+ * Returns the default target path of a transfer. In another ensemble, it is the source path. In the same ensemble, it
+ * is below the parent of the previous transfer's target. If there is no such parent, a copy gets a `-copy` suffix, and
+ * a move gets the source path for the user to edit.
  */
 export function getDefaultTransferTargetPath(
   kind: TransferKind,
@@ -57,8 +60,8 @@ export function getDefaultTransferTargetPath(
 }
 
 /**
- * Suggests other target paths for a copy or a move: the znode's current name below the entered path, and below the
- * parent that was used last.
+ * Suggests other target paths for a copy or a move. They keep the znode's name, and put it below the entered path or
+ * below the parent of the previous transfer's target.
  */
 export function suggestTransferTargetPaths(
   path: string,
@@ -97,9 +100,10 @@ export function suggestImportPaths(
 ): ImportPathSuggestions {
   // A ZooNavigator export does not record its original location, and ZooNavigator imports it below the selected znode.
   if (format === 'zoonavigator') return { original: here, below: here };
-  // The other third-party formats contain absolute paths.
+  // The other third-party formats store absolute paths, so importing at `/` restores the original locations.
   if (source === null || root === null) return { original: '/', below: here };
-  // The app records the connection name as the source. The CLI records the connect string, which may include a chroot.
+  // Extract the source's chroot, if any. An export from the CLI records a connect string as its source, while the app
+  // records the connection name.
   const [, sourceChroot = ''] = /^[^/\s]+:\d+(\/.*)$/.exec(source) ?? [];
   const serverPath = `${sourceChroot}${root === '/' ? '' : root}` || '/';
   const isInsideChroot = chroot !== '' && (serverPath === chroot || serverPath.startsWith(`${chroot}/`));

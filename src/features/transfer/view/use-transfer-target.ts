@@ -14,7 +14,11 @@ export interface TransferTargetDefaults {
   readonly remember: (spec: TransferJobSpec) => void;
 }
 
-/** @param many Whether several znodes go below the target path, each under its own name. */
+/**
+ * Provides the default target connection and path for the transfer dialog.
+ *
+ * @param many Whether several znodes go below the target path, each under its own name.
+ */
 export function useTransferTargetDefaults({
   kind,
   connectionId,
@@ -33,7 +37,10 @@ export function useTransferTargetDefaults({
   const otherWritableConnections = connections.list.filter(
     (state) => state.connectionId !== connectionId && getSourceCapabilities(state).write,
   );
-  /** Data from a file defaults to the first writable connection. A comparison defaults to another ensemble. */
+  /**
+   * The default target connection, if it is not the source. For an opened file it is the first writable connection. For
+   * a comparison it is another ensemble.
+   */
   const preferredId = isFile
     ? (connections.list.find((state) => !state.readOnly)?.connectionId ?? '')
     : kind === 'compare'

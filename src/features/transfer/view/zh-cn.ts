@@ -1,4 +1,4 @@
-/** The dialogs that export, import, copy, move and compare subtrees. */
+/** Messages for the dialogs that export, import, copy, move and compare subtrees. */
 
 import type { TranslationOf } from '../../../app/view/i18n/message-types.ts';
 import type * as en from './en.ts';

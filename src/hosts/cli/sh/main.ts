@@ -8,7 +8,7 @@ import { locateAppFiles } from '../../../app/node/app-files.ts';
 import { extractPasswordsFromEnv } from '../../../app/cli/access/passwords.ts';
 import { createRunContext, stderr } from '../../../app/cli/run-context.ts';
 import { runAsMainProcess } from '../../../app/cli/run-process.ts';
-// Importing ../features.ts would bundle the implementation of every command into this file.
+// Register only the console. Importing the list of all features would bundle every command into this file.
 import { consoleCli } from '../../../features/console/cli/register.ts';
 import { parseArguments } from '../program.ts';
 

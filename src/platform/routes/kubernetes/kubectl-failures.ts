@@ -12,11 +12,17 @@ const MAX_DETAIL_LENGTH = 400;
 export const createKubernetesError = (code: KubernetesErrorCode, message: string): DialError =>
   new DialError(message, { layer: 'tunnel', code });
 
-/** Older releases of kubectl name the ports before the cause. Newer ones, such as 1.37, append them as log fields. */
+/**
+ * Matches kubectl's message that a pod refused a forwarded port. Older releases name the ports before the cause. Newer
+ * ones, such as 1.37, append the ports as log fields.
+ */
 const REFUSED_PORT =
   /error occurred forwarding(?: \d+ -> (?<before>\d+):.*connection refused|".*connection refused.* remotePort=(?<after>\d+))/i;
 
-/** A cause that contains a line break, as socat's does, is logged as an indented block between `err=<` and `>`. */
+/**
+ * Joins multi-line log entries into single lines. kubectl logs a multi-line cause, such as an error from socat, as an
+ * indented block between `err=<` and `>`.
+ */
 const joinLogBlocks = (stderr: string): string => stderr.replace(/\r?\n(?=\t| >)/g, '');
 
 /** Returns an error if kubectl's output shows that the pod refused a forwarded connection. Otherwise returns null. */

@@ -15,8 +15,8 @@ import { resolveKubernetesContext, type PinnedKubernetesAccess } from './lookups
 import { KubectlPortForward } from './port-forward.ts';
 
 /**
- * kubectl closes all its connections when one of them fails, so four-letter commands use a different process than the
- * session.
+ * The maximum number of kubectl processes per server. kubectl closes all its connections when one fails, so the session
+ * and the four-letter commands use separate processes.
  */
 const FORWARDS_PER_SERVER = 2;
 /** After a failure, new attempts fail immediately for this long, so that retries do not overload the cluster's API. */

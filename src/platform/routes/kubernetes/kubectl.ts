@@ -14,7 +14,7 @@ import { killChildProcess, prepareSpawnArguments } from '../../processes/windows
 import type { DialError } from '../dial.ts';
 import { createKubernetesError, parseKubectlError } from './kubectl-failures.ts';
 
-/** The timeout is long because a credential plugin may wait for a login in the browser. */
+/** The timeout for a kubectl command. It is long because a credential plugin may wait for a login in the browser. */
 export const KUBECTL_TIMEOUT_MS = 60_000;
 const MAX_STDOUT_LENGTH = 64 * 1024 * 1024;
 const MAX_STDERR_LENGTH = 8_192;

@@ -1,12 +1,15 @@
 /**
- * Chooses how ssh starts the askpass program. A prompt can contain text from the server, so no shell may parse it.
- * That rules out a batch file on Windows, because cmd.exe interprets the arguments of one.
+ * Chooses how ssh starts the askpass program. A prompt can contain text from the server, so no shell may parse it. That
+ * rules out a batch file on Windows, because cmd.exe interprets a batch file's arguments.
  */
 
 import { execFile } from 'node:child_process';
 import { win32 } from 'node:path';
 
-/** `win32` is Microsoft's port, which calls CreateProcess. `posix` calls exec, as the ssh of Git for Windows does too. */
+/**
+ * The kind of OpenSSH build. `win32` is Microsoft's port, which starts programs with CreateProcess. `posix` builds,
+ * including the one in Git for Windows, use exec.
+ */
 export type SshVariant = 'posix' | 'win32';
 
 type Environment = Readonly<Record<string, string | undefined>>;

@@ -57,9 +57,11 @@ socket.on('end', () => (answer.endsWith('\\n') ? process.stdout.write(answer, ()
 
 const ASKPASS_PROGRAM_FILE: ExecutableScriptFile = { name: 'askpass.cjs', text: ASKPASS_SOURCE };
 /**
- * A wrapper script, because SSH_ASKPASS cannot include arguments on POSIX. ELECTRON_RUN_AS_NODE is set here so that a
- * ProxyCommand does not inherit it. The other variables are for Git for Windows, where the shell stays between ssh and
- * Node and would rewrite arguments that look like paths.
+ * The shell script that starts the askpass program. It is needed because SSH_ASKPASS cannot include arguments on POSIX.
+ * ELECTRON_RUN_AS_NODE is set here so that a ProxyCommand does not inherit it.
+ *
+ * The other two variables are for Git for Windows. There, the shell remains Node's parent process, and it would rewrite
+ * arguments that look like paths.
  */
 const ASKPASS_WRAPPER_FILE: ExecutableScriptFile = {
   name: 'askpass',

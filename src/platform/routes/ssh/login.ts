@@ -19,7 +19,7 @@ export class SshLogin {
   readonly #destination: string;
   readonly #config: EffectiveSshConfig | null;
   #askpassListener: AskpassListener | null = null;
-  /** The reason why this process stopped ssh, or null if it did not. */
+  /** The reason why Zooscope stopped ssh, or null if ssh was not stopped. */
   #abandonReason: DialError | null = null;
 
   private constructor({ to, answers }: SshTunnelDeps, config: EffectiveSshConfig | null, stopSsh: () => void) {
@@ -67,9 +67,9 @@ export class SshLogin {
   }
 
   /**
-   * Returns whether a prompt comes from the destination and not from a jump host. Both the hop and the name must match.
-   * A prompt does not name the port, and a jump host's banner can imitate ssh's debug output, but not the name that ssh
-   * puts into the prompt.
+   * Returns whether a prompt comes from the destination and not from a jump host. Two checks are needed. The
+   * `user@host` in the prompt lacks the port, so the hop from ssh's debug output must match too. The hop alone is not
+   * enough, because a jump host's banner can imitate debug output.
    */
   #isFromDestination({ about }: SshPrompt): boolean {
     const { usesProxy, hop } = this.report;

@@ -12,15 +12,15 @@ import { errorMessage } from '../../../core/base/error-info.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 
 /**
- * A socket path may have at most 103 bytes on macOS, and ssh appends 17 bytes to the path while it creates its control
- * socket.
+ * The maximum length of a socket path in the private folder. macOS allows 103 bytes, and ssh appends 17 bytes while it
+ * creates its control socket.
  */
 const MAX_SOCKET_PATH_BYTES = 80;
 const OWNER_EXECUTABLE_MODE = 0o700;
 
 /**
- * The script reads a process id for each login, and an empty line when none is running. When its input closes, it kills
- * the latest process and deletes the folder.
+ * The shell script of the cleanup process. Each input line is the id of the current ssh process, or is empty if none is
+ * running. When the input closes, the script kills that process and deletes the folder.
  */
 const CLEANUP_SCRIPT =
   'pid=; while read -r line; do pid=$line; done; [ -z "$pid" ] || kill "$pid" 2>/dev/null; rm -rf "$1"';

@@ -48,7 +48,10 @@ interface GivenAnswer {
   readonly saveFor: SshTunnelConsumer | null;
 }
 
-/** Returns a key for what an answer unlocks: a key file, whichever hop uses it, or one password prompt of one hop. */
+/**
+ * Returns a map key that identifies the secret that a prompt asks for. A passphrase is the same for every hop, whereas
+ * a password belongs to one hop.
+ */
 const getSecretScope = ({ kind, text, hop }: LocatedPrompt): string => (kind === 'password' ? `${hop} ${text}` : text);
 
 /**
@@ -79,7 +82,7 @@ export class SshPromptResponder {
   readonly #acceptedAnswers = new Map<string, string>();
   readonly #consumers = new Map<SshTunnelConsumer, AbortController>();
   readonly #refusedSecrets = new Set<string>();
-  /** For each secret that was saved without its kind, whether it is known to unlock a key. */
+  /** Maps each saved secret of unknown kind to whether it is the passphrase of a private key. */
   readonly #isPassphrase = new Map<string, boolean>();
 
   /** @param destination The bastion's name as the user entered it. */
@@ -114,9 +117,9 @@ export class SshPromptResponder {
   }
 
   /**
-   * Tests whether the secrets of unknown kind are key passphrases. Call it before a password prompt is answered. The
-   * prompts alone do not reveal the kind, because ssh does not ask for the passphrase of a key that the host rejects or
-   * the agent holds.
+   * Tests whether the saved secrets of unknown kind are key passphrases. Call it before answering a password prompt, so
+   * that no passphrase is sent to a host. Earlier prompts do not reveal the kind: ssh asks for no passphrase if the
+   * host rejects the key or the agent holds it.
    */
   async findPassphrases(unlocksKey: (secret: string) => Promise<boolean>): Promise<void> {
     for (const { text, kind } of this.#savedSecrets) {
@@ -151,8 +154,8 @@ export class SshPromptResponder {
       const secret = saved.text;
       if (this.#refusedSecrets.has(getRefusalKey(prompt, secret))) continue;
       if (prompt.kind === 'password' && this.#isKnownPassphrase(saved)) continue;
-      // A secret that this login has already used is not sent to a host, because it was either a passphrase or has been
-      // sent before.
+      // Do not send a secret as a password if this login has already used it. It was either a key passphrase or has
+      // been sent to a host before.
       if (prompt.kind === 'passphrase' || !current.some(({ text }) => text === secret)) return secret;
     }
     return null;
@@ -252,7 +255,10 @@ export class SshLoginResponder {
     return createSshTunnelError(this.#destination, 'NobodyToAsk', why);
   }
 
-  /** Forgets a wrong answer, including copies that earlier hops were given for the same key file. */
+  /**
+   * Marks an answer as refused and forgets it. If it is a passphrase, the answers that earlier hops got for the same
+   * key file are forgotten too.
+   */
   #reject(wrong: GivenAnswer): void {
     this.#responder.markRefused(wrong);
     for (const [key, { prompt }] of this.#lastAnswers)

@@ -16,8 +16,8 @@ import type { SshStreamProcessSpec } from './ssh-stream.ts';
 import type { SshTunnelDeps, SshTunnel } from './tunnel.ts';
 
 /**
- * When a stream's ssh exits, wait this long to see whether the master exits too. The two exits are reported one after
- * the other.
+ * When a stream's ssh process exits, wait this long to see whether the ControlMaster process exits too. That would mean
+ * that the whole tunnel is lost.
  */
 const MASTER_EXIT_GRACE_MS = 100;
 

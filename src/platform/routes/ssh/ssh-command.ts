@@ -65,8 +65,8 @@ export function buildSshPrintConfigArgs({ configFile }: SshProgram, to: SshDesti
 }
 
 /**
- * Keeps ssh in the foreground, where Zooscope can end it. Releases before 8.7 reject the option, so it is passed only
- * if the user's configuration turns it on.
+ * The arguments that keep ssh in the foreground, so that Zooscope can stop it. OpenSSH before 8.7 rejects this option,
+ * so it is passed only if the user's configuration enables ForkAfterAuthentication.
  */
 export const SSH_FOREGROUND_ARGS: readonly string[] = ['-o', 'ForkAfterAuthentication=no'];
 

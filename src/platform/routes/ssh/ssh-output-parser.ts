@@ -20,8 +20,8 @@ type FailureRule = readonly [
 ];
 
 /**
- * The first rule that matches any line determines the error. The order matters, because a failure at a jump host causes
- * follow-up errors.
+ * The rules that map ssh's output to errors. The first rule that matches wins. The order matters, because a failure at
+ * a jump host causes follow-up errors.
  */
 const FAILURE_RULES: readonly FailureRule[] = [
   [

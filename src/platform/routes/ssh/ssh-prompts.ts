@@ -7,7 +7,11 @@ import type { RoutePromptRequest } from '../../../app/service/ports.ts';
 
 export type SshPrompt = Pick<RoutePromptRequest, 'kind' | 'about' | 'text' | 'fingerprint'>;
 
-/** @param hint The value of SSH_ASKPASS_PROMPT, which OpenSSH 8.2 and later set for some prompts. */
+/**
+ * Determines what an ssh prompt asks for, such as a password or a host key confirmation.
+ *
+ * @param hint The value of SSH_ASKPASS_PROMPT, which OpenSSH 8.2 and later set for some prompts.
+ */
 export function parseSshPrompt(text: string, hint: string): SshPrompt {
   const trimmed = text.trim();
   const base = { about: null, text: trimmed, fingerprint: null };

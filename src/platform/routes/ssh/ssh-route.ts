@@ -56,7 +56,11 @@ export function createSshTunnelOpener(sshEnvironment: LocalSshEnvironment): Open
   };
 }
 
-/** @param onUnused Called when the last route through the bastion has been closed. */
+/**
+ * Creates a route whose streams go through the bastion.
+ *
+ * @param onUnused Called when the last route through the bastion has been closed.
+ */
 function createRoute(bastion: SshBastion, consumer: SshTunnelConsumer, onUnused: () => void): ClosableDialer {
   const streams = new Set<SshStream>();
   let closed = false;

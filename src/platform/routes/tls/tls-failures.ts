@@ -94,8 +94,8 @@ export function toTlsHandshakeError(error: Error, handshake: TlsHandshakeInfo): 
 }
 
 /**
- * Creates the error for a server that sent its certificate, received the client's whole handshake and then closed
- * without an alert. At that point, only the client certificate can be the cause.
+ * Creates the error for a server that closes the connection at the end of the TLS handshake without sending a TLS
+ * alert. The cause can only be a missing or rejected client certificate.
  */
 export function createClientCertificateError(report: TlsHandshakeReport, hasOwn: boolean): DialError {
   const { reason, failure } = hasOwn ? CLIENT_CERTIFICATE_REFUSED_DIAGNOSIS : CLIENT_CERTIFICATE_REQUIRED_DIAGNOSIS;

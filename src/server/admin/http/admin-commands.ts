@@ -138,7 +138,10 @@ export function findAdminCommand(name: string): AdminCommand | undefined {
   return BY_NAME.get(name);
 }
 
-/** As in Apache's server, the result is empty on a learner, even if it has local sessions. */
+/**
+ * Groups session ids by expiry time. As in Apache's server, the result is empty on a learner, even if it has local
+ * sessions.
+ */
 function groupSessionsByExpiry(view: AdminView): AdminJsonObject {
   if (view.knownSessions() !== null) return {};
   const all = new Map<number, bigint[]>();
@@ -251,13 +254,19 @@ function redactSecrets(configuration: string): string {
   );
 }
 
-/** Unlike Apache's server, this omits properties that contain secrets, because the command needs no authentication. */
+/**
+ * Returns the system properties for `sysp`. Unlike Apache's server, it omits properties that contain secrets, because
+ * the command needs no authentication.
+ */
 function systemProperties(view: AdminView): AdminJsonObject {
   const visible = [...view.properties].filter(([name]) => !SECRET_KEY_PATTERN.test(name));
   return Object.fromEntries(visible.sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** The metrics hold doubles as formatted strings, but JSON must print them as numbers. */
+/**
+ * Converts a metric value for the JSON output of `monitor`. Doubles are stored as formatted strings, but must be
+ * printed as numbers.
+ */
 function toMonitorValue(name: string, value: string | number): AdminJsonValue {
   const isText = name === 'version' || name === 'server_state';
   return typeof value === 'string' && !isText ? new RawJsonNumber(value) : value;

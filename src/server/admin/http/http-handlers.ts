@@ -15,7 +15,7 @@ const textResponse = (status: number, body: string, contentType = 'text/plain; c
   body: encodeUtf8(body),
 });
 
-/** This message is the same as in Commands.java. */
+/** The error text for a server without a leader. It is the same as in Apache's Commands.java. */
 const NOT_SERVING = 'This ZooKeeper instance is not currently serving requests';
 const READ_METHODS: ReadonlySet<string> = new Set(['GET', 'HEAD']);
 

@@ -1,6 +1,7 @@
 /**
- * Exports metrics in the Prometheus text format 0.0.4. As in Apache's PrometheusMetricsProvider, the names are those of
- * `mntr` without the prefix. Summaries have only a count and a sum, because this server does not track quantiles.
+ * Exports metrics in the Prometheus text format 0.0.4. As in Apache's PrometheusMetricsProvider, the names are the
+ * `mntr` keys without the `zk_` prefix. Summaries have only a count and a sum, because this server does not track
+ * quantiles.
  */
 
 import type { AdminView } from '../admin-view.ts';

@@ -26,13 +26,16 @@ export interface ConfigKeyDefinition {
   /** The minimum value of a numeric key. */
   readonly min?: number;
   /**
-   * How the key is named as a system property. By default it has the prefix `zookeeper.`, and with `alone` it has none.
-   * With `both`, either name works and the short one wins. `in file` marks a native zoo.cfg key that is not a property.
+   * How the key is spelled as a Java system property. The default is `zookeeper.<key>`. `alone` means no prefix. `both`
+   * accepts either spelling, and the one without the prefix wins. `in file` means that the key exists only in zoo.cfg.
    */
   readonly named?: 'alone' | 'both' | 'in file';
-  /** Logs a warning if this ignored key is set, because the operator may be relying on it. */
+  /** If true, setting this ignored key logs a warning, because the operator may be relying on it. */
   readonly told?: true;
-  /** Rejects the key only if its feature is enabled. The settings reader of that feature performs the check. */
+  /**
+   * If true, this unsupported key is rejected only when its feature is enabled. The settings reader of that feature
+   * performs the check.
+   */
   readonly byPart?: true;
 }
 
@@ -54,7 +57,8 @@ export const decimalKey = defineSupportedKey('decimal');
 export const booleanKey = defineSupportedKey('flag');
 export const yesNoKey = defineSupportedKey('yesNo');
 /**
- * Defines a key that tunes or monitors a component that this server implements differently. Its value is never read.
+ * Defines a key that is accepted but has no effect. Such keys tune or monitor parts of Apache's server that work
+ * differently here.
  */
 export const ignoredKey = defineUnsupportedKey('no effect');
 /** Defines a key for an optional feature that this server does not implement. Setting it logs a warning. */

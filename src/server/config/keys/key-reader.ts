@@ -41,12 +41,18 @@ export class ConfigKeyReader {
     return this.rawValue(key) ?? getKeyDefinition(key).standard;
   }
 
-  /** @throws ConfigError if the value is not a valid number for this key. */
+  /**
+   * Returns the key's numeric value or its default.
+   *
+   * @throws ConfigError if the value is not a valid number for this key.
+   */
   number(key: string): number {
     return this.#parse(key, parseNumber);
   }
 
   /**
+   * Returns the key's boolean value or its default.
+   *
    * @param fallback The result for an unset key that has no default.
    * @throws ConfigError if the value is not a valid boolean.
    */

@@ -9,7 +9,7 @@ import type { ConfigKeyDefinition } from './key-definition.ts';
 import { QUORUM_SECURITY_CONFIG_KEYS } from './quorum-security-keys.ts';
 import { AUTH_CONFIG_KEYS, CLIENT_TLS_CONFIG_KEYS } from './security-keys.ts';
 
-/** Each group corresponds to one table in the configuration reference. */
+/** All key definitions, grouped by topic. Each group is one table in the configuration reference. */
 export const CONFIG_KEY_GROUPS: readonly (readonly ConfigKeyDefinition[])[] = [
   BASIC_CONFIG_KEYS,
   LIMIT_CONFIG_KEYS,

@@ -46,7 +46,11 @@ export class AccessControl {
     return this.#providers.has(scheme);
   }
 
-  /** @param perm A bit mask of Perms. Any one of these permissions is sufficient. */
+  /**
+   * Returns whether the ACL grants a permission to any of the identities.
+   *
+   * @param perm A bit mask of Perms. Any one of these permissions is sufficient.
+   */
   allows(acl: readonly Acl[], perm: number, identities: readonly Id[]): boolean {
     if (this.#skip || acl.length === 0) return true;
     const first = acl[0] as Acl;
@@ -109,7 +113,7 @@ export class AccessControl {
   }
 }
 
-/** Adds identities to those of a connection, without duplicates and in Apache's order. */
+/** Adds identities to a connection's existing identities, without duplicates and in Apache's order. */
 export function mergeIdentities(identities: readonly Id[], additional: readonly Id[]): readonly Id[] {
   const added = additional.filter((id) => !identities.some((identity) => equalIds(identity, id)));
   return added.length === 0 ? identities : sortIdentitiesLikeApache([...identities, ...added]);

@@ -95,7 +95,11 @@ export class OutstandingChanges {
     return this.#digestEnabled && isIncludedInDigest(path) ? computeNodeContentChecksum(path, data) : 0;
   }
 
-  /** @throws KeeperError (NoNode) if the znode will not exist. */
+  /**
+   * Returns the znode's state after all outstanding changes.
+   *
+   * @throws KeeperError (NoNode) if the znode will not exist.
+   */
   get(path: string): NodeSummary {
     return this.find(path) ?? rejectRequest(ErrorCode.NoNode);
   }
@@ -162,7 +166,7 @@ export class OutstandingChanges {
 
   /**
    * Returns the session's ephemeral znodes, including outstanding changes. They are in the order in which Apache's
-   * server deletes them: that of a cloned HashSet to which the outstanding ones are added.
+   * server deletes them. That server clones a HashSet of the applied paths and then adds the outstanding paths.
    */
   ephemeralsOf(sessionId: bigint): string[] {
     const applied = this.#tree.ephemeralsOf(sessionId);

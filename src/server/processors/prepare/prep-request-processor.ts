@@ -61,8 +61,8 @@ export class PrepRequestProcessor {
   }
 
   /**
-   * A closeSession without its path list must have no digest, because readers would parse the digest as that list
-   * (SerializeUtils.deserializeTxn).
+   * Returns whether a transaction must be written without a digest. That applies to a closeSession with no path list,
+   * because readers would parse the digest as the list (SerializeUtils.deserializeTxn).
    */
   #mustOmitDigest(body: TxnBody): boolean {
     return body.type === -11 && body.paths === null && this.#deps.options.closeSessionPaths;

@@ -11,7 +11,11 @@ import {
   type PrepareContext,
 } from './prepare-context.ts';
 
-/** @throws KeeperError with the error code for the client if the check fails. */
+/**
+ * Validates a check operation and returns its transaction body.
+ *
+ * @throws KeeperError with the error code for the client if the check fails.
+ */
 export function prepareCheck(context: PrepareContext, request: CheckVersionRequest): TxnBody {
   assertSessionValid(context);
   const { path } = request;

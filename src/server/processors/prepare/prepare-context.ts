@@ -32,6 +32,8 @@ export interface PrepareOptions {
 export type ReconfigHandler = (request: ReconfigRequest, zxid: bigint) => Uint8Array;
 
 /**
+ * Called when a write would exceed a quota.
+ *
  * @param quotaRoot The path on which the quota is set.
  * @param used The usage that the write would result in.
  * @param hard Whether this is a hard limit, which rejects the write.
@@ -53,7 +55,10 @@ export interface PrepareDeps {
   readonly sessions: SessionValidator;
   /** Called when a write would exceed a quota, so that it can be logged. */
   readonly quotaPassed?: QuotaExceededListener | undefined;
-  /** Absent on a standalone server, which cannot be reconfigured. */
+  /**
+   * Builds the new configuration for a reconfig request. It is absent on a standalone server, which cannot be
+   * reconfigured.
+   */
   readonly reconfigure?: ReconfigHandler | undefined;
 }
 

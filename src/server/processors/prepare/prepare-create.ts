@@ -40,6 +40,8 @@ export interface CreateRequestFields {
 }
 
 /**
+ * Validates a create request and returns its transaction body.
+ *
  * @param type The opcode: create (1), create2 (15), createContainer (19) or createTTL (21).
  * @param ttlMs The time to live for createTTL, and -1 for the other operations.
  * @throws KeeperError with the error code for the client if the request is rejected.

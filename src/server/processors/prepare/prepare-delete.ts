@@ -20,7 +20,11 @@ import {
 import { copyNodeSummary } from './outstanding-changes.ts';
 import { rejectRequest } from '../reject-request.ts';
 
-/** @throws KeeperError with the error code for the client if the request is rejected. */
+/**
+ * Validates a delete request and returns its transaction body.
+ *
+ * @throws KeeperError with the error code for the client if the request is rejected.
+ */
 export function prepareDelete(context: PrepareContext, request: DeleteRequest): TxnBody {
   assertSessionValid(context);
   const { path } = request;

@@ -1,7 +1,9 @@
 /**
  * Prepares a multi (PrepRequestProcessor, OpCode.multi). All operations share one zxid and apply atomically, and each
- * sees the effects of the earlier ones. A failed multi is also a transaction: earlier operations are unchanged, the
- * failed one has its error code, and later ones have -2.
+ * sees the effects of the earlier ones.
+ *
+ * A failed multi is logged too. In its transaction, the failed operation is replaced by its error code, and later
+ * operations by RuntimeInconsistency (-2).
  */
 
 import { ErrorCode } from '../../../core/model/error-code.ts';
@@ -17,7 +19,11 @@ import { prepareDelete } from './prepare-delete.ts';
 import { rejectRequest } from '../reject-request.ts';
 import { prepareSetData } from './prepare-set-data.ts';
 
-/** @throws KeeperError (MarshallingError) if an operation is malformed. No change of the multi remains in that case. */
+/**
+ * Validates a multi and returns its transaction body.
+ *
+ * @throws KeeperError (MarshallingError) if an operation is malformed. All changes of the multi are then rolled back.
+ */
 export function prepareMulti(context: PrepareContext, ops: readonly MultiOp[]): TxnBody {
   if (ops.some(isMalformedCreate)) rejectRequest(ErrorCode.MarshallingError);
   const parts: TxnBody[] = [];
@@ -69,9 +75,9 @@ function isMalformedCreate(op: MultiOp): boolean {
 }
 
 /**
- * Inside a multi, container flags turn any create into createContainer, and createTTL without TTL flags is a plain
- * create (Op.create). create2 is also logged as a plain create. Newer Apache servers log create2, but servers before
- * 3.8.2 would not apply it.
+ * Returns the opcode with which a create inside a multi is logged (Op.create). Container flags give createContainer,
+ * and everything else gives a plain create. Newer Apache servers log create2 as such, but servers before 3.8.2 would
+ * not apply it.
  */
 function normalizeCreateType(type: number, flags: number): number {
   return type === OpCode.createContainer || flags === CreateMode.CONTAINER ? OpCode.createContainer : OpCode.create;

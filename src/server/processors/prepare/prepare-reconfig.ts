@@ -15,7 +15,11 @@ import { rejectRequest } from '../reject-request.ts';
 /** The config znode always has this version. The configuration's own version is stored in the znode's data. */
 const CONFIG_ZNODE_VERSION = -1;
 
-/** @throws KeeperError with the error code for the client if the request is rejected. */
+/**
+ * Validates a reconfig request and returns its transaction body.
+ *
+ * @throws KeeperError with the error code for the client if the request is rejected.
+ */
 export function prepareReconfig(context: PrepareContext, request: ReconfigRequest): TxnBody {
   if (!context.options.reconfigEnabled) return rejectRequest(ErrorCode.ReconfigDisabled);
   assertSessionValid(context);

@@ -20,8 +20,8 @@ export function prepareCreateSession(context: PrepareContext, timeoutMs: number)
 }
 
 /**
- * Deletes the session's ephemeral znodes, including outstanding ones. If they are too many to list, the transaction
- * lists none, as before ZooKeeper 3.6. Each server then finds them itself.
+ * Prepares the closing of a session, which deletes its ephemeral znodes. The transaction normally lists their paths. If
+ * the list would be too large, it is omitted as before ZooKeeper 3.6, and each server finds the znodes itself.
  */
 export function prepareCloseSession(context: PrepareContext): TxnBody {
   const { outstanding, request } = context;

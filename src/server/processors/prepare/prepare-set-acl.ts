@@ -16,7 +16,11 @@ import {
 } from './prepare-context.ts';
 import { copyNodeSummary } from './outstanding-changes.ts';
 
-/** @throws KeeperError with the error code for the client if the request is rejected. */
+/**
+ * Validates a setACL request and returns its transaction body.
+ *
+ * @throws KeeperError with the error code for the client if the request is rejected.
+ */
 export function prepareSetAcl(context: PrepareContext, request: SetAclRequest): TxnBody {
   assertSessionValid(context);
   const { path } = request;

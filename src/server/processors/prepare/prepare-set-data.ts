@@ -14,7 +14,11 @@ import { copyNodeSummary } from './outstanding-changes.ts';
 import { checkQuota } from './quota-check.ts';
 import { validateQuotaNode } from './quota-validation.ts';
 
-/** @throws KeeperError with the error code for the client if the request is rejected. */
+/**
+ * Validates a setData request and returns its transaction body.
+ *
+ * @throws KeeperError with the error code for the client if the request is rejected.
+ */
 export function prepareSetData(context: PrepareContext, request: SetDataRequest): TxnBody {
   assertSessionValid(context);
   const { path, data } = request;

@@ -5,7 +5,10 @@ import type { Logger } from '../../../core/base/logger.ts';
 import type { QuotaExceededListener } from './prepare-context.ts';
 
 const LOG_INTERVAL_MS = 60_000;
-/** With more exceeded quotas than this, the oldest one may be logged again before its interval has passed. */
+/**
+ * The number of quotas whose last warning time is remembered. Beyond that, the oldest is forgotten and may be logged
+ * again early.
+ */
 const MAX_TRACKED_QUOTAS = 1000;
 
 /** Creates a listener that logs at most one warning per minute for each quota path and kind of limit. */

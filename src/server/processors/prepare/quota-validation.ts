@@ -13,10 +13,17 @@ import {
 } from '../../../core/model/quota-nodes.ts';
 import { rejectRequest } from '../reject-request.ts';
 
-/** These would describe a quota on the empty path. */
+/**
+ * The limits and stats znodes directly under /zookeeper/quota. They are invalid, because they would set a quota on the
+ * empty path.
+ */
 const NODES_WITHOUT_SUBJECT = [getQuotaLimitsPath(''), getQuotaStatsPath('')];
 
-/** @throws KeeperError BadArguments if the path is a limits or stats znode that Apache's servers could not parse */
+/**
+ * Validates a write to a quota's limits or stats znode.
+ *
+ * @throws KeeperError (BadArguments) if Apache's server could not parse the znode.
+ */
 export function validateQuotaNode(path: string, data: Uint8Array | null): void {
   if (!path.startsWith(QUOTA_ROOT)) return;
   if (NODES_WITHOUT_SUBJECT.includes(path)) rejectRequest(ErrorCode.BadArguments);
@@ -25,7 +32,10 @@ export function validateQuotaNode(path: string, data: Uint8Array | null): void {
     rejectRequest(ErrorCode.BadArguments);
 }
 
-/** Text after a second `=` is ignored, because the format ends the `bytes` entry with one. */
+/**
+ * Returns whether a quota entry has the form `key=number`. Text after a second `=` is ignored, because Apache writes a
+ * trailing `=` after the `bytes` entry.
+ */
 function isValidEntry(entry: string): boolean {
   const [key = '', value] = splitLikeJava(entry, /=/);
   return key !== '' && value !== undefined && (value === '' || isJavaLong(value));
@@ -35,7 +45,7 @@ function isJavaLong(text: string): boolean {
   return /^[+-]?0*\d{1,19}$/.test(text) && BigInt.asIntN(64, BigInt(text)) === BigInt(text);
 }
 
-/** Java's String.split drops trailing empty strings. */
+/** Splits text like Java's String.split, which drops trailing empty strings. */
 function splitLikeJava(text: string, separator: RegExp): string[] {
   const pieces = text.split(separator);
   while (pieces.at(-1) === '') pieces.pop();

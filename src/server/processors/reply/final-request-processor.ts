@@ -74,8 +74,8 @@ export class FinalRequestProcessor {
   /** Returns the reply to a write that has been applied. */
   processWrite(request: ServerRequest, result: TxnApplyResult): EncodedReply {
     return this.#reply(request, () => {
-      // The leader reports an unknown local session as expired, so use the more precise local error
-      // (FinalRequestProcessor).
+      // A local session tried to create an ephemeral znode. The leader reports that session as expired, so reply with
+      // this server's more precise error (FinalRequestProcessor).
       if (request.ephemeralRefusal !== undefined && result.type !== OpCode.multi) return request.ephemeralRefusal;
       return buildWriteReply(result, request);
     });

@@ -31,7 +31,11 @@ import {
   type ReadHandlerDeps,
 } from './reply-helpers.ts';
 
-/** @throws KeeperError with the code NoNode or NoAuth. */
+/**
+ * Returns a znode after checking the requester's permission.
+ *
+ * @throws KeeperError with the code NoNode or NoAuth.
+ */
 function getReadableNode(deps: ReadHandlerDeps, path: string, perms: number, identities: readonly Id[]): NodeForReply {
   const node = deps.tree.getNodeForReply(path) ?? rejectRequest(ErrorCode.NoNode);
   requirePermission(deps, node.acl, perms, identities);
@@ -139,10 +143,10 @@ const MULTI_READ_PERMS = {
 };
 
 /**
- * Reads within the limits of 3.9.7. Without them, a small request that names a large znode many times would exhaust the
- * server's memory (CVE-2026-100302).
+ * Runs a multiRead with the size limits of ZooKeeper 3.9.7. Without them, a small request that names a large znode many
+ * times would exhaust the server's memory (CVE-2026-100302).
  *
- * @throws KeeperError BadArguments if the request or its response exceeds a limit
+ * @throws KeeperError (BadArguments) if the request or its response exceeds a limit.
  */
 function readMany(deps: ReadHandlerDeps, ops: readonly MultiReadOp[], identities: readonly Id[]): MultiResult[] {
   const { multiReadMaxOps: maxOps, multiReadMaxResponseBytes: maxBytes } = deps.options;
@@ -156,7 +160,10 @@ function readMany(deps: ReadHandlerDeps, ops: readonly MultiReadOp[], identities
   });
 }
 
-/** Counts as Apache's server does: the data, or each child name with its 4-byte length. */
+/**
+ * Returns the size of one multiRead result as Apache's server counts it: the znode data, or each child name plus its
+ * 4-byte length.
+ */
 function measureResult(result: MultiResult): number {
   if (result.type === OpCode.getData) return result.data?.length ?? 0;
   return result.type === OpCode.getChildren ? result.children.reduce((sum, name) => sum + 4 + name.length, 0) : 0;

@@ -36,7 +36,11 @@ export function encodeReplyFrame<T>(
 /** The value of KeeperState.SyncConnected, which the server puts in every watch event. */
 const SYNC_CONNECTED = 3;
 
-/** @param zxid The transaction that triggered the event, or -1 if there is none (NIOServerCnxn.process). */
+/**
+ * Encodes a watch event.
+ *
+ * @param zxid The transaction that triggered the event, or -1 if there is none (NIOServerCnxn.process).
+ */
 export function encodeWatchEventFrame(type: number, path: string, zxid: bigint): Uint8Array {
   const writer = new JuteWriter(HEADER_BYTES + 12 + path.length * 2);
   writer.int(0);

@@ -16,7 +16,10 @@ export interface ReadPermissionOptions {
   readonly existsNeedsRead: boolean;
   /** Whether watch events require READ permission, as in ZooKeeper 3.8.4 and later. */
   readonly eventsNeedRead: boolean;
-  /** The events that setWatches replays also require READ (3.8.7, 3.9.6 and later). */
+  /**
+   * Whether the watch events that setWatches replays after a reconnect require READ permission, as in ZooKeeper 3.8.7,
+   * 3.9.6 and later.
+   */
   readonly replayedEventsNeedRead: boolean;
   /** The maximum number of operations in a multiRead; 0 or less means no limit. */
   readonly multiReadMaxOps: number;

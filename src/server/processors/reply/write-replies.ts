@@ -17,8 +17,8 @@ export function buildWriteReply(result: TxnApplyResult, request: ServerRequest):
 }
 
 /**
- * Inside a multi, create2 is logged as create for compatibility with members before 3.8.2. So only the original request
- * shows whether the client wants the stat.
+ * Converts the results of a multi for the reply. create2 is logged as a plain create, for compatibility with members
+ * before 3.8.2. The original request is therefore needed to know whether the client wants the stat.
  */
 function toMultiResults(parts: readonly TxnApplyResult[], request: ServerRequest): MultiResult[] {
   const requestedOps = parts.some(({ type }) => type === OpCode.create) ? readRequestBody(MultiRequest, request) : [];

@@ -32,7 +32,7 @@ export class LargeRequestLimiter {
     return true;
   }
 
-  /** Releases the bytes of a request that has been answered or dropped. */
+  /** Releases the bytes of a request that has finished or was dropped. */
   release(bytes: number): void {
     if (this.#isLarge(bytes)) this.#bytes -= bytes;
   }

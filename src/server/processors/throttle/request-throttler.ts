@@ -39,7 +39,7 @@ export interface RequestThrottlerDeps {
   readonly submit: (request: ServerRequest) => void;
   /** Returns the connection with this key, or undefined if it has closed. */
   readonly getConnection: (connection: ConnectionKey) => ThrottledConnection | undefined;
-  /** Called for a request that will never be answered. */
+  /** Called for a request that is dropped without a reply. */
   readonly onDropped: (request: ServerRequest) => void;
 }
 
@@ -101,7 +101,7 @@ export class RequestThrottler {
     this.#timer = null;
   }
 
-  /** @returns False if the first queued request has to keep waiting. */
+  /** Submits or drops the first queued request. Returns false if it has to keep waiting. */
   #step(): boolean {
     const { request, sinceMs } = this.#queue[this.#next] as QueuedRequest;
     const { clock, stats } = this.#deps;
@@ -136,7 +136,10 @@ export class RequestThrottler {
     });
   }
 
-  /** closeSession is never stale, because it must run even if its connection has closed. */
+  /**
+   * Returns whether a queued request is stale: its connection has closed, or it has waited longer than the session
+   * timeout. closeSession is never stale, because it must run even without a connection.
+   */
   #isStale({ connection, type }: ServerRequest, waitedMs: number): boolean {
     if (connection === null || type === OpCode.closeSession) return false;
     const client = this.#deps.getConnection(connection);
@@ -144,7 +147,10 @@ export class RequestThrottler {
     return this.#options.staleByLatency && client !== undefined && waitedMs > client.timeoutMs;
   }
 
-  /** Also drops the connection's later requests, because a client's requests must run in order without gaps. */
+  /**
+   * Drops a stale request and closes its connection. That connection's later requests are dropped too, because a
+   * client's requests must run in order without gaps.
+   */
   #drop(request: ServerRequest): void {
     this.#deps.stats.count('stale_requests_dropped');
     this.#deps.onDropped(request);
@@ -162,7 +168,10 @@ export class RequestThrottler {
     return connection !== null && waitTimeMs > 0 && waitedMs > waitTimeMs && !NEVER_THROTTLED_OPS.has(type);
   }
 
-  /** The rejected request passes through the pipeline like a read, so that its error reply stays in order. */
+  /**
+   * Marks a request as rejected with ThrottledOp. It still passes through the pipeline like a read, so that its error
+   * reply stays in order.
+   */
   #markThrottled(request: ServerRequest): ServerRequest {
     this.#deps.stats.count('throttled_ops');
     return { ...request, type: OpCode.notification, refusal: ErrorCode.ThrottledOp };

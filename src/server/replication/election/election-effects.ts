@@ -25,7 +25,8 @@ export interface ElectionEffects {
    */
   readonly looking: readonly bigint[];
   /**
-   * The LOOKING servers that have switched to a better candidate in the round that this server has already finished.
+   * The LOOKING servers that have changed their vote to a better candidate, in an election round that this server has
+   * already finished.
    */
   readonly turned: readonly bigint[];
 }

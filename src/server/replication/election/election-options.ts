@@ -9,7 +9,7 @@ export interface ElectionOptions {
   /** Whether a newer configuration in a notification is adopted (reconfigEnabled). */
   readonly reconfigEnabled: boolean;
   readonly multiAddress?: boolean;
-  /** How long to wait for a better vote after a quorum has agreed. The default is 200. */
+  /** How long to wait for a better vote after a quorum has agreed, in milliseconds. The default is 200. */
   readonly finalizeWaitMs: number;
   /** The values of fastleader.minNotificationInterval (default 200) and maxNotificationInterval (default 60000). */
   readonly minIntervalMs: number;

@@ -51,7 +51,7 @@ export class ElectionEventTap {
     }
   }
 
-  /** Call this after every step of the election. */
+  /** Emits the trace events for one step of the election. Call it after every step. */
   step({ proposal, round, memberships }: FastLeaderElection, { send, outcome }: ElectionEffects): void {
     this.#voters = getCurrentAndNextVoters(memberships);
     if (proposal !== this.#last?.proposal) this.#onVoteChanged(proposal, round);
@@ -65,8 +65,8 @@ export class ElectionEventTap {
   }
 
   #onVoteChanged(proposal: LeaderCandidate, round: bigint): void {
-    // In a new round, the vote is compared with this server as a candidate. Otherwise it is compared with the previous
-    // vote.
+    // Find the candidate that the new vote replaces. At the start of a round that is this server. Later it is the
+    // previous vote.
     const over = this.#last?.round === round ? this.#last.proposal : this.#own;
     this.#last = { proposal, round };
     const vote = { kind: 'vote', ...toVotedFor(proposal), round: Number(round) } as const;

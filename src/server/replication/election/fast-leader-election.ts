@@ -27,8 +27,8 @@ import {
 import { isBetterCandidate, tallyVotes, toVote, type LeaderCandidate, type Vote } from './vote.ts';
 
 /**
- * After a unanimous vote, followers wait this long. That lets the leader start listening, and lets servers that have
- * already decided report it, because a late joiner receives their older notifications first.
+ * How long followers wait after a unanimous vote. This gives the leader time to open its port. It also lets a late
+ * joiner receive the final votes, which arrive after older notifications.
  */
 const UNANIMOUS_WAIT_MS = 30;
 const MIN_LONG = -0x8000_0000_0000_0000n;
@@ -41,7 +41,7 @@ interface ActiveElection {
   readonly outOfElection: Map<bigint, Vote>;
   intervalMs: number;
   deadlineMs: number;
-  /** The servers that agree, set during the final wait for a better vote. */
+  /** The servers that agree with this server's vote. It is null until they form a quorum. */
   agreed: ReadonlySet<bigint> | null;
 }
 
@@ -116,7 +116,7 @@ export class FastLeaderElection {
   }
 
   /**
-   * Ends the final wait, or resends notifications with backoff, once the deadline has passed.
+   * Handles the deadline: ends the election if a quorum agreed, or else resends this server's vote.
    *
    * @param delivered The value of QuorumCnxManager.haveDelivered.
    */
@@ -266,7 +266,7 @@ export class FastLeaderElection {
     this.#countVote(sid, message, looking, nowMs);
   }
 
-  /** A server that has just started LOOKING may have ignored this server's earlier vote, so send it again. */
+  /** Resends this server's vote to a sender with a worse vote, which may have missed it before it began LOOKING. */
   #resendIfWorse(sid: bigint, message: ElectionNotification, looking: ActiveElection): void {
     if (!looking.received.has(sid) && this.#isBetter(this.#proposal, message))
       this.#sendVote(sid, this.#proposal, this.#round);
@@ -303,7 +303,7 @@ export class FastLeaderElection {
     this.#decide(vote, tracker.agreed);
   }
 
-  /** Requires confirmation from the leader itself, because the other servers cannot know whether it has crashed. */
+  /** Returns whether the leader itself has confirmed that it leads. Other servers cannot know if it has crashed. */
   #checkLeader(votes: ReadonlyMap<bigint, Vote>, { leader, round }: ElectionNotification): boolean {
     if (leader === this.#options.sid) return this.#mayLead && round === this.#round;
     return votes.get(leader)?.state === PEER_STATE.leading;
@@ -347,7 +347,7 @@ export class FastLeaderElection {
     return this.#memberships.current.verifier.weightOf(a.leader) !== 0n && isBetterCandidate(a, b);
   }
 
-  /** A server that is not a voter or cannot lead proposes the lowest possible candidate, so any other vote wins. */
+  /** Returns this server as a candidate. If it may not lead, the lowest values are used, so any other vote wins. */
   #ownCandidate({ lastZxid, currentEpoch }: LocalHistoryState): LeaderCandidate {
     return this.#mayLead
       ? { leader: this.#options.sid, zxid: lastZxid, peerEpoch: currentEpoch }
@@ -361,8 +361,8 @@ export class FastLeaderElection {
   }
 
   /**
-   * True if this server cannot propose itself and has seen no candidate. It then falls back to the voters' round,
-   * because they will not advance to its round and may need its vote for a pending configuration.
+   * Whether this server may not lead and has not yet seen a candidate. It then adopts even an older round, because the
+   * voters will not advance to its round and may need its vote for a pending configuration.
    */
   get #undecided(): boolean {
     return this.#proposal.leader === MIN_LONG;

@@ -9,19 +9,19 @@ export interface ActiveAndPendingConfigs {
   readonly lastSeen: EnsembleMembership;
 }
 
-/** Returns the voters of both configurations (getCurrentAndNextConfigVoters). */
+/** Returns the voters of the active and the pending configuration (getCurrentAndNextConfigVoters). */
 export function getCurrentAndNextVoters({ current, lastSeen }: ActiveAndPendingConfigs): ReadonlySet<bigint> {
   return new Set([...current.verifier.voters, ...lastSeen.verifier.voters]);
 }
 
-/** Returns whether the server is a voter in either configuration. */
+/** Returns whether the server is a voter in the active or the pending configuration. */
 export function isCurrentOrNextVoter({ current, lastSeen }: ActiveAndPendingConfigs, sid: bigint): boolean {
   return current.verifier.isVoter(sid) || lastSeen.verifier.isVoter(sid);
 }
 
 /**
- * Returns whether this server could parse both configurations. Otherwise it cannot evaluate their quorums and must not
- * lead.
+ * Returns whether this server could fully parse the active and the pending configuration. If not, it cannot evaluate
+ * their quorums and must not lead.
  */
 export function areConfigsFullyParsed({ current, lastSeen }: ActiveAndPendingConfigs): boolean {
   return current.unread === null && lastSeen.unread === null;

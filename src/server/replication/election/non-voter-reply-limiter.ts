@@ -1,10 +1,10 @@
 /**
- * Limits election replies to non-voting servers. Every message from a non-voter gets an immediate reply, and a
- * non-voter that is LOOKING in a later round replies to each reply. Two Apache servers loop like this at full speed
- * until a leader is found. Here an identical reply is sent at most once per notification interval.
+ * Limits election replies to non-voting servers. A voter replies to every message from a non-voter, and a LOOKING
+ * non-voter in a later round replies back. Two Apache servers loop like this at full speed until a leader is found.
+ * Here an identical reply is sent at most once per notification interval.
  */
 
-/** The map is bounded because peers state their own ids, so there can be any number of them. */
+/** The maximum number of servers to remember. A limit is needed because a peer can claim any server id. */
 const MAX_TRACKED_SERVERS = 64;
 
 export class NonVoterReplyLimiter {

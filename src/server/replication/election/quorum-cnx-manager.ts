@@ -38,7 +38,7 @@ export interface QuorumCnxEffects {
   readonly delivered: readonly { readonly sid: bigint; readonly payload: Uint8Array }[];
 }
 
-/** This limit applies separately to unidentified connections and to connected non-members. */
+/** The limit on unidentified election connections. The same limit applies separately to connected non-members. */
 export const MAX_UNKNOWN_ELECTION_PEERS = 64;
 /** The id that a server without an id of its own sends (QuorumPeer.OBSERVER_ID). */
 const OBSERVER_ID = 0x7fff_ffff_ffff_ffffn;
@@ -188,10 +188,7 @@ export class QuorumCnxManager {
     this.#finishOutgoing(sid, link, true);
   }
 
-  /**
-   * Only the server with the larger id keeps its outgoing connection. The smaller one connects just to prompt a call
-   * back.
-   */
+  /** Keeps an outgoing connection only if this server has the larger id. Otherwise the peer will connect back. */
   #finishOutgoing(sid: bigint, link: ElectionLinkId, busy: boolean): void {
     this.#connecting.delete(sid);
     if (sid > this.#options.sid) this.#network.push({ kind: 'close', link });
@@ -281,7 +278,7 @@ export class QuorumCnxManager {
       this.#adopt(sid, link, false);
       return;
     }
-    // The peer may have lost the connection that this server still holds, so close that one too.
+    // The peer has the smaller id, so this server must connect. Any existing connection to it is probably dead.
     const before = this.#bySid.get(sid);
     if (before !== undefined) this.#close(before);
     this.#network.push({ kind: 'close', link });

@@ -7,7 +7,10 @@ import type { Logger } from '../../../core/base/logger.ts';
 
 const WARN_AFTER_MS = 10_000;
 const REPEAT_INTERVAL_MS = 60_000;
-/** Members do not connect while there is a leader, so a failure after this long a gap is unrelated to earlier ones. */
+/**
+ * After this long without a failure, earlier failures are forgotten. Members make no election connections while there
+ * is a leader, so a later failure is unrelated.
+ */
 const FORGET_AFTER_MS = 150_000;
 
 interface FailureStreak {

@@ -1,6 +1,7 @@
 /**
- * The broadcast phase of ZAB on the leader (Leader.propose, tryToCommit, processSync). It sends proposals, commits them
- * in zxid order once a quorum has them, and answers each sync after the proposals that preceded it.
+ * The broadcast phase of ZAB on the leader (Leader.propose, tryToCommit, processSync). It sends proposals and commits
+ * them in zxid order once a quorum has logged them. It replies to a sync request after the earlier proposals are
+ * committed.
  */
 
 import { invariant } from '../../../core/base/invariant.ts';
@@ -76,7 +77,10 @@ export class ZabBroadcast {
     this.#proposals?.forget(sid);
   }
 
-  /** After a reconfiguration, outstanding proposals no longer need a quorum of the old configuration. */
+  /**
+   * Applies the new quorum rules after a reconfiguration. Outstanding proposals no longer need a quorum of the old
+   * configuration.
+   */
   applyActiveRules(): void {
     this.#proposals?.setQuorumRules(getRequiredQuorumRules(this.#options));
   }
@@ -112,16 +116,18 @@ export class ZabBroadcast {
   }
 
   /**
-   * Queues a sync, which is answered after all earlier proposals (Leader.processSync). Apache's leader answers even
-   * after a pause so long that another server may lead, which allows stale reads. Here the sync waits until a quorum
-   * has confirmed this leader, and fails if this leader steps down.
+   * Queues a sync request until all earlier proposals are committed (Leader.processSync). The reply also waits until a
+   * quorum has confirmed this leader, and is never sent if it steps down.
+   *
+   * Apache's leader skips that check. After a long pause, it may reply although another server leads, which allows
+   * stale reads.
    */
   sync(link: LearnerLinkId | null, nowMs: number): void {
     this.#syncs.enqueue(link, this.lastProposed);
     this.confirmSyncs(nowMs);
   }
 
-  /** Answers the waiting syncs if a quorum has recently confirmed that this server still leads. */
+  /** Replies to the waiting sync requests if a quorum has recently confirmed that this server still leads. */
   confirmSyncs(nowMs: number): void {
     if (
       this.#retired ||
@@ -134,8 +140,8 @@ export class ZabBroadcast {
   }
 
   /**
-   * Steps down if this server's disk has stalled. No write can commit while it leads, but the others can continue
-   * without it.
+   * Steps down if this server's disk has stalled. No write can commit without the leader's disk, but the other servers
+   * can elect a new leader.
    */
   checkDisk(nowMs: number): void {
     const { tickMs, syncLimit } = this.#options;

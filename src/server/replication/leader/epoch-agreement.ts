@@ -43,8 +43,8 @@ export class EpochAgreement {
   }
 
   /**
-   * Records a server's accepted epoch. Once the epoch is chosen this has no effect, and a server with a higher epoch
-   * rejects the leader itself.
+   * Records the last epoch that a server has accepted. This has no effect once the new epoch is chosen. A server that
+   * has accepted a higher epoch will reject this leader by itself.
    */
   offer(sid: bigint, acceptedEpoch: number): void {
     if (this.#epoch !== null) return;
@@ -54,9 +54,8 @@ export class EpochAgreement {
   }
 
   /**
-   * Returns whether a voter has accepted a later epoch than the chosen one, so that it can never follow this leader.
-   * Apache's leader leaves that voter out until the next election. Here an election is forced, so the next epoch is
-   * higher than both.
+   * Returns whether a voter has already accepted a later epoch than this leader's. Such a voter can never follow this
+   * leader. Apache's leader continues without it, whereas this server forces a new election with a higher epoch.
    */
   isBehind(
     { sid, acceptedEpoch }: { readonly sid: bigint; readonly acceptedEpoch: number },
@@ -68,9 +67,9 @@ export class EpochAgreement {
   /**
    * Records that a server has acknowledged the epoch.
    *
-   * @param summary The server's history. A currentEpoch of -1 means that it had already accepted this epoch, which does
-   *   not count.
-   * @returns False if its history is more recent than this server's, so that it must not follow this leader.
+   * @param summary The server's history. A currentEpoch of -1 means that the server accepted this epoch earlier, and
+   *   its ACK is not counted.
+   * @returns False if the server's history is more recent than the leader's. It must then not follow this leader.
    */
   ack(sid: bigint, summary: StateSummary): boolean {
     if (this.#agreed || summary.currentEpoch === -1) return true;

@@ -9,7 +9,7 @@ import type { LearnerLivenessOptions } from './learner-liveness.ts';
 export interface LeaderOptions extends LearnerLivenessOptions {
   readonly sid: bigint;
   readonly rule: QuorumRule;
-  /** Absent if the configuration can never change. */
+  /** Gives access to the changing configuration. It is absent if the configuration can never change. */
   readonly reconfiguration?: LeaderReconfigSupport;
   /** The version of the active configuration at the start of the epoch. A learner with a later version is rejected. */
   readonly configVersion: bigint;
@@ -31,7 +31,7 @@ export interface LeaderOptions extends LearnerLivenessOptions {
 export interface LeaderReconfigSupport {
   /** Returns the version of the current configuration. */
   version(): bigint;
-  /** Returns the rules that must each have a quorum: the active configuration's, and a pending one's. */
+  /** Returns the quorum rules of the active configuration and of a pending one. A commit needs a quorum under each. */
   rules(): readonly QuorumRule[];
   /**
    * Returns the id of the server that leads after this reconfiguration.
@@ -41,7 +41,7 @@ export interface LeaderReconfigSupport {
   designate(txn: Transaction, acked: ReadonlyMap<bigint, bigint>): bigint;
 }
 
-/** Returns the rules that must each have a quorum: the active configuration's, and a pending one's. */
+/** Returns the quorum rules of the active configuration and of a pending one. A commit needs a quorum under each. */
 export function getRequiredQuorumRules({ reconfiguration, rule }: LeaderOptions): readonly QuorumRule[] {
   return reconfiguration?.rules() ?? [rule];
 }

@@ -68,8 +68,8 @@ export class LeaderStateMachine {
   }
 
   /**
-   * The synchronized servers, which count toward a new configuration's quorum. The set is empty once another leader is
-   * designated, because a further reconfiguration would be logged but never committed.
+   * The ids of the synchronized servers, which count toward a new configuration's quorum. The set is empty once another
+   * leader is designated. That blocks a further reconfiguration, which would be logged but never committed.
    */
   get synced(): ReadonlySet<bigint> {
     if (this.#broadcast.retired) return new Set();
@@ -331,7 +331,11 @@ export class LeaderStateMachine {
     }
   }
 
-  /** @param close Whether the connection is still open and must be closed. */
+  /**
+   * Stops tracking a learner.
+   *
+   * @param close Whether its connection is still open and must be closed.
+   */
   #drop(link: LearnerLinkId, close = false): void {
     if (close) this.#out.close(link);
     const learner = this.#learners.remove(link);

@@ -23,14 +23,17 @@ interface LinkState {
   /** The monotonic time after which the learner counts as unresponsive. */
   deadlineMs: number;
   synced: boolean;
-  /** The send times of the unanswered pings, oldest first. */
+  /** The send times of the pings that have no reply yet, oldest first. */
   readonly pings: number[];
-  /** The last zxid that the learner has acknowledged. It starts at the last proposal at the time of synchronization. */
+  /**
+   * The last zxid that the learner has acknowledged. Its initial value is the last zxid proposed before the learner
+   * finished synchronizing.
+   */
   reached: bigint;
   readonly syncLimit: SyncLimitCheck;
   /**
-   * The send time of the last ping that the learner answered. Unless it disconnects, the learner keeps following for at
-   * least syncLimit ticks after this time.
+   * The send time of the last ping that the learner replied to. Unless it disconnects, the learner keeps following for
+   * at least syncLimit ticks after this time.
    */
   answeredMs: number;
 }
@@ -62,8 +65,8 @@ export class LearnerLivenessTracker {
   }
 
   /**
-   * Extends the deadline of a learner that is still receiving a snapshot, however large it is. (Apache's LearnerHandler
-   * also limits only each write.)
+   * Extends the deadline of a learner that is still receiving a snapshot, so that a large snapshot does not time out.
+   * Apache's LearnerHandler also has no timeout for the whole transfer.
    */
   recordProgress(link: LearnerLinkId, nowMs: number): void {
     const { tickMs, initLimit, syncLimit } = this.#options;
@@ -139,9 +142,9 @@ export class LearnerLivenessTracker {
   }
 
   /**
-   * Returns whether, judging by the clock, no quorum can have moved to another leader. Learners leave only after
-   * syncLimit ticks of silence from the leader. The check uses the send times of answered pings, because a received
-   * message may have been delayed.
+   * Returns whether this server must still be the leader, because a quorum has recently replied to its pings. A learner
+   * leaves only after syncLimit ticks without a message from the leader. That period is counted from when the ping was
+   * sent, because the reply may have been delayed.
    */
   hasQuorumLease(self: bigint, rules: readonly QuorumRule[], nowMs: number): boolean {
     const { tickMs, syncLimit } = this.#options;

@@ -47,7 +47,7 @@ export class LeaderOutbox {
     this.#draft.steps.push({ kind: 'event', event });
   }
 
-  /** Answers sync requests in order, skipping those from learners that have disconnected. */
+  /** Replies to sync requests in order. Requests from learners that have disconnected are skipped. */
   answerSyncs(requesters: readonly SyncRequester[], learners: LearnerRegistry): void {
     for (const requester of requesters) {
       if (requester === null) this.event({ kind: 'synced', count: 1 });

@@ -1,6 +1,6 @@
 /**
- * Queues sync requests until the earlier proposals are committed (Leader.pendingSyncs) and this server is confirmed to
- * still be the leader. Syncs are answered in order, each before any later proposal is committed.
+ * Queues sync requests until the earlier proposals are committed (Leader.pendingSyncs) and a quorum has confirmed that
+ * this server still leads. Replies are sent in order, and each is sent before any later proposal is committed.
  */
 
 import type { LearnerLinkId } from '../messages.ts';
@@ -37,13 +37,13 @@ export class PendingSyncQueue {
     for (const sync of this.#queue) sync.sure = true;
   }
 
-  /** Removes and returns, in order, the syncs that can be answered now that this zxid is committed. */
+  /** Removes and returns, in order, the sync requests that can get a reply now that this zxid is committed. */
   takeReady(committed: bigint): SyncRequester[] {
     return this.#take(({ behind, sure }) => sure && behind <= committed);
   }
 
   /**
-   * Removes and returns, in order, the syncs that must be answered before this zxid is committed. They need no
+   * Removes and returns, in order, the sync requests that must get a reply before this zxid is committed. They need no
    * confirmation, because a quorum for the later proposal proves that this server was still the leader.
    */
   takeBefore(zxid: bigint): SyncRequester[] {

@@ -16,7 +16,7 @@ interface Proposal {
 
 export class OutstandingProposals {
   readonly #self: bigint;
-  /** The last zxid that each server has logged. Logs have no gaps, so this implies all earlier transactions. */
+  /** The last zxid that each server has logged. Logs have no gaps, so the server also has all earlier transactions. */
   readonly #acked = new Map<bigint, bigint>();
   #outstanding: Proposal[] = [];
   #lastProposed: bigint;
@@ -46,7 +46,11 @@ export class OutstandingProposals {
     return this.#outstanding.length;
   }
 
-  /** @param rules The rules that must each have a quorum before the transaction commits. */
+  /**
+   * Adds a new proposal.
+   *
+   * @param rules The rules that must each have a quorum before the transaction commits.
+   */
   add(txn: Transaction, rules: readonly QuorumRule[]): void {
     const { zxid } = txn.header;
     invariant(
@@ -70,7 +74,10 @@ export class OutstandingProposals {
     if (zxid > (this.#acked.get(sid) ?? 0n)) this.#acked.set(sid, zxid);
   }
 
-  /** Discards the acknowledgements of a disconnected server. It counts again once it has caught up. */
+  /**
+   * Discards the acknowledgements of a disconnected server. The server counts toward the quorum again once it has
+   * resynchronized.
+   */
   forget(sid: bigint): void {
     this.#acked.delete(sid);
   }

@@ -34,7 +34,7 @@ export class LearnerCommitQueue {
     this.#proposed.push(txn);
   }
 
-  /** Marks a proposal as committed and returns it. Returns null if the zxid is not that of the oldest proposal. */
+  /** Marks the oldest proposal as committed and returns it. Returns null if that proposal has a different zxid. */
   commit(zxid: bigint): Transaction | null {
     const [next] = this.#proposed;
     if (next?.header.zxid !== zxid) return null;

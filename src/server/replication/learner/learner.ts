@@ -20,8 +20,8 @@ export interface LearnerOptions {
   /** The zxid of the last logged transaction. All logged transactions have been applied to the tree. */
   readonly lastZxid: bigint;
   /**
-   * Whether to force a SNAP sync because the leader's TRUNC could not be applied. This takes a new connection, in an
-   * epoch that this server has already accepted. Defaults to false.
+   * Whether to force a SNAP sync, because the leader's TRUNC could not be applied. It works only when this server
+   * reconnects in an epoch that it has already accepted. Defaults to false.
    */
   readonly wantsTree?: boolean;
   readonly tickMs: number;
@@ -222,8 +222,8 @@ export class LearnerStateMachine {
   }
 
   /**
-   * Apache's leader starts forwarding before it reads the zxid for SNAP (startForwarding in LearnerHandler.run), so it
-   * may resend committed transactions that the snapshot already contains.
+   * Returns whether the installed snapshot already contains this transaction. Apache's leader can resend such
+   * transactions, because it starts forwarding before it reads the zxid for SNAP (LearnerHandler.run).
    */
   #isInSnapshot(message: StreamedMessage): boolean {
     if (message.kind === 'sync') return false;
@@ -241,10 +241,10 @@ export class LearnerStateMachine {
     this.#draft.tasks.push({ kind: 'saveAcceptedEpoch', epoch });
   }
 
-  /** @param currentEpoch Pass -1 if this epoch was already accepted, so that the leader does not count it twice. */
+  /** Sends ACKEPOCH. `currentEpoch` is -1 if the epoch was already accepted, so the ACK is not counted twice. */
   #sendAckEpoch(currentEpoch: number): void {
     const { wantsTree = false, lastZxid } = this.#options;
-    // Force SNAP only if this ACK does not count, as the leader needs the true zxids of its quorum.
+    // Report the fake zxid only in an ACK that the leader does not count. Its quorum needs true zxids.
     const reportedZxid = wantsTree && currentEpoch === -1 ? FORCE_SNAP_ZXID : lastZxid;
     this.#draft.send.push({ kind: 'ackEpoch', lastZxid: reportedZxid, currentEpoch });
     this.#enter('choosing');
@@ -331,7 +331,7 @@ export class LearnerStateMachine {
     this.#acknowledge();
   }
 
-  /** The NEWLEADER ACK covers earlier epochs, so only transactions of the leader's epoch are acknowledged here. */
+  /** Acknowledges the durable transactions of the current epoch. The NEWLEADER ACK covers earlier epochs. */
   #acknowledge(): void {
     if (this.#phase !== 'acked' && this.#phase !== 'serving') return;
     let count = 0;
@@ -347,7 +347,7 @@ export class LearnerStateMachine {
     if (this.#phase === 'serving') this.#draft.send.push(message);
   }
 
-  /** Do not reply before acknowledging NEWLEADER: Apache's leader requires that ACK to be the next packet. */
+  /** Replies to a ping, but only after the NEWLEADER ACK. Apache's leader requires that ACK to come first. */
   #ping(zxid: bigint): void {
     if (this.#phase !== 'acked' && this.#phase !== 'serving') return;
     this.#draft.send.push({ kind: 'ping', zxid, sessions: this.#options.touched() });

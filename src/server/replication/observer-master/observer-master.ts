@@ -34,7 +34,7 @@ export type ObserverMasterInput =
   | { readonly kind: 'progress'; readonly link: LearnerLinkId; readonly nowMs: number }
   /** This server has applied a transaction. `designatedLeader` is null unless it is a reconfiguration. */
   | { readonly kind: 'committed'; readonly txn: Transaction; readonly designatedLeader: bigint | null }
-  /** The leader has answered an observer's sync. */
+  /** The leader has replied to an observer's sync request. */
   | { readonly kind: 'synced'; readonly link: LearnerLinkId }
   | { readonly kind: 'revalidated'; readonly link: LearnerLinkId; readonly sessionId: bigint; readonly valid: boolean }
   | { readonly kind: 'done'; readonly task: ReplicationDiskTask; readonly txns: readonly Transaction[] }
@@ -212,7 +212,11 @@ export class ObserverMaster {
       this.#out.send(link, { kind: 'ping', zxid: this.#lastSentZxid });
   }
 
-  /** @param close Whether the connection is still open and must be closed. */
+  /**
+   * Stops tracking an observer.
+   *
+   * @param close Whether its connection is still open and must be closed.
+   */
   #drop(link: LearnerLinkId, close = false): void {
     if (close) this.#out.close(link);
     this.#observers.remove(link);

@@ -6,7 +6,10 @@
 
 import { computeHashMapCapacity, sortInJavaHashOrder, javaStringHashCode } from '../../../core/base/java-hash.ts';
 
-/** Properties starts with 16 buckets. It uses a ConcurrentHashMap, which resizes one item earlier than a HashMap. */
+/**
+ * The initial number of buckets in java.util.Properties. It uses a ConcurrentHashMap, which resizes one item earlier
+ * than a HashMap.
+ */
 const INITIAL_CAPACITY = 16;
 
 /** Computes the same value as Java's `Long.hashCode`. */

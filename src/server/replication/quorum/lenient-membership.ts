@@ -1,8 +1,10 @@
 /**
- * Parses a configuration that the ensemble has already agreed on, whether it comes from a peer, the log or the disk.
- * Local settings such as standaloneEnabled and multiAddress.enabled do not restrict it, and a newer release may have
- * written it. Text that cannot be parsed is preserved, because a server that kept the old configuration would obstruct
- * those that have the new one.
+ * Parses a configuration that the ensemble has already agreed on. It may come from a peer, the log or the disk, and a
+ * newer release may have written it. Local settings such as standaloneEnabled and multiAddress.enabled are not
+ * enforced.
+ *
+ * Text that cannot be parsed is preserved. Rejecting it would leave this server on the old configuration, where it
+ * would disturb the other servers.
  */
 
 import { ConfigError } from '../../config/config-error.ts';
@@ -18,7 +20,10 @@ import { parseServerSpec, type QuorumServerSpec } from './server-spec.ts';
 
 const LENIENT_OPTIONS = { standaloneEnabled: false, multiAddress: true, agreed: true } as const;
 
-/** The first line of a dynamic file that could only be parsed in part. It shows that the cause is not a typo. */
+/**
+ * The comment line that starts a dynamic configuration file which this server could only partly parse. It tells the
+ * next start that the unparsable text is not a typo.
+ */
 const PARTIAL_CONFIG_MARKER = '# Agreed on by the ensemble, and not all of it can be read by this version';
 
 /**
@@ -93,9 +98,10 @@ export function formatDynamicConfigFile(membership: EnsembleMembership): string 
 }
 
 /**
- * Parses a dynamic file that was written for a partially parsed configuration.
+ * Parses a dynamic configuration file that starts with `PARTIAL_CONFIG_MARKER`.
  *
- * @returns The membership, or null for any other file. Those are parsed strictly, so that mistakes are reported.
+ * @returns The membership, or null if the file has no such marker. The caller then parses it strictly, so that typos
+ *   are reported.
  */
 export function parsePartialDynamicConfigFile(text: string, version: bigint): EnsembleMembership | null {
   if (!text.startsWith(PARTIAL_CONFIG_MARKER)) return null;

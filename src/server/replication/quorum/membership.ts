@@ -210,7 +210,11 @@ function parseLong(key: string, text: string): bigint {
   return BigInt.asIntN(64, BigInt(text));
 }
 
-/** @throws ConfigError if the text is not a hexadecimal number. */
+/**
+ * Parses the hexadecimal `version` of a configuration.
+ *
+ * @throws ConfigError if the text is not a hexadecimal number.
+ */
 export function parseMembershipVersion(text: string): bigint {
   if (!VERSION_PATTERN.test(text)) throw new ConfigError(`version=${text}: a hexadecimal number is needed`);
   const negative = text.startsWith('-');

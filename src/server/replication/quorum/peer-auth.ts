@@ -2,9 +2,11 @@
 
 /** The result of an authentication exchange. */
 export type PeerAuthResult =
-  /** @property rest The bytes that were received after the exchange and belong to the next protocol. */
+  /**
+   * Authentication succeeded. `rest` holds the bytes that arrived after the exchange and belong to the next protocol.
+   */
   | { readonly passed: true; readonly rest: Uint8Array }
-  /** @property reason A short, human-readable explanation. */
+  /** Authentication failed. `reason` is a short, human-readable explanation. */
   | { readonly passed: false; readonly reason: string };
 
 export interface PeerAuthProgress {
@@ -17,7 +19,7 @@ export interface PeerAuthProgress {
 /** One side of an authentication exchange. No method is called after the exchange has ended. */
 export interface PeerAuthExchange {
   begin(): PeerAuthProgress;
-  /** @param chunk Received bytes. The exchange keeps them, so the caller must not reuse the buffer. */
+  /** Processes bytes from the peer. The exchange keeps the chunk, so the caller must not reuse it. */
   push(chunk: Uint8Array): PeerAuthProgress;
   /**
    * Ends the exchange because the connection has closed or timed out.

@@ -24,6 +24,8 @@ export interface ReconfigureOptions {
 }
 
 /**
+ * Returns the membership that results from a reconfig request.
+ *
  * @param version The zxid of the reconfiguration.
  * @throws ConfigError if the change is invalid.
  */
@@ -66,7 +68,10 @@ function applyIncrementalChange(
   return [...members.values()];
 }
 
-/** Wildcard and loopback addresses exist on every machine, so several servers can use, for example, `0.0.0.0:2181`. */
+/**
+ * Matches wildcard and loopback hosts. They exist on every machine, so several servers can use, for example,
+ * `0.0.0.0:2181`.
+ */
 const LOCAL_OR_WILDCARD_HOST = /^(0\.0\.0\.0|127(\.\d{1,3}){3}|localhost|(0{0,4}:){2,7}0{0,3}[01]?)$/i;
 
 /** Rejects two servers that share an address (QuorumServer.checkAddressDuplicate, excludedSpecialAddresses). */

@@ -1,7 +1,7 @@
 /**
  * A client of the simulated ensemble that runs a random workload. It moves its session between servers, keeps several
- * requests in flight, and sets its watches again after a reconnect. It records all requests and replies for the final
- * verification, and checks immediately whatever it can.
+ * requests in flight, and sets its watches again after a reconnect. It checks the order of the replies as they arrive,
+ * and records all requests and replies for the final verification.
  */
 
 import { randomIntBelow, type Random } from '../../../../src/core/base/random.ts';
@@ -18,7 +18,10 @@ export interface RecordedCall {
   readonly sessionId: bigint;
   readonly xid: number;
   readonly asked: WorkloadRequest;
-  /** The position of the reply in the same global order, or null if no reply has arrived. */
+  /**
+   * The position of the reply in the global order of all clients' requests and replies, or null if no reply has
+   * arrived.
+   */
   answered: number | null;
   zxid: bigint;
   err: number;
@@ -289,7 +292,10 @@ export class EnsembleClient {
     this.#restoreWatches(record, before);
   }
 
-  /** Sets the watches that have not fired on the new connection, relative to the last zxid that this client saw. */
+  /**
+   * Sets the pending watches again on a new connection. The server fires them for any change after the last zxid that
+   * this client saw.
+   */
   #restoreWatches(record: ClientConnectionRecord, before: readonly WatchRecord[]): void {
     if (before.length === 0) return;
     for (const { kind, path } of before)
@@ -366,8 +372,8 @@ export class EnsembleClient {
     const type = body.readInt32BE(0);
     const path = body.toString('utf8', 12, 12 + body.readInt32BE(8));
     const kinds = type === 2 ? ['data', 'child'] : [type === 4 ? 'child' : 'data'];
-    // A deleted znode causes two events if both its data watch and its child watch were restored, so watches that have
-    // already fired also match.
+    // Watches that have already fired match too. After a reconnect, one deletion causes two events if the znode had
+    // both a data watch and a child watch.
     const matching = (this.#record?.watches ?? []).filter((watch) => watch.path === path && kinds.includes(watch.kind));
     if (matching.length === 0)
       this.#deps.fail(`${this.name} is told of ${path} (event ${type}), and does not watch it`);

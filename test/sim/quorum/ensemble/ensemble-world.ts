@@ -24,15 +24,14 @@ import { describeTreeDifference } from './tree-difference.ts';
 export interface EnsembleSimulationOptions {
   readonly seed: number;
   /**
-   * Injects only the faults with these indexes in the plan, which helps to minimize a failing run. By default, all
-   * faults are injected.
+   * The indexes of the planned faults to inject. The default is all of them. A subset helps to minimize a failing run.
    */
   readonly onlyFaults?: ReadonlySet<number>;
   /** Whether the trace also includes the servers' own logs. */
   readonly withLogs?: boolean;
   /**
-   * Whether one of three voters acts as an older release that cannot parse the configurations that reconfig produces.
-   * Reconfigurations then change only observers.
+   * Whether one of the three voters acts as an older release, which cannot parse the configurations that reconfig
+   * produces. If so, reconfigurations change only the observers.
    */
   readonly withOld?: boolean;
 }
@@ -52,7 +51,10 @@ export interface EnsembleSimulationReport {
 
 /** The transaction type of ZooDefs.OpCode.reconfig. */
 const RECONFIG = 16;
-/** The old member has the highest server id among the voters, so it wins an election when the logs are equal. */
+/**
+ * The id of the server that acts as an older release. It is the highest id among the voters, so this server wins an
+ * election when the logs are equal.
+ */
 const OLD_MEMBER_SID = 3n;
 const TICK_MS = 200;
 const INIT_LIMIT = 10;
@@ -221,8 +223,8 @@ class EnsembleSimulation {
   }
 
   /**
-   * Stops the clients' writes, waits until abandoned sessions have expired and all servers have the same state, and
-   * verifies that state.
+   * Stops the clients' writes, waits for the servers to converge, and verifies their final state. Converging includes
+   * the expiry of abandoned sessions.
    */
   async #quiesceAndVerify(): Promise<void> {
     this.#log('the clients rest');
@@ -397,7 +399,7 @@ class EnsembleSimulation {
     return this.#members.find(({ mode }) => mode === 'leader')?.life?.member?.state.lastZxid ?? 0n;
   }
 
-  /** Whether every server has applied all transactions, and only sessions that a client still holds remain. */
+  /** Whether every server has applied all transactions, and all abandoned sessions have expired. */
   #hasConverged(): boolean {
     if (!this.#hasStableLeader()) return false;
     const last = this.#lastZxid();
@@ -474,8 +476,8 @@ class EnsembleSimulation {
   }
 
   /**
-   * Picks the leader more often than the other servers. That produces writes that only the leader has logged, which the
-   * next leader must truncate.
+   * Picks the server that a client connects to, with a bias towards the leader. This produces more writes that only the
+   * leader has logged, and so exercises log truncation.
    */
   #pickServer(): string {
     const leader = this.#members.find(({ mode }) => mode === 'leader');

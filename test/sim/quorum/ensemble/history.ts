@@ -1,7 +1,7 @@
 /**
- * Tracks the single commit order that an ensemble guarantees. It records every transaction that a server queues for its
- * log, every transaction that a serving server applies, and every leader that starts to serve. It reports each
- * violation when it happens, and provides the committed history at the end.
+ * Checks that all servers commit the same transactions in the same order. It records the transactions that servers log
+ * and apply, and the start of each epoch. It reports each violation when it happens, and provides the committed history
+ * at the end.
  */
 
 import { getZxidCounter, getZxidEpoch, formatHexId } from '../../../../src/core/model/zxid.ts';
@@ -44,7 +44,11 @@ export class CommitHistory {
   readonly #membership: EnsembleMembership;
   readonly #fail: (message: string) => void;
 
-  /** @param membership The initial configuration, which applies until the first reconfiguration. */
+  /**
+   * Creates an empty history.
+   *
+   * @param membership The initial configuration, which applies until the first reconfiguration.
+   */
   constructor(membership: EnsembleMembership, fail: (message: string) => void) {
     this.#membership = membership;
     this.#fail = fail;
@@ -81,11 +85,11 @@ export class CommitHistory {
   }
 
   /**
-   * Records that a leader has activated a configuration and remains the leader. The first such configuration is the one
-   * with which its epoch starts.
+   * Records that a leader has activated a configuration and remains the leader. Only the first activation in each epoch
+   * is recorded.
    *
-   * The configuration's transaction need not be part of the history: a leader that has seen it proposes it with
-   * NEWLEADER to a quorum of both the old and the new configuration (Leader.lead).
+   * The reconfig transaction itself may be missing from the committed history. A new leader can propose the
+   * configuration again with NEWLEADER, to a quorum of both the old and the new configuration (Leader.lead).
    */
   recordActivatedConfig(sid: bigint, membership: EnsembleMembership): void {
     const epoch = this.#established.findLast((one) => one.sid === sid)?.epoch;
@@ -148,8 +152,8 @@ export class CommitHistory {
   }
 
   /**
-   * Whether the holders form a quorum of the configuration in effect for this zxid: the one that was proposed last, or
-   * a newer one with which an epoch started.
+   * Whether the servers that logged a transaction form a quorum. The newest configuration up to this zxid applies,
+   * whether it came from a reconfig or from the start of an epoch.
    */
   #hasQuorum(zxid: bigint, holders: ReadonlySet<bigint>): boolean {
     let newest = this.#membership;

@@ -21,7 +21,11 @@ export interface MemberNetworkContext {
 
 const NOOP_HANDLER: SimSocketHandler = { onData: () => undefined, onClose: () => undefined };
 
-/** @param voters The number of servers, from the start of `sids`, that are voters. The others are observers. */
+/**
+ * Creates the configuration of a simulated ensemble.
+ *
+ * @param voters The number of voters. They are the first servers in `sids`, and the rest are observers.
+ */
 export function createSimMembership(sids: readonly number[], voters: number): EnsembleMembership {
   return createMembership(
     sids.map((sid, i) => ({
@@ -38,8 +42,9 @@ export function createSimMembership(sids: readonly number[], voters: number): En
 type Accept = (socket: SimSocketAdapter) => SocketHandler | null;
 
 /**
- * @param at The port to listen on. Any host in it is ignored, because a simulated server always listens on its own
- *   host.
+ * Listens on a port of the simulated server's own host.
+ *
+ * @param address The port to listen on. Any host in it is ignored.
  */
 export function listenOnSimNetwork(
   context: MemberNetworkContext,

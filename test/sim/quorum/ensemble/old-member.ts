@@ -1,21 +1,27 @@
 /**
- * Simulates a server of an older release, which cannot parse the configurations that reconfig produces.
- * OLD_MEMBER_PATCHES inserts a call to `refuseForOld` into the configuration parser.
+ * Simulates a server of an older release, which cannot parse the configurations that reconfig produces. A source patch
+ * inserts a call to `rejectNewConfigOnOldRelease` into the configuration parser.
  */
 
 import { ConfigError } from '../../../../src/server/config/config-error.ts';
 
 let isOld = (): boolean => false;
 
-/** @param predicate Returns whether the server that is currently running is the old one. */
+/** Sets the function that tells whether the currently running server acts as the older release. */
 export function setOldMemberPredicate(predicate: () => boolean): void {
   isOld = predicate;
 }
 
-/** The version of an ensemble's first configuration is the start of an epoch, so its low 32 bits are zero. */
+/**
+ * Matches the ensemble's first configuration. Its version is the zxid at the start of an epoch, so the low 32 bits are
+ * zero.
+ */
 const INITIAL_VERSION_PATTERN = /version=[0-9a-f]+0{8}$/;
 
-/** @throws ConfigError if the old server is running and `text` is not the ensemble's first configuration. */
+/**
+ * Throws a ConfigError if the currently running server acts as the older release, unless `text` is the ensemble's first
+ * configuration.
+ */
 export function refuseForOld(text: string): void {
   if (isOld() && !INITIAL_VERSION_PATTERN.test(text)) throw new ConfigError('a later version has made it');
 }

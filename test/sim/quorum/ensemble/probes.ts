@@ -31,7 +31,7 @@ export interface ProbeListener {
 let listener: ProbeListener | null = null;
 let installed = false;
 
-/** Sets the listener that the probes report to, or removes it with null. Installs the probes on first use. */
+/** Sets the listener that the patched server classes report to. Null removes it. The first call patches the classes. */
 export function setProbeListener(next: ProbeListener | null): void {
   listener = next;
   if (!installed) install();
@@ -95,8 +95,8 @@ const STREAM_GAP_PATTERN = /not the next one|something is missing|before the lea
 const learnerLastZxids = new WeakMap<LeaderStateMachine, Map<LearnerLinkId, bigint>>();
 
 /**
- * Checks that a leader never sends a TRUNC across an epoch, unless it truncates the learner to its own last zxid
- * (LearnerHandler.syncFollower).
+ * Checks the DIFF, TRUNC and SNAP messages that a leader sends. A TRUNC may cross an epoch only if its target is the
+ * leader's last zxid (LearnerHandler.syncFollower).
  */
 function checkSyncMessages({ send }: LeaderEffects, lastZxidByLink: ReadonlyMap<LearnerLinkId, bigint>): void {
   send.forEach(({ link, message }, i) => {
@@ -104,8 +104,8 @@ function checkSyncMessages({ send }: LeaderEffects, lastZxidByLink: ReadonlyMap<
     if (kind !== 'diff' && kind !== 'trunc' && kind !== 'snap') return;
     listener?.onLearnerSync(kind);
     const end = lastZxidByLink.get(link);
-    // A proposal from the committed history is followed by its commit. An outstanding proposal is followed by another
-    // proposal or by NEWLEADER.
+    // The leader is replaying committed history if the TRUNC is followed by a proposal and a commit. An outstanding
+    // proposal would be followed by another proposal or by NEWLEADER.
     const isHistoryReplayed = send[i + 2]?.link === link && send[i + 2]?.message.kind === 'commit';
     if (kind !== 'trunc' || end === undefined || !isHistoryReplayed) return;
     if (getZxidEpoch(message.zxid) !== getZxidEpoch(end))

@@ -1,6 +1,6 @@
 /**
- * A client that allows read-only mode, and runs until the simulation stops its clients. It polls servers with `isro`,
- * and sends reads and writes to those that are read-only. It reports anything that a read-only server must not do.
+ * A simulated client that tests read-only mode. It finds read-only servers with `isro`, and sends them reads and
+ * writes. It reports a violation if such a server accepts a write or fails a read.
  */
 
 import { randomIntBelow, createSeededRandom, type Random } from '../../../../src/core/base/random.ts';
@@ -81,7 +81,11 @@ export class ReadOnlyClient {
     });
   }
 
-  /** @param onData Called with all bytes that have been received so far. */
+  /**
+   * Opens a connection and sends the bytes in `first`.
+   *
+   * @param onData Called with all bytes that have been received so far.
+   */
   #open(host: string, first: Uint8Array, onData: (bytes: Buffer, socket: SimSocket) => void): void {
     let received: Buffer = Buffer.alloc(0);
     this.#deps.network.connect(
@@ -123,8 +127,8 @@ export class ReadOnlyClient {
   }
 
   /**
-   * @returns Whether the response came from a read-only server. The server may have returned to normal service since
-   *   the `isro` query.
+   * Records the session if the server is read-only, and returns whether it is. The server may have returned to normal
+   * service since the `isro` query.
    */
   #onConnectResponse(payload: Buffer): boolean {
     if (payload.at(-1) !== 1) return false;

@@ -48,7 +48,7 @@ export interface SimProcess {
   over: boolean;
   failed: boolean;
   member: QuorumPeer | null;
-  /** The probes set this field when the process opens its database. */
+  /** The database of the process, or null until it is open. The patched `MemberDatabase.open` sets this field. */
   stored: MemberDatabase | null;
   environment: QuorumPeerEnvironment | null;
 }
@@ -144,7 +144,9 @@ export class SimMember {
   }
 
   /**
-   * @param power Whether this is a power cut, in which the disk loses unsynced data.
+   * Crashes the server's process.
+   *
+   * @param isPowerCut Whether the disk also loses its unsynced data.
    * @param silently Whether the host disappears without its peers seeing their connections close.
    */
   crash(power: boolean, silently: boolean): void {
@@ -293,7 +295,7 @@ export class SimMember {
     return {
       monotonicMs: () => bootMs + scheduler.nowMs * rate,
       wallMs: () => WALL_MS + this.skewMs + scheduler.nowMs * rate,
-      // The small addition ensures that rounding never makes a timer fire early.
+      // Adding 0.001 ms ensures that rounding never makes a timer fire early.
       after: (delayMs, fn) => scheduler.after(delayMs / rate + 0.001, () => enter(fn)),
     };
   }

@@ -3,7 +3,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import { walkTree, type WalkedNode } from '../../../unit/server/tree/walk.ts';
 
-/** Each server writes /zookeeper/config without a transaction and at its own time, so that znode cannot be compared. */
+/**
+ * Removes /zookeeper/config from the list. That znode differs between servers, because each one writes it without a
+ * transaction.
+ */
 const omitConfigNode = (nodes: readonly WalkedNode[]): WalkedNode[] =>
   nodes.filter(({ path }) => path !== '/zookeeper/config');
 

@@ -100,8 +100,8 @@ function verifyWrites({ committed, clients }: VerificationInput, fail: (message:
 }
 
 /**
- * Whether the call must produce a transaction. Closing a local session produces none, and only the session's server
- * knows whether it is local.
+ * Whether the call must produce a transaction. With local sessions enabled, a close is exempt: it produces none for a
+ * local session, and the client cannot know whether its session is local.
  */
 function isTransaction({ asked: { writes, kind } }: RecordedCall, localSessions: boolean): boolean {
   return writes === true && !(localSessions && kind === 'close');
@@ -147,8 +147,8 @@ function matchesRequest({ asked }: RecordedCall, body: TxnBody): boolean {
 }
 
 /**
- * Checks that each write takes effect between its request and its reply, and that a read after a sync sees all writes
- * that were acknowledged before the sync.
+ * Checks the real-time order of requests. Each write must take effect between its request and its reply. A sync must
+ * cover all writes that were acknowledged before it.
  */
 function verifyOrder(
   { clients, epochOf, committed, localSessions }: VerificationInput,
@@ -190,7 +190,8 @@ function verifyOrder(
         `${call.asked.kind} ${call.asked.path} is ${formatHexId(own)}, and ${formatHexId(newest)} was acknowledged before it was asked for`,
       );
     if (call.asked.kind !== 'sync' || call.answered === null) continue;
-    // A deposed leader that has not yet noticed the new election may reply with a state from before that election.
+    // Compare only with writes up to the server's own epoch. An old leader that has not noticed a new election yet may
+    // reply with outdated state.
     const epoch = epochOf(call.connection.wire);
     for (const [of, zxid] of newestOfEpoch) {
       if (of <= epoch && zxid > call.zxid)
@@ -286,7 +287,7 @@ class Replay {
     }
   }
 
-  /** Checks that the write succeeded or was rejected as the state of the tree before it requires. */
+  /** Checks a write's error code against the state of the reference tree just before the write. */
   #verifyErrorCode(
     { asked: { kind, path, version, sequential } }: RecordedCall,
     { header: { zxid }, body }: Transaction,

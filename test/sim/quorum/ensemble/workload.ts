@@ -37,11 +37,11 @@ export interface WorkloadRequest {
 
 const PATHS = ['/a', '/b', '/a/x', '/a/y', '/b/x', '/c', '/a/x/1'];
 
-/** Slightly below the servers' limit. */
+/** The maximum size of a value, which is slightly below the servers' default jute.maxbuffer. */
 const MAX_DATA_BYTES = 1_000_000;
 const LARGE_ONE_IN = 500;
 
-/** Pads a value to a random size. A large value is split into chunks at every stage that it passes through. */
+/** Pads a value to a random size. Large values test the code that splits and reassembles data. */
 const padToRandomSize = (random: Random, tag: string): string =>
   tag.padEnd(Math.min(MAX_DATA_BYTES, randomIntBelow(random, 2 ** (10 + randomIntBelow(random, 11)))), '.');
 const padOccasionally = (random: Random, tag: string): string =>
@@ -57,7 +57,7 @@ export interface ReconfigScope {
   readonly members: number;
   /** The id of the first server whose role may be changed. The default is 1. */
   readonly from?: number;
-  /** Whether those servers may also be removed from the ensemble. */
+  /** Whether a server whose role may be changed may also be removed from the ensemble. */
   readonly leave: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** Tests the composed app without a UI, on real files: startup, calls over a link, and shutdown. */
+/** Tests the whole backend on real files, without a UI: startup, API calls and shutdown. */
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,7 @@
-/** Tests small host utilities: unsharing byte arrays, MessagePack frames, log lines and the app's file paths. */
+/**
+ * Tests small host utilities: copying byte arrays that share a buffer, MessagePack frames, log lines and the app's file
+ * paths.
+ */
 
 import { existsSync } from 'node:fs';
 import { expect, describe, test, vi } from 'vitest';

@@ -104,7 +104,8 @@ describe('parseEnsembleConfig', () => {
       'zk2:2181',
       '[fe80::3]:2181',
     ]);
-    // When all servers are on one machine, a line without a client port could match any of them.
+    // All servers are on one machine here. A `server.N` line without a client port could belong to any server, so none
+    // is matched.
     const local = 'server.1=127.0.0.1:2888:3888:participant\nserver.2=127.0.0.1:2889:3889:participant';
     expect(serversOf(local, '127.0.0.1:2181', '127.0.0.1:2182')).toEqual([null, null]);
   });
@@ -368,7 +369,8 @@ describe('cluster.watch', () => {
       'zk3:2181 srvr',
     ]);
     expect(column(h.emitted('cluster.changed').at(-1)?.servers ?? [], 'syncedFollowers')).toEqual([null, 1, null]);
-    // After a change, more may follow, so the next poll comes early. The poll after that is slow again.
+    // After a server's status changes, the next poll comes early, because more changes may follow. Polling then returns
+    // to the slow interval.
     await h.clock.advance(2_000);
     expect(h.emitted('cluster.changed').length).toBe(5);
     await h.clock.advance(11_000);

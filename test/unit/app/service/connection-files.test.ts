@@ -1,4 +1,7 @@
-/** Tests importing connections from files. The samples for other tools are modelled on those tools' source code. */
+/**
+ * Tests importing connections from files. The sample files of PrettyZoo, ZooInspector and ZooNavigator are modelled on
+ * the source code of those tools.
+ */
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';

@@ -69,7 +69,7 @@ describe('opening a connection', () => {
 describe('a missing chroot', () => {
   test('is reported after the root is read, and makeChroot creates it with its parents and reconnects', async () => {
     const h = createServiceHarness();
-    // The fake client ignores chroots, so simulate the missing one.
+    // The fake client ignores chroots, so this hook simulates a chroot that does not exist.
     h.ensemble.before = (_operation, path, client) => {
       if (client.chroot !== '' && path === '/') h.ensemble.node('/team/app');
     };
@@ -319,7 +319,7 @@ describe('the command log', () => {
     await h.clock.advance(300);
     const log = await h.call('requests.history', { connectionId, afterSeq: 0 });
     expect(log).toMatchObject([
-      // The read of the ensemble configuration, which this fake ensemble does not have.
+      // The first request reads the ensemble configuration. The fake ensemble has none, so the result is NoNode.
       { seq: 1, operation: 'getData', path: '/zookeeper/config', result: 'NoNode' },
       { seq: 2, operation: 'exists', path: '/', result: 'Ok', server: 'zk1:2181' },
       { seq: 3, operation: 'getData', path: '/gone', result: 'NoNode' },

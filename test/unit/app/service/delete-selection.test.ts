@@ -1,6 +1,6 @@
 /**
- * Tests that a deletion removes exactly what was selected and previewed, and that its result and History entry are
- * accurate.
+ * Tests that a deletion removes exactly the selected znodes that its preview showed. Also checks the reported result
+ * and the History entry.
  */
 
 import { describe, expect, test } from 'vitest';

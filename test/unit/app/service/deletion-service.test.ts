@@ -70,7 +70,7 @@ describe('the delete preview', () => {
       staying: 0,
       unseen: 0,
     });
-    // The children of an unreadable znode cannot be listed, so that znode and its ancestors stay.
+    // The children of an unreadable znode cannot be listed, so that znode and its ancestors will not be deleted.
     h.ensemble.put('/t/locked/below');
     expect(await preview(h, connectionId)).toMatchObject({
       nodes: 6,
@@ -250,7 +250,7 @@ describe('a deletion', () => {
     let deletes = 0;
     h.ensemble.before = (operation, path) => {
       if (operation !== 'delete' || ++deletes <= 64) return;
-      // Half of the lost requests had reached the server.
+      // Every second delete is applied on the server before the connection is lost.
       if (deletes % 2 === 0) h.ensemble.remove(path as string);
       throw new ConnectionLostError('the connection was lost', true);
     };

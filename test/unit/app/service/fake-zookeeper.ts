@@ -166,7 +166,7 @@ export class FakeZooKeeper implements ZooKeeper {
   readonly chroot;
   readonly sessionPassword = new Uint8Array(16);
   readonly counts = new Map<string, number>();
-  /** The identities of this session, in addition to world:anyone. */
+  /** The authenticated identities of this session. The implicit world:anyone is not listed. */
   readonly ids: { scheme: string; id: string }[] = [];
   readonly watches: { kind: WatchKind; path: string; watcher: Watcher }[] = [];
   state: ClientState = 'connecting';
@@ -187,7 +187,7 @@ export class FakeZooKeeper implements ZooKeeper {
     this.ensemble = ensemble;
     this.options = options;
     const { servers, chroot } = parseConnectString(options.connectString);
-    // The real client shuffles the servers, so reverse them to keep callers from relying on the order.
+    // The real client shuffles the server list. The fake reverses it, so that callers cannot rely on the order.
     this.servers = [...servers].reverse();
     this.chroot = chroot;
     ensemble.clients.add(this);
@@ -369,7 +369,9 @@ export class FakeZooKeeper implements ZooKeeper {
 
   sync: ZooKeeper['sync'] = async (path, options = {}) =>
     (await this.#request('sync', path, options, () => ({}))).reply;
-  /** Supports create, delete, setData and check operations, and applies them atomically. Checks always pass. */
+  /**
+   * Applies the operations atomically. Only create, delete, setData and check are supported, and a check always passes.
+   */
   multi: ZooKeeper['multi'] = (ops, options = {}) => {
     if (ops.some(({ type }) => ![1, 2, 5, 13].includes(type))) return this.#unsupported();
     return this.#request('multi', null, options, () => {
@@ -486,7 +488,8 @@ export class FakeZooKeeper implements ZooKeeper {
   }
 }
 
-// This is a separate function because TypeScript would otherwise keep the flag narrowed to false across an await.
+// This check is a function because TypeScript would otherwise assume that `signal.aborted` is still false after an
+// await.
 function isAborted(options: CallOptions): boolean {
   return options.signal?.aborted === true;
 }

@@ -1,4 +1,4 @@
-/** Tests a job's report at its size limit. */
+/** Tests a job's list of per-znode results when the list reaches its size limit. */
 
 import { expect, test } from 'vitest';
 import type { TransferItem } from '../../../../src/app/contract/jobs.ts';

@@ -1,4 +1,6 @@
-/** Tests that limits also hold for concurrent calls, when none of the calls has finished yet. */
+/**
+ * Tests that the limits on connections, files, watches and local ensembles also hold when many calls run concurrently.
+ */
 
 import { expect, test } from 'vitest';
 import { MAX_OPEN_CONNECTIONS } from '../../../../src/app/service/connections/connections-service.ts';

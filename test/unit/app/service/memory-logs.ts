@@ -9,7 +9,7 @@ export interface MemoryLogFolder extends LogFolder {
   readonly files: Map<string, string[]>;
   /** The number of writes so far. */
   appends: number;
-  /** The index of the first write that fails as on a full disk. All later writes fail too. */
+  /** The index of the first write that fails with a disk-full error. All later writes fail too. */
   failFrom: number;
 }
 

@@ -1,4 +1,7 @@
-/** Tests that a production mark survives an import, and applies to the same servers under any other name. */
+/**
+ * Tests that an imported production connection stays marked as production. Other connections to the same servers must
+ * count as production too.
+ */
 
 import { describe, expect, test } from 'vitest';
 import { createDirectAccess, type AccessSettings } from '../../../../src/app/contract/access.ts';
@@ -47,7 +50,7 @@ describe('importing a manually written connection', () => {
     expect(importEntry(fields)?.state).toBe('unusable');
   });
 
-  test('a skipped production entry reports that the saved connection lacks the mark', () => {
+  test('skipping a production entry warns that the existing saved connection is not marked as production', () => {
     const entry = importEntry({ environment: 'production' }, [createProfile({ connectString: 'zk1:2181' })]);
     expect(entry?.notes).toEqual(['already saved as a', expect.stringContaining('not marked as production')]);
   });

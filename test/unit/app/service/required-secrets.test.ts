@@ -8,7 +8,7 @@ import { createServiceHarness, createProfileDraft, type ServiceHarness } from '.
 const ANN = { id: null, scheme: 'digest', user: 'ann', secret: 'a' };
 const BOB = { id: null, scheme: 'digest', user: 'bob', secret: 'b' };
 
-/** Sets up a profile with two users whose passwords the host has lost in a restart. */
+/** Saves a profile with two users, then simulates an app restart that loses their passwords. */
 async function afterRestart(): Promise<{ h: ServiceHarness; profileId: string }> {
   const h = createServiceHarness();
   const { id } = await h.call('profiles.save', createProfileDraft({ name: 'orders', auth: [ANN, BOB] }));
@@ -59,7 +59,7 @@ describe('secrets that are not stored', () => {
     await h.call('connections.reopen', { connectionId });
     expect(sentCredentials(h)).toEqual(['ann:new']);
     expect(h.secrets.map.size).toBe(0);
-    // The entered secret was valid only for that connection.
+    // The entered secret is forgotten when the connection closes, so opening it again fails.
     await h.call('connections.close', { connectionId });
     expect(await h.fail('connections.open', { profileId })).toMatchObject({ code: 'SecretsMissing' });
   });
@@ -124,7 +124,8 @@ describe('secrets that are not stored', () => {
       { onOpen: () => undefined, onData: () => undefined, onClose: () => undefined },
     );
     expect(await listUnanswered()).toEqual(['keyFile']);
-    // The settings count as the cause of a failure only until a connection succeeds.
+    // A failure needs the user's attention only until the first successful connect. After that, the settings are known
+    // to work.
     const needsUser = async (): Promise<boolean | undefined> => (await h.call('connections.list', {}))[0]?.needsPerson;
     h.client.change('connecting', 'refused');
     expect(await needsUser()).toBe(true);

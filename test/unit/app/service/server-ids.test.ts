@@ -1,6 +1,6 @@
 /**
- * Tests that three servers on one host, whose `server.` lines have no client port, are matched with members through
- * `conf`.
+ * Tests how servers are matched with ensemble members when all run on one host and the `server.N` lines have no client
+ * port. The `conf` command then supplies each server's id.
  */
 
 import { expect, test } from 'vitest';
@@ -9,7 +9,11 @@ import { createServiceHarness, type ServiceHarness } from './service-harness.ts'
 const SERVERS = ['127.0.0.1:2181', '127.0.0.1:2182', '127.0.0.1:2183'] as const;
 const CONFIG = [1, 2, 3].map((id) => `server.${id}=127.0.0.1:288${id}:388${id}:participant`).join('\n');
 
-/** @param ids The id of each server, or null for a server that refuses `conf`. */
+/**
+ * Opens a connection to a fake ensemble whose servers report their ids through `conf`.
+ *
+ * @param ids The id of each server, or null for a server that refuses `conf`.
+ */
 async function openEnsemble(ids: readonly (number | null)[]): Promise<{ h: ServiceHarness; connectionId: string }> {
   const h = createServiceHarness();
   h.ensemble.put('/zookeeper/config', `${CONFIG}\nversion=0`);

@@ -1,4 +1,7 @@
-/** Runs the services on fakes of all external dependencies, with helpers that call them as the renderer does. */
+/**
+ * A test harness that runs the backend services with all external dependencies faked. Its helpers call the services as
+ * the renderer does.
+ */
 
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -107,14 +110,14 @@ export interface FakeLocalServer {
 }
 
 export interface FakeLocalServers extends LocalServerManager {
-  /** For each directory, the number of servers and how many of them are observers. */
+  /** The number of servers and observers of each local ensemble, keyed by its directory. */
   readonly dirs: Map<string, { readonly count: number; readonly observers: number }>;
   /** The running servers, keyed by directory and server id, such as `/data/<labId>/1`. */
   readonly running: Map<string, FakeLocalServer>;
-  /** The client port of the first server in each directory. */
+  /** The client port of the first server of every local ensemble. */
   port: number;
   failing: Error | null;
-  /** If false, a started server has no role until `elect` is called. */
+  /** Whether a server gets a role as soon as it starts. If false, the server has no role until `elect` is called. */
   electing: boolean;
   /** The ids of the servers that fail to start. */
   readonly broken: Set<number>;
@@ -298,15 +301,17 @@ export interface ServiceHarness {
 
 export interface ServiceHarnessOptions {
   readonly stores?: Partial<Record<StoreName, MemoryStore>>;
-  /** If false, clients stay in the connecting state until the test connects them. */
+  /**
+   * Whether clients connect automatically. If false, they stay in the connecting state until the test connects them.
+   */
   readonly autoConnect?: boolean;
   /** The local servers from an earlier run of the app, including any that it left running. */
   readonly localServers?: FakeLocalServers;
   /** The transfer files and logs from an earlier run of the app. */
   readonly transfer?: MemoryTransferPorts;
-  /** If false, local servers always stop when the app exits. */
+  /** Whether local servers may keep running after the app exits. */
   readonly serversMayStay?: boolean;
-  /** If omitted, connections are not monitored. */
+  /** The dependencies of the Health feature. If they are omitted, connections are not monitored. */
   readonly monitoring?: TestPorts['monitoring'];
 }
 

@@ -33,7 +33,8 @@ describe('watches', () => {
         after: toBytes('three'),
       },
     ]);
-    // An identical watch replaces the ended one. A new session does not restore a watch that has fired.
+    // Adding the same watch again replaces the watch that has ended. Once a one-shot watch has fired, a new session
+    // does not restore it.
     const replacement = await h.call('watches.add', { connectionId, path: '/a', kind: 'data' });
     expect(await h.call('watches.list', { connectionId })).toEqual([replacement]);
     h.ensemble.put('/a', 'four');

@@ -34,7 +34,7 @@ describe('the selection in a comparison', () => {
       'config/db',
       'config/db/replica',
     ]);
-    // In the other direction, the znode is deleted, so no ancestor is needed.
+    // Applying the difference in the other direction deletes the znode, so no ancestor has to be created.
     expect(paths(getNodesToApply(ITEMS, new Set(['config/db/replica']), 'remove', true))).toEqual([
       'config/db/replica',
     ]);

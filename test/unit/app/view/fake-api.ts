@@ -1,4 +1,4 @@
-/** A fake Api. Tests stub its replies and emit its events. */
+/** A fake of the renderer's backend API. Tests stub the replies to calls and emit backend events. */
 
 import { ApiError, type Api } from '../../../../src/app/view/api/api-client.ts';
 import type {
@@ -64,7 +64,7 @@ export function createApiError(code: string, message = code, kind: Failure['kind
   return new ApiError({ kind, code, message, layer: 'node', hint: null, path: null, retrySafe: true });
 }
 
-/** Builds a znode value as if it had been read from a server. */
+/** Builds the result of reading a znode with the given data and version. */
 export function createNodeValue(
   text: string | null,
   version: number,

@@ -1,6 +1,6 @@
 /**
- * Import this file in a test that needs what the features register: their views, commands, slots or messages. Test
- * files share processes, so a test that omits the import may pass or fail depending on which files ran before it.
+ * Registers the views, commands, slots and messages of all features. Import this file in every test that needs them.
+ * Test files share processes, so without the import a test's result may depend on which files ran before it.
  */
 
 import '../../../../src/app/view/register.ts';

@@ -1,4 +1,4 @@
-/** The same thing is said and done in one way: "Conventions" in src/app/view/README.md. */
+/** Tests that the UI code and text follow the "Conventions" section of src/app/view/README.md. */
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join, sep } from 'node:path';
@@ -34,7 +34,7 @@ describe('UI text', () => {
 });
 
 describe('shared UI code', () => {
-  // Prettier may break a line inside any of these constructs, so the patterns allow whitespace there.
+  // Prettier may insert a line break into the code that these patterns match, so the patterns allow whitespace.
   test.each([
     ['the clipboard', /clipboard\s*\.write/, ['app.ts', 'use-copy-to-clipboard.ts']],
     ['chance', /Math\.random|crypto\s*\.(randomUUID|getRandomValues)/, ['random-id.ts']],

@@ -119,7 +119,9 @@ describe('messages', () => {
   });
 });
 
-/** The TypeScript sources whose path below src matches, except the message files. */
+/**
+ * Returns the text of each TypeScript file whose path, relative to src, matches `paths`. Message files are excluded.
+ */
 function readSources(paths: RegExp): string[] {
   return sourceFiles
     .filter((file) => file.endsWith('.ts') && paths.test(file) && !MESSAGE_FILE.test(file))
@@ -160,14 +162,15 @@ describe('the translation of error causes', () => {
     expect(translateErrorCause('en', 'the connection was reset')).toBe('the connection was reset');
   });
 
-  test('the causes of the Lab are matched before those of the app, and those of other features after them', () => {
+  test('error patterns are matched in this order: the Lab, the app, then the other features', () => {
     const patterns = listCausePatterns('zh-CN');
     expect(patterns[0]).toBe('line {n}: “{text}”: {cause}');
     expect(patterns.indexOf('its servers run: stop them first')).toBeGreaterThan(patterns.indexOf('interrupted'));
   });
 
   test('has no entry for a message that the code no longer produces', () => {
-    // Causes come from the backend and the view's link to it. The embedded server only writes them to its log.
+    // The UI shows errors from the backend and from the renderer's API layer, so those sources are searched. The
+    // embedded server is excluded, because its errors go only to its log.
     const sources = readSources(/^(?!server\/|.*\/view\/(?!api\/))/).join('\n');
     const fragments = listCausePatterns('zh-CN')
       .flatMap((english) => english.split(/\{\w+\}/))

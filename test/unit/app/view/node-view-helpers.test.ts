@@ -147,7 +147,7 @@ describe('outlier detection in a cluster', () => {
     expect(outliersWith({ outstanding: 400 })).toEqual(['outstanding']);
     expect(outliersWith({ recentLatencyMs: 80 })).toEqual(['latency']);
     expect(outliersWith({ recentLatencyMs: 8 })).toEqual([]);
-    // This server was slow in the past and has been idle since.
+    // A high lifetime average is not an outlier: this server was slow in the past and has been idle since.
     expect(outliersWith({ latencyMs: { min: 0, avg: 80, max: 900 } })).toEqual([]);
     expect(outliersWith({ roundTripMs: 300 })).toEqual(['roundTrip']);
     expect(outliersWith({ version: '3.6.0' })).toEqual(['version']);

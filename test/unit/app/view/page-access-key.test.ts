@@ -1,4 +1,4 @@
-/** Tests how a page obtains its access key, and what it does if that fails. */
+/** Tests how the browser page obtains the access key for the web host's API, and how it handles a failure. */
 
 import { expect, test } from 'vitest';
 import { PageAccessKey, type AccessKeyWindow } from '../../../../src/app/view/api/page-access-key.ts';
@@ -6,7 +6,7 @@ import { PageAccessKey, type AccessKeyWindow } from '../../../../src/app/view/ap
 interface FakePage {
   readonly page: AccessKeyWindow;
   readonly stored: Map<string, string>;
-  /** The URLs that the address bar was set to. */
+  /** The URLs that the page has written to the address bar. */
   readonly shown: string[];
   readonly asked: string[];
 }

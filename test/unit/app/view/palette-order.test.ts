@@ -1,4 +1,4 @@
-/** Tests which command Enter runs after the user opens the palette or types into it. */
+/** Tests the order of commands in the command palette, which decides what the Enter key runs. */
 
 import { expect, test } from 'vitest';
 import { listCommandIds } from '../../../../src/app/view/base/commands.ts';

@@ -28,7 +28,7 @@ test('a range starts at the last selected row, or else at the cursor, and can sh
   expect(names(selectRowRange(down, ROWS, 'a', 'b'))).toEqual(['b', 'c']);
   expect(names(selectRowRange(EMPTY_ROW_SELECTION, ROWS, 'b', 'c'))).toEqual(['b', 'c']);
   expect(names(selectRowRange(EMPTY_ROW_SELECTION, ROWS, undefined, 'c'))).toEqual(['c']);
-  // The anchor row has been filtered out.
+  // The row at which the range started has been filtered out, so only the target row is selected.
   expect(names(selectRowRange(anchored, ['a', 'b'], undefined, 'b'))).toEqual(['b']);
 });
 

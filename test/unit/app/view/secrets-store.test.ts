@@ -1,4 +1,4 @@
-/** Tests that any call that opens a session prompts for missing secrets and is then retried. */
+/** Tests calls that fail because a password is missing. The UI must prompt for the password and then retry the call. */
 
 import { createPinia, setActivePinia } from 'pinia';
 import { expect, test, vi } from 'vitest';

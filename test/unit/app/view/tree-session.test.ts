@@ -16,7 +16,7 @@ interface Fixture {
   readonly nodes: FakeZnodeTree;
   readonly tree: TreeSession;
   readonly saved: { expanded: readonly string[]; roots: readonly string[] };
-  /** The expanded paths of each save, in order. */
+  /** The list of expanded paths from each time the tree saved its state, oldest first. */
   readonly savedHistory: (readonly string[])[];
   live: boolean;
 }
@@ -263,7 +263,8 @@ describe('after a watch event', () => {
     let nowMs = 0;
     let isNotified = false;
     fixture.api.stub('tree.children', ({ path }) => {
-      // Make every sort step appear slow, so that the watch event arrives during the first pause.
+      // Sorting pauses after each slow step. Make every step appear slow, so that the watch event arrives during the
+      // first pause.
       vi.spyOn(performance, 'now').mockImplementation(() => {
         if (!isNotified) queueMicrotask(() => fixture.tree.stale({ path, what: 'children' }));
         isNotified = true;

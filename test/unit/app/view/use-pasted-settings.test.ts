@@ -1,4 +1,4 @@
-/** Tests the content of the servers field after a paste. */
+/** Tests what the Servers field of the connection form contains after the user pastes text into it. */
 
 import { expect, test } from 'vitest';
 import { reactive } from 'vue';

@@ -221,7 +221,7 @@ describe('the connection form', () => {
   });
 });
 
-test('servers are behind a session if all that replied since it was lost have a lower zxid than it has seen', () => {
+test('servers count as behind a lost session if every server that has replied since reports a lower zxid than the session saw', () => {
   const lost = { state: 'connecting', sinceMs: 100, lastZxid: 50n } as const;
   const serversAt = (atMs: number, ...zxids: (bigint | null)[]) => zxids.map((zxid) => ({ zxid, atMs }));
   expect(

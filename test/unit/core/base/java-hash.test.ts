@@ -36,7 +36,7 @@ describe('Java hash table iteration order', () => {
   test('grows the table of a clone when items are added', () => {
     const texts = Array.from({ length: 30 }, (_, at) => `/n${at}`);
     const grown = sortLikeClonedHashSet(texts.slice(0, 5), texts.slice(5));
-    // This is the order that Java 17 prints.
+    // The expected iteration order was recorded with Java 17.
     const numbers = [
       22, 21, 20, 19, 18, 17, 16, 15, 14, 13, 12, 11, 10, 0, 29, 1, 28, 2, 27, 3, 26, 4, 25, 5, 24, 6, 23, 7, 8, 9,
     ];

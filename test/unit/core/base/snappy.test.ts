@@ -35,7 +35,8 @@ describe('Snappy compression', () => {
 test('the Snappy decoder reads blocks written according to the format specification', () => {
   const text = (bytes: readonly number[]): string =>
     Buffer.from(decompressSnappyBlock(Uint8Array.from(bytes), 100)).toString();
-  // The literal "ab", then a copy of 6 bytes at offset 2, in each of the three copy encodings.
+  // Each block holds the literal "ab", followed by a copy of 6 bytes from offset 2. The three blocks use Snappy's three
+  // encodings of a copy.
   const literal = [1 << 2, 97, 98];
   expect(text([8, ...literal, ((6 - 4) << 2) | 1, 2])).toBe('abababab');
   expect(text([8, ...literal, ((6 - 1) << 2) | 2, 2, 0])).toBe('abababab');

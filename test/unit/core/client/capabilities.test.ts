@@ -1,4 +1,4 @@
-/** Tests how the client identifies a ZooKeeper server, and which requests it then sends. */
+/** Tests how the client detects a server's version, and which requests it sends to each version. */
 
 import { describe, expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
@@ -24,11 +24,11 @@ const formatSrvr = (version: string, mode = 'follower'): string =>
   `Zookeeper version: ${version}-abc, built on 2020\nMode: ${mode}\n`;
 const listSent = (link: FakeLink): string[] => link.requests().map(({ type }) => getOperationName(type));
 
-/** Connects a client to the servers `a` and `b`. A server without an entry in `versions` never answers `srvr`. */
+/** Connects a client to the servers `a` and `b`. A server without an entry in `versions` never replies to `srvr`. */
 async function connect(versions: Record<string, string>, connectString = 'a:1,b:2') {
   const world = createClientFixture({ connectString, knownServer: undefined });
   const link = await world.accept();
-  /** Answers the connections that were opened for `srvr`. */
+  /** Replies on each connection that the client has opened to send `srvr`. */
   const answerSrvr = async (): Promise<void> => {
     await flushPromises();
     for (const each of world.net.links.filter(
@@ -46,7 +46,11 @@ async function connect(versions: Record<string, string>, connectString = 'a:1,b:
     link.reply(link.requests().at(-1)!.xid, 7n, err, ...body);
     await flushPromises();
   };
-  /** @param config The content of the config znode, or null if the znode is missing. */
+  /**
+   * Replies to the client's read of the config znode.
+   *
+   * @param config The znode data, or null if the znode is missing.
+   */
   const answerConfig = (config: string | null): Promise<void> =>
     config === null
       ? reply(ErrorCode.NoNode)

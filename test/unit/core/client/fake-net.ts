@@ -1,6 +1,6 @@
 /**
- * A fake transport. Each connection attempt creates a link on which the test acts as the server. As the Transport
- * interface requires, no event is emitted during connect() or after close().
+ * A fake transport for client tests. The test acts as the server on each connection that the client opens. As the
+ * Transport interface requires, no event is emitted during connect() or after close().
  */
 
 import type { Connection, ConnectionEvents, ServerAddress, Transport } from '../../../../src/core/client/transport.ts';

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { createClientFixture, type ClientFixture } from './client-fixture.ts';
 import { flushPromises } from './fake-clock.ts';
 
-/** Creates a client with a 9 s session that has seen zxid 50 and has just lost its connection. */
+/** Creates a client that has just lost its connection. Its session timeout is 9 s, and its last seen zxid is 50. */
 async function createDisconnectedClient(): Promise<ClientFixture> {
   const fixture = createClientFixture();
   const link = await fixture.accept();
@@ -57,7 +57,8 @@ test('the client closes a successful probe, and does not probe again before the 
   expect([zk.state, probe.state, probe.requests()]).toEqual(['connecting', 'closedByClient', []]);
   expect(await dropUntilProbe(fixture)).toBeGreaterThanOrEqual(18_000);
 
-  // Servers without a quorum also drop the probe. The session resumes when they recover.
+  // Servers without a quorum drop every handshake, including the probe with zxid 0. The session resumes when the
+  // servers recover.
   net.last.drop();
   while (net.last.state !== 'opening') await clock.advance(100);
   expect((await fixture.accept()).readConnectRequest().lastZxidSeen).toBe(50n);

@@ -1,7 +1,6 @@
 /**
- * A deliberately simple ensemble for simulations, with versioned znodes, sessions and one-shot data watches. The test
- * controls when requests are processed and when reply bytes are delivered, so it can break the connection before
- * either.
+ * A minimal ZooKeeper server for simulations, with versioned znodes, sessions and one-shot data watches. The test
+ * decides when requests are processed and when replies are delivered. It can break the connection before either step.
  */
 
 import { encodeFrame, framePart, type FramePart } from '../../../../src/core/wire/framing.ts';
@@ -43,7 +42,7 @@ class ServerLink {
 export class ModelServer {
   readonly nodes = new Map<string, Node>();
   readonly sessions = new Set<bigint>();
-  /** The number of times that each write was applied, keyed by its data. */
+  /** Counts how often each write was applied. The key is the data that was written. */
   readonly applied = new Map<string, number>();
   /** Whether new connections are accepted. */
   serving = true;

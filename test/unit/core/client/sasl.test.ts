@@ -1,4 +1,7 @@
-/** Tests that the client logs in with SASL first on each connection. The interop tests cover logins to real servers. */
+/**
+ * Tests that the client completes its SASL login before it sends other requests on a connection. The interop tests
+ * cover logins to real servers.
+ */
 
 import { describe, expect, test } from 'vitest';
 import { createSeededRandom } from '../../../../src/core/base/random.ts';

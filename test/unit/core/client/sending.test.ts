@@ -1,4 +1,7 @@
-/** Tests when requests are written, and that frames which share a buffer stay intact. */
+/**
+ * Tests when the client writes requests to the socket. Also checks that frames which share a buffer do not overwrite
+ * each other.
+ */
 
 import { describe, expect, test } from 'vitest';
 import { joinBytes } from '../../../../src/core/base/bytes.ts';

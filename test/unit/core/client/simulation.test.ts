@@ -1,10 +1,12 @@
 /**
- * Runs random session histories against a small model ensemble, with requests, cancellations, writes by other clients,
- * disconnects in mid-frame, refused connections, expiry and process pauses.
+ * Runs the client against a simulated server with random events: requests, cancellations, writes by other clients,
+ * disconnects in mid-frame, refused connections, session expiry and process pauses.
  *
- * Each run checks that every request settles once, that no write is applied twice, that a request reported as unsent
- * was not applied, that replies arrive in request order, and that the in-flight limit holds. A watch must fire at most
- * once, only after a change, before any read that shows the change, and eventually.
+ * Each run checks the requests. Every request settles once, and no write is applied twice. A request that is reported
+ * as unsent was not applied. Replies arrive in request order, and the in-flight limit holds.
+ *
+ * Each run also checks the watches. A watch fires exactly once after a change, and never without one. It fires before
+ * any read shows the change.
  *
  * Set ZOOSCOPE_SEED=n to repeat one run.
  */

@@ -1,4 +1,6 @@
-/** Tests the parsing of typed times, in a time zone that switched to summer time last night. */
+/**
+ * Tests the parsing of times that users type. The tests run as if daylight saving time had started the night before.
+ */
 
 import { expect, it } from 'vitest';
 import { parseTimeInput } from '../../../../src/core/filter/parse-time.ts';

@@ -19,8 +19,9 @@ const PROBE_OUTCOMES: Readonly<Record<string, ServerProbeOutcome>> = {
 };
 
 /**
- * Builds servers from one token each. The letter is a role or a probe outcome. `L3` is a leader that counts three
- * servers in sync, and the suffix `o` marks an observer.
+ * Builds probe results from a text such as `L3 F xo`, with one token per server. The first character is a key of ROLES
+ * or PROBE_OUTCOMES. A digit after it is the number of servers that the leader reports as in sync. An `o` after it
+ * marks an observer.
  */
 function servers(text: string): ServerProbeResult[] {
   return text.split(' ').map((token, index) => {
@@ -98,7 +99,7 @@ describe('ensemble health', () => {
 
   test('counts a hung server as down, although its leader counts it until syncLimit', () => {
     expect(assess('L3 F h')).toBe('last 2/3 warning; hangs zk3');
-    // A healthy server closes our connections when it reaches maxClientCnxns.
+    // A server that closes connections may still be healthy, because it may have reached maxClientCnxns.
     expect(assess('L3 F c')).toBe('all 3/3 warning; unseen zk3');
     expect(assess('L2 F c')).toBe('last 2/3 warning; closes zk3');
   });
@@ -127,7 +128,7 @@ describe('ensemble health', () => {
 
   test('does not claim that unreachable servers are down while a reachable one is serving', () => {
     expect(assess('F x x')).toBe('seen 1/3 warning; unreachable zk2,zk3');
-    // For a local ensemble, an unreachable server cannot be reachable from anywhere else.
+    // A local ensemble runs on this machine, so an unreachable server is certainly down.
     expect(assess('F x x', { isLocal: true })).toBe('stopped 1/3 bad; unreachable zk2,zk3');
   });
 
@@ -154,12 +155,13 @@ describe('ensemble health', () => {
     expect(assess('L F F x', withObserver)).toBe('all 3/3 warning; observers zk4');
     expect(assess('L F F xo')).toBe('all 3/3 warning; observers zk4');
     expect(assess('L3 F x -o', withObserver)).toBe('all 3/3 warning; unseen zk3; outside zk4');
-    // Without a quorum, observers lose their leader too, and they cannot replace a voter.
+    // Observers cannot replace a voter. When the voters lose their quorum, the observers have no leader either.
     expect(assess('- x x -o')).toBe('stopped 1/3 bad; unreachable zk2,zk3');
     expect(assess('L F x O', withObserver)).toBe('last 2/3 warning; unreachable zk3');
     expect(assess('L F x xo', withObserver)).toBe('last 2/3 warning; observers zk4; unreachable zk3');
     expect(assess('L F x O')).toBe('last 2/3 warning; unreachable zk3');
-    // The members cannot be matched to addresses here. All voters are seen, so the missing server must be the observer.
+    // The member list has no addresses here. All three voters have replied, so the unreachable server must be the
+    // observer.
     const unmatched = members(3, 1).map((member) => ({ ...member, server: null }));
     expect(assess('L x F F', { members: unmatched })).toBe('all 3/3 warning; observers zk2');
   });
@@ -168,7 +170,7 @@ describe('ensemble health', () => {
     expect(assess('L F -')).toBe('last 2/3 warning; outside zk3');
     expect(assess('L F R')).toBe('last 2/3 warning; outside zk3');
     expect(assess('L F S', { members: members(3) })).toBe('last 2/3 warning; outside zk3');
-    // The leader counts a follower shortly before the follower starts serving.
+    // The leader reports a follower as in sync shortly before that follower starts serving.
     expect(assess('L3 F -')).toBe('last 2/3 warning; outside zk3');
   });
 

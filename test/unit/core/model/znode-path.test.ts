@@ -93,7 +93,7 @@ describe('sequence suffixes', () => {
     ['x-12345678', null],
     ['0000000007', { prefix: '', sequence: 7 }],
     ['a00000000012', { prefix: 'a0', sequence: 12 }],
-    // These numbers exceed the counter's range, so the digits are part of the name.
+    // These numbers do not fit in the 32-bit sequence counter, so they are not sequence suffixes.
     ['n9999999999', null],
     ['n-2147483649', null],
   ])('are split correctly from %s', (name, parts) => expect(splitSequenceSuffix(name)).toEqual(parts));

@@ -1,6 +1,6 @@
 /**
- * Randomized tests: the znode that was created first is first in the queue, whatever the names and the listing order
- * are.
+ * Tests with random input that a recipe's wait queue is sorted by creation order, regardless of the znode names and the
+ * order of the listing.
  */
 
 import { expect, test } from 'vitest';
@@ -56,8 +56,8 @@ test.each([
     const library = LIBRARIES[randomIntBelow(random, LIBRARIES.length)] as Library;
     const nodes = generateQueue(random, library, hasStats);
     const recipe = recognizeRecipe({ path: '/x', children: toShuffled(random, nodes) });
-    // The rule that all clients follow: a writer holds the lock only if it is first, and a reader only if no writer is
-    // ahead of it.
+    // All client libraries follow the same rule. A writer holds the lock only if it is first in the queue. A reader
+    // holds it only if no writer is ahead.
     const holds = nodes.map(({ reads }, index) =>
       reads ? nodes.slice(0, index).every((before) => before.reads) : index === 0,
     );

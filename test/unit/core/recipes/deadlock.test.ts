@@ -46,8 +46,8 @@ test('on random input, reports only real cycles, and reports none exactly when a
         expect(locks.find(({ path }) => path === waitsFor)?.holders).toContain(next?.session);
       });
     }
-    // Reference model: repeatedly remove each session that is not blocked, releasing its locks. Any remaining sessions
-    // are deadlocked.
+    // Compute the expected result: repeatedly remove each session that is not blocked, and release its locks. Any
+    // remaining sessions are deadlocked.
     let remaining = new Set(locks.flatMap(({ holders, waiting }) => [...holders, ...waiting]));
     const isBlocked = (sessionId: bigint): boolean =>
       locks.some(

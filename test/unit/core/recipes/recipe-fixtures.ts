@@ -20,7 +20,11 @@ const EMPTY_STAT: Stat = {
 
 export const createStat = (overrides: Partial<Stat>): Stat => ({ ...EMPTY_STAT, ...overrides });
 
-/** @param session The ephemeral owner. Pass 0n for a persistent znode, or undefined if its stat was not read. */
+/**
+ * Creates a child znode of a recipe.
+ *
+ * @param session The id of the owning session. Pass 0n for a persistent znode, or undefined if the stat was not read.
+ */
 export function createRecipeNode(name: string, session?: bigint, value?: string): RecipeChildNode {
   return {
     name,

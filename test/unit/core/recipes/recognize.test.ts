@@ -306,6 +306,6 @@ test('the instances of a service are recognized', () => {
     madeBy: null,
     holders: ['/instance-0000000003', '/instance-0000000001'],
   });
-  // A lock contender may also store its address as the value.
+  // A lock znode may also have an address as its data, so the address alone does not make it a service instance.
   expect(summarize('/x', [{ ...one, name: 'lock-0000000003' }])).toMatchObject({ kind: 'lock' });
 });

@@ -15,8 +15,8 @@ export const readTextAt = (ensemble: FakeTransferEnsemble, path: string): string
   new TextDecoder().decode(ensemble.node(path).data ?? undefined);
 
 /**
- * Creates a fake ensemble from a map of paths to strings of the form 'data entry,entry'. A znode without ACL entries
- * gets the open ACL.
+ * Creates a fake ensemble from a map of znode paths to descriptions. A description is the znode data, optionally
+ * followed by a space and comma-separated ACL entries. A znode without entries gets the open ACL.
  */
 export function createEnsembleWithAcls(nodes: Record<string, string> = {}, seed = 1): FakeTransferEnsemble {
   const ensemble = new FakeTransferEnsemble(createSeededRandom(seed));
@@ -46,7 +46,7 @@ export function createWriteWork(
   };
 }
 
-/** Describes a job that copies /a from an ensemble, which it reads as the super user. */
+/** Returns the spec of a job that copies /a. The job reads the source ensemble as the super user. */
 export function createCopyWork(
   from: FakeTransferEnsemble,
   to: JobSessionProvider,

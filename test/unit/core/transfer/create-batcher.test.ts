@@ -1,5 +1,5 @@
 /**
- * Tests that many small creates are batched into multi requests, with the same result for each znode as a single
+ * Tests that many small creates are batched into multi requests. Each znode must end up the same as with a single
  * create.
  */
 

@@ -25,7 +25,10 @@ const ALICE = { scheme: 'digest', id: 'alice:hash' };
 const OTHER_ACL: readonly Acl[] = [{ perms: 31, id: ALICE }];
 const NODES = 1_200;
 
-/** A clock that runs 100 times faster, because exports also write checkpoints on a timer. */
+/**
+ * A clock that runs 100 times faster than real time. Exports write checkpoints on a timer, so short tests need a fast
+ * clock to get any.
+ */
 const fastClock: Clock = { ...nodeClock, monotonicMs: () => nodeClock.monotonicMs() * 100 };
 
 /** The input of a job. The same seed always builds the same scenario. */
@@ -78,8 +81,8 @@ const SCENARIOS: Readonly<Record<string, (seed: number) => Promise<Scenario>>> =
   import: async (seed) => {
     const file = await exportRandomTree(seed);
     const keeper = new FakeTransferEnsemble(createSeededRandom(seed));
-    // This session is anonymous, so znodes that only alice may access get a temporary ACL first and their final ACL
-    // afterwards.
+    // This session is anonymous and would be locked out of znodes that only alice may access. The job therefore creates
+    // them with a temporary ACL and sets the final ACL later.
     const to = createLiveSide(keeper.source(), '/dst');
     return {
       keeper,
@@ -217,7 +220,8 @@ describe.each(Object.keys(SCENARIOS))('the %s job', (name) => {
         const { job } = startJob(scenario.work, {}, { log, clock: fastClock });
         void job.run().then(() => resolve());
       });
-      // Every job appends at least twice: its header and a checkpoint.
+      // Every job appends to its log at least twice, for the header and a checkpoint. A crash at one of the first two
+      // appends must therefore happen.
       expect(killed || killAt > 2).toBe(true);
       if (!killed) return;
       const file = new MemoryExportFile(scenario.file.bytes);

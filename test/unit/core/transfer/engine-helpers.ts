@@ -71,7 +71,7 @@ function randomData(random: Random): Uint8Array | null {
   );
 }
 
-/** Dumps a subtree without its ephemeral znodes, which is what a copy of it should contain. */
+/** Returns the expected content of a copy of the subtree: all its znodes except the ephemeral ones. */
 export function dumpCopyableNodes(ensemble: FakeTransferEnsemble, root: string): Map<string, string> {
   const out = ensemble.dump(root);
   const ephemeralPaths = [...out]
@@ -83,9 +83,7 @@ export function dumpCopyableNodes(ensemble: FakeTransferEnsemble, root: string):
   return out;
 }
 
-/**
- * An in-memory log. The append with the number `killAt` simulates a crash: its promise and all later ones never settle.
- */
+/** An in-memory log that can simulate a crash. From append number `killAt` on, no append ever completes. */
 export class MemoryAppendLog implements AppendOnlyLog {
   lines: string[];
   appends = 0;
@@ -198,7 +196,9 @@ export interface StartedJobRun {
   readonly images: BeforeImage[];
 }
 
-/** Creates a job and collects the items and before-images that it emits. The caller must run it. */
+/**
+ * Creates a job without running it. The job's per-znode results and undo records are collected in the returned object.
+ */
 export function startJob(work: JobSpec, options: Partial<JobOptions> = {}, deps: Partial<JobDeps> = {}): StartedJobRun {
   const items: JobNodeResult[] = [];
   const images: BeforeImage[] = [];
@@ -253,7 +253,7 @@ export function createRandomEnsemble(seed: number, count: number): FakeTransferE
   return ensemble;
 }
 
-/** Returns the action, and the reason if there is one, of each item reported for `path`. */
+/** Returns what a job reported for `path`. Each string is an action, followed by the reason if there is one. */
 export function listOutcomesAt(items: readonly JobNodeResult[], path: string): string[] {
   return items
     .filter((item) => item.path === path)

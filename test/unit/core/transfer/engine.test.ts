@@ -439,7 +439,8 @@ describe('ACLs', () => {
     expect(repeated.end.progress.counts).toMatchObject({ same: 3, change: 0 });
     await runJob({ kind: 'setAcl', at, acl: [reader], mode: 'remove' });
     expect(ensemble.node('/a/b').acl).toEqual([{ perms: 31, id: { scheme: 'world', id: 'anyone' } }]);
-    // This ACL removes the session's own permissions, so children must be changed first to reach every znode.
+    // This ACL locks the session out. The job must change children before their parents, or it could not reach every
+    // znode.
     const last = await runJob({ kind: 'setAcl', at, acl: ALL_ALICE, mode: 'replace' });
     expect(last.end.progress.counts).toMatchObject({ change: 3, fail: 0 });
     for (const path of ['/a', '/a/b', '/a/b/c']) expect(ensemble.node(path).acl).toEqual(ALL_ALICE);
@@ -458,7 +459,7 @@ describe('delete', () => {
     const { remove, leave, fail } = end.progress.counts;
     expect(remove + leave + fail).toBe(before.size);
     const readOnly = [...ensemble.dump('/src').keys()];
-    // A znode whose parent does not grant DELETE stays, and so do its ancestors.
+    // A znode cannot be deleted if its parent does not grant DELETE. Its ancestors then remain too.
     expect(images.length).toBe(before.size - (end.progress.leftOut['unreadable'] ?? 0));
     expect(end.progress.counts.remove).toBe(before.size - readOnly.length);
   });
@@ -509,7 +510,7 @@ describe('delete', () => {
       expect([...ensemble.dump('/a').keys()]).toEqual(['', 'full', 'full/below']);
       expect(listOutcomesAt(items, 'closed')).toEqual(['remove unreadable']);
       expect(listOutcomesAt(items, 'full')).toEqual(['leave hasChildren']);
-      // The before-image marks the znode as unreadable instead of recording it as empty.
+      // The undo record marks the znode as unreadable instead of recording it as empty.
       expect(images.find(({ path }) => path === '/a/closed')).toMatchObject({ after: 'unreadable', acl: null });
     },
   );
@@ -537,7 +538,8 @@ describe('delete', () => {
 });
 
 describe('a znode that another client deletes and recreates during a job', () => {
-  // Both znodes have version 0, so the server's version check cannot distinguish them.
+  // The original znode and the recreated znode both have version 0, so the server's version check cannot distinguish
+  // them.
   test('is not deleted', async () => {
     const ensemble = createEmptyEnsemble();
     for (const path of ['/a', '/a/x', '/a/y']) ensemble.put(path, 'old');
@@ -627,8 +629,8 @@ describe('rejected jobs and writes', () => {
     expect(ensemble.dump('/')).toEqual(before);
   });
 
-  // A move that mistakes its source for the copy would delete the only data. This happens when one server is reached
-  // under two host names.
+  // If the source and the target are the same znode, a move would delete the only copy of the data. That can happen
+  // when one server has two host names.
   test.each([
     ['two names of one server', (ensemble: FakeTransferEnsemble) => ensemble, 'IntoItself'],
     [

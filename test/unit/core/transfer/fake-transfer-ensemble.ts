@@ -1,7 +1,7 @@
 /**
- * An in-memory ensemble for the transfer tests. It supports ordered sessions, ACLs, container and TTL znodes, and
- * multiRead. Tests can inject seeded faults: connections lost with requests in flight, session expiry, and concurrent
- * writers.
+ * An in-memory ensemble for the transfer tests. It supports ACLs, container and TTL znodes and multiRead, and executes
+ * each session's requests in order. Tests can inject seeded faults: connections lost with requests in flight, session
+ * expiry, and concurrent writers.
  */
 
 import { createHash } from 'node:crypto';
@@ -56,12 +56,15 @@ export interface FakeZnode {
 }
 
 /**
- * A fault to inject before a request is executed. After `cut`, some requests in flight may have been applied. After
- * `drop`, none has.
+ * A fault to inject before a request is executed. `cut` breaks the connection, and some requests in flight may still be
+ * applied. `drop` breaks it without applying any request. `expire` expires the session.
  */
 export type InjectedFault = 'cut' | 'drop' | 'expire' | null;
 
-/** Gives each ensemble its own host name, because jobs distinguish ensembles by their servers. */
+/**
+ * The number of fake ensembles so far. It gives each ensemble a unique host name, because jobs identify an ensemble by
+ * its servers.
+ */
 let ensembleCount = 0;
 
 export class FakeTransferEnsemble {
@@ -185,7 +188,7 @@ export class FakeTransferEnsemble {
     };
   }
 
-  /** Returns an endpoint source that opens a dedicated session for a job. */
+  /** Returns a provider that opens a dedicated session on this ensemble for a job. */
   source(
     options: Partial<JobSessionProvider> & {
       readonly ids?: readonly Id[];
@@ -246,7 +249,7 @@ export class FakeSession implements ZooKeeper {
   state: ClientState = 'connected';
   lastZxid = 0n;
   failure: ZooError | null = null;
-  /** True after a simulated process crash. No request settles from then on. */
+  /** Whether the client process has crashed in the simulation. After a crash, no request completes. */
   dead = false;
   #queue: QueuedRequest[] = [];
   #isScheduled = false;
@@ -280,7 +283,7 @@ export class FakeSession implements ZooKeeper {
     });
   }
 
-  /** Supports only creates, and none of them may be below another. */
+  /** Executes a multi. Only creates are supported, and no created znode may be a descendant of another. */
   multi(ops: readonly MultiOp[]) {
     const requests = ops.flatMap((op) => (op.type === 1 ? [op.request] : []));
     if (requests.length < ops.length) return unsupported();
@@ -288,7 +291,7 @@ export class FakeSession implements ZooKeeper {
       for (const { path } of requests) this.#checkCreate(path);
       const { zxid } = this.keeper;
       const results = requests.map(({ path, data, acl }): MultiResult => {
-        // A multi is one transaction.
+        // A multi is one transaction, so all its creates get the same zxid.
         this.keeper.zxid = zxid;
         return { type: 1, path: this.#create(path, data, { acl: acl ?? [] }).path };
       });
@@ -464,7 +467,7 @@ export class FakeSession implements ZooKeeper {
     this.cut();
   }
 
-  /** Simulates a process crash. Some requests in flight are applied, but none settles. */
+  /** Simulates a crash of the client process. Some requests in flight are applied, but none gets a reply. */
   abandon(): void {
     this.dead = true;
     this.#loseRequestsInFlight();
@@ -473,7 +476,7 @@ export class FakeSession implements ZooKeeper {
   /**
    * Breaks the connection. Some requests in flight are applied, but all fail with a connection loss.
    *
-   * @param appliedCount How many of them are applied. The default is random.
+   * @param appliedCount The number of requests to apply. The default is random.
    */
   cut(appliedCount?: number): void {
     if (this.state !== 'connected') return;

@@ -214,7 +214,8 @@ describe('a damaged export is rejected', () => {
   const step = pickForSuite({ regular: 5, soak: 1 });
 
   test('when it is truncated at any byte', async () => {
-    // A file that lacks only its final line ending is valid, because editors remove it.
+    // The loop stops before the last byte. A file without its final line ending is still valid, because editors may
+    // remove that ending.
     for (let length = 0; length < bytes.length - 1; length += step) {
       const truncated = bytes.slice(0, length);
       const lines = truncated.filter((byte) => byte === 0x0a).length;

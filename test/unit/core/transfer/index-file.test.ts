@@ -64,7 +64,7 @@ test.each(['none', 'gzip'] as const)(
     await output.begin(0);
     for (const line of buildExport(records).text.split(/(?<=\n)/)) {
       await output.write(encodeUtf8(line));
-      // The checkpoint makes each line a separate gzip member.
+      // A checkpoint ends the current gzip member, so each line becomes a separate member.
       await output.checkpoint();
     }
     await output.finish();

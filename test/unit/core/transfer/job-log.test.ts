@@ -102,7 +102,8 @@ describe('JobResumeLog', () => {
     expect(reopened.isOwnChange('y', createRecord('y', 0, 0), desired)).toBe(true);
     expect(reopened.isOwnChange('y', createRecord('y', 0, 1), desired)).toBe(false);
     expect(reopened.isOwnChange('y', createRecord('y', 1, 0), desired)).toBe(false);
-    // A znode that is one version ahead, but not in the state that the job was writing, was changed by another client.
+    // A version that is one higher is not proof of the job's own write. If the data or ACL differs from what the job
+    // was writing, another client made the change.
     const other = { data: new Uint8Array([1]) };
     expect(reopened.isOwnChange('x', { ...createRecord('x', 3, 1), ...other }, desired)).toBe(true);
     expect(reopened.isOwnChange('x', { ...createRecord('x', 4, 1), ...other }, desired)).toBe(false);

@@ -87,11 +87,11 @@ test('marks a znode as changed if a child is deleted between two replies', async
     const since = ensemble.zxid;
     let matchingRequests = 0;
     ensemble.after = (operation, path) => {
-      // The znode's data is read together with its list of children, or before it.
+      // Delete a child of /src/a while the traversal is partway through reading /src/a.
       if (operation === (multiRead ? 'getACL' : 'getData') && path === '/src/a' && matchingRequests++ === 0)
         ensemble.remove('/src/a/gone');
     };
-    // If no data is read, no later stat reveals the change.
+    // The multiRead case reads no znode data, so that no later stat can reveal the change.
     const entries = await readEntries(await createWalk(ensemble, { since, data: !multiRead }, multiRead));
     expect(pathsOf(entries)).toEqual(['', 'a', 'b', 'b/stays']);
     expect(entries.filter((entry) => 'changed' in entry && entry.changed).map(({ path }) => path)).toEqual(['a']);

@@ -1,4 +1,7 @@
-/** After a lost reply, a job applies each write at most once, and its journal has the state from before the job. */
+/**
+ * Tests jobs whose replies are lost. Each write must be applied at most once, and the undo journal must hold the state
+ * from before the job.
+ */
 
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
@@ -9,7 +12,9 @@ import { parseAclEntries, ALICE_ID, createCopyWork, createEnsembleWithAcls, read
 import { listOutcomesAt, createLiveSide, runJob } from './engine-helpers.ts';
 import type { FakeTransferEnsemble } from './fake-transfer-ensemble.ts';
 
-/** Applies the next request of this kind, drops its reply, and then calls `interfere`. */
+/**
+ * Makes the ensemble apply the next request of type `operation` but drop its reply. `interfere` is called afterwards.
+ */
 function loseReply(
   ensemble: FakeTransferEnsemble,
   operation: string,

@@ -35,7 +35,10 @@ const createMove = (ensemble: FakeTransferEnsemble, policy: ConflictPolicy): Job
   policy,
 });
 
-/** Formats the reported items, except for unchanged znodes, which only a preview reports. */
+/**
+ * Formats a job's per-znode results for comparison. Unchanged znodes are omitted, because a preview reports them and a
+ * real run does not.
+ */
 const formatItems = (items: readonly JobNodeResult[]): string[] =>
   items
     .filter(({ action }) => action !== 'same')

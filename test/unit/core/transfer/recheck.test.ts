@@ -51,7 +51,11 @@ const note = {
 const setData: NodeWriteOperation = { kind: 'change', data: { value: encodeUtf8('ours'), version: 3 }, acl: null };
 const setDataAndAcl: NodeWriteOperation = { ...setData, acl: { value: READ_ONLY, aversion: 1 } };
 
-/** Returns whether the job treats the difference as its own write, or null if the write needs no new decision. */
+/**
+ * Rechecks a write against the znode's `current` state.
+ *
+ * @returns Whether the job treats that state as its own work, or null if the write needs no new decision.
+ */
 function isTreatedAsOwnWrite(action: NodeWriteOperation, isReplyLost: boolean, current: NodeRecord): boolean | null {
   let isOwn: boolean | null = null;
   recheckWrite(

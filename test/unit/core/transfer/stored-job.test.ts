@@ -1,4 +1,4 @@
-/** The stored record and log of a job with warnings and a temporary ACL must remain readable. */
+/** Tests that job records and logs from earlier versions still load, including their warnings and temporary ACLs. */
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

@@ -1,4 +1,7 @@
-/** Files that are not UTF-8 are read correctly, reported or refused. They are never garbled silently. */
+/**
+ * Tests input files that are not UTF-8. Each file must be decoded correctly, reported or rejected, and never garbled
+ * silently.
+ */
 
 import { expect, test } from 'vitest';
 import { decodeTextFile, encodeTextFile } from '../../../../src/core/base/text-file.ts';

@@ -38,7 +38,10 @@ test.each(Object.entries(EXTERNAL_EDITORS))('edit keeps all other bytes with an 
   }
 });
 
-/** Monaco drops one leading byte order mark and uses one line ending for the whole text. */
+/**
+ * Simulates loading text into the Monaco editor, which drops one leading byte order mark and makes all line endings the
+ * same.
+ */
 const loadIntoMonaco = (text: string): string =>
   protectLeadingBom(text)
     .replace(/^\ufeff/, '')

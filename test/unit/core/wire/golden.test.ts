@@ -1,5 +1,6 @@
 /**
- * Tests every captured frame: it must decode, encode to the same bytes, fail when truncated, and survive any chunking.
+ * Tests the codecs on frames captured from real servers. Each frame must decode, encode to the same bytes, fail when
+ * truncated, and decode from chunks of any size.
  */
 
 import { describe, expect, test } from 'vitest';
@@ -24,8 +25,8 @@ test('the captured vectors cover every direction', () => {
 });
 
 /**
- * Requests that were deliberately malformed, or that use an opcode which clients may not send and which has no codec
- * here.
+ * The captured requests that cannot be decoded. Some are deliberately malformed. The others use a server-internal
+ * opcode, for which there is no codec.
  */
 const UNREADABLE = [
   'forbidden.json: deleteContainer sent by a client request',
@@ -73,7 +74,7 @@ describe.each([...new Set(readable.map((vector) => vector.file))])('the vectors 
         (decodeRecords(codecs, bytes).values[0] as { readOnly: unknown }).readOnly !== null;
       for (let length = 0; length < bytes.length; length++) {
         const read = (): unknown => decodeRecords(codecs, bytes.subarray(0, length));
-        // Only the readOnly byte, which old peers omit, may be missing.
+        // The only valid truncation removes the final readOnly byte, which old clients and servers omit.
         const optional = hasOptional && length === bytes.length - 1;
         if (optional) expect(read, key(vector)).not.toThrow();
         else expect(read, `${key(vector)} at ${length}`).toThrow(WireError);

@@ -6,8 +6,8 @@ import { OPERATIONS_BY_CODE, getOperationName } from '../../../../src/core/wire/
  * An independent copy of ZooDefs.OpCode and of the permissions that FinalRequestProcessor and PrepRequestProcessor
  * check.
  *
- * The columns are: name, opcode, request body, response body, read or write, permission, the znode that is checked, and
- * the first release.
+ * The columns are: name, opcode, request body, response body, read or write, required permission, the znode whose ACL
+ * is checked, and the ZooKeeper release that added the operation.
  */
 const TABLE = `
 create               1   req res write CREATE      parent 3.0

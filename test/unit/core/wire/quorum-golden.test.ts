@@ -32,7 +32,10 @@ const election = all.filter(({ port }) => port === 'election');
 const quorum = all.filter(({ port }) => port === 'quorum');
 const sizes = [1, 7, 100_000];
 
-/** Decodes a stream into its packets, and the raw snapshot that follows each SNAP, up to the end of its signature. */
+/**
+ * Decodes a stream into quorum packets. The snapshot after a SNAP packet is not a packet, so its bytes, including the
+ * signature, are returned separately in `raw`.
+ */
 function readPackets(bytes: Uint8Array, size: number): { packets: QuorumPacket[]; raw: Uint8Array[]; pending: number } {
   const packets: QuorumPacket[] = [];
   const raw: Uint8Array[] = [];

@@ -124,7 +124,7 @@ describe('initial election messages', () => {
     ]);
     expect(() => new ElectionInitialMessageReader().push(hello)).toThrow(/TLS handshake/);
     expect(() => new QuorumPacketDecoder().push(hello, () => undefined)).toThrow(/TLS handshake/);
-    // A bare server id, as sent before 3.5, can also start with 0x16.
+    // A TLS handshake starts with 0x16. Servers before 3.5 send only their id, which can start with the same byte.
     expect(
       new ElectionInitialMessageReader().push(encodeWith((writer) => writer.long(0x1602_0000_0000_0000n)))?.greeting
         .sid,

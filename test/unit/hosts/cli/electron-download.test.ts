@@ -50,7 +50,7 @@ async function download(
 ): Promise<void> {
   mirror = createServer(serve).listen(0, '127.0.0.1');
   await once(mirror, 'listening');
-  // The URL has no trailing slash, which the installer by itself would not accept.
+  // The mirror URL deliberately has no trailing slash. Electron's installer needs one, so downloadElectron must add it.
   vi.stubEnv('ELECTRON_MIRROR', `http://127.0.0.1:${(mirror.address() as AddressInfo).port}/electron`);
   await downloadElectron({
     machine: createHostSystem(),

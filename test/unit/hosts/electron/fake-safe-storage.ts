@@ -1,4 +1,7 @@
-/** A fake of Electron's safeStorage, for the platforms and key stores that the desktop tests cannot run. */
+/**
+ * A fake of Electron's safeStorage. It simulates the platforms and key stores that are not available to the desktop
+ * tests.
+ */
 
 /** This fake "encrypts" by reversing the text, so a test can check that the plaintext was not stored. */
 export class FakeSafeStorage {

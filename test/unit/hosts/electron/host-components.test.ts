@@ -85,7 +85,8 @@ describe('the app scheme', () => {
   });
 });
 
-// The desktop lockdown tests cannot produce these cases, because other guards act first or a real browser would open.
+// These cases cannot be tested in real Electron: another check would block them first, or they would open a real
+// browser.
 describe('the page lockdown', () => {
   type OpenHandler = (details: { url: string }) => unknown;
   const openPage = (): { contents: EventEmitter; opened: string[]; openWindow: OpenHandler } => {
@@ -265,7 +266,8 @@ describe('the menus', () => {
           sendNativeAction: () => undefined,
         }),
       );
-      // Electron's built-in menu roles contain further items with English labels and their own shortcuts.
+      // These built-in Electron roles must not be used, because they add menu items with English labels and their own
+      // shortcuts.
       const forbiddenRoles = [
         'close',
         'reload',

@@ -1,4 +1,7 @@
-/** Tests the IPC server's checks against senders and navigations that the page lockdown prevents in real Electron. */
+/**
+ * Tests how the IPC server handles untrusted senders and page navigations. Electron is faked, because the real window
+ * blocks these cases before they reach the IPC server.
+ */
 
 import { EventEmitter } from 'node:events';
 import type { IpcMain } from 'electron';

@@ -35,7 +35,11 @@ afterEach(() => {
 
 const writeUpdateConfig = (): void => writeFileSync(join(resources, 'app-update.yml'), 'provider: generic\n');
 
-/** @param version The available version, or null if there is no update. */
+/**
+ * Creates a fake updater that records its calls.
+ *
+ * @param version The available version, or null if there is no update.
+ */
 function createFakeUpdater(version: string | null): AutoUpdater & { readonly calls: string[] } {
   const calls: string[] = [];
   return {

@@ -1,4 +1,4 @@
-/** Sends HTTP requests with arbitrary headers and paths, which fetch would normalize. */
+/** Helpers that send HTTP requests with arbitrary headers and paths. They avoid fetch, which would normalize both. */
 
 import { request, type IncomingHttpHeaders } from 'node:http';
 import { connect } from 'node:net';
@@ -17,8 +17,8 @@ export interface TestHttpRequest {
 }
 
 /**
- * Sends one request to 127.0.0.1, with a correct Host header unless one is given. It also returns the response to an
- * upgrade request.
+ * Sends one request to 127.0.0.1 and returns the response, even for an upgrade request. The Host header is correct
+ * unless `headers` overrides it.
  */
 export function sendHttpRequest({
   port,

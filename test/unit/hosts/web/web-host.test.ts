@@ -187,7 +187,8 @@ describe('cross-site protection', () => {
   );
 
   test('grants no API access with the cookie alone, because browsers send it to every port of the host', async () => {
-    // A server on another port can send everything that our own page sends, except the key.
+    // Browsers send the cookie to every port of a host. A server on another port can therefore obtain the cookie, but
+    // not the page's access key.
     const { origin, port } = host;
     const token = new URL(host.url).searchParams.get('token') ?? '';
     const stolen = cookie.split('=')[1] ?? '';
@@ -390,7 +391,8 @@ describe('the WebSocket endpoint', () => {
       client.send(callFrame(1));
       await vi.waitFor(() => expect(slowBackend.commands).toHaveLength(1));
       for (let n = 2; n <= 6; n++) client.send(callFrame(n));
-      // Another client completes several calls meanwhile. By then, the paused client's calls would have been read.
+      // Let a second client complete several calls. This gives the host enough time to read the paused client's calls,
+      // which it must not do.
       const other = await openSocket();
       for (let n = 1; n <= 3; n++) {
         const response = new Promise((resolve) => other.once('message', resolve));

@@ -1,4 +1,4 @@
-/** Tests a named pipe that is given where a certificate file is expected. */
+/** Tests that a named pipe is rejected as a certificate file. */
 
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';

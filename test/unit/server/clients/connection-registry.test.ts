@@ -1,4 +1,4 @@
-/** Tests that a member's client connections can outlive the epoch in which their requests were accepted. */
+/** Tests client connections that still have outstanding requests when they close, or when the server's epoch ends. */
 
 import { expect, test } from 'vitest';
 import { ClientConnection, type ClientConnectionOwner } from '../../../../src/server/clients/client-connection.ts';
@@ -52,7 +52,7 @@ test('no connection leaks when terms repeatedly end with requests in flight', as
     await waitUntilIdle();
     connections.abandonRequests();
     for (const { connection } of [busy, idle]) connection.end();
-    // A final reply for this connection is discarded and must not affect the request count.
+    // Simulate a late reply to one of the abandoned requests. The connection must still be removed from the registry.
     busy.connection.outstanding--;
     await waitUntilIdle();
     for (const { connection } of [destroyed, busy, idle]) {

@@ -66,7 +66,7 @@ const REFUSED = [...findAlwaysRefused((text) => text === null).keys()];
 const REFUSED_UNLESS = findAlwaysRefused((text) => text === 'true' || text === 'false');
 const ONLY_CLASS = findAlwaysRefused((text) => text?.includes('.') === true);
 
-/** Enables every optional feature, so that the settings readers request all the keys that they know. */
+/** Settings that enable every optional feature. With these, the code reads every configuration key that it knows. */
 const ALL_FEATURES_ENABLED: readonly (readonly [string, string])[] = [
   ['zookeeper.admin.enableServer', 'true'],
   ['zookeeper.metricsProvider.className', 'org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider'],
@@ -79,10 +79,10 @@ const ALL_FEATURES_ENABLED: readonly (readonly [string, string])[] = [
   ['zookeeper.ssl.quorum.keyStore.location', 'key.pem'],
   ['zookeeper.ssl.quorum.trustStore.location', 'trust.pem'],
 ];
-/** Properties that are read by code other than the settings readers. */
+/** The properties that the server reads outside its settings parsers, so collectReadProperties cannot detect them. */
 const READ_ELSEWHERE = ['java.security.auth.login.config', 'zookeeper.client.portUnification'];
 
-/** Returns the names of the properties that the settings readers request. */
+/** Runs the settings parsers and returns the names of all properties that they read. */
 function collectReadProperties(): ReadonlySet<string> {
   const requested = new Set(READ_ELSEWHERE);
   class RecordingMap extends Map<string, string> {

@@ -86,7 +86,9 @@ const removeFiles = async (disk: MemoryDisk, ...names: string[]): Promise<Memory
   return disk;
 };
 
-/** Ways to corrupt a data directory, keyed by a constant part of the documented error message. */
+/**
+ * Functions that corrupt a data directory. Each key is a fragment of the error message that recovery must then report.
+ */
 const corruptions: Readonly<Record<string, Corrupt>> = {
   'Everything before that byte is sound': async ({ disk, newest }) => {
     await removeFiles(disk, newest);
@@ -132,7 +134,10 @@ const corruptions: Readonly<Record<string, Corrupt>> = {
   },
 };
 
-/** Misplaced files, which are errors when dataDir and dataLogDir differ. */
+/**
+ * Functions that put files in the wrong directory, which is an error when dataDir and dataLogDir differ. Each key is a
+ * fragment of the error message.
+ */
 const misplaced: Readonly<Record<string, (disk: MemoryDisk) => readonly [snapshots: MemoryDisk, logs: MemoryDisk]>> = {
   'lies in dataDir': (disk) => [disk, createMemoryDisk()],
   'lies in dataLogDir': (disk) => [createMemoryDisk(), disk],

@@ -1,4 +1,4 @@
-/** Tests that a torn write at the end of a log, which a crash can cause, is distinguished from later corruption. */
+/** Tests that the log reader distinguishes an incomplete last write, which a crash can cause, from other corruption. */
 
 import { describe, expect, test } from 'vitest';
 import { diagnoseLogTail } from '../../../../src/server/log/log-tail.ts';

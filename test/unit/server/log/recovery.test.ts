@@ -1,4 +1,6 @@
-/** Tests recovery from what a crash or manual changes leave on disk, and the states that recovery must reject. */
+/**
+ * Tests recovery from a data directory after a crash or manual changes, including the states that recovery must reject.
+ */
 
 import { describe, expect, test } from 'vitest';
 import { randomIntBelow, createSeededRandom } from '../../../../src/core/base/random.ts';

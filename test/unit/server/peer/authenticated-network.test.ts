@@ -1,4 +1,7 @@
-/** Tests authentication on the leader port: which peers are accepted, and that no peer can keep the listener open. */
+/**
+ * Tests authentication on the leader's quorum port: which peers are accepted, and that a peer cannot delay closing the
+ * listener.
+ */
 
 import { describe, expect, test } from 'vitest';
 import type { ClientSocket, SocketHandler } from '../../../../src/server/clients/listener.ts';

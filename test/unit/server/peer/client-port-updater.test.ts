@@ -1,4 +1,4 @@
-/** Tests that the client ports follow changes to the member's own server line. */
+/** Tests that a server moves its client ports when a reconfiguration changes its own `server.N` line. */
 
 import { expect, test } from 'vitest';
 import type { ClientPorts } from '../../../../src/server/clients/client-ports.ts';
@@ -8,7 +8,10 @@ import { parseServerSpec, type QuorumServerSpec } from '../../../../src/server/r
 const createServerSpec = (clients: string): QuorumServerSpec =>
   parseServerSpec(1n, `a:1:2${clients}`, { agreed: true });
 
-/** Starts with plaintext port 3 and TLS port 4, and returns both ports and any errors after each new server line. */
+/**
+ * Applies each `server.N` line in turn, and returns the client ports and any errors after each. The plaintext port
+ * starts as 3, and the TLS port as 4.
+ */
 async function applyServerLines(first: string, ...next: string[]): Promise<string[]> {
   const ports = { port: 3, securePort: 4 };
   const fake = {

@@ -1,5 +1,6 @@
 /**
- * Tests a learner that receives a snapshot: in any chunk size, faster than it can load it, and with no data after it.
+ * Tests how a learner receives a snapshot from the leader. The snapshot may arrive in chunks of any size, faster than
+ * it can be loaded, or with no data after it.
  */
 
 import { expect, test } from 'vitest';
@@ -13,14 +14,14 @@ import { RandomTxnGenerator } from '../tree/txn-generator.ts';
 import { waitUntilIdle, TestClient } from '../server/harness.ts';
 
 const createDatabase = (): ZkDatabase => new ZkDatabase({ extendedTypes: true, digestEnabled: true, hashSeed: 1 });
-/** This chunk is larger than the amount that may be buffered. */
+/** A chunk that exceeds the learner's limit for buffered snapshot data. */
 const LARGE_CHUNK = new Uint8Array(5 * 1024 * 1024);
 
 test('the learner keeps the socket paused until buffered snapshot data is loaded, even if asked to resume', async () => {
   const socket = new TestClient('1.1.1.1');
   const link: LeaderConnection = new LeaderConnection(socket, createDatabase, 1000, {
     onMessage: () => undefined,
-    // The epoch does this on every progress event when its state machine has nothing to wait for.
+    // Ask to resume reading on every progress event, as a real learner does when its state machine is idle.
     onProgress: () => link.pause(false),
     onClosed: () => undefined,
   });

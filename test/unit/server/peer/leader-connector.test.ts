@@ -22,6 +22,8 @@ interface ConnectorFixture {
 }
 
 /**
+ * Starts connecting to a leader over a fake network.
+ *
  * @param getOutcome Returns the result of an attempt: an error reason, null for a timeout, or true for a connection.
  */
 function startConnector(getOutcome: (attempt: number) => string | null | true, leader = 1n): ConnectorFixture {

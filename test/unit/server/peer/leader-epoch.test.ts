@@ -1,4 +1,4 @@
-/** Tests a leader that waits for followers which may have changed their vote (leader.maxTimeToWaitForEpoch). */
+/** Tests how long a new leader waits for followers that may have changed their vote (leader.maxTimeToWaitForEpoch). */
 
 import { expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';

@@ -10,7 +10,12 @@ import {
   type EnsembleMembership,
 } from '../../../../src/server/replication/quorum/membership.ts';
 
-/** @param members A list such as `1 2 3 4o`. The suffix `o` marks an observer, and `2'` has a changed address. */
+/**
+ * Creates an ensemble membership from a short notation.
+ *
+ * @param members Server ids, such as `1 2' 3 4o`. The suffix `o` marks an observer, and `'` marks a server whose
+ *   address has changed.
+ */
 function createMembership(members: string, version: number): EnsembleMembership {
   const line = (member: string): string =>
     `server.${member[0]}=h${member[0]}:${member.includes("'") ? 9 : 1}:2:${member.includes('o') ? 'observer' : 'participant'};10`;

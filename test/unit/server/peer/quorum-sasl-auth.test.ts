@@ -52,9 +52,9 @@ const createCallerExchange = ({ auth }: AuthFixture): PeerAuthExchange => {
 };
 
 /**
- * Runs an exchange, delivering one byte per chunk.
+ * Runs a SASL exchange between two servers, delivering one byte at a time.
  *
- * @param trailingText The text that the caller sends after its exchange has ended.
+ * @param trailingText Text that the connecting server sends right after its side of the exchange has ended.
  */
 function runExchange(
   caller: PeerAuthExchange,

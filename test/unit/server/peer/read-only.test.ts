@@ -1,4 +1,4 @@
-/** Tests how an isolated member serves clients over time. */
+/** Tests the read-only mode of an ensemble member that has no leader. */
 
 import { describe, expect, test } from 'vitest';
 import { createSeededRandom } from '../../../../src/core/base/random.ts';

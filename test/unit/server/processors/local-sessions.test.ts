@@ -1,4 +1,4 @@
-/** Tests local sessions on leaders and learners, and how a member upgrades them before it processes a request. */
+/** Tests local sessions on leaders and learners, including their upgrade to global sessions. */
 
 import { describe, expect, test } from 'vitest';
 import { LearnerRole } from '../../../../src/server/roles/learner-role.ts';

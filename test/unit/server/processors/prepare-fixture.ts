@@ -64,7 +64,7 @@ export class PrepProcessorFixture {
     this.quotaNotes.push(`${top} ${what} ${used}/${limit}${hard ? ' refused' : ''}`);
   };
 
-  /** Prepares a write and leaves it outstanding. */
+  /** Converts a write request to a transaction without applying it, so that the write stays outstanding. */
   prepare(type: number, body: Uint8Array = new Uint8Array(0), overrides: Partial<ServerRequest> = {}): Transaction {
     this.wallMs += 10;
     const request: ServerRequest = {

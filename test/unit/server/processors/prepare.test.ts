@@ -280,8 +280,8 @@ describe('deleteContainer', () => {
 });
 
 /**
- * Issues random writes with many outstanding. Each prepared transaction must apply cleanly and match its predicted
- * digest.
+ * These tests issue random writes while many earlier writes are still outstanding. Each prepared transaction must apply
+ * without error and produce its predicted digest.
  */
 describe.each([1, 2, 3, 4])('random writes, seed %i', (seed) => {
   test('are applied exactly as they were prepared', () => {

@@ -1,4 +1,7 @@
-/** Tests throttling: sessions by tokens, requests by count and waiting time, and large requests by bytes. */
+/**
+ * Tests the three throttles. New sessions are limited by a token bucket, requests by their count and waiting time, and
+ * large requests by their total size.
+ */
 
 import { describe, expect, test } from 'vitest';
 import { createSeededRandom } from '../../../../src/core/base/random.ts';

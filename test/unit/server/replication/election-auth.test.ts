@@ -13,7 +13,7 @@ const bytes = (text: string): Uint8Array => Uint8Array.from(text, (char) => char
 const address = (sid: bigint): { host: string; port: number } => ({ host: `server-${sid}`, port: 9 });
 const VOTE_FRAME = encodeElectionFrame(bytes('vote'));
 
-/** Creates a one-character exchange: `?` is answered with `!`, and `x` is rejected. */
+/** Creates a fake authentication exchange with one-character messages. It replies to `?` with `!`, and rejects `x`. */
 const createExchange = (opening: string, reply: string): PeerAuthExchange => ({
   begin: () => ({ send: opening === '' ? [] : [bytes(opening)], end: null }),
   push: (chunk) => {

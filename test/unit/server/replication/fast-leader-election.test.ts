@@ -1,5 +1,6 @@
 /**
- * Tests election timing: a server waits for better votes only while one is possible (FastLeaderElection.finalizeWait).
+ * Tests election timing. A server waits for a better vote only while one can still arrive
+ * (FastLeaderElection.finalizeWait).
  */
 
 import { describe, expect, test } from 'vitest';
@@ -17,14 +18,17 @@ import {
 const membership = parseMembershipText(['1', '2', '3'].map((id) => `server.${id}=n${id}:1:2:participant;3\n`).join(''));
 const EMPTY = { lastZxid: 0n, currentEpoch: 0n };
 
-/** Servers 1 to 3, whose messages arrive instantly and in the order in which they were sent. */
+/** A simulated ensemble of servers 1 to 3. Messages arrive instantly and in the order in which they were sent. */
 class Ensemble {
   readonly servers = new Map([1n, 2n, 3n].map((sid) => [sid, createElection(sid)]));
   readonly outcomes = new Map<bigint, ElectionOutcome & { readonly atMs: number }>();
   readonly #queue: { readonly from: bigint; readonly to: bigint; readonly payload: Uint8Array }[] = [];
-  /** The sent votes, such as `2>1 votes 2`. */
+  /** The votes sent so far. `2>1 votes 2` means that server 2 sent server 1 a vote for server 2. */
   readonly sent: string[] = [];
-  /** The voters that left a decided server for another candidate. `1 from 2` means that server 1 left server 2. */
+  /**
+   * The voters that switched to another candidate after their first candidate had ended its election. `1 from 2` means
+   * that server 1 no longer votes for server 2.
+   */
   readonly turned = new Set<string>();
   nowMs = 0;
 
@@ -48,7 +52,10 @@ class Ensemble {
     return this;
   }
 
-  /** The outcomes in the order of their decision, such as `1 follows 3 at 0`. */
+  /**
+   * Each server's election result, in the order in which the servers decided. An example is `1 follows 3 at 0`, where 0
+   * is the time in milliseconds.
+   */
   get decided(): string[] {
     return [...this.outcomes].map(([sid, { state, vote, atMs }]) =>
       state === PEER_STATE.leading ? `${sid} leads at ${atMs}` : `${sid} follows ${vote.leader} at ${atMs}`,
@@ -234,7 +241,7 @@ describe('a non-voting server', () => {
   });
 });
 
-test('a decided server is notified when a late server wins over its voter, unless that voter has also decided', () => {
+test('a server that has ended its election is notified when its voter switches to a late candidate, unless that voter has also decided', () => {
   const afterLatecomer = (...decided: bigint[]): Ensemble =>
     new Ensemble()
       .startElection(1n, 2n)

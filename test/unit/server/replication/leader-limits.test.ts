@@ -1,6 +1,6 @@
 /**
- * Tests how a leader handles servers, including itself, that answer pings but make no progress
- * (LearnerHandler.SyncLimitCheck).
+ * Tests how a leader handles a server that replies to pings but makes no progress (LearnerHandler.SyncLimitCheck). The
+ * stalled server may be the leader itself.
  */
 
 import { describe, expect, test } from 'vitest';
@@ -24,7 +24,7 @@ function createServingLeader(): LeaderDriver {
   return leader;
 }
 
-/** Advances by `halfTicks`, with the given servers answering every ping. */
+/** Advances the time by `halfTicks` half ticks. The servers in `responders` reply to every ping. */
 function tickWithPingReplies(leader: LeaderDriver, halfTicks: number, responders: readonly number[]): LeaderDriver {
   for (let i = 0; i < halfTicks; i++) {
     leader.ticks(1);
@@ -33,7 +33,10 @@ function tickWithPingReplies(leader: LeaderDriver, halfTicks: number, responders
   return leader;
 }
 
-/** Returns the disconnect and END lines without duplicates. A learner that keeps sending is disconnected repeatedly. */
+/**
+ * Returns the transcript lines that report a disconnected learner or the end of the epoch. Duplicates are removed,
+ * because a learner that keeps sending is disconnected repeatedly.
+ */
 const takeDisconnects = (leader: LeaderDriver): string[] => [
   ...new Set(leader.takeLines().filter((line) => line.endsWith('is let go') || line.startsWith('END'))),
 ];
@@ -67,7 +70,8 @@ test('a learner whose ping replies lag by more than syncLimit is disconnected', 
   const leader = createServingLeader().info(4, 0, true).ackEpoch(4, 0, '0:0').completeDiskTask().ack(4, '1:0');
   leader.takeLines();
   tickWithPingReplies(leader, 6, [2, 3]);
-  // The learner now answers once per ping, but with a lag of six half ticks, and later eleven.
+  // The learner's ping replies now lag by six half ticks, which is within syncLimit. The lag then grows to eleven half
+  // ticks, which exceeds it.
   expect(takeDisconnects(tickWithPingReplies(leader, 4 * SYNC_LIMIT_HALF_TICKS, [2, 3, 4]))).toEqual([]);
   tickWithPingReplies(leader, 5, [2, 3]);
   expect(takeDisconnects(tickWithPingReplies(leader, 1, [2, 3, 4]))).toEqual(['> 4 is let go']);

@@ -331,7 +331,7 @@ describe('learner synchronization', () => {
       '< 5 ACKEPOCH epoch 0 at 2:1',
       '> 5 is let go',
     ]);
-    // Snapshot syncs have their own limit.
+    // SNAP syncs are limited separately from DIFF syncs.
     expect(leader.info(6, 0, true).ackEpoch(6, 1, '1:9').completeDiskTask().takeLines()).toContain('> 6 SNAP 3:0');
     expect(leader.info(3, 2).ackEpoch(3, 2, '2:1').takeLines()).toContain('> 3 NEWLEADER epoch 3');
     leader.ack(4, '3:0').ack(3, '3:0');
@@ -568,7 +568,7 @@ test('a proposal after a reconfiguration does not wait for servers that lost the
 test('a follower that reconnects as an observer leaves the synced set, even if its disconnect went unnoticed', () => {
   const leader = createServingLeader();
   expect([...leader.machine.synced]).toEqual([1n, 2n]);
-  // The observer uses a new link, while the old link is still open.
+  // Server 2 reconnects as an observer while its old follower connection is still open.
   leader.receive(22, { kind: 'info', sid: 2n, observer: true, acceptedEpoch: 1, configVersion: 0n });
   expect([...leader.machine.synced]).toEqual([1n]);
 });

@@ -1,4 +1,7 @@
-/** Tests that a configuration which the members have agreed on is retained, even if a future version wrote it. */
+/**
+ * Tests that a server accepts and retains the ensemble's agreed configuration, even if a newer ZooKeeper version wrote
+ * parts that it cannot parse.
+ */
 
 import { describe, expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';

@@ -1,4 +1,7 @@
-/** Tests how memberships are parsed and formatted like Apache's, and which sets of servers form a quorum. */
+/**
+ * Tests that ensemble memberships are parsed and formatted as in Apache ZooKeeper. Also tests which sets of servers
+ * form a quorum.
+ */
 
 import { describe, expect, test } from 'vitest';
 import { ConfigError } from '../../../../src/server/config/config-error.ts';
@@ -77,7 +80,7 @@ describe('a membership', () => {
   test('lists large ids in the order of a Java HashMap', () => {
     const text = [100, 5, 17, 1].map((sid) => `server.${sid}=h${sid}:1:2`).join('\n');
     const order = [...parseMembershipText(text).members.keys()];
-    // 100 falls into bin 4 of 16, and both 17 and 1 fall into bin 1.
+    // A Java HashMap starts with 16 buckets. The ids 1 and 17 share bucket 1, so they come before 100 (bucket 4) and 5.
     expect(order.slice(2)).toEqual([100n, 5n]);
     expect(new Set(order.slice(0, 2))).toEqual(new Set([1n, 17n]));
   });

@@ -16,7 +16,10 @@ import { formatReplicationEvent, formatLeaderMessage, formatDiskTask, parseEpoch
 
 const LIMITS = { tickMs: 100, initLimit: 10, syncLimit: 5 };
 
-/** Drives a follower in epoch 2 that has applied the given transactions. Each link id is the observer's server id. */
+/**
+ * Drives an observer master: a follower in epoch 2 that has applied the given transactions. Each observer's connection
+ * id equals its server id.
+ */
 class ObserverMasterDriver {
   readonly machine: ObserverMaster;
   readonly #log: CommittedLog;
@@ -131,7 +134,7 @@ describe('an observer master that accepts an observer', () => {
   test('reads the log on disk, and sends a snapshot if the log does not reach back far enough', () => {
     const master = new ObserverMasterDriver(createNoopTxns('2:5', '2:6')).info(7).ackEpoch(7, '2:1');
     expect(master.takeLines()).toEqual(['> 7 LEADERINFO epoch 2', 'disk: read the log from 2:1 for 7']);
-    // A transaction that commits during the read is included in the snapshot.
+    // A transaction that commits while the log is being read is included in the snapshot.
     master
       .apply('2:7')
       .step({ kind: 'done', task: { kind: 'readLog', link: 7, from: parseEpochCounter('2:1') }, txns: [] });

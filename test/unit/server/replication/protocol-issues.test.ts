@@ -1,5 +1,5 @@
 /**
- * Has one transcript for each ambiguity that Apache found by model checking the protocol
+ * Tests each ambiguity that Apache found by model checking the ZAB protocol
  * (zookeeper-specifications/protocol-spec/issues.md).
  */
 

@@ -67,11 +67,14 @@ export interface LeaderDriverOptions {
   readonly designated?: bigint;
   /** Returns the voters of each configuration whose quorum is currently required. */
   readonly voters?: () => readonly (readonly bigint[])[];
-  /** The number of concurrent syncs of each type at which observers are turned away. */
+  /** The limits on concurrent SNAP and DIFF syncs. At a limit, the leader rejects further observers. */
   readonly syncsMax?: { readonly snap: number; readonly diff: number };
 }
 
-/** Drives server 1 as the leader of voters 1 to 3, with server 4 as an observer. Each link id is the server id. */
+/**
+ * Drives the leader state machine as server 1. Servers 1 to 3 are voters, and server 4 is an observer. Each learner's
+ * connection id equals its server id.
+ */
 export class LeaderDriver extends Transcript {
   readonly machine: LeaderStateMachine;
 
@@ -202,7 +205,10 @@ export class LeaderDriver extends Transcript {
     return this.receive(sid, { kind: 'ping', zxid: 0n, sessions: [] });
   }
 
-  /** Simulates a process pause of `ticks` ticks. The leader then receives pending messages before its next tick. */
+  /**
+   * Simulates a process pause that lasts `ticks` ticks. After the pause, the leader can receive messages before its
+   * next tick reveals how much time has passed.
+   */
   pause(ticks: number): this {
     this.note(`${ticks} ticks pass unnoticed`);
     this.nowMs += ticks * TICK_MS;

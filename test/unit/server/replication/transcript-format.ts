@@ -4,7 +4,7 @@ import type { LeaderEvent, LearnerEvent, ReplicationDiskTask } from '../../../..
 import type { LeaderMessage, LearnerMessage } from '../../../../src/server/replication/messages.ts';
 import { getZxidCounter, getZxidEpoch, makeZxid } from '../../../../src/core/model/zxid.ts';
 
-/** @param text A zxid written as epoch:counter, such as `1:3`. */
+/** Parses a zxid that is written as epoch:counter, such as `1:3`. */
 export function parseEpochCounter(text: string): bigint {
   const [epoch = 0, counter = 0] = text.split(':').map(Number);
   return makeZxid(epoch, counter);

@@ -63,7 +63,7 @@ export async function waitUntilIdle(): Promise<void> {
 export class TestClient implements ClientSocket {
   readonly remoteAddress: string;
   readonly remotePort = 5555;
-  /** Tests set this to simulate a client that does not read. */
+  /** The number of bytes that wait to be sent to the client. Tests set it to simulate a client that does not read. */
   bufferedBytes = 0;
   paused = false;
   closed = false;

@@ -1,6 +1,6 @@
 /**
- * Sends mutated copies of captured requests to a complete server. Only the sending connection may be affected, and no
- * connection, session or memory may leak.
+ * Sends mutated copies of captured requests to a complete server. A malformed request must affect only its own
+ * connection. The server must not leak connections, sessions or memory.
  */
 
 import { expect, test } from 'vitest';
@@ -64,7 +64,7 @@ test.each([1, 2])(
     globalThis.gc?.();
     expect(process.memoryUsage().heapUsed - before).toBeLessThan(MAX_RETAINED_BYTES);
     expect(harness.server.view.connections().length).toBe(1);
-    // A mutated connect request may have asked for the maximum session timeout.
+    // Wait for the maximum session timeout, because a mutated connect request may have asked for it.
     for (let i = 0; i < 3; i++) {
       await healthyClient.request(11);
       await harness.clock.advance(9000);

@@ -1,7 +1,4 @@
-/**
- * Attaches the server's event taps to the state machines of a scenario, and collects the events that the Lab would
- * draw.
- */
+/** Observes the state machines of a replication scenario, and collects the events that the Lab timeline would show. */
 
 import type { LeaderEffects, LearnerEffects } from '../../../../src/server/replication/effects.ts';
 import { LeaderEventTap, emitLearnerStepEvents } from '../../../../src/server/replication/event-taps.ts';

@@ -1,7 +1,7 @@
 /**
- * Connects the leader and learner state machines of one ensemble to each other and to simulated disks, and records a
- * transcript. Each input (a packet, a finished disk task, a client request or a tick) gets a line, followed by indented
- * lines for the server's reaction.
+ * Simulates an ensemble by connecting the leader and learner state machines to each other and to fake disks. The
+ * simulation is recorded as a text transcript. Each input (a packet, a finished disk task, a client request or a tick)
+ * gets one line. Indented lines below it show the server's reaction.
  */
 
 import { CommittedLog } from '../../../../src/server/replication/leader/committed-log.ts';
@@ -56,7 +56,7 @@ export class ReplicationScenario {
   readonly #stalledDisks = new Set<number>();
   readonly #cannotTruncate = new Set<number>();
   readonly #touched = new Map<number, TouchedSession[]>();
-  /** The server whose client requested each transaction. */
+  /** For each zxid, the id of the server whose client requested the transaction. */
   readonly #requesters = new Map<bigint, number>();
   #packets: Packet[] = [];
   #voters = [1, 2, 3];
@@ -183,7 +183,7 @@ export class ReplicationScenario {
     return this;
   }
 
-  /** Simulates a server whose snapshots are all too new for a truncation. */
+  /** Makes a log truncation impossible on this server, as if all its snapshots were newer than the truncation point. */
   preventTruncation(sid: number): this {
     this.#cannotTruncate.add(sid);
     return this;
@@ -206,7 +206,7 @@ export class ReplicationScenario {
     return this;
   }
 
-  /** Advances by `count` half ticks on all servers, or on one server only. */
+  /** Advances the time by `count` half ticks. If `only` is given, only that server receives the ticks. */
   ticks(count: number, only: number | null = null): this {
     for (let i = 0; i < count; i++) {
       this.#nowMs += TICK_MS / 2;
@@ -289,7 +289,9 @@ export class ReplicationScenario {
     this.#step(sid, { kind: 'durable', zxid });
   }
 
-  /** Handles an impossible truncation: the learner changes nothing and reconnects to request a snapshot. */
+  /**
+   * Handles a TRUNC that the learner cannot apply. The learner changes nothing, and reconnects to request a snapshot.
+   */
   #reconnectForSnapshot(sid: number): void {
     this.#lines.push(`${this.#name(sid)} has no snapshot that is old enough, changes nothing, and ends the connection`);
     this.#learners.delete(sid);

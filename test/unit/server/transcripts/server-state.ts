@@ -49,8 +49,8 @@ export const createForwardedRequest = (type: number): ForwardedRequest => ({
 export const getLastLoggedZxid = ({ log, base }: PersistedServerState): bigint => log.at(-1)?.header.zxid ?? base;
 
 /**
- * Reads the log from the newest transaction at or before `from`. The result is empty if the log does not reach back
- * that far.
+ * Returns the end of the log, starting with the newest transaction whose zxid is at most `from`. The result is empty if
+ * the log does not reach back that far.
  */
 export function readLogFrom({ log, base }: PersistedServerState, from: bigint): Transaction[] {
   const at = log.findLastIndex(({ header }) => header.zxid <= from);

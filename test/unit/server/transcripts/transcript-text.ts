@@ -50,7 +50,7 @@ export function describeLearnerMessage(message: LearnerMessage): string {
   }
 }
 
-/** Returns null if the event does not appear in the transcript. */
+/** Returns the transcript line for an event, or null if the event does not appear in transcripts. */
 export function describeReplicationEvent(event: LeaderEvent | LearnerEvent): string | null {
   switch (event.kind) {
     case 'serve':

@@ -18,7 +18,7 @@ function createSyncedServers(): ReplicationScenario {
   return new ReplicationScenario().given(1, { log }).given(2, { log }).given(3, { log });
 }
 
-/** Creates the same servers, with server 3 leading epoch 2 and all learners synced. */
+/** Creates an ensemble in which server 3 leads epoch 2 and all learners are synced. */
 function createServingScenario(observer = false): ReplicationScenario {
   const scenario = createSyncedServers()
     .comment('Server 3 is elected; servers 1 and 2 follow it.')

@@ -1,4 +1,7 @@
-/** Tests DataTree against a reference implementation on thousands of random transactions, and then rule by rule. */
+/**
+ * Tests DataTree against a reference implementation on thousands of random transactions. Further tests check individual
+ * behaviours.
+ */
 
 import { describe, expect, test } from 'vitest';
 import { createSeededRandom } from '../../../../src/core/base/random.ts';

@@ -20,14 +20,14 @@ const NAMES = ['a', 'b', 'c', 'd', 'lock', 'config', '节点', 'with space', 'x'
 const FIRST_SESSION = 0x100_0000_0000_0001n;
 
 export interface RandomTxnGeneratorOptions {
-  /** The generator stops creating znodes at this count. */
+  /** The maximum number of znodes. The generator creates no more once the tree has this many. */
   readonly nodesMax?: number;
   readonly dataBytesMax?: number;
   readonly firstZxid?: bigint;
   /**
-   * Whether to include old formats: creates without the parent's cversion (before 3.4) and closeSessions without paths
-   * (before 3.6). Their replay over a fuzzy snapshot is not exact, even in Apache, which is why the formats were
-   * changed.
+   * Whether to also generate old transaction formats: create without the parent's cversion (before 3.4), and
+   * closeSession without paths (before 3.6). Even Apache cannot replay these exactly over a fuzzy snapshot, which is
+   * why the formats were changed.
    */
   readonly oldForms?: boolean;
   readonly sessions?: number;
@@ -81,8 +81,10 @@ export class RandomTxnGenerator {
   }
 
   /**
-   * @param touched The paths changed by earlier operations of the same multi. Generated operations must not depend on
-   *   each other.
+   * Generates one random operation.
+   *
+   * @param touched The paths that earlier operations of the same multi have changed. The new operation must not depend
+   *   on them.
    */
   #single(touched: Set<string>): TxnBody {
     const roll = randomIntBelow(this.#random, 100);
@@ -135,8 +137,8 @@ export class RandomTxnGenerator {
     const part = this.#single(touched);
     // Apache up to 3.8 does not apply create2 inside a multi, and silently drops the remaining operations.
     if (part.type === 15) return { ...part, type: 1 };
-    // An error would fail the whole multi, and Apache does not apply setACL inside one, so a harmless check is used
-    // instead.
+    // Replace some operations with a harmless check. An error would fail the whole multi, and Apache does not apply
+    // setACL inside a multi.
     return part.type === -1 || part.type === 7 || part.type === 20 ? { type: 13, path: '/', version: -1 } : part;
   }
 

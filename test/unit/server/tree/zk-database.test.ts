@@ -1,4 +1,4 @@
-/** Tests snapshots that are written while the state changes, and the replay on top of them. */
+/** Tests fuzzy snapshots, which are written while the tree changes, and the replay of transactions on top of them. */
 
 import { describe, expect, test } from 'vitest';
 import { createSeededRandom } from '../../../../src/core/base/random.ts';

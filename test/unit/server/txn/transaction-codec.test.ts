@@ -138,8 +138,8 @@ describe('invalid transaction bytes', () => {
       const bytes = encodeTransaction(withBody(body, 7n));
       for (let length = 0; length < bytes.length; length++) {
         const read = tryDecode(bytes.subarray(0, length));
-        // This cut leaves twelve bytes that start with 2. They decode as a digest, because a list of two paths would be
-        // longer.
+        // Skip a closeSession that is truncated to 44 bytes. Its last twelve bytes start with the path count 2, which
+        // is also the digest version, so they decode as a valid digest.
         if (body.type === -11 && length === 44) continue;
         if (read !== null) expect(read.digest, `${body.type} cut to ${length} of ${bytes.length}`).toBeNull();
       }

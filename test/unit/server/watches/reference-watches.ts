@@ -1,6 +1,7 @@
 /**
- * Implements Apache’s watch rules (DataTree, WatchManager) with a linear list, as the reference for the real watch
- * tables. It returns groups of events where the order between connections is unspecified.
+ * A simple implementation of Apache’s watch rules (DataTree, WatchManager) that keeps all watches in one list. Tests
+ * compare the real watch tables with it. Events are returned in groups, because the order in which connections are
+ * notified is unspecified.
  */
 
 import type { TreeChange } from '../../../../src/server/tree/tree-change.ts';
@@ -10,7 +11,7 @@ import { isInSubtree, parentPath } from '../../../../src/core/model/znode-path.t
 export interface ReferenceWatch {
   readonly connection: number;
   readonly path: string;
-  /** Exists watches are stored as data watches. */
+  /** The kind of watch. An exists watch is stored as a data watch. */
   readonly kind: Exclude<ServerWatchKind, 'exist'>;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Tests which connections get which watch events, and in which order: rule by rule, and against a reference on random
- * input.
+ * Tests which connections get which watch events, and in which order. The watch registry is also compared with a
+ * reference implementation on random input.
  */
 
 import { describe, expect, test } from 'vitest';

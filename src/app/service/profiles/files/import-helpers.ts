@@ -1,4 +1,7 @@
-/** Shared helpers for the readers of connection files. A note must never quote a value that could be a password. */
+/**
+ * Shared helpers for the parsers of connection files. Their notes to the user must never quote a value that could be a
+ * password.
+ */
 
 import type { BaseIssue } from 'valibot';
 import { getDotPath } from 'valibot';
@@ -8,9 +11,9 @@ import { UsageError } from '../../../../core/model/errors.ts';
 
 /** A connection as it was read from a file, before validation. */
 export interface ImportedConnection {
-  /** If empty, the connection is named after its connect string. */
+  /** The connection's name. If it is empty, the connect string is used as the name. */
   readonly name: string;
-  /** Null if the entry cannot be read. `notes` then gives the reason. */
+  /** The connection's settings, or null if the entry cannot be read. `notes` then gives the reason. */
   readonly settings: (Partial<ProfileDraft> & Pick<ProfileDraft, 'connectString'>) | null;
   readonly notes: readonly string[];
 }
@@ -38,8 +41,8 @@ export function getStringProperty(value: unknown, name: string): string {
 }
 
 /**
- * Converts the arguments of `addauth` to credentials. If they are incomplete or the server would close the session over
- * them, adds a note and returns none.
+ * Converts the arguments of `addauth` to credentials. Incomplete credentials and schemes that servers reject are
+ * skipped, and a note is added to `notes`.
  */
 export function parseImportedAuth(rawScheme: string, data: string, notes: string[]): ProfileDraft['auth'] {
   const scheme = /^\W*digest\W*$/i.test(rawScheme) ? 'digest' : rawScheme;

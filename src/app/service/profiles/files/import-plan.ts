@@ -32,8 +32,8 @@ import { readZooNavigatorConnections, convertSnapOptionsToEnv } from './zoonavig
 
 const MAX_NAME_LENGTH = 200;
 /**
- * Other tools do not record the environment, so any ensemble that is not on this machine is treated as read-only
- * production.
+ * The default settings for an imported remote ensemble. Other tools do not record the environment, so it is treated as
+ * read-only production.
  */
 const REMOTE_DEFAULTS = { environment: 'production', colour: 'red', readOnly: true } as const;
 
@@ -82,7 +82,10 @@ function decodeConnectionFile(bytes: Uint8Array): { text: string; encodingNotes:
   return { text: guess?.text ?? file.text, encodingNotes: [note] };
 }
 
-/** An import never changes a saved connection, so the user must learn that a production mark was not applied. */
+/**
+ * Returns the notes for an entry that is already saved. An import never changes a saved connection, so a note warns if
+ * only the file marks it as production.
+ */
 function describeAlreadySaved(saved: ConnectionProfile, draft: ProfileDraft, tool: ConnectionFileTool): string[] {
   const losesMark = tool === 'Zooscope' && draft.environment === 'production' && saved.environment !== 'production';
   const warning = 'the saved connection is not marked as production: edit it to change that';

@@ -43,7 +43,7 @@ const ServerSchema = v.object({
   ),
 });
 
-/** @returns null if the file is not in PrettyZoo's format. */
+/** Reads the connections in a PrettyZoo file. Returns null if the file is in another format. */
 export function readPrettyZooConnections(json: unknown): ImportedConnection[] | null {
   const servers = getProperty(json, 'servers');
   return Array.isArray(servers) ? servers.map(readServer) : null;

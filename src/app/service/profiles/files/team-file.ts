@@ -93,8 +93,8 @@ const SAFETY_KEYS = new Map([
 ]);
 
 /**
- * Accepts other spellings of `environment` and `readOnly`, because ignoring them would import a writable connection.
- * A production connection is read-only unless the file says otherwise, as in the connection dialog.
+ * Normalizes the `environment` and `readOnly` fields of an entry. Other spellings are accepted, because ignoring them
+ * would import a writable connection. A production connection is read-only unless the file says otherwise.
  */
 function withSafetySettings(raw: unknown): Record<string, unknown> {
   const fields = Object.entries({ ...(raw as Record<string, unknown>) });

@@ -24,7 +24,7 @@ export function readZooInspectorConnections(text: string): ImportedConnection[] 
     value('authData') === '' ? [] : parseImportedAuth(value('authScheme'), properties.get('authData') ?? '', notes);
   if (!/^$|\.BasicDataEncryptionManager$/.test(value('encryptionManager')))
     notes.push('its encryption manager is Java code: values are shown as they are stored');
-  // The fork stores its last ten connect strings, separated by spaces.
+  // zzhang5's fork of ZooInspector stores its last ten connect strings, separated by spaces.
   const ensembles = value('hosts')
     .replace(/\s#.*|["']/g, '')
     .split(',')

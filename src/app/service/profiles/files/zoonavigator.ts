@@ -14,7 +14,7 @@ import {
 } from './import-helpers.ts';
 import type { ContainerEnvVariables } from './container-env.ts';
 
-/** @returns null if none of the variables defines a connection. */
+/** Reads ZooNavigator's connections from its environment variables. Returns null if they define no connection. */
 export function readZooNavigatorConnections(variables: ContainerEnvVariables): ImportedConnection[] | null {
   const value = (name: string): string => variables.get(name) ?? '';
   const logins = new Map<string, string[]>();

@@ -20,8 +20,8 @@ export interface JaasLogin {
 const PROPERTY = /\$\{\{[^]*?(?:\}\}|$)|\$\{([^}]*)\}/g;
 
 /**
- * Picks the section named by `zookeeper.sasl.clientconfig`, or `Client` by default. Without either, the only section is
- * used, unless it configures Kafka's own login.
+ * Picks the JAAS section named by `zookeeper.sasl.clientconfig`, or `Client` by default. If that setting and the
+ * `Client` section are both missing, a file's only section is used, unless it configures Kafka's own login.
  */
 function chooseSection(sections: readonly JaasSection[], configured: string | undefined): JaasSection | undefined {
   const named = sections.filter(({ name }) => name === (configured ?? 'Client'));

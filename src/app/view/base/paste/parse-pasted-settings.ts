@@ -78,8 +78,8 @@ const SETTING_HANDLERS: readonly (readonly [RegExp, (draft: Draft, value: string
       if (draft.sasl === null) draft.kerberos = { ...draft.kerberos, serverPrincipal: value };
     },
   ],
-  // The next two settings are common even where ZooKeeper is used without Kerberos, so they only extend an existing
-  // Kerberos login.
+  // The next two settings also appear in configurations that do not use Kerberos. They therefore apply only if a
+  // Kerberos login was already found.
   [
     /^zookeeper\.sasl\.client\.username$/,
     (draft, value) => (draft.kerberos &&= { serverPrincipal: value, ...draft.kerberos }),
@@ -142,8 +142,8 @@ function readServerOption(line: string): string | null {
 }
 
 /**
- * Returns the text as a standard connect string, or null if it is not clearly one. A sentence, or a word with a single
- * dot, does not count.
+ * Returns the text as a standard connect string, or null if the text is not clearly a connect string. For example, a
+ * sentence or a word with a single dot gives null.
  */
 export function extractConnectString(text: string): string | null {
   // Remove the credentials from a URL, because they must not appear in the servers field.

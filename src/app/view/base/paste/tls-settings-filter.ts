@@ -41,8 +41,8 @@ export function dropNonZooKeeperTlsSettings(settings: readonly PastedSetting[]):
     ({ setting, plain: normalized, about: tlsKind }) =>
       (normalized.includes('.') && !ZOOKEEPER_OR_JAVA_NAMES.test(normalized)) ||
       KAFKA_ONLY_NAMES.test(normalized) ||
-      // The store is configured both with and without the prefix, and the unprefixed name uses Kafka's lower-case
-      // spelling.
+      // The text is also a Kafka configuration if it sets a key store or trust store twice: once with the `zookeeper.`
+      // prefix, and once without it in Kafka's lower-case spelling.
       (tlsKind !== undefined && prefixedKinds.has(tlsKind) && /^ssl\.(key|trust)store\./.test(setting.name)),
   );
   return entries

@@ -98,8 +98,8 @@ export class PackedNames implements ChildNames {
   readonly raw: Uint8Array;
   readonly #starts: Int32Array;
   /**
-   * The whole vector as one string, created after many reads, such as those of a filter. Slicing this string is ten
-   * times faster than decoding each name.
+   * The whole vector as one string, or null. The string is created once many names have been read, for example by a
+   * filter. Slicing it is ten times faster than decoding each name.
    */
   #latin1Text: string | null = null;
   #readCount = 0;

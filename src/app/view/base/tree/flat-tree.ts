@@ -30,7 +30,7 @@ export interface TreeNodeRef {
 /** Maps the names of each listing to the same names in a new order. */
 type ReorderedNames = ReadonlyMap<ChildNames, ChildNames>;
 
-/** The index that marks a row as a listing's note rather than a child. */
+/** The child index of a row that shows a status note, such as "empty", instead of a znode. */
 export const NOTE_ROW = -1;
 
 export class FlatTree {
@@ -58,7 +58,7 @@ export class FlatTree {
     return this.#matches.query;
   }
 
-  /** Returns the node in a row. For a note row, the index is NOTE_ROW. */
+  /** Returns the node in a row. For a status note, the index is STATUS_NOTE_ROW_INDEX. */
   at(row: number): TreeNodeRef {
     return { listing: this.#listings.get(this.#rows.owner(row)) as ChildListing, index: this.#rows.index(row) };
   }

@@ -79,8 +79,8 @@ export function replaceListingNames(listing: ChildListing, names: ChildNames, or
 }
 
 /**
- * Like `replaceListingNames`, but children that are flagged as deleted stay flagged. Only names with cached information
- * are looked up, and a node with many children has few of those.
+ * Replaces the names in a listing like `replaceListingNames`, except that children flagged as deleted stay flagged.
+ * Only names with cached information are looked up, so this is fast even for a znode with many children.
  */
 export function remapListingNames(listing: ChildListing, names: ChildNames, order: NameOrder): ChildListing[] {
   const old = { ...listing, open: [...listing.open.values()] };

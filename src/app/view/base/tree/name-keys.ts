@@ -8,12 +8,12 @@ import { MAX_SUFFIX_DIGITS, SEQUENCE_DIGITS, type NameOrder } from './name-order
 import { isAscii, decodePackedName, getPackedNameEnd } from './child-names.ts';
 
 /**
- * Selects one of a name's sort keys. A stage of 0 or more is a byte offset into the text, and the other stages are
- * listed here.
+ * Identifies one of a name's sort keys. A stage of 0 or more is a byte offset into the name. The negative stages listed
+ * here mean the sequence number, the trailing number, and no further key.
  */
 export const SortKeyStage = { sequence: -1, number: -2, none: -3 } as const;
 
-/** The number of bytes that a double can hold exactly. */
+/** The number of name bytes in one sort key. A double holds six bytes exactly. */
 const TEXT_BYTES = 6;
 const ZERO = 0x30;
 

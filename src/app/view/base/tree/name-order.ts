@@ -21,7 +21,10 @@ export const NATURAL_NAME_ORDER: NameOrder = { by: 'natural', ignoreCase: false,
 export const isSameNameOrder = (a: NameOrder, b: NameOrder): boolean =>
   a.by === b.by && a.ignoreCase === b.ignoreCase && a.descending === b.descending;
 
-/** The number of digits that a double holds exactly. Any further digits are compared as text. */
+/**
+ * The maximum number of trailing digits that are compared as a number. A double holds this many digits exactly. Any
+ * further digits are compared as text.
+ */
 export const MAX_SUFFIX_DIGITS = 15;
 /** The length of the counter that the server appends to the name of a sequential znode. */
 export const SEQUENCE_DIGITS = 10;

@@ -8,7 +8,9 @@ import { NameSortKeys, SortKeyStage } from './name-keys.ts';
 import { compareNames, isSameNameOrder, type NameOrder } from './name-order.ts';
 import { decodePackedName, readNameOffsets, PackedNames, encodeNameVector, type ChildNames } from './child-names.ts';
 
-/** The limit keeps the write positions of all buckets within the CPU cache. */
+/**
+ * The maximum number of buckets in one pass. This limit keeps the write positions of all buckets within the CPU cache.
+ */
 const MAX_BUCKETS = 1_024;
 /** Insertion sort is faster for ranges up to this size. */
 const INSERTION_SORT_THRESHOLD = 16;

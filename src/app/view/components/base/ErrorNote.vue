@@ -33,7 +33,10 @@ const reason = computed(() =>
 );
 const cause = computed(() => escapeControlCharacters(String(failure.reason?.params['cause'] ?? '')));
 const heading = computed(() => title ?? reason.value ?? codeText.value ?? translateCause(failure.message));
-/** The message of a server error only repeats its code and path, which are shown separately, so it is omitted. */
+/**
+ * The translated error message. It is omitted for a server error, whose message only repeats the code and path that are
+ * shown separately.
+ */
 const message = computed(() =>
   failure.kind === 'answer' && codeText.value !== undefined ? undefined : translateCause(failure.message),
 );

@@ -42,7 +42,10 @@ const selectedLabel = computed(() => options.find(({ value }) => value === model
   <FormField v-slot="{ id, described }" :label="label" :hint="hint" :problem="problem" :hide-label="hideLabel">
     <SelectRoot v-model="model" :disabled="disabled">
       <SelectTrigger :id="id" class="select" :class="size" :aria-describedby="described" :aria-label="label">
-        <!-- SelectValue would keep the label from the time of selection, which is stale after a language change. -->
+        <!--
+          The label is passed explicitly. By default, SelectValue caches the label at selection time, and that label
+          would be stale after a language change.
+        -->
         <SelectValue class="truncate">{{ selectedLabel }}</SelectValue>
         <ChevronDown :size="14" aria-hidden="true" />
       </SelectTrigger>

@@ -1,5 +1,8 @@
 <script setup lang="ts" generic="Props extends object">
-/** Renders the components that features added to a slot. It has no element, so the parent's scoped styles need `:deep`. */
+/**
+ * Renders the components that features added to a slot. This component has no root element, so the parent's scoped
+ * styles need `:deep` to reach them.
+ */
 import type { Slot } from '../../base/slot.ts';
 
 defineProps<{ of: Slot<Props>; props: NoInfer<Props> }>();

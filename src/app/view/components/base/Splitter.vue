@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /**
- * Two panes with a divider that can be dragged or moved with the arrow keys. `v-model` is the size of the pane named by
- * `of`, either in pixels (kept when the window grows) or as a percentage. With `single`, the second pane is removed and
- * the first stays mounted.
+ * Two panes with a divider that can be dragged or moved with the arrow keys. The `of` prop names one pane, and
+ * `v-model` is the size of that pane in pixels or percent. A size in pixels stays fixed when the window grows. With
+ * `single`, the second pane is removed and the first stays mounted.
  */
 import { SplitterGroup, SplitterPanel, SplitterResizeHandle } from 'reka-ui';
 import { computed, onBeforeUnmount, onMounted, ref, useId, useTemplateRef } from 'vue';

@@ -21,8 +21,9 @@ const {
   rowPx: number | ((at: number) => number);
   itemOf: (at: number) => Item;
   /**
-   * Returns a stable key for an item. With it, each item keeps its DOM element and the active row takes the focus,
-   * which rows with buttons need. Without it, elements are reused for other rows and the list itself keeps the focus.
+   * Returns a stable key for an item. If this prop is set, each item keeps its DOM element and the active row takes the
+   * focus. Rows that contain buttons need this. Otherwise, elements are reused for other rows and the list itself keeps
+   * the focus.
    */
   keyOf?: ((item: Item) => string | number) | undefined;
   /** The index of the active row, or -1 if there is none. */

@@ -2,7 +2,11 @@
 
 import type { Failure } from '../../../contract/shapes.ts';
 
-/** @param operation Describes the operation that failed, if it is known. */
+/**
+ * Returns the error's message, code, kind, layer and path as lines of text.
+ *
+ * @param operation Describes the operation that failed, if it is known.
+ */
 export function formatFailureForClipboard(failure: Failure, operation?: string): string {
   const lines = [
     ...(operation === undefined ? [] : [operation]),

@@ -4,8 +4,8 @@ import type { AnyTransferJobSpec, TransferConflictPolicy, TransferSide } from '.
 import { consoleCommandFormatters } from '../../../../core/model/console-equivalent.ts';
 
 /**
- * @returns The command, or null if no command does exactly the same. That is the case for a job with selected znodes,
- *   unsupported options or two ensembles.
+ * Returns the console command that is equivalent to a job. Returns null if there is no exact equivalent, for example if
+ * the job covers only selected znodes, uses unsupported options or spans two ensembles.
  */
 export function jobToConsoleCommand(work: AnyTransferJobSpec): string | null {
   if (work.kind === 'undo' || ('only' in work && work.only != null)) return null;

@@ -8,11 +8,17 @@ export interface AttemptState {
   readonly busy: Readonly<Ref<boolean>>;
   /** The last attempt's error, for an `ErrorNote`. The component may also set or clear it. */
   readonly failure: ShallowRef<Failure | null>;
-  /** Clears `failure`, starts `work` synchronously and stores what it throws. It never rejects. */
+  /**
+   * Runs an action. Clears `failure`, calls `work` synchronously, and stores any error in `failure`. The returned
+   * promise never rejects.
+   */
   readonly attempt: (work: () => Promise<void>) => Promise<void>;
 }
 
-/** Does not prevent concurrent attempts: check `busy` first, or disable the button with it. */
+/**
+ * Tracks whether an async action is running, and its last error. Concurrent attempts are not prevented, so check `busy`
+ * first or disable the button while it is true.
+ */
 export function useAttempt(): AttemptState {
   const busy = ref<boolean>(false);
   const failure = shallowRef<Failure | null>(null);

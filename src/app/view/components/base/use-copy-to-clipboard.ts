@@ -4,8 +4,8 @@ import { useText } from '../../i18n/use-text.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 
 /**
- * @returns A function that copies a text and resolves to true on success. Pass null as `successMessage` if the button
- *   shows its own confirmation.
+ * Returns a function that copies a text to the clipboard and resolves to true on success. Pass null as `successMessage`
+ * if the button shows its own confirmation.
  */
 export function useCopyToClipboard(): (text: string, successMessage?: string | null) => Promise<boolean> {
   const { t } = useText();

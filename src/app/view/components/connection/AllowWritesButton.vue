@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * A button that allows writes on a read-only connection for a few minutes, after a confirmation. It renders nothing for
- * a writable connection or a file.
+ * A button that allows writes on a read-only connection for a few minutes, after a confirmation. Nothing is rendered
+ * for a writable connection or an opened file.
  */
 import { LockOpen } from '@lucide/vue';
 import { computed, ref } from 'vue';

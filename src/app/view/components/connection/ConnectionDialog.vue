@@ -122,7 +122,7 @@ onMounted(async () => {
   if (draft.id !== null) needs.value = await secrets.getRequiredSecrets(draft.id).catch(() => []);
 });
 
-/** A new production connection defaults to read-only until the user sets that checkbox explicitly. */
+/** Whether the user has set the read-only checkbox. Until then, it is on for a production connection. */
 const readOnlyWasSet = ref<boolean>(draft.id !== null);
 watch(
   () => form.environment,

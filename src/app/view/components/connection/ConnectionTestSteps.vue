@@ -1,7 +1,8 @@
 <script setup lang="ts">
 /**
- * Shows the steps of a connection test as they run, each with its state, its duration and a hint if it failed. When
- * there are several servers, a server with nothing new to report takes one line.
+ * Shows the steps of a connection test as they run, each with its state, its duration and a hint if it failed. If there
+ * are several servers, a server is summarized in one line when it is reachable or repeats an error that is already
+ * shown.
  */
 import { CircleCheck, CircleMinus, CircleX, TriangleAlert } from '@lucide/vue';
 import { computed } from 'vue';
@@ -205,7 +206,7 @@ ol + ol {
   grid-template-columns: 18px minmax(112px, auto) minmax(0, 1fr) 60px;
 }
 
-/* Consecutive one-line servers have no gap between them, like table rows. */
+/* Consecutive server summaries have no gap between them, like table rows. */
 ol:has(.brief) + ol:has(.brief) {
   margin-top: 0;
   padding-top: 0;

@@ -36,7 +36,10 @@ const test = useConnectionTest();
 const busy = ref<boolean>(false);
 
 const profile = computed(() => profiles.byId(connection.profileId));
-/** Describes the health of the ensemble, unless the cause is specific to this connection. */
+/**
+ * The heading. It describes the ensemble's health problem if there is one, unless the connection is waiting for input
+ * from the user.
+ */
 const title = computed(() => {
   const view = connection.needsPerson ? null : healthStore.of(connection.connectionId);
   return view?.health.tone === 'bad' ? formatHealthLine(view) : t('workbench.waitingTitle');
@@ -48,8 +51,8 @@ async function runTest(): Promise<void> {
 }
 
 /**
- * Runs the test automatically if that is safe. The test only repeats what the connection already retries, but reports
- * each step.
+ * Starts the connection test if it cannot prompt the user or send a password. The connection is already retrying the
+ * same steps, and the test adds a report on each step.
  */
 function runTestIfSafe(): void {
   if (profile.value !== undefined && isSafeToAutoTest(profile.value)) void runTest();
@@ -68,7 +71,10 @@ async function reconnectNow(): Promise<void> {
   }
 }
 
-/** Opens the connection dialog with the certificate added, so that the user saves it with the other settings. */
+/**
+ * Opens the connection dialog with the certificate marked as trusted. The user then saves it together with the other
+ * settings.
+ */
 function trustCertificate(server: string, fingerprint: string): void {
   const { tls = null } = profile.value?.access ?? {};
   if (profile.value === undefined || tls === null) return;

@@ -48,8 +48,8 @@ watch(() => form.value.kubeconfig, contexts.runDebounced);
 watch(form, servers.clear, { deep: true });
 
 /**
- * The form is prefilled with the name of the current context, because another context may be current later. A context
- * that the user selected is not replaced.
+ * The kubectl context that was filled in automatically. The form stores the context's name, because a different context
+ * may be current later. A context that the user selected is never replaced.
  */
 let suggestedContext = '';
 watch(knownContexts, (all) => {

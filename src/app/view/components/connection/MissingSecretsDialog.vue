@@ -20,8 +20,8 @@ const secrets = useSecretsStore();
 const profiles = useProfilesStore();
 const passwordStorage = usePasswordStorageStore();
 /**
- * Whether the password store is locked. If so, the secrets may be stored after all, and the user has not yet entered
- * the passphrase.
+ * Whether the password store is locked. A locked store may contain the missing secrets, but they cannot be read until
+ * the user enters the passphrase.
  */
 const locked = computed(() => passwordStorage.state?.locked === true);
 watch(locked, (isLocked) => {

@@ -70,7 +70,7 @@ export function toAccessForm({ tls, sasl, ssh, addresses, kerberos, kubernetes }
 
 const trimOrNull = (text: string): string | null => (text.trim() === '' ? null : text.trim());
 
-/** Converts empty fields to null, which selects the system's default. */
+/** Converts the Kerberos form to settings. An empty field becomes null, which selects the system's default. */
 export const formToKerberosAccess = ({
   principal,
   keytab,
@@ -83,7 +83,7 @@ export const formToKerberosAccess = ({
   configFile: trimOrNull(configFile),
 });
 
-/** Converts empty fields to null, which selects kubectl's default. */
+/** Converts the Kubernetes form to settings. An empty field becomes null, which selects kubectl's default. */
 export const formToKubernetesAccess = ({ context, namespace, kubeconfig }: KubernetesForm): KubernetesAccess => ({
   context: trimOrNull(context),
   namespace: trimOrNull(namespace),

@@ -25,7 +25,10 @@ export function isConnectStringComplete(connectString: string): boolean {
     .every((server) => /[^:]:\d{4,5}$/.test(server));
 }
 
-/** Serializes the fields of a draft that affect the test. Drafts with the same key need no new test. */
+/**
+ * Serializes the fields of a draft that affect the connection test. If the result is unchanged, the test need not run
+ * again.
+ */
 export const getConnectionTestKey = ({
   connectString,
   connectTimeoutMs,

@@ -11,7 +11,10 @@ export interface ServerTestSummary {
 }
 
 export interface ServerTestSteps {
-  /** Null for the steps that are not specific to one server. That group comes last. */
+  /**
+   * The server's address. It is null for the group of steps that are not specific to one server, and that group comes
+   * last.
+   */
   readonly server: string | null;
   readonly entries: readonly ConnectionTestStep[];
   readonly brief: ServerTestSummary | null;
@@ -62,11 +65,14 @@ export interface ConnectionTestVerdict {
 }
 
 /**
- * Decides which failure to report, in ascending priority. A failure behind an open port is more informative than a
- * server that is down.
+ * The steps in ascending priority, for choosing which failure to report. For example, a TLS or login failure tells the
+ * user more than a server that is down.
  */
 const STEPS_BY_PRIORITY: readonly ConnectionTestStep['step'][] = ['session', 'tls', 'auth', 'root'];
-/** Blames the TLS step for TLS errors. A port that requires TLS reveals this only in the session step. */
+/**
+ * Returns the step to report for a failure. A TLS error is always attributed to the TLS step, even though a port that
+ * requires TLS fails only in the session step.
+ */
 const getStepToBlame = ({ step, failure }: ConnectionTestStep): ConnectionTestStep['step'] =>
   failure?.layer === 'tls' ? 'tls' : step;
 

@@ -23,7 +23,7 @@ export interface CredentialsForm {
   /** The key of this entry in the rendered list. */
   readonly key: number;
   id: string | null;
-  /** For any scheme except `digest`, this is `other` and `schemeName` holds the name. */
+  /** The authentication scheme. For any scheme except `digest`, this is `other` and `schemeName` holds the name. */
   scheme: 'digest' | 'other';
   schemeName: string;
   user: string;
@@ -79,8 +79,10 @@ export function createCredentialsForm(): CredentialsForm {
 }
 
 /**
- * @param savedAuth The ids of the credentials whose secret is saved.
- * @param kept The names of the access passwords that are saved.
+ * Converts a profile draft to the dialog's form.
+ *
+ * @param savedAuth The IDs of the credentials whose secret is saved.
+ * @param savedPasswordNames The names of the access passwords that are saved.
  */
 export function toProfileForm(
   draft: ProfileDraft,

@@ -14,7 +14,7 @@ export function useConnectionTest() {
   const failure = shallowRef<Failure | null>(null);
   const ran = ref<boolean>(false);
   let activeController: AbortController | null = null;
-  /** The key of the draft that was tested last. */
+  /** The serialized settings of the draft that was tested last. */
   let testedKey = '';
 
   async function run(draft: ProfileDraft): Promise<void> {

@@ -8,7 +8,7 @@ import type { ConnectionState } from '../../../contract/connections.ts';
 import { getConnectionHealth, useConnectionsStore } from '../../stores/connections.ts';
 import { listLocalEnsembles } from '../../stores/local-servers.ts';
 
-/** Most servers respond within this time. */
+/** How long a connection may wait before it is shown as unreachable. Most servers respond within this time. */
 const UNREACHABLE_DELAY_MS = 1_000;
 
 export function useIsConnectionUnreachable(connection: () => ConnectionState | undefined): Readonly<Ref<boolean>> {

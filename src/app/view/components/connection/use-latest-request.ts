@@ -7,8 +7,8 @@ import { toUiFailure } from '../../stores/backend.ts';
 const DEBOUNCE_MS = 500;
 
 /**
- * `run` sends the request now and keeps the previous result until the response arrives. `runDebounced` clears the
- * result and sends the request after a pause in typing.
+ * Returns the state of a request and the functions that send it. `run` sends the request now, and keeps the previous
+ * result until the reply arrives. `runDebounced` clears the result, and sends the request after a pause in typing.
  */
 export function useLatestRequest<Result>(request: (signal: AbortSignal) => Promise<Result>) {
   const result = shallowRef<Result | null>(null);

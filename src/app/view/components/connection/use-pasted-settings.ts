@@ -29,7 +29,7 @@ export function usePastedConnectionSettings(form: ProfileForm) {
     { flush: 'sync' },
   );
 
-  /** @returns Whether the text contained any connection settings. */
+  /** Applies the connection settings in a text to the form. Returns false if the text contains none. */
   function applyText(text: string): boolean {
     const pasted = parsePastedConnectionSettings(text);
     if (pasted === null) return false;
@@ -47,8 +47,8 @@ export function usePastedConnectionSettings(form: ProfileForm) {
   }
 
   /**
-   * Handles a paste event. A plain server list is pasted normally, except that it replaces the default servers
-   * completely. The default is selected first and the browser pastes over it, so that the browser's undo restores it.
+   * Handles a paste into the servers field. A plain server list is pasted normally. If the field still holds the
+   * default servers, they are selected first so that the paste replaces them. The browser's undo can then restore them.
    */
   function onPaste(event: ClipboardEvent): void {
     const text = event.clipboardData?.getData('text/plain') ?? '';

@@ -3,7 +3,10 @@
 import { schemeRejectsAddAuth } from '../../../../core/model/acl.ts';
 import type { MessageKey } from '../../i18n/i18n.ts';
 
-/** @returns The message key of the error, or null if a server may accept the scheme. */
+/**
+ * Validates the name of an authentication scheme. Returns the message key of the error, or null if a server may accept
+ * the scheme.
+ */
 export function validateAuthScheme(input: string): MessageKey | null {
   const scheme = input.trim().toLowerCase();
   if (!schemeRejectsAddAuth(scheme)) return null;

@@ -27,7 +27,11 @@ const failure = shallowRef<Failure | null>(null);
 const running = shallowRef<AbortController | null>(null);
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
 
-/** @param edited Whether the user has confirmed that the file was edited on purpose. */
+/**
+ * Reads the entered file and shows it as a connection.
+ *
+ * @param edited Whether the user has confirmed that the file was edited on purpose.
+ */
 async function openFile(edited: boolean): Promise<void> {
   const name = enteredPath.value.trim();
   if (name === '' || running.value !== null) return;

@@ -11,7 +11,7 @@ const { t } = useText();
 const app = useAppStore();
 const details = ref<string>(`${t('common.appName')} ${app.info?.version ?? ''}`);
 
-// The version alone is still worth showing if the backend does not reply.
+// If the backend does not reply, the dialog shows only the app's version.
 app.readDetails().then(
   (text) => (details.value = text ?? details.value),
   () => undefined,

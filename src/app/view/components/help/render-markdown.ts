@@ -3,7 +3,10 @@
 import { h, type VNodeChild } from 'vue';
 import { parseMarkdown, type MarkdownCell, type MarkdownToken } from '../../editor/markdown.ts';
 
-/** A page of the manual without its extension, and a heading on it. An empty `page` means the current one. */
+/**
+ * A position in the manual. `page` is a file name without its extension, or empty for the current page. `anchor`
+ * identifies a heading on that page.
+ */
 export interface ManualLocation {
   readonly page: string;
   readonly anchor: string;
@@ -21,11 +24,14 @@ const TAGS: Readonly<Record<string, string>> = {
 };
 const ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', '#39': "'" };
 
-/** The `marked` library escapes inline text for HTML, and Vue would escape it a second time. */
+/**
+ * Reverses the HTML escaping that the `marked` library applies to inline text. Otherwise, Vue would escape the text a
+ * second time.
+ */
 const unescapeHtml = (text = ''): string =>
   text.replace(/&(amp|lt|gt|quot|#39);/g, (entity, name: string) => ENTITIES[name] ?? entity);
 
-/** Derives a heading's anchor as GitHub does, because the manual's links are written for it. */
+/** Derives a heading's anchor in the same way as GitHub, because the manual's links use GitHub's anchors. */
 const toAnchor = (heading = ''): string =>
   heading
     .toLowerCase()
@@ -48,7 +54,7 @@ function renderToken(token: MarkdownToken, navigate: Navigate): VNodeChild {
   if (tag !== undefined) return h(tag, render(token.tokens));
   switch (token.type) {
     case 'heading':
-      // The dialog's title is the h2.
+      // Headings start at h3, because the dialog's title is an h2.
       return h(
         `h${Math.min(6, (token.depth ?? 1) + 2)}`,
         { 'data-anchor': toAnchor(token.text) },
@@ -78,7 +84,9 @@ function renderToken(token: MarkdownToken, navigate: Navigate): VNodeChild {
   }
 }
 
-/** Only links within the manual can be followed. A web address is shown so that it can be copied. */
+/**
+ * Renders a link. Only links within the manual are clickable. A web address is shown as text, so that it can be copied.
+ */
 function renderLink(href: string, label: VNodeChild[], navigate: Navigate): VNodeChild {
   const match = /^(?:([\w-]+)\.md)?(?:#(.+))?$/.exec(href);
   if (match === null) return href.startsWith('https:') ? [label, ` (${href})`] : label;

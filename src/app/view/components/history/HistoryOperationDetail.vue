@@ -42,8 +42,8 @@ const selectedIndex = ref<number>(0);
 const previousNode = shallowRef<TransferNode | null>(null);
 const currentNode = shallowRef<TransferNode | null>(null);
 /**
- * Only the id is tracked, because the rest of the connection state changes with every request, including the requests
- * made here.
+ * The ID of the open connection that the operation belongs to. Only the ID is tracked, because the rest of the
+ * connection state changes with every request, including this component's requests.
  */
 const connectionId = computed(
   () => connections.list.find(({ profileId }) => profileId === operation.profileId)?.connectionId,
@@ -60,7 +60,7 @@ async function loadMore(): Promise<void> {
     const from = page.value?.entries.length ?? 0;
     const next = await history.entries(operation.operationId, from, PAGE_SIZE);
     page.value = { ...next, entries: [...(page.value?.entries ?? []), ...next.entries] };
-    // The first line of the journal may be damaged.
+    // Entry 0 is missing if its line in the journal is damaged, so select the first entry that was loaded.
     if (entry.value === undefined) selectedIndex.value = next.entries[0]?.index ?? 0;
   } catch (thrown) {
     failure.value = toUiFailure(thrown);

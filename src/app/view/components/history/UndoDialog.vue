@@ -38,7 +38,10 @@ const summary = computed(() =>
   operation.kind === 'create' ? 'undoCreated' : isMixed.value ? 'undoMixed' : 'undoText',
 );
 const mayRecreate = computed(() => operation.kind === 'delete' || (isMixed.value && operation.job !== 'setAcl'));
-/** To undo more than one znode on production, the user must type the znode's name, as for every recursive operation. */
+/**
+ * Whether the user must type the znode's name to confirm. As with every recursive operation, this is required when more
+ * than one znode on production is affected.
+ */
 const requiresTypedName = computed(() => connection.value?.environment === 'production' && nodeCount.value > 1);
 const canUndo = computed(
   () =>

@@ -11,8 +11,8 @@ import { useToastsStore, type Toast } from '../../stores/toasts.ts';
 import { useJobOutcomeReporter } from '../jobs/use-job-outcome.ts';
 
 /**
- * @returns A function that gives the undo action for the latest operation on a znode, or undefined if the history has
- *   no such operation.
+ * Returns a function that builds the toast's Undo action for the latest operation on a znode. That function returns
+ * undefined if the history has no such operation.
  */
 export function useUndoToastAction(): (connectionId: string, path: string) => Toast['action'] {
   const { t } = useText();

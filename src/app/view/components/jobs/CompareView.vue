@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Shows the differences that a comparison found as a tree, with both sides of the highlighted one. The checked
- * differences can be applied to either side after a preview.
+ * Shows the differences that a comparison found as a tree. The highlighted znode is shown as a side-by-side diff. The
+ * checked differences can be applied to either side after a preview.
  */
 import { ArrowLeft, ArrowRight, ChevronDown, ChevronRight, RefreshCw, X } from '@lucide/vue';
 import { computed, ref, shallowRef, watch } from 'vue';

@@ -26,8 +26,8 @@ const hasReadSource = computed(
     READING_JOB_KINDS.has(job.work.kind) && !isJobActive(job) && (job.zxidBefore !== null || kind.value === 'compare'),
 );
 /**
- * False for ClickHouse Keeper, which leaves no trace of a deleted child, and for a closed connection, whose server
- * product is unknown.
+ * Whether the job can detect znodes that were deleted while it ran. This is false for ClickHouse Keeper, which leaves
+ * no trace of a deleted child. It is also false for a closed connection, whose server product is unknown.
  */
 const canDetectDeletions = computed(() => {
   const { work } = job;

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Shows both sides of one znode of a job. They are loaded when the znode is selected. */
+/** Shows a side-by-side diff of one znode of a job. Both versions are loaded when the znode is selected. */
 import { defineAsyncComponent, shallowRef, watch } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { useText } from '../../i18n/use-text.ts';

@@ -3,5 +3,8 @@
 import { defineSlot } from '../../base/slot.ts';
 import type { TransferJob } from '../../stores/jobs.ts';
 
-/** Actions in the error note of a job that stopped at nodes that differ. */
+/**
+ * Holds the action buttons that appear in a job's error message when the job stopped because the target has conflicting
+ * znodes.
+ */
 export const jobConflictSlot = defineSlot<{ job: TransferJob }>();

@@ -31,14 +31,14 @@ export function isJobIncomplete({ state, counts, work }: TransferJob): boolean {
 }
 
 const getBaseName = (file: string): string => file.slice(Math.max(file.lastIndexOf('/'), file.lastIndexOf('\\')) + 1);
-/** Returns the znode path of a side, or the file name if the side is an export file. */
+/** Formats the source or target of a job: a znode path, or a file name for an export file. */
 export function formatTransferSide(side: TransferSide): string {
   if (side.kind === 'live') return side.path;
   if (side.at === undefined) return getBaseName(side.file);
   return `/${side.below}${typeof side.at === 'bigint' ? ` @ ${formatHexId(side.at)}` : ''}`;
 }
 
-/** Formats the paths or file names of a job's sides for display, with the source first. */
+/** Formats a job's source and target for display, as paths or file names. */
 export function formatJobPaths(job: TransferJob): string {
   const locations = listJobSides(job).map(({ place }) => escapeForDisplay(place));
   return (isRestoreWork(job.work) ? [...new Set(locations)] : locations).join(
@@ -80,8 +80,8 @@ export function listJobSides({
 }
 
 /**
- * Returns true if a job failed, or its preview predicts a failure, on znodes that differ. A retry with the same options
- * would fail again.
+ * Returns true if a job failed because the target has conflicting znodes, or if its preview predicts that failure. A
+ * retry with the same options would fail again.
  */
 export const hasFailedOnConflict = ({ failure }: TransferJob): boolean =>
   failure?.code === 'Exists' || failure?.code === 'MoveIncomplete';

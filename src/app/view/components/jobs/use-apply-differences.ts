@@ -89,7 +89,7 @@ export function useApplyDifferences(work: Readonly<Ref<CompareWork | null>>, dif
     const item = highlightedItem.value;
     if (item === null) return;
     const only = getNodesForDifference(items.value, item, getMissingAction(to));
-    // A single znode needs no preview, because both of its sides are already on screen.
+    // A single znode needs no preview, because its diff is already on screen.
     if (only.length > 1 || isProduction(to)) openPreview(to, only);
     else await write(buildDifferenceWriteJob(work.value, to, only));
   }

@@ -13,7 +13,7 @@ import { useExportDownload } from './use-export-download.ts';
 
 const QUICK_JOB_TIMEOUT_MS = 2_000;
 
-/** @returns A function that waits briefly for a job to end, and then shows either a toast or the jobs page. */
+/** Returns a function that waits briefly for a job to end, and then shows either a toast or the jobs page. */
 export function useJobOutcomeReporter(): (job: TransferJob) => Promise<void> {
   const { t, count } = useText();
   const activity = useActivityStore();
@@ -22,8 +22,8 @@ export function useJobOutcomeReporter(): (job: TransferJob) => Promise<void> {
   const download = useExportDownload();
   const workbench = useWorkbenchStore();
   /**
-   * A toast that is tied to a connection appears only while that connection is shown. For a hidden connection, the
-   * toast must be global.
+   * Returns whether a connection is on screen. A toast that belongs to a connection is visible only then, so a job on a
+   * hidden connection needs a global toast.
    */
   const isShown = (connectionId: string): boolean => !activity.shown && workbench.shownId === connectionId;
 

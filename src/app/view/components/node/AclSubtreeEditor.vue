@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * Previews and applies the ACL table to a subtree. The preview is derived from the scan and the current table, so it
- * always describes what the button applies. The slot holds the table.
+ * Previews the edited ACL on a subtree, and applies it. The preview is computed from a scan of the subtree and the
+ * current ACL entries, so it always matches what the Apply button does. The slot holds the ACL table.
  */
 import { CircleCheck } from '@lucide/vue';
 import { computed, onBeforeMount, ref, shallowReactive, watch } from 'vue';
@@ -33,7 +33,7 @@ const { connectionId, path, access, change } = defineProps<{
   connectionId: string;
   path: string;
   access: NodeAccess;
-  /** Null while the table has no valid entries. */
+  /** The ACL change to apply, or null while the ACL table has no valid entries. */
   change: AclChange | null;
 }>();
 const emit = defineEmits<{ cancel: []; refresh: [] }>();
@@ -47,14 +47,15 @@ const { applying, failure: applyFailure, job, apply } = useApplySubtreeAcl();
 const SCAN_LIMITS = { nodes: MAX_ACL_SCAN_NODES, groups: MAX_ACL_SCAN_GROUPS };
 
 /**
- * The state of each checkbox that the user toggled. It survives edits and rescans, so that an exclusion is not silently
- * lost.
+ * The user's choice to include or exclude each group of znodes, by group key. The choices survive edits and rescans, so
+ * that an exclusion is not silently lost.
  */
 const includeOverrides = shallowReactive(new Map<string, boolean>());
 const isIncluded = ({ key, denied }: AclChangeGroup): boolean => includeOverrides.get(key) ?? !denied;
 const excludePaths = computed(() => acls.doc(connectionId, path)?.excludePaths ?? []);
 /**
- * A path that is typed but not yet added blocks the change, because the user may believe that it is already excluded.
+ * The text in the field for excluding a path. While the field is not empty, the change cannot be applied, because the
+ * user may believe that the path is already excluded.
  */
 const typedPath = ref<string>('');
 const hasTypedPath = computed(() => typedPath.value.trim() !== '');
@@ -93,7 +94,10 @@ function exclude(groups: readonly AclChangeGroup[]): void {
   for (const { key } of groups) includeOverrides.set(key, false);
 }
 
-/** A scan lists only the first paths of each group, so exact counts need another scan. */
+/**
+ * Adds or removes an excluded path, and scans the subtree again. The previous scan kept only the first paths of each
+ * group, so the new counts cannot be derived from it.
+ */
 function setPathExcluded(target: string, excluded: boolean): void {
   const others = excludePaths.value.filter((other) => other !== target);
   acls.setExcludePaths(connectionId, path, excluded ? [...others, target] : others);

@@ -71,7 +71,10 @@ const subtreeChange = computed(() => {
   if (subtreeMode.value === null || session.value === null || blocked.value) return null;
   return { entries: entries.value, mode: subtreeMode.value, identities: session.value };
 });
-/** The assessment of the edit for this znode alone. It is empty until the edit is valid. */
+/**
+ * The effect of the edited ACL on this znode alone, such as widened access or a lockout. The list is empty until the
+ * edit is valid.
+ */
 const changes = computed(() => {
   if (!dirty.value || blocked.value || current.value === null || session.value === null) return [];
   return [{ count: 1, paths: [path], assessment: assessAclChange(current.value.acl, entries.value, session.value) }];
@@ -281,7 +284,7 @@ useCommandHandler('save', () => save(false));
 }
 
 .body {
-  /* This makes the absolutely positioned screen-reader labels scroll with the body. */
+  /* Relative positioning makes the absolutely positioned screen-reader labels scroll with the body. */
   position: relative;
   max-width: var(--content-max);
   flex: 1;

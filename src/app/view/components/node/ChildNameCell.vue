@@ -10,7 +10,7 @@ import NodeName from '../base/NodeName.vue';
 
 const { name } = defineProps<{
   name: string;
-  /** Undefined until the child has been read. */
+  /** The child's Stat and data preview, or undefined until the child has been read. */
   brief: NodeBrief | undefined;
 }>();
 const { t } = useText();

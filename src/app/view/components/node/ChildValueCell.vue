@@ -10,7 +10,7 @@ import Badge from '../base/Badge.vue';
 
 const { path, brief } = defineProps<{
   path: string;
-  /** Undefined until the child has been read. */
+  /** The child's Stat and data preview, or undefined until the child has been read. */
   brief: NodeBrief | undefined;
 }>();
 const { t, count } = useText();

@@ -77,7 +77,7 @@ const failure = ref<Failure | null>(null);
 /** The parent of the typed path, after the server has reported that it does not exist. */
 const missingParent = ref<string | null>(null);
 /**
- * The path of a sequential create whose outcome is unknown. A retry would not fail, but could create a second znode.
+ * The path of a sequential create whose outcome is unknown, or null. Retrying such a create could add a second znode.
  */
 const unconfirmedPath = ref<string | null>(null);
 const expectedPath = ref<string>('');
@@ -166,14 +166,17 @@ watch([path, sequential, unconfirmedPath], async () => {
   expectedPath.value = '';
   missingParent.value = null;
   const sequenceParent = sequential.value ? getParentOfPathInput(path.value) : null;
-  // Keeper does not reveal its sequence counter.
+  // ClickHouse Keeper does not expose its sequence counter.
   if (sequenceParent === null || connections.byId.get(connectionId)?.product === 'keeper') return;
   const stat = await jobs.tryReadStat(connectionId, sequenceParent);
   if (requestId === latestRequestId && stat !== null)
     expectedPath.value = predictSequentialPath(unescapePathInput(path.value), stat);
 });
 
-/** Enter does not repeat a create that may have succeeded. The user must click the relabelled button for that. */
+/**
+ * Submits the form on Enter. If the previous create may have succeeded, Enter does nothing, and the user must click the
+ * button to create the znode anyway.
+ */
 function submit(): void {
   if (!mayDuplicate.value) void create();
 }
@@ -220,7 +223,7 @@ async function create(): Promise<void> {
   }
 }
 
-// The timer makes this run after the dialog has focused its first control and selected the text.
+// The timer delays this until the dialog has focused its first control and selected the text.
 onMounted(() => setTimeout(() => pathField.value?.focusEnd()));
 
 const isConfirmingDiscard = ref<boolean>(false);

@@ -20,7 +20,7 @@ const {
 } = defineProps<{
   form: NewNodeAclForm;
   failure: Failure | null;
-  /** The parent under which a retry may create a duplicate znode. */
+  /** The parent path under which a retry could create a duplicate znode, or null if there is no such risk. */
   duplicateBelow?: string | null | undefined;
 }>();
 const { t } = useText();

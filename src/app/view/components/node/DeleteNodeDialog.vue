@@ -59,8 +59,8 @@ const access = useNodeAccess(
 );
 
 /**
- * The maximum number of deleted paths that are reported to the tree. The first reported child already makes the tree
- * reload its parent.
+ * The maximum number of deleted paths that are reported to the tree. Reporting all of them is unnecessary, because one
+ * deleted child is enough to make the tree reload the parent.
  */
 const MAX_TREE_NOTIFICATIONS = 100;
 

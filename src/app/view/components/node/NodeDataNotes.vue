@@ -17,7 +17,10 @@ import type { ValueEditorModel } from './use-value-view.ts';
 const { view, data, content, access } = defineProps<{
   view: ValueEditorModel;
   data: NodeData;
-  /** The data after decoding its layers, or null if another notice already explains what is shown. */
+  /**
+   * The znode data after decoding, such as gzip or Base64. It is null if another notice already explains what the
+   * editor shows.
+   */
   content: NodeData;
   access: NodeAccess;
   tooLarge: boolean;

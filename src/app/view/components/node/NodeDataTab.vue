@@ -62,8 +62,7 @@ const editor = computed(() => fixedEditor.value ?? readingEditor.value ?? stored
 const hexEditor = useTemplateRef<InstanceType<typeof HexEditor>>('hexEditor');
 
 /**
- * The document as it is in the store. A change made while a key is handled does not reach the `doc` prop until the next
- * render.
+ * The znode's editor state, read directly from the store. The `doc` prop lags behind the store until the next render.
  */
 const latestDoc = computed(() => nodes.doc(doc.connectionId, doc.path) ?? doc);
 const data = computed(() => getCurrentNodeData(latestDoc.value));
@@ -80,15 +79,15 @@ const { binaryAsJson, secrets, layouts, layout, readOnlyText } = useValuePresent
 );
 const unwritable = computed(() => getDraftEncodingError(latestDoc.value));
 /**
- * The key of the editors. A change of layers recreates them, so that undo cannot bring back content from a different
- * layer.
+ * The Vue key of the editors. They are recreated when the encoding layers change, so that undo cannot restore text from
+ * another layer.
  */
 const layerChainKey = computed(() => getLayerNames(opened.value).join());
 const encoding = computed(() => getLayerNames(opened.value).find(isTextEncodingLayer));
 const readingNote = computed(
   () => binaryAsJson.value && t('value.reading', { form: BINARY_FORMAT_READERS[binaryAsJson.value.reader].label }),
 );
-/** For plain text, the layer bar is hidden until the user requests it. */
+/** Whether the user asked to see the bar of encoding layers. For plain text, the bar is hidden by default. */
 const isLayerBarRequested = ref<boolean>(false);
 const hasLayers = computed(
   () =>
@@ -137,7 +136,8 @@ const isHex = computed(() => inEditor.value && shown.value.mode === 'hex');
 
 const problem = computed(() => {
   const syntaxError = view.problem.value;
-  // If a differently formatted text is shown, that text is valid and the error's line numbers would not match it.
+  // Hide the error if the editor shows a reformatted text. That text is valid, and the error's line numbers would not
+  // match it.
   if (syntaxError === null || (formatted.value ?? text.value) !== text.value) return null;
   const what =
     syntaxError.kind === 'json'

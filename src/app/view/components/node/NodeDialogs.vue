@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** The dialogs that create, rename, delete and watch nodes, shown when stores/dialogs.ts asks for them. Mounted once. */
+/**
+ * Renders the dialog that creates, renames, deletes or watches a znode, when the dialogs store requests one. The app
+ * mounts this component once.
+ */
 import { useDialogsStore } from '../../stores/dialogs.ts';
 import CreateNodeDialog from './CreateNodeDialog.vue';
 import DeleteNodeDialog from './DeleteNodeDialog.vue';

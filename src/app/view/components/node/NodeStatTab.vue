@@ -50,7 +50,7 @@ function buildCountRow(field: 'version' | 'cversion' | 'aversion' | 'numChildren
 function buildZxidRow(field: 'czxid' | 'mzxid' | 'pzxid'): StatRow {
   const value = stat[field];
   if (connections.byId.get(connectionId)?.product === 'keeper') {
-    // Keeper's zxid is a plain counter.
+    // In ClickHouse Keeper, a zxid is a plain counter without an epoch.
     return { field, value: formatHexId(value), also: '', copy: formatHexId(value) };
   }
   const also = t('node.stat.zxid', { epoch: getZxidEpoch(value), counter: number(getZxidCounter(value)) });

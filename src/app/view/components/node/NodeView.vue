@@ -58,9 +58,9 @@ const allTabs = computed(() => [
   { value: 'watch' as const, label: t('node.tabs.watch') },
   { value: 'history' as const, label: t('node.tabs.history') },
 ]);
-/** A znode in a file never changes, so it has no watch and history tabs. */
+/** The built-in tabs. A znode in a file never changes, so it has no watch and history tabs. */
 const standardTabs = computed(() => (access.value.can.write ? allTabs.value : allTabs.value.slice(0, 3)));
-/** The zxid at which a data directory is viewed, or null for any other source. */
+/** The zxid that selects the point in time shown for an opened data directory, or null for any other source. */
 const snapshotZxid = computed(() => {
   const source = connections.byId.get(connectionId)?.source;
   return source?.dataDir === undefined ? null : source.zxid;
@@ -78,7 +78,10 @@ const tabs = computed(() => [
 ]);
 /** The selected tab. It is null until the znode has been read and the initial tab is known. */
 const selectedTab = ref<NodeViewTab | null>(null);
-/** Falls back to the data tab if the selected tab disappears, for example when the last child is deleted. */
+/**
+ * The tab that is displayed. It falls back to the data tab if the selected tab disappears, for example when the last
+ * child is deleted.
+ */
 const activeTab = computed<NodeViewTab>(
   () => tabs.value.find(({ value }) => value === selectedTab.value)?.value ?? 'data',
 );
@@ -91,8 +94,8 @@ const ephemeral = computed(() => owner.value !== 0n);
 const missing = computed(() => doc.value?.base === null && doc.value.failure?.code === 'NoNode');
 const denied = computed(() => doc.value?.base === null && doc.value.failure?.code === 'NoAuth');
 /**
- * Whether the ACL could be read. That can succeed without READ: ADMIN is sufficient, and old servers show the ACL to
- * every client.
+ * Whether the znode's ACL could be read. This is possible without the READ permission, because ADMIN is sufficient and
+ * old servers show the ACL to every client.
  */
 const isAclReadable = computed(() => acls.doc(connectionId, path)?.base != null);
 const placeholderProps = computed(() => ({

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Recreates a deleted znode. ACL changes fire no watch, so the user confirms the last known ACL first. */
+/**
+ * Recreates a deleted znode. The user confirms the ACL first. The last known ACL may be outdated, because ACL changes
+ * fire no watch.
+ */
 import { computed, shallowRef } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { parentPath } from '../../../../core/model/znode-path.ts';

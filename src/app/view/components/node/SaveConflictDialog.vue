@@ -42,7 +42,7 @@ const firstVersion = doc.conflict?.stat.version;
 const draftLayers = computed(() => doc.draft?.within);
 const unwritable = computed(() => getDraftEncodingError(doc));
 const size = computed(() => getCurrentNodeData(doc)?.length ?? 0);
-/** The three values, decoded through their encoding layers for comparison. */
+/** The user's edit, the original data and the server's current data, each decoded for comparison. */
 const sides = computed(() =>
   buildValueDiffSides(
     [getCurrentNodeData(doc), doc.base?.data ?? null, doc.conflict?.data ?? null],
@@ -52,7 +52,7 @@ const sides = computed(() =>
 const mine = computed(() => sides.value[0].data);
 const base = computed(() => sides.value[1].data);
 const theirs = computed(() => sides.value[2].data);
-/** The layers through which text typed in this dialog is encoded again. */
+/** The encoding layers, such as gzip or Base64, that are applied again to text typed in this dialog. */
 const decodedLayers = computed(() => (unwritable.value === null ? sides.value[0].opened : (draftLayers.value ?? null)));
 const theirsVersion = computed(() => doc.conflict?.stat.version ?? 0);
 /**

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 /**
- * Shows the diff of a save before it is written, on production or when the value is invalid. Enter saves, and Escape
- * returns to the editor. The dialog sends nothing itself, so the review does not change the version that the save
- * expects.
+ * Shows a diff before a save is written. It appears on production, or when the value has a syntax error. Enter saves,
+ * and Escape returns to the editor. The dialog makes no requests, so the save still expects the version that was
+ * originally read.
  */
 import { computed, defineAsyncComponent, shallowRef } from 'vue';
 import type { ValueLayerName } from '../../../../core/values/layers.ts';
@@ -38,11 +38,14 @@ const emit = defineEmits<{ save: []; back: [] }>();
 const { t } = useText();
 const { number } = useFormat();
 const LINE_HEIGHT_PX = 20;
-/** The height of the labels, the padding and a scroll bar. */
+/** The height of the diff's labels, padding and scroll bar. */
 const EXTRA_HEIGHT_PX = 56;
 const open = computed({ get: () => true, set: (next) => next || emit('back') });
 
-/** Both values are captured when the dialog opens, so that the diff does not change while the user reviews it. */
+/**
+ * The old and new value. They are captured when the dialog opens, so that the diff does not change while the user
+ * reviews it.
+ */
 const [old, next] = buildValueDiffSides([before, after], layers);
 /** True if the decoded contents are equal, so that only the encoding differs, for example in a header. */
 const differsOnlyInEncoding = old.chain === next.chain && isSameNodeData(old.data as NodeData, next.data as NodeData);
@@ -50,7 +53,7 @@ const difference = shallowRef(
   differsOnlyInEncoding ? computeValueDifference(before, after) : computeValueDifference(old.data, next.data),
 );
 
-/** The diff is as tall as its lines, up to a share of the window's height. */
+/** The CSS height of the diff. It fits the lines, up to about half of the window's height. */
 const height = computed(() => {
   const diff = difference.value;
   const lines = diff.kind === 'text' ? Math.max(measureLines(diff.before).lines, measureLines(diff.after).lines) : 0;

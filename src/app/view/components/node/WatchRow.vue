@@ -17,14 +17,17 @@ const nameId = useId();
 const busy = ref<boolean>(false);
 
 /**
- * The kind if the watch is persistent, otherwise null. Persistent watches are labelled by their purpose instead of
- * their protocol name.
+ * The watch kind if it is persistent or recursive, otherwise null. These two kinds are labelled by their purpose
+ * instead of their protocol name.
  */
 const persistentKind = computed(() => (kind === 'persistent' || kind === 'recursive' ? kind : null));
 const currentWatch = computed(() =>
   watches.of(connectionId).find((watch) => watch.path === path && watch.kind === kind),
 );
-/** A one-shot watch that has fired is still shown, but it is no longer active and cannot be removed. */
+/**
+ * The watch, unless it is a one-shot watch that has already fired. A fired watch is still displayed, but it cannot be
+ * removed.
+ */
 const activeWatch = computed(() => (currentWatch.value?.ended === 'fired' ? undefined : currentWatch.value));
 const startLabel = computed(() => t(persistentKind.value === null ? 'node.watch.start' : 'node.watch.startFollowing'));
 

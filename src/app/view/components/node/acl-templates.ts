@@ -20,7 +20,7 @@ export const ACL_TEMPLATES = {
   ],
 } as const satisfies Record<string, readonly Acl[]>;
 
-/** A new row grants nothing until the user enters an ID, and then only READ. */
+/** The initial value of a new ACL row. It grants READ, but only after the user enters an ID. */
 export const NEW_ACL_ENTRY: Acl = { perms: Perms.READ, id: { scheme: 'digest', id: '' } };
 
 export type AclTemplate = keyof typeof ACL_TEMPLATES;

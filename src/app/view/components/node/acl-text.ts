@@ -16,7 +16,10 @@ export function formatConjunctionList(items: readonly string[]): string {
   return parts.map(({ value }) => (hasLatin && value === '和' ? ' 和 ' : value)).join('');
 }
 
-/** Formats an ID without its digest hash, unless another of `entries` has the same user with a different hash. */
+/**
+ * Formats an ACL identity, and omits its digest hash. If `entries` has the same user with a different hash, the start
+ * of the hash is shown to tell them apart.
+ */
 export function formatAclIdentity(id: Id, entries: readonly Acl[] = []): string {
   if (id.scheme !== 'digest') return escapeForDisplay(id.id === '' ? id.scheme : `${id.scheme}:${id.id}`);
   const [user = '', hash = ''] = id.id.split(':');

@@ -17,24 +17,30 @@ export interface NodeTab {
   readonly label: MessageKey;
   readonly component: Component<NodeProps>;
   readonly when: (connection: ConnectionState) => boolean;
-  /** The tab opens for a node that does not exist. Once selected, it also opens in place of the Children tab. */
+  /**
+   * Whether this tab takes priority. If so, it is the initial tab for a znode that does not exist. If the user selected
+   * it last, it also opens instead of the Children tab.
+   */
   readonly isPreferred?: boolean;
 }
 
-/** Tabs of the node view, after the built-in ones. */
+/** The tabs that features add to the znode view. They appear after the built-in tabs. */
 export const nodeTabs = defineExtensionPoint<NodeTab>();
 
-/** Banners above an open node, and in the dialog that deletes a node. `mzxid` is that of the value on screen. */
+/**
+ * Holds the banners shown above an open znode and in the delete dialog. `mzxid` identifies the version of the znode
+ * data that is on screen.
+ */
 export const nodeBannerSlot = defineSlot<NodeProps & { mzxid: bigint | undefined; inDialog: boolean }>();
 
-/** Sections of the Watch tab, below its controls. */
+/** Holds the sections that features add to the Watch tab, below its controls. */
 export const nodeWatchSlot = defineLazySlot<NodeProps>();
 
-/** Links from an ephemeral node to the session that owns it. */
+/** The links that lead from an ephemeral znode to the session that owns it. */
 export const ephemeralOwnerLinks = defineExtensionPoint<{
   readonly label: MessageKey;
   readonly open: (connectionId: string, sessionId: bigint) => void;
 }>();
 
-/** Each tells whether a node's whole value is a secret, which the node view then masks. */
+/** Functions that decide whether a znode's entire data is a secret. The znode view masks such data. */
 export const secretDetectors = defineExtensionPoint<(connectionId: string, path: string) => boolean>();

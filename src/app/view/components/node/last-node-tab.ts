@@ -2,7 +2,7 @@
 
 import { nodeTabs } from './extensions.ts';
 
-/** A built-in tab, or the id of a tab in `nodeTabs`. */
+/** The ID of a built-in tab, or of a tab that a feature added. */
 export type NodeViewTab = 'children' | 'data' | 'stat' | 'acl' | 'watch' | 'history' | (string & {});
 
 /** The last selected tab, remembered separately for each connection. */

@@ -43,7 +43,7 @@ export async function pickAndReadLocalFile(): Promise<LoadedLocalFile | null> {
  * @throws ApiError if the file cannot be written.
  */
 export async function saveBytesToLocalFile(name: string, bytes: Uint8Array<ArrayBuffer>): Promise<string | null> {
-  // A znode's name may contain characters that a file name must not.
+  // A znode's name may contain characters that are not allowed in a file name.
   const fileName = name.replace(/[\\/:*?"<>|\u0000-\u001f]/g, '_');
   const app = useAppStore();
   if (app.info?.host === 'electron') return app.saveFile(fileName, bytes);

@@ -36,7 +36,10 @@ export interface NewNodeAclPreview {
   readonly acl: readonly Acl[] | null;
   /** The parents that will be created, topmost first. */
   readonly parents: readonly ParentAcl[];
-  /** True if the parents cannot inherit the whole ACL, so that the user must accept the ACLs in `parents`. */
+  /**
+   * True if the missing parents cannot inherit the ancestor's whole ACL. The user must then accept the fallback ACLs in
+   * `parents`.
+   */
   readonly needsConsent: boolean;
   readonly problem: NewNodeAclProblem | null;
   readonly warnings: readonly NewNodeAclWarning[];
@@ -59,8 +62,8 @@ export const EMPTY_NEW_NODE_ACL_PREVIEW: NewNodeAclPreview = {
 };
 
 /**
- * Returns the newest ACL that was read from a deleted znode, or null if its last Stat shows that all known ACLs are
- * outdated.
+ * Returns the last ACL that was read from a znode before its deletion. Returns null if the znode's last Stat shows that
+ * the ACL changed after that read.
  */
 export function findDeletedNodeAcl(
   plan: NodeCreatePlan,

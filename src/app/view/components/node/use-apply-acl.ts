@@ -14,8 +14,8 @@ import { useUndoToastAction } from '../history/use-undo-action.ts';
 type SetAclWork = Extract<TransferJobSpec, { kind: 'setAcl' }>;
 
 /**
- * Waits for the job's final record, which is the only one that names its history operation. The job reports `done`
- * before that operation is complete.
+ * Waits until a job has fully ended, and returns its final state. The state `done` is not enough, because the ID of the
+ * job's history operation arrives in a later update.
  */
 function waitForFinalRecord(jobId: string): Promise<TransferJob | undefined> {
   const transfers = useJobsStore();
@@ -60,7 +60,11 @@ export function useApplySubtreeAcl() {
     toasts.showSticky(t(key, params), showJob, connectionId);
   }
 
-  /** @param expected The number of znodes that the preview said would change. */
+  /**
+   * Starts the ACL job, waits for it and reports the result.
+   *
+   * @param expected The number of znodes that should change according to the preview.
+   */
   async function apply(work: SetAclWork, expected: number): Promise<void> {
     applying.value = true;
     failure.value = null;

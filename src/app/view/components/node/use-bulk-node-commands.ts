@@ -21,18 +21,24 @@ import { getMenuLabel } from './use-node-commands.ts';
 export interface NodeSelection {
   readonly connectionId: string;
   readonly paths: readonly string[];
-  /** The user may not write on this connection. */
+  /** Whether the connection is read-only. */
   readonly readOnly: boolean;
-  /** The source supports writes, which a file does not. */
+  /** Whether the source supports writes. An opened file does not. */
   readonly supportsWrites: boolean;
-  /** Defined if the znodes are search results. */
+  /** Returns the search results that were selected. It is undefined if the znodes were not selected in a search. */
   readonly found: (() => SearchResultSelection) | undefined;
 }
 
-/** The actions on selected znodes, in the order of their bar. An item returns undefined where it does not apply. */
+/**
+ * The actions for a selection of znodes, in toolbar order. Each function returns a menu action, or undefined if its
+ * action does not apply to the selection.
+ */
 export const selectionActions = defineExtensionPoint<(selection: NodeSelection) => MenuAction | undefined>();
 
-/** Offers a command that acts on one znode for a selection too, under the same conditions. */
+/**
+ * Makes a single-znode command available for a selection of znodes too. The command is enabled under the same
+ * conditions as for one znode.
+ */
 export function registerSelectionCommand(
   id: NodeCommandId,
   order: number,
@@ -57,7 +63,8 @@ registerSelectionCommand('deleteNode', 60, ({ connectionId, paths, found }) =>
 );
 
 /**
- * @returns A function that builds the actions for znodes of one connection. Pass `found` if the znodes are search hits.
+ * Returns a function that builds the menu actions for selected znodes of one connection. Pass `found` if the znodes are
+ * search results.
  */
 export function useBulkNodeCommands(): (
   connectionId: string,

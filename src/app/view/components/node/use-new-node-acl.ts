@@ -21,7 +21,10 @@ import {
 } from './new-node-acl.ts';
 
 const CHOICES = ['previous', 'inherit', 'open', 'readOnly', 'creator', 'own'] as const;
-/** `none` replaces `previous` if the previous ACL is unknown, so that the user has to select another option. */
+/**
+ * An ACL option in the create dialog. `previous` is the ACL of the deleted znode. If that ACL is unknown, `none` takes
+ * its place, and the user has to select another option.
+ */
 export type NewNodeAclChoice = (typeof CHOICES)[number] | 'none';
 
 export interface NewNodeAclOptions {
@@ -73,8 +76,8 @@ export function useNewNodeAcl(options: NewNodeAclOptions) {
   });
 
   /**
-   * Selects an option. Custom entries start from the displayed ACL, and never from an open ACL that the user did not
-   * select.
+   * Selects an ACL option. When the user switches to custom entries, they start from the displayed ACL. They never
+   * default to an open ACL that the user did not select.
    */
   function choose(next: NewNodeAclChoice): void {
     if (next === 'own' && !edited.value) ownAcl.value = preview.value.acl ?? suggestEntries(plan.value);
@@ -86,7 +89,7 @@ export function useNewNodeAcl(options: NewNodeAclOptions) {
     edited.value = true;
   }
 
-  // Consent applies to specific parent ACLs, so reset it when they change.
+  // The user accepted specific ACLs for the missing parents, so ask again when those ACLs change.
   watch([options.parent, () => JSON.stringify(preview.value.parents)], () => (accepted.value = false));
 
   const state = { connectionId, plan, failure, choices, choice, ownAcl, edited, accepted, identities };

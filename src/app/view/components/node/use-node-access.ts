@@ -67,8 +67,8 @@ export function useNodeAccess(connectionId: () => string, path: () => string): C
 }
 
 /**
- * Compares by value. The connection state is republished every few requests for its counters, and a new object would
- * cause a re-render each time.
+ * Compares two access objects by value, so that an unchanged object can be reused. The connection state is republished
+ * whenever its request counters change, and a new object would cause a re-render each time.
  */
 function isSameAccess(a: NodeAccess, b: NodeAccess): boolean {
   return (Object.keys(b) as (keyof NodeAccess)[]).every((key) => a[key] === b[key]);

@@ -1,6 +1,6 @@
 /**
- * What can be done to one node, wherever it is shown: by the keys of the tree, the palette, and every menu of a node.
- * Which there are, their icons, order and conditions stand in base/commands.ts; here is what the app's own do.
+ * Runs commands on one znode and builds its menus, for the tree's shortcuts, the command palette and context menus. The
+ * command registry defines each command's icon, order and conditions. This module implements the built-in commands.
  */
 
 import { nodeName } from '../../../../core/model/znode-path.ts';
@@ -42,7 +42,7 @@ export interface NodeCommands {
   readonly menu: (node: NodeRef, readOnly: boolean, tree: boolean) => MenuItem[];
 }
 
-/** The handler of each of the app's own node commands. */
+/** Returns the handler of each built-in znode command. */
 function useNodeCommandHandlers(): Readonly<Record<OwnNodeCommandId, (node: NodeRef) => void>> {
   const { t } = useText();
   const copy = useCopyToClipboard();

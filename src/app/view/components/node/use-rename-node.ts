@@ -11,8 +11,8 @@ import { useTreeStore } from '../../stores/tree.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 
 /**
- * @returns A function that renames a znode in one transaction, where `to` is the full new path. It throws ApiError on
- *   failure.
+ * Returns a function that renames a znode in one transaction. `to` is the full new path. The function throws ApiError
+ * on failure.
  */
 export function useRenameNode(): (connectionId: string, path: string, to: string) => Promise<void> {
   const { t } = useText();

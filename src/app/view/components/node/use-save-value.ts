@@ -11,7 +11,7 @@ import type { NodeAccess } from './use-node-access.ts';
 import type { DisplayedSyntaxError, ValueEditorModel } from './use-value-view.ts';
 
 interface SaveValueOptions {
-  /** The current document from the store. A prop would lag behind until the next render. */
+  /** The znode's editor state, read from the store. A prop would lag behind until the next render. */
   readonly doc: Readonly<Ref<NodeEditorState>>;
   readonly access: () => NodeAccess;
   readonly view: ValueEditorModel;
@@ -43,8 +43,8 @@ export function useSaveNodeValue({ doc, access, view, tooLarge, problem }: SaveV
   const reviewing = ref<boolean>(false);
 
   /**
-   * Saves the value, after a review on production or if its JSON or XML is invalid. If another client has changed the
-   * znode, the review is skipped, because the save will fail and show the conflict.
+   * Saves the value. On production, or if the JSON or XML is invalid, the review dialog opens first. The review is
+   * skipped if another client has changed the znode, because the save will fail and show the conflict.
    */
   async function save(): Promise<void> {
     flushPendingEdits();
@@ -61,8 +61,8 @@ export function useSaveNodeValue({ doc, access, view, tooLarge, problem }: SaveV
     if (!canSave.value) return;
     const { connectionId, path } = doc.value;
     if (await nodes.save(connectionId, path)) {
-      // JSON that was saved with a syntax error stays in the same editor, so that the user can fix it and it is
-      // minified again.
+      // Detect the format again, except for formatted or invalid JSON. Such JSON must stay in the same editor, so that
+      // a corrected text is still saved minified.
       if (!view.canEditFormatted.value && problem.value === null) view.detectAgain();
       const version = nodes.doc(connectionId, path)?.base?.stat.version ?? '';
       toasts.show(t('node.data.saved', { path, version }), 'success', undoAction(connectionId, path), connectionId);

@@ -49,8 +49,10 @@ export interface TextLayoutState {
 }
 
 /**
+ * Manages whether a text is shown as stored or pretty-printed, and handles edits in both layouts.
+ *
  * @param change Receives the text to store.
- * @param initiallyFormatted The layout that the user selected for similar znodes, if any.
+ * @param initiallyFormatted Whether the user selected the formatted layout for similar znodes, if known.
  */
 export function useTextLayout(
   text: Readonly<Ref<string>>,
@@ -89,7 +91,8 @@ export function useTextLayout(
     formatted,
     canEditFormatted: computed(() => formatted.value !== null && jsonStyle.value !== null),
     onStoredEdit(next) {
-      // Without this, the formatted editor would replace the current one as soon as the text became valid.
+      // Stay in the stored layout. Otherwise, the formatted editor would replace the current editor as soon as the text
+      // became valid.
       isFormatted.value = false;
       change(next);
     },

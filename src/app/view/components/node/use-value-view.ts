@@ -93,7 +93,7 @@ function useDecodedValue(initial: NodeData, mode: Readonly<Ref<ValueViewMode>>) 
   const bom = ref(detected.value.form?.bom ?? false);
   const longLine = ref(false);
 
-  // The view depends on the length at detection time, so that it does not switch while the user types.
+  // The view mode is based on the data length at detection time, so that it does not switch while the user types.
   const detectedLength = ref(initial?.length ?? 0);
   const shown = computed(() => resolveViewMode(mode.value, detected.value, detectedLength.value));
   const lineEnding = computed(() => detectLineEnding(text.value));
@@ -109,7 +109,11 @@ function useDecodedValue(initial: NodeData, mode: Readonly<Ref<ValueViewMode>>) 
   return { detected, shown, text, bom, lineEnding, longLine, decode };
 }
 
-/** @param change Passes the edited bytes to the store. */
+/**
+ * Creates the editor model for a znode's data.
+ *
+ * @param change Passes the edited bytes to the store.
+ */
 export function useValueEditorModel(
   data: () => NodeData,
   change: (data: NodeData) => void,

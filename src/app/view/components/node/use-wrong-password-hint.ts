@@ -1,9 +1,15 @@
-/** If access is denied although the session has digest credentials, the most likely cause is a wrong password. */
+/**
+ * Provides a hint for "access denied" errors. If the session has digest credentials, the most likely cause is a wrong
+ * password.
+ */
 
 import { useText } from '../../i18n/use-text.ts';
 import { useCredentialsStore } from '../../stores/credentials.ts';
 
-/** @returns A function that gives the hint for a connection, or an empty string if it has no digest credentials. */
+/**
+ * Returns a function that gives the wrong-password hint for a connection. The hint is empty if the connection has no
+ * digest credentials.
+ */
 export function useWrongPasswordHint(): (connectionId: string) => string {
   const { t } = useText();
   const credentials = useCredentialsStore();

@@ -50,7 +50,10 @@ const unseenCount = computed(() => {
 });
 const options = computed(() => KINDS.map((value) => ({ value, label: t(`panels.feedPanel.kinds.${value}`) })));
 
-/** Dropped entries and gaps match every filter, because their content is unknown. */
+/**
+ * Returns whether a row passes the filters. Rows for dropped entries and gaps always pass, because their content is
+ * unknown.
+ */
 function matchesFilters(row: FeedRow): boolean {
   if (isEntryLogGap(row) || row.kind === 'gap') return true;
   if (kind.value === 'yours' ? row.watchId === null : kind.value !== 'all' && row.kind !== kind.value) return false;

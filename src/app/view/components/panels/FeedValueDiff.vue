@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Shows the retained part of a change's old and new value side by side, and highlights the lines that differ. */
+/**
+ * Shows a znode's old and new data side by side for one feed event, and highlights the lines that differ. Only the
+ * start of a long value is available.
+ */
 import { computed } from 'vue';
 import { formatHexDump } from '../../editor/value/hex-text.ts';
 import { buildValueDiffSides } from '../../editor/value/layered-value.ts';

@@ -1,7 +1,7 @@
 <script setup lang="ts" generic="T">
 /**
- * A log list with the newest row at the top. While it is scrolled down or shows an expanded row, new rows do not move
- * the content, and a button shows their count. Enter emits `open` and Space emits `toggle` for the active row.
+ * A log list with the newest row at the top. While the list is scrolled down or a row is expanded, new rows do not move
+ * the content. A button shows their count instead. For the active row, Enter emits `open` and Space emits `toggle`.
  */
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
 import { useText } from '../../i18n/use-text.ts';

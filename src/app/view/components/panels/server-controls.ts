@@ -6,14 +6,20 @@ import type { MenuItem } from '../base/menu-item.ts';
 
 export interface ServerControls {
   readonly state: LocalServerInfo['state'];
-  /** Why the server does not answer. Null while it runs. */
+  /** The reason why the server does not respond, or null while it is running. */
   readonly downReason: string | null;
   readonly menuLabel: string;
   readonly menu: MenuItem[];
 }
 
-/** Returns null for a server that the provider does not manage. `address` is `host:port`. */
+/**
+ * A function that returns the controls for a server, or null if the provider does not manage that server. `address` is
+ * `host:port`.
+ */
 export type FindServerControls = (profileId: string, address: string) => ServerControls | null;
 
-/** Composables that each row of the panel calls in its setup. */
+/**
+ * Composables that provide controls, such as stop and kill, for servers that a feature manages. Each row of the cluster
+ * panel calls them in its setup.
+ */
 export const serverControlProviders = defineExtensionPoint<() => FindServerControls>();

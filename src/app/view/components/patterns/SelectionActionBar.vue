@@ -26,7 +26,8 @@ const emit = defineEmits<{ clear: [] }>();
 const text = useText();
 const ordered = computed(() => [...items].sort((a, b) => Number(a.danger === true) - Number(b.danger === true)));
 
-// While a table has checked rows, the palette and the menu bar act on them instead of on the tree's cursor.
+// While a table has checked rows, the command palette and the menu bar act on those rows instead of on the focused tree
+// row.
 for (const id of narrow ? [] : (['exportNode', 'copyNode', 'deleteNode'] as const)) {
   const findItem = (): MenuAction | undefined => items.find((item) => item.id === id);
   const run = (): void => {

@@ -24,7 +24,11 @@ function maskSecrets(path: string, { before, match, after }: HighlightedSnippet)
     : { before: '', match: '', after: whole };
 }
 
-/** @param path The znode's path. If its name indicates a secret, the whole value is masked. */
+/**
+ * Shortens a snippet to one line, and masks its secrets unless `revealed` is true.
+ *
+ * @param path The znode's path. If its name indicates a secret, the whole value is masked.
+ */
 export function formatSnippetForDisplay(path: string, text: HighlightedSnippet, revealed: boolean): HighlightedSnippet {
   const { before, match, after } = revealed ? text : maskSecrets(path, text);
   const toSingleLine = (part: string): string => escapeControlCharacters(part.replace(/\r\n?|\n/g, '↵'));

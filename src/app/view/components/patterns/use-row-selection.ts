@@ -36,7 +36,10 @@ export interface RowSelectionController {
   /** Selects the given names (by default, all rows), or deselects them if they are all selected already. */
   readonly toggle: (subset?: readonly string[]) => void;
   readonly clear: () => void;
-  /** @returns True if the click was a selection gesture, in which case the caller must not handle it further. */
+  /**
+   * Handles a click on a row. Returns true if the click changed the selection, in which case the caller must not handle
+   * it further.
+   */
   readonly handleClick: (at: number, event: MouseEvent) => boolean;
   /**
    * Handles a key press. Call this after the list has moved its active row.
@@ -48,7 +51,11 @@ export interface RowSelectionController {
 
 const NAVIGATION_KEYS: readonly string[] = ['ArrowDown', 'ArrowUp', 'PageDown', 'PageUp', 'Home', 'End'];
 
-/** @param selection The ref that stores the selection, if the caller owns it. */
+/**
+ * Creates the selection controller of a table.
+ *
+ * @param selection The ref that stores the selection, if the caller owns it.
+ */
 export function useRowSelection(
   { names, active, groups }: RowSelectionOptions,
   selection: Ref<RowSelection> = shallowRef(EMPTY_ROW_SELECTION),

@@ -33,7 +33,10 @@ const healthStore = useEnsembleStatusStore();
 const lastOpenedText = computed(() =>
   profile.lastOpenedMs === null ? t('start.never') : ago(profile.lastOpenedMs, app.nowMs),
 );
-/** Health is available only for open connections, because the app never connects unless the user asks it to. */
+/**
+ * The ensemble's health. It is available only for an open connection, because the app never connects unless the user
+ * asks it to.
+ */
 const ensemble = computed(() => healthStore.ofProfile(profile.id));
 const openedAt = computed(() => (profile.lastOpenedMs === null ? undefined : dateTime(profile.lastOpenedMs)));
 const menu = computed<MenuItem[]>(() => [

@@ -6,15 +6,18 @@ import { defineExtensionPoint } from '../../base/extension-point.ts';
 import type { MessageKey } from '../../i18n/i18n.ts';
 
 export interface StartSection {
-  /** The section beside the saved connections. */
+  /** The component that is shown next to the saved connections. */
   readonly content: BoundComponent;
-  /** While every section is empty and no connection is saved, the page shows only the welcome buttons. */
+  /**
+   * Whether the section has no items. If all sections are empty and no connection is saved, the page shows only the
+   * welcome buttons.
+   */
   readonly isEmpty: boolean;
   /** The section's welcome buttons, which come before the app's own. */
   readonly welcomeActions: readonly WelcomeAction[];
-  /** Replaces the text that says that no connection is saved. */
+  /** A message that replaces the default "no saved connections" text. */
   readonly noConnectionsText: MessageKey | undefined;
-  /** Shown in place of the empty list of connections while something is starting. */
+  /** A progress indicator that replaces the empty connection list, for example while a local ensemble is starting. */
   readonly progress: BoundComponent | undefined;
 }
 

@@ -35,7 +35,11 @@ function findRecentProfiles(profiles: readonly ConnectionProfile[]): readonly Co
   return opened.sort((a, b) => (b.lastOpenedMs ?? 0) - (a.lastOpenedMs ?? 0)).slice(0, MAX_RECENT_PROFILES);
 }
 
-/** @param collator Sorts connection and group names for the user's language. */
+/**
+ * Returns the saved connections that match the search, in groups for the start page.
+ *
+ * @param collator Sorts connection and group names for the user's language.
+ */
 export function groupProfiles(
   profiles: readonly ConnectionProfile[],
   search: string,

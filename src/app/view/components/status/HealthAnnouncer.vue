@@ -19,7 +19,8 @@ const ensembleStatus = useEnsembleStatusStore();
 
 const announcement = ref<string>('');
 /**
- * The status texts are keyed by profile ID, so that a local ensemble with an open connection is announced only once.
+ * The health text of each ensemble, keyed by profile ID. With this key, a local ensemble that also has an open
+ * connection is announced only once.
  */
 const currentTexts = computed<ReadonlyMap<string, string>>(() => {
   const texts = new Map<string, string>();

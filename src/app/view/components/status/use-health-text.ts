@@ -17,7 +17,10 @@ import type {
 export interface HealthTextFormatter {
   /** Returns a very short status, such as `2 of 3 up`. */
   readonly formatBrief: (view: EnsembleHealthSummary) => string;
-  /** Returns the verdict in one sentence. It includes any problem that "3 of 3 up" alone would hide. */
+  /**
+   * Returns the health status in one sentence. If all servers are up but there is still a problem, the sentence
+   * mentions that problem.
+   */
   readonly formatLine: (view: EnsembleHealthSummary) => string;
   /** Like `formatLine`, but says "Healthy" if there is no problem. */
   readonly formatAssessment: (view: EnsembleHealthSummary) => string;
@@ -53,10 +56,10 @@ const BRIEF_KEY_BY_VERDICT: Readonly<Record<EnsembleHealthVerdict, BriefKey | nu
   apart: null,
   unknown: null,
 };
-/** The verdicts that sound healthy. A note is added to them if there is still a problem. */
+/** The health verdicts in which all servers are up. If there is still a problem, a note is appended to their text. */
 const ALL_UP_VERDICTS: ReadonlySet<EnsembleHealthVerdict> = new Set(['all', 'brittle', 'single']);
 
-/** These hints advise retrying a request, which does not apply to a status poll. */
+/** The error hints that advise retrying a request. They are not shown for a failed status poll. */
 const RETRY_HINTS: ReadonlySet<string> = new Set(['hint.retry', 'hint.lookThenRetry']);
 
 /** Returns formatters that react to a change of language, like those of `useText`. */
@@ -130,7 +133,8 @@ function useFailureExplainer(): HealthTextFormatter['explainFailure'] {
     if (state === 'unknown') return t(refused.includes('srvr') ? 'status.silence.refused' : 'status.silence.unparsed');
     if (state === 'unresponsive' || state === 'closing') return t(`status.silence.${state}`);
     if (failure === null) return null;
-    // The general text and hint for this code describe a user's request, not a status poll.
+    // Show the raw message, because the standard ConnectionLoss text and hint are written for a user's request, not for
+    // a status poll.
     if (failure.code === 'ConnectionLoss') return cause(failure.message.replace(`${server}: `, ''));
     const message = any(`error.${failure.code}`) ?? cause(failure.message);
     const hint = failure.hint === null || RETRY_HINTS.has(failure.hint) ? undefined : any(failure.hint);

@@ -76,7 +76,10 @@ function open(path: string, keep: boolean): void {
   workbench.openNode(id.value, path, keep);
 }
 
-/** Runs the action of a note row: Go to path if access was denied, and otherwise lists the children. */
+/**
+ * Runs the action of a status row, such as "access denied" or "too many children". If access was denied, Go to path
+ * opens. Otherwise the children are listed.
+ */
 function onNote(path: string): void {
   const position = tree.model.locate(path);
   const note = position === null ? null : tree.model.listingOf(position)?.note;

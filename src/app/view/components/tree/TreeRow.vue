@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /**
- * One row of the tree, with its expand arrow, name, status icons and child count. A note row shows a message in place
- * of a znode's children.
+ * One row of the tree, with its expand arrow, name, status icons and child count. A status row shows a message, such as
+ * "access denied", in place of a znode's children.
  */
 import { ChevronRight, CircleAlert, Eye, Lock, RefreshCw, Zap } from '@lucide/vue';
 import { computed } from 'vue';

@@ -1,4 +1,4 @@
-/** Marks that features add to the rows of the tree. */
+/** Lets features add badges and problem icons to the rows of the znode tree. */
 
 import type { ConnectionState } from '../../../contract/connections.ts';
 import { defineExtensionPoint } from '../../base/extension-point.ts';
@@ -9,17 +9,20 @@ export interface TreeBadge {
   readonly isAlert: boolean;
 }
 
-/** The tree calls these for each visible row whenever it renders, so they must be fast. They may read reactive state. */
+/**
+ * Provides the badges and problem icons for tree rows. These functions run for each visible row on every render, so
+ * they must be fast. They may read reactive state.
+ */
 export interface TreeDecorations {
-  /** The text of the row's problem icon. */
+  /** Returns the tooltip of a znode's problem icon, or undefined to show no icon. */
   readonly problemOf?: (path: string) => string | undefined;
   readonly badgeOf?: (path: string) => TreeBadge | undefined;
 }
 
-/** Composables that each tree calls in its setup. */
+/** Composables that provide row decorations for a connection. Each tree calls them in its setup. */
 export const treeDecorators = defineExtensionPoint<(connection: ConnectionState) => TreeDecorations>();
 
-/** Combines all decorators. If several mark the same row, the first one wins. */
+/** Combines the decorations of all features. If several features decorate the same row, the first one wins. */
 export function useTreeDecorations(connection: ConnectionState): Required<TreeDecorations> {
   const all = treeDecorators.items.map((useDecorations) => useDecorations(connection));
   return {

@@ -9,15 +9,13 @@ export interface TreeKeyActions {
   readonly page: () => number;
   /** Opens the row's znode, in a permanent tab if `keep` is true and otherwise in a preview tab. */
   readonly open: (row: number, keep: boolean) => void;
-  /** Runs the action of a note row. */
+  /** Runs the action of a status row, such as retrying a listing that failed. */
   readonly note: (row: number) => void;
 }
 
 /**
  * Implements type-ahead search. The typed prefix is reset after a pause, on a navigation key, or when the cursor is
- * moved by other means.
- *
- * @returns `letter`, which gives the matching row or else the current row, and `end`, which resets the prefix.
+ * moved by other means. `typeLetter` returns the matching row, or the current row if nothing matches.
  */
 function createTypeahead(tree: TreeSession): {
   readonly letter: (letter: string, current: number) => number;

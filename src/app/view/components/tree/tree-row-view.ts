@@ -28,8 +28,8 @@ export interface TreeRowView {
   /** Whether the znode may have children to show. */
   readonly expandable: boolean;
   /**
-   * True for a root row or the note below it. A root does not come from a parent's listing, so it may never have
-   * existed.
+   * True for a root row, or for the status row below a root. A root is not found by listing a parent, so its znode may
+   * never have existed.
    */
   readonly ofRoot: boolean;
 }

@@ -23,18 +23,21 @@ interface TreeCommandSource {
 }
 
 /**
- * While rows are selected, a command never acts on the cursor, which can be on an unselected row. A command for a
- * single znode is unavailable while several rows are selected.
+ * Registers the znode commands for the tree. If rows are selected, a command acts on the selection and not on the
+ * cursor row. Single-znode commands are unavailable while several rows are selected.
  *
  * @returns The handler for keys that are pressed in the tree.
  */
 export function useTreeCommands(source: TreeCommandSource): (event: KeyboardEvent) => void {
   const commands = useCommandsStore();
   const nodeCommands = useNodeCommands();
-  /** `copyPath` is excluded, because the path bar handles its shortcut and copies the path of the open znode. */
+  /**
+   * The commands that the tree handles. `copyPath` is excluded, because the path bar handles it and copies the path of
+   * the open znode.
+   */
   const treeCommands = listNodeCommands().filter((id) => id !== 'copyPath');
 
-  /** @returns The function that runs the command, or null if the command is unavailable. */
+  /** Returns the function that runs a command, or null if the command is unavailable. */
   function findAction(id: NodeCommandId): (() => void) | null {
     const connection = source.connection();
     if (!getSourceCapabilities(connection).write && !isCommandAvailableOffline(id, connection.source?.format))
@@ -55,8 +58,8 @@ export function useTreeCommands(source: TreeCommandSource): (event: KeyboardEven
     );
 
   return (event) => {
-    // A table with checked rows overrides these commands, but a key pressed in the tree must always apply to the tree's
-    // rows.
+    // Run the command directly. A table with checked rows overrides the registered handlers, but a key pressed in the
+    // tree must act on the tree's rows.
     const pressed = findCommandForKeyPress(event, isMac, ['tree']);
     const id = treeCommands.find((each) => each === pressed);
     const action = id === undefined ? null : findAction(id);

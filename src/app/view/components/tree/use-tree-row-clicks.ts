@@ -12,7 +12,7 @@ const REVEALED_CHILD_ROWS = 5;
 
 export interface TreeRowClickActions {
   readonly open: (path: string, keep: boolean) => void;
-  /** @returns True if the click was a selection gesture. */
+  /** Updates the selection for a click. Returns true if the click was a selection gesture, such as Shift+click. */
   readonly select: (row: number, event: MouseEvent) => boolean;
   /** Returns the index of the last visible row. */
   readonly getLastVisibleRow: () => number;

@@ -45,7 +45,7 @@ export function useTreeSelection(tree: TreeSession, selection: Ref<RowSelection>
       else selection.value = EMPTY_ROW_SELECTION;
       return shiftKey || ctrlKey || metaKey;
     },
-    /** @returns True if the key was handled. */
+    /** Updates the selection for a key press. Returns true if the key was handled. */
     handleKey({ key, shiftKey, ctrlKey }: KeyboardEvent): boolean {
       const row = cursorRow();
       if (key === 'Escape' && selection.value.names.size > 0) selection.value = EMPTY_ROW_SELECTION;

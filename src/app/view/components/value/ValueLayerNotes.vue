@@ -14,7 +14,7 @@ import NoticeBar from '../node/NoticeBar.vue';
 import { useValueErrorText } from './use-value-error-text.ts';
 import type { ValueLayersModel } from './use-value-layers.ts';
 
-/** Larger content is not re-encoded just to check whether it produces the same bytes. */
+/** The size limit for checking that content re-encodes to the same bytes. Larger content is not checked. */
 const MAX_ROUND_TRIP_CHECK_BYTES = 512 * 1024;
 
 const { layers, editable } = defineProps<{
@@ -25,7 +25,10 @@ const { layers, editable } = defineProps<{
 const { t } = useText();
 const formatFault = useValueErrorText();
 
-/** The layers do not change while the content is edited, so the notes are not recomputed on every keystroke. */
+/**
+ * The value's encoding layers. They do not change while the content is edited, so the notices are not recomputed on
+ * every keystroke.
+ */
 const decodedLayers = computed(() => layers.opened.value.layers);
 const notes = computed(() =>
   (editable ? decodedLayers.value : []).flatMap((layer) => {

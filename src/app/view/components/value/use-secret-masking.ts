@@ -14,6 +14,8 @@ export interface SecretMasking {
 }
 
 /**
+ * Tracks whether a znode's data contains secrets, and whether they are currently masked.
+ *
  * @param texts Returns the displayed texts, with null for a binary value.
  * @param isWholeValueSecret Returns whether the entire value is a secret.
  */

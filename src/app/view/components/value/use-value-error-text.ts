@@ -5,7 +5,7 @@ import type { ValueError } from '../../../../core/values/value-error.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 
-/** @returns A function that formats an error as a sentence in the user's language. */
+/** Returns a function that formats an encoding or decoding error as a sentence in the user's language. */
 export function useValueErrorText(): (error: ValueError) => string {
   const { t } = useText();
   const { bytes } = useFormat();

@@ -1,6 +1,6 @@
 /**
- * Converts between a znode's stored bytes and the content inside their encoding layers. Typing never changes the layers
- * in which an edit is made.
+ * Converts between a znode's stored bytes and the content inside their encoding layers, such as gzip or Base64. The
+ * layers stay the same while the user types.
  */
 
 import { computed, onUnmounted, shallowRef, type ComputedRef } from 'vue';
@@ -59,7 +59,7 @@ function usePendingContent(commit: (content: Uint8Array) => void) {
     pending.value = content;
     clearTimeout(timer);
     timer = setTimeout(flush, ENCODE_DELAY_MS);
-    // Register only now, so that this flush runs after the editor's own flush.
+    // Register the flush callback here and not during setup, so that it runs after the editor's own callback.
     unregister = onFlushPendingEdits(flush);
   }
   onUnmounted(flush);
@@ -77,8 +77,8 @@ function useDecodedLayers(
 ) {
   const preferred = computed(() => choice.value.layers);
   /**
-   * The bytes for which the user selected the layers. For these bytes, the selection applies whatever the decoding
-   * produces.
+   * The stored bytes for which the user selected the layers manually. For exactly these bytes, the selected layers are
+   * used even if the decoded text looks wrong.
    */
   const manualLayersData = shallowRef<NodeData>(null);
 
@@ -102,7 +102,11 @@ function useDecodedLayers(
   return { opened, manualLayersData };
 }
 
-/** @param doc Returns the current document from the store. */
+/**
+ * Creates the model of a znode's encoding layers.
+ *
+ * @param doc Returns the znode's current editor state from the store.
+ */
 export function useValueLayers(doc: () => NodeEditorState, { choice, update }: ValueViewSettings): ValueLayersModel {
   const nodes = useNodeStore();
   const edit = (next: NodeData, layeredEdit?: LayeredValueEdit): void =>

@@ -25,7 +25,8 @@ export interface ValuePresentation {
 }
 
 /**
- * The result depends on the value as it was last detected, so that the editor is never replaced while the user types.
+ * Decides how to present a znode's data. The decision uses the format that was last detected, not the current text, so
+ * the editor is never replaced while the user types.
  */
 export function useValuePresentation(
   doc: () => NodeEditorState,

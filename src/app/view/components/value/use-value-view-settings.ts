@@ -16,7 +16,10 @@ export interface ValueViewSettings {
   readonly update: (changes: ValueViewPreference) => void;
 }
 
-/** Opened files have no profile, so they all share the same remembered settings. */
+/**
+ * Loads and saves the view settings for a znode's data. Opened files have no profile, so they all share the same
+ * remembered settings.
+ */
 export function useValueViewSettings(connectionId: string, path: string): ValueViewSettings {
   const profileId = useConnectionsStore().byId.get(connectionId)?.profileId ?? '';
   const choice = shallowRef(loadValueViewPreference(profileId, path));

@@ -20,7 +20,7 @@ const connections = useConnectionsStore();
 const views = computed(() => listConnectionViews(connections.byId.get(connectionId), 'panel'));
 const tabs = computed(() => views.value.map(({ name, title, icon }) => ({ value: name, label: t(title), icon })));
 const workspace = computed(() => workbench.getWorkspace(connectionId));
-/** Falls back to the first view if the one that was open last is no longer available. */
+/** The view to show in the panel. It falls back to the first view if the last open view is no longer available. */
 const activePanel = computed(
   () => views.value.find(({ name }) => name === workspace.value?.panel)?.name ?? views.value[0]?.name,
 );

@@ -20,7 +20,8 @@ const query = ref<string>('');
 const listbox = useTemplateRef<HTMLElement>('listbox');
 const recent = loadRecentCommands();
 /**
- * The commands that were available when the palette opened. Opening it moves the focus, on which some commands depend.
+ * The commands that were available when the palette opened. The list is captured once, because some commands depend on
+ * the focus and the palette takes the focus.
  */
 const available = commands.available.filter((command) => command !== 'showPalette');
 
@@ -35,8 +36,8 @@ const matches = computed(() => {
   return sortPaletteEntries(matching, recent, language.value);
 });
 /**
- * The index of the highlighted command, or -1 for none, so that Enter never runs a destructive command that the user
- * did not select.
+ * The index of the highlighted command, or -1 for none. A destructive command is never highlighted automatically, so
+ * Enter cannot run it by accident.
  */
 const activeIndex = ref<number>(-1);
 

@@ -1,8 +1,10 @@
 <script setup lang="ts">
 /**
  * A znode path field with autocompletion (the ARIA combobox pattern). The arrow keys highlight a suggestion, Tab
- * completes it, Enter navigates and Escape cancels. Outside forms, text without a leading slash is treated as a name,
- * and the field suggests known znodes and then a search.
+ * completes it, Enter navigates and Escape cancels.
+ *
+ * Unless the field is part of a form, text without a leading slash is treated as a name. The suggestions are then known
+ * znodes that match, followed by an option to search.
  */
 import { Search, Star } from '@lucide/vue';
 import { computed, nextTick, ref, toRef, useId, useTemplateRef, watch } from 'vue';

@@ -19,7 +19,10 @@ import { serverManagers } from './extensions.ts';
 import { areServersBehindSession } from './servers-behind-session.ts';
 import { useEndSession } from './use-end-session.ts';
 
-/** The banner shifts the whole layout, so it is not shown for a shorter disconnection. */
+/**
+ * How long a disconnection must last before the banner appears. The banner shifts the whole layout, so it is not shown
+ * for brief disconnections.
+ */
 const SHOW_LOST_AFTER_MS = 1_000;
 const MAX_LOST_PATHS_SHOWN = 3;
 
@@ -58,8 +61,8 @@ watch(
 onBeforeUnmount(() => clearTimeout(timer));
 
 /**
- * Remembers the read-only state across `connecting`, because the client may disconnect briefly before writes work
- * again.
+ * Whether the last connected state was read-only. It is not reset by `connecting`, because the client may disconnect
+ * briefly before writes work again.
  */
 let wasReadOnly = false;
 watch(
@@ -72,8 +75,8 @@ watch(
 );
 
 /**
- * Lists the ephemeral znodes that were lost with the session. Without such a loss, the app would already have opened a
- * new session.
+ * The text that lists the ephemeral znodes lost with the expired session. If none were lost, the app opens a new
+ * session automatically.
  */
 const lostEphemeralsText = computed(() => {
   const { count: total, first } = connection.lostEphemerals ?? { count: 0, first: [] };
@@ -149,8 +152,8 @@ const banner = computed<{ icon: Component; tone: 'warning' | 'danger'; title: st
   }
 });
 /**
- * The health of the whole ensemble, which may explain why connections fail. For a local ensemble, the banner text
- * already gives the reason.
+ * The health of the whole ensemble, which may explain why the connection fails. It is null for a local ensemble,
+ * because the banner already gives the reason.
  */
 const ensembleHealthText = computed(() => {
   const view =

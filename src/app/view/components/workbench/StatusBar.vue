@@ -30,7 +30,7 @@ const app = useAppStore();
 const commands = useCommandsStore();
 const healthStore = useEnsembleStatusStore();
 
-/** The session's state is unknown while the UI has no connection to the backend. */
+/** The health of the connection. It is unknown while the UI has no link to the backend. */
 const health = computed(() => (app.link.kind === 'open' ? getConnectionHealth(connection) : 'unknown'));
 const stateLabel = computed(() => {
   if (health.value === 'unknown') return t('connection.state.unknown');

@@ -131,8 +131,8 @@ function onKey(event: KeyboardEvent): void {
       </div>
     </div>
     <!--
-      The button has a text label while there is room. The only tab may be the sample ensemble, and a new user must
-      find how to add a connection.
+      While only one connection is open, the button shows a text label. That connection may be the sample ensemble, so
+      a new user needs to see how to add another.
     -->
     <Button
       v-if="connections.list.length === 1 && workbench.shownId !== null"

@@ -1,4 +1,4 @@
-/** The places of the workbench that features can add to, apart from views, commands and dialogs. */
+/** The extension points of the workbench, other than views, commands and dialogs. */
 
 import type { Component, ComputedRef } from 'vue';
 import type { ConnectionState } from '../../../contract/connections.ts';
@@ -17,22 +17,24 @@ export interface ViewBadge {
 
 export type ViewBadges = Partial<Record<ViewName, ViewBadge>>;
 
-/** The view list calls such a composable once, during its setup. */
+/**
+ * A composable that provides content for the list of views above the tree. The list calls it once, during its setup.
+ */
 type ViewListComposable<Value> = (connection: () => ConnectionState) => ComputedRef<Value>;
 
-/** The counts beside the names in the view list. */
+/** Provides the count badges next to the names in the list of views. */
 export const viewBadges = defineExtensionPoint<ViewListComposable<ViewBadges>>();
 
-/** Rows that follow the views in the view list. Each has the icon of the view that its tab shows. */
+/** Provides extra rows at the end of the list of views. Each row opens a tab, and uses the icon of that tab's view. */
 export const viewListRows =
   defineExtensionPoint<
     ViewListComposable<readonly (ViewBadge & { readonly tab: ViewTabId; readonly name: string })[]>
   >();
 
-/** The content of the home view. The first page that applies to the connection is shown. */
+/** Provides the content of a connection's home view. The first provider that returns a component is used. */
 export const homePages = defineExtensionPoint<(connection: ConnectionState) => BoundComponent | undefined>();
 
-/** Bars below the path bar, for a file or a data directory. */
+/** Holds the bars that appear below the path bar when a file or a data directory is open. */
 export const sourceBars = defineSlot<{ connectionId: string; source: NonNullable<ConnectionState['source']> }>();
 
 export interface StatusWarning {
@@ -42,11 +44,11 @@ export interface StatusWarning {
   readonly run: () => void;
 }
 
-/** Buttons in the status bar that warn of an unusual state of the connection. */
+/** Provides status bar buttons that warn of an unusual state of the connection. */
 export const statusWarnings = defineExtensionPoint<(connection: ConnectionState) => StatusWarning | undefined>();
 
 export interface ManagedServers {
-  /** Why the servers do not reply, or null while they run. */
+  /** The reason why the servers do not respond, or null while they are running. */
   readonly downReason: string | null;
   readonly isStarting: boolean;
   readonly startLabel: string;
@@ -56,9 +58,12 @@ export interface ManagedServers {
 /** Describes a connection's servers if this app runs them, so that the session banner can offer to start them. */
 export const serverManagers = defineExtensionPoint<(connection: ConnectionState) => ManagedServers | undefined>();
 
-/** Runs the filter that the path field builds from a typed name. Only the first item is used. */
+/**
+ * Provides the search that the path field offers when the user types a name instead of a path. Only the first provider
+ * is used.
+ */
 export const nameSearches = defineExtensionPoint<{
-  /** The label of the choice that starts the search. */
+  /** The label of the suggestion that starts the search. */
   readonly label: MessageKey;
   readonly run: (connectionId: string, filter: string) => void;
 }>();

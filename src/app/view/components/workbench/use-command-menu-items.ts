@@ -5,7 +5,7 @@ import { useCommandsStore, type CommandId } from '../../stores/commands.ts';
 import { useMenusStore } from '../../stores/menus.ts';
 import type { MenuItem } from '../base/menu-item.ts';
 
-/** @returns A function that converts groups of commands to menu items, with a separator between groups. */
+/** Returns a function that converts groups of commands to menu items, with a separator between groups. */
 export function useCommandMenuItems(): (groups: readonly (readonly NativeMenuItem[])[]) => MenuItem[] {
   const commands = useCommandsStore();
   const menus = useMenusStore();

@@ -16,7 +16,7 @@ export interface HexEditorState {
   readonly redo: readonly HexEdit[];
 }
 
-/** Older edits are dropped from the undo stack, because each edit can hold a lot of data. */
+/** The maximum size of the undo stack. Older edits are dropped, because each edit can hold a lot of data. */
 const MAX_UNDO_STEPS = 1000;
 
 export function createHexEditorState(bytes: Uint8Array): HexEditorState {

@@ -11,7 +11,10 @@ import { formatLayerChain, decodeValueAsText } from '../../../../core/values/val
 
 /** An edited value: its decoded content, and the layers that encode it again for saving. */
 export interface LayeredValueEdit extends DecodedValue {
-  /** Set if the text encoding cannot represent a character. The edit is then held as UTF-8 and must not be saved. */
+  /**
+   * The error if the text encoding cannot represent a character, otherwise null. With an error, the edit is held as
+   * UTF-8 and must not be saved.
+   */
   readonly unwritable: ValueError | null;
 }
 
@@ -52,7 +55,10 @@ export function decodeWithPreferredLayers(
 
 /** One side of a value comparison. */
 export interface ValueDiffSide {
-  /** The decoded content. For a binary format, this is its text rendering if every side can be shown as text. */
+  /**
+   * The decoded content. A binary format is replaced with its text rendering, provided that all compared values can be
+   * shown as text.
+   */
   readonly data: Uint8Array | null;
   /** The layers as a label, such as `gzip › GBK`. Empty if there are no layers. */
   readonly chain: string;
@@ -81,7 +87,7 @@ export function buildValueDiffSides<const Values extends readonly (Uint8Array | 
     if (decoded === null) return { data: null, chain: '', opened: null };
     if (readable && decoded.reader !== null)
       return { data: toUtf8Bytes(decoded.text ?? ''), chain: formatLayerChain(decoded.labels), opened: null };
-    // When another side is binary, text is shown as the bytes of its original encoding.
+    // If another compared value is binary, this text is shown as bytes too, in its original encoding.
     const shownLayers = decoded.opened.layers.filter(({ name }) => readable || !isTextEncodingLayer(name));
     return {
       data: decoded.opened.layers[shownLayers.length]?.outer ?? decoded.opened.bytes,

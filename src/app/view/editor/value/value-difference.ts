@@ -41,7 +41,7 @@ export type ValueDifference =
 
 type Data = Uint8Array | null;
 
-/** A longer line does not fit in one side of the diff, so JSON and XML with such lines are pretty-printed. */
+/** The longest line that fits in one side of the diff. JSON and XML with longer lines are pretty-printed. */
 const MAX_READABLE_LINE_LENGTH = 54;
 const SHOWN_BYTES = 3 * HEX_ROW_BYTES;
 

@@ -94,8 +94,8 @@ function foldCrlf(text: string): { readonly folded: string; readonly offsetOf: (
 }
 
 /**
- * Matches a line as java.util.Properties reads it: either a comment, or a key, a separator and a value. A trailing
- * backslash continues the value on the next line.
+ * Matches one line of a Java properties file: either a comment, or a key, a separator and a value. As in
+ * java.util.Properties, a trailing backslash continues the value on the next line.
  */
 const PROPERTY_LINE =
   /^[ \t\f]*(?:[#!].*|((?:[^\s=:\\]|\\.)+)([ \t\f]*[=:]?[ \t\f]*)((?:[^\\\r\n]+|\\\r\n|\\[^]?)*))/gm;

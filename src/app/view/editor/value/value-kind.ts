@@ -32,7 +32,10 @@ export interface DetectedValueKind {
   readonly form: DecodedText | null;
 }
 
-/** Detection examines only this many UTF-16 code units. JSON is validated in full, up to MAX_JSON_VALIDATION_LENGTH. */
+/**
+ * The number of UTF-16 code units that format detection examines. JSON is an exception: it is validated in full, up to
+ * MAX_JSON_VALIDATION_LENGTH.
+ */
 const DETECTION_SAMPLE_LENGTH = 4096;
 const MAX_JSON_VALIDATION_LENGTH = 2_000_000;
 

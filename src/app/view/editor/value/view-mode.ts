@@ -22,7 +22,9 @@ export interface ViewModeResolution {
   readonly textLocked: boolean;
 }
 
-/** A larger value opens as hex by default. The user can still switch to text. */
+/**
+ * The largest value that opens as text by default. A larger value opens as hex, and the user can still switch to text.
+ */
 export const MAX_AUTO_TEXT_BYTES = 4 * 1024 * 1024;
 
 /** Resolves the view mode for a value. Data that is not valid UTF-8 is always shown as hex, whatever the user chose. */

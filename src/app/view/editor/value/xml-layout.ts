@@ -28,7 +28,11 @@ export const formatXml = (text: string, lineBreak = '\n'): string | null =>
 /** Removes the whitespace between tags. */
 export const minifyXml = (text: string): string | null => reformat(text, () => '');
 
-/** @param separator Returns the text to insert between two tokens at a given depth. */
+/**
+ * Rebuilds XML with new whitespace between its tags. Returns null if the XML is not well-formed.
+ *
+ * @param separator Returns the text to insert between two tokens at a given depth.
+ */
 function reformat(text: string, separator: (depth: number) => string): string | null {
   if (findXmlProblem(text) !== null) return null;
   const out: string[] = [];

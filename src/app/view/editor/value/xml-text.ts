@@ -22,7 +22,7 @@ export type XmlErrorKind =
   | 'deep';
 export type XmlProblem = TextSyntaxProblem<XmlErrorKind>;
 
-/** The parser has no error codes, only English messages. The first match wins. */
+/** Maps the XML parser's error messages to error kinds, because the parser has no error codes. The first match wins. */
 const FAULTS_BY_MESSAGE: readonly (readonly [RegExp, XmlErrorKind])[] = [
   [/^Duplicate attribute/, 'doubled'],
   [/^(Attribute value|Unclosed (attribute|start tag)|Unescaped `<`|Value of the `xml:space`)/, 'attribute'],
@@ -31,7 +31,10 @@ const FAULTS_BY_MESSAGE: readonly (readonly [RegExp, XmlErrorKind])[] = [
   [/^Unclosed (comment|CDATA)/, 'comment'],
   [/^(Invalid character \(|The string `--`|Element content may not)/, 'character'],
 ];
-/** These messages only mean that the parser could not continue. The text at that position shows why. */
+/**
+ * Matches the parser's generic error messages, which only say that it could not continue. The real cause must be
+ * derived from the text at the error position.
+ */
 const UNEXPECTED_CONTENT = /^(Missing end tag|Root element is missing|Extra content)/;
 
 /** Returns the first reason why a text is not well-formed XML, or null if it is well-formed. */
@@ -48,10 +51,14 @@ export function findXmlProblem(text: string): XmlProblem | null {
   }
 }
 
-/** A DTD may declare any entity, so every reference with a valid name is accepted and left as it is. */
+/** Accepts any entity reference with a valid name and leaves it unchanged, because a DTD may declare any entity. */
 const acceptEntityName = (reference: string): string | null => (/^&[^\d.;-]/.test(reference) ? reference : null);
 
-/** @param rest The text from the position of the error onwards. */
+/**
+ * Determines the kind of an XML error from the parser's message.
+ *
+ * @param rest The text from the position of the error onwards.
+ */
 function classifyError(message: string, rest: string): XmlErrorKind {
   if (!UNEXPECTED_CONTENT.test(message)) {
     return FAULTS_BY_MESSAGE.find(([pattern]) => pattern.test(message))?.[1] ?? 'declaration';
@@ -66,7 +73,9 @@ function classifyError(message: string, rest: string): XmlErrorKind {
   return message.startsWith('Extra content') && /^<[\p{L}_:]/u.test(rest) ? 'roots' : 'tag';
 }
 
-/** The parser counts code points, but the editor counts UTF-16 units. */
+/**
+ * Converts an offset in code points, as the parser reports it, to an offset in UTF-16 units, as the editor needs it.
+ */
 function toUtf16Offset(text: string, codePoints: number): number {
   let offset = 0;
   for (let count = 0; count < codePoints; count++) offset += (text.codePointAt(offset) ?? 0) > 0xffff ? 2 : 1;

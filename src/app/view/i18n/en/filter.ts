@@ -1,4 +1,4 @@
-/** What the parser of filter expressions expected at the position of an error. */
+/** Messages for syntax errors in a filter expression. Each describes what the parser expected at the error position. */
 
 export const filter = {
   expected: {

@@ -28,12 +28,12 @@ export const ensembleStatusMessages = {
     none: 'None of {all} can be reached from here',
     unknown: 'Servers not asked yet',
   },
-  /** These verdicts apply when votes are weighted, so the outcome depends on which server fails. */
+  /** The health messages for an ensemble with weighted votes, where the outcome depends on which server fails. */
   weighed: {
     brittle: '{up} of {all} up: one failure can stop it',
     last: '{up} of {all} up: one more failure can stop it',
   },
-  /** Short verdicts for the connection's tab. */
+  /** Short health messages for the connection's tab. */
   brief: {
     count: '{up} of {all} up',
     stopped: 'no majority',

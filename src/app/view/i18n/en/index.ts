@@ -1,4 +1,7 @@
-/** The English messages of the app. Each area has a file; the other languages have the same files and keys. */
+/**
+ * The English messages of the app. Each area of the UI has its own file. The other languages have the same files and
+ * keys.
+ */
 
 import { connectionAccessMessages } from './access.ts';
 import { aclEditorMessages } from './acl-editor.ts';

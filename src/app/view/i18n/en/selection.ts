@@ -1,4 +1,4 @@
-/** Actions on several selected znodes: deleting them, and applying their differences. */
+/** Messages for actions on several selected znodes: deleting them, and applying their differences. */
 
 export const selection = {
   delete: {

@@ -1,4 +1,4 @@
-/** The views of a connection: what each is called, and the command that shows it. */
+/** The name of each view, and the label of the command that opens it. */
 
 import { panelMessages } from './panels.ts';
 

@@ -1,4 +1,4 @@
-/** What the parser of filter expressions expected at the position of an error. */
+/** Messages for syntax errors in a filter expression. Each describes what the parser expected at the error position. */
 
 import type { filter as en } from '../en/filter.ts';
 import type { TranslationOf } from '../message-types.ts';

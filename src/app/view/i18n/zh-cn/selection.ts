@@ -1,4 +1,4 @@
-/** Actions on several selected znodes: deleting them, and applying their differences. */
+/** Messages for actions on several selected znodes: deleting them, and applying their differences. */
 
 import type { selection as en } from '../en/selection.ts';
 import type { TranslationOf } from '../message-types.ts';

@@ -1,4 +1,4 @@
-/** The name of each view, and the label of the command that opens it. The English keys define which views exist. */
+/** The name of each view, and the label of the command that opens it. */
 
 import type { TranslationOf } from '../message-types.ts';
 import type { viewLabelMessages as en } from '../en/views.ts';

@@ -6,7 +6,7 @@
 import type { FlatTree } from '../../base/tree/flat-tree.ts';
 import { isInSubtree, listPathsFromRoot } from '../../../../core/model/znode-path.ts';
 
-/** The note kinds which mean that a znode's children are unknown. */
+/** The kinds of status note which mean that a znode's children are unknown. */
 const UNLISTED_NOTE_KINDS = ['failed', 'wide', 'denied'];
 
 export class ExpansionRestorer {

@@ -1,6 +1,6 @@
 /**
- * Stable keys for tree rows. A znode's key is its path. A note's key is the path plus a suffix that no valid path can
- * contain.
+ * Stable keys for tree rows. The key of a znode row is its path. The key of a status row is the znode's path plus a
+ * suffix that no valid path can contain.
  */
 
 import { NOTE_ROW, type FlatTree, type TreeNodeRef } from '../../base/tree/flat-tree.ts';
@@ -11,7 +11,7 @@ export function getTreeRowKey(model: FlatTree, node: TreeNodeRef): string {
   return node.index === NOTE_ROW ? node.listing.path + NOTE_SUFFIX : model.pathOf(node);
 }
 
-/** Returns the path of a row's znode. For a note row, this is the znode that the note belongs to. */
+/** Returns the znode path for a row key. For a status row, such as "empty", this is the path of the znode above it. */
 export const rowKeyToPath = (key: string): string =>
   key.endsWith(NOTE_SUFFIX) ? key.slice(0, -NOTE_SUFFIX.length) : key;
 

@@ -88,7 +88,8 @@ export class RowStatsLoader {
     const marks = (before.marks & TreeNodeFlag.locked) | (stat.ephemeralOwner === 0n ? 0 : TreeNodeFlag.ephemeral);
     const update = (): void => {
       model.setNodeInfo(node, marks, stat.numChildren, performance.now());
-      // A stat does not show whether the znode is readable, so a `locked` flag that was stale must stay stale.
+      // A stat does not show whether the znode is readable. If the `locked` flag was due for a refresh, it must still
+      // be refreshed.
       if ((before.marks & (TreeNodeFlag.locked | TreeNodeFlag.known)) === TreeNodeFlag.locked)
         model.invalidateNodeInfo(node);
     };

@@ -182,7 +182,7 @@ export class TreeSession {
     const exists = await checkNodesMayExist(this.#options.connectionId, this.#extraRoots);
     if (exists.includes(false)) this.#setRoots(this.#extraRoots.filter((_root, i) => exists[i]));
     for (const path of this.model.expandedPaths(MAX_SAVED_EXPANDED)) await this.refresh(path);
-    // A collapsed row also shows a lock if its last listing was denied.
+    // List denied znodes again even if collapsed, so that their lock icons are updated.
     for (const { path, note, expanded } of this.model.listings()) {
       if (!expanded && note?.kind === 'denied') this.#relistQueue.request(path);
     }

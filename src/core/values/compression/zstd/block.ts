@@ -76,7 +76,10 @@ const MODE = { predefined: 0, run: 1, described: 2, asBefore: 3 } as const;
 /** Offset values up to this one refer to one of the recent distances. */
 const REPEAT_OFFSET_COUNT = 3;
 const LONG_COUNT = 0x7f00;
-/** With fewer sequences, describing custom tables costs more than it saves. */
+/**
+ * The minimum number of sequences for which a block gets its own FSE tables. With fewer, storing the tables costs more
+ * than they save.
+ */
 const MIN_SEQUENCES_FOR_CUSTOM_TABLES = 200;
 
 /** Returns the state before the first block of a frame. */
@@ -144,7 +147,11 @@ interface SequenceFieldWriter {
   writeExtra(bits: BitWriter, at: number): void;
 }
 
-/** @param descriptions Receives the description of a custom table. Null selects the predefined table. */
+/**
+ * Creates the writer for one field of the sequences.
+ *
+ * @param descriptions Receives the description of a custom table. Null selects the predefined table.
+ */
 function createFieldWriter(
   code: SequenceCode,
   values: readonly number[],

@@ -14,7 +14,7 @@ const MAX_BLOCK_BYTES = 128 * 1024;
 /** A content size that is stored in two bytes is relative to this value. */
 const TWO_BYTES_BASE = 256;
 
-/** The frame always includes the content size, because `Zstd.decompressedSize` in Java requires it. */
+/** Creates a frame encoder. It always writes the content size, because `Zstd.decompressedSize` in Java requires it. */
 const createFrameWriter =
   (checksum: boolean): LayerEncodeFn =>
   (inner) => {
@@ -58,7 +58,7 @@ function readFrame(input: ByteInput, out: ByteOutput): LayerEncodeFn {
   return createFrameWriter(checksum);
 }
 
-/** Several frames are written back as one. */
+/** The codec for Zstandard. Several frames are written back as one. */
 export const zstdCodec: ValueLayerCodec = {
   label: 'zstd',
   kind: 'packing',

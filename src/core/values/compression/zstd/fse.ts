@@ -5,8 +5,8 @@ import { assertWellFormed } from '../../value-error.ts';
 import { BitWriter, readBitsAt, highestSetBit, type BackwardBitReader } from './bits.ts';
 
 /**
- * A decoder state, which emits `symbol`. The index of the next state is `base` plus a number of `bits` bits from the
- * stream.
+ * A decoder state, which emits `symbol`. To get the index of the next state, read `bits` bits from the stream and add
+ * `base`.
  */
 export interface FseState {
   readonly index: number;
@@ -22,7 +22,11 @@ const MIN_ACCURACY_LOG = 5;
 const sumCounts = (normalizedCounts: readonly number[]): number =>
   normalizedCounts.reduce((sum, normalizedCount) => sum + Math.abs(normalizedCount), 0);
 
-/** @param normalizedCounts The number of states for each symbol. -1 means a single state at the end of the table. */
+/**
+ * Builds a decoding table.
+ *
+ * @param normalizedCounts The number of states for each symbol. -1 means a single state at the end of the table.
+ */
 export function buildFseTable(normalizedCounts: readonly number[]): FseTable {
   const size = sumCounts(normalizedCounts);
   const symbols = new Array<number>(size).fill(0);
@@ -51,7 +55,8 @@ export const readNextFseState = (table: FseTable, { base, bits }: FseState, inpu
   table[base + input.read(bits)] as FseState;
 
 /**
- * With `left` states still unassigned, a count is stored in `width` bits. The `short` smallest values use one bit less.
+ * Returns how the next count in a table description is stored when `left` states are still unassigned. A count takes
+ * `width` bits, but values below `short` take one bit less.
  */
 function getCountFieldLayout(left: number): { width: number; short: number; half: number } {
   const width = highestSetBit(left + 1) + 1;

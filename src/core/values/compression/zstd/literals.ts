@@ -38,6 +38,8 @@ function readWeights(input: ByteInput): number[] {
 }
 
 /**
+ * Builds a Huffman decoding table.
+ *
  * @param weights The weights of all symbols except the last. The last weight is implied, because the total must be a
  *   power of two.
  */
@@ -65,7 +67,11 @@ function decodeStream(stream: Uint8Array, table: HuffmanTable, into: Uint8Array)
   assertWellFormed(bits.left === 0);
 }
 
-/** @param frame Stores the Huffman table, which the next block may reuse. */
+/**
+ * Reads the literals section of a block.
+ *
+ * @param frame Stores the Huffman table, which the next block may reuse.
+ */
 export function readZstdLiterals(input: ByteInput, frame: { huffman: HuffmanTable | null }): Uint8Array {
   const first = input.byte();
   const type = first & 3;

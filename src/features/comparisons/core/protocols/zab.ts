@@ -29,11 +29,14 @@ import {
 type Message =
   | { readonly to: 'election'; readonly payload: Uint8Array }
   | { readonly to: 'leader'; readonly packet: LearnerMessage }
-  /** `log` takes the place of the snapshot that follows a SNAP packet. */
+  /**
+   * A packet for a learner. `log` is the leader's transaction log, which stands in for the snapshot after a SNAP
+   * packet.
+   */
   | { readonly to: 'learner'; readonly packet: LeaderMessage; readonly log: readonly Transaction[] };
 
 const LIMITS = { tickMs: MACHINE_TIMEOUT_MS / 5, initLimit: 10, syncLimit: 5, configVersion: 0n };
-/** One earlier transaction gives all logs a common history. */
+/** The zxid of a transaction that precedes the simulated write, so that all logs share some history. */
 const EARLIER_ZXID = makeZxid(1, 1);
 const WRITE_ZXID = makeZxid(1, 2);
 
@@ -67,7 +70,7 @@ class ZabMachine implements SimulatedMachine<Message> {
    * socket backlog.
    */
   #earlyInputs: LeaderInput[] = [];
-  /** The last vote that was drawn for each recipient. Repeated votes are not drawn. */
+  /** The last vote shown in the diagram for each recipient. The diagram omits repeated votes. */
   readonly #votes = new Map<bigint, string>();
 
   constructor(world: MachineEnvironment<Message>) {
@@ -90,7 +93,7 @@ class ZabMachine implements SimulatedMachine<Message> {
     this.#stepLeader({ kind: 'propose', txn: setData(WRITE_ZXID) });
   }
 
-  /** The election retries by itself. Clearing the map only makes its next votes appear in the diagram. */
+  /** Makes the next votes appear in the diagram again. The election resends its votes without this call. */
   retry(): void {
     this.#votes.clear();
   }
@@ -216,7 +219,10 @@ class ZabMachine implements SimulatedMachine<Message> {
     this.#startElection();
   }
 
-  /** A new epoch decides the outcome of the write: it is committed if the new leader's log contains it. */
+  /**
+   * Called when this machine starts serving in an epoch. In a new epoch, the simulated write counts as committed if the
+   * log contains it.
+   */
   #serve(epoch: number): void {
     this.#election.setEpoch(BigInt(epoch));
     if (epoch > getZxidEpoch(WRITE_ZXID))

@@ -9,7 +9,10 @@ import type { SrvrReport } from '../../../../app/service/cluster/parse-srvr.ts';
  */
 export type ServerSrvrReport = { readonly server: string } & Partial<SrvrReport>;
 
-/** The servers are not read at the same moment, so writes in between can explain a small difference. */
+/**
+ * The largest zxid difference from the leader that is still healthy. The servers are queried at slightly different
+ * times, so writes can cause a small difference.
+ */
 const MAX_ZXID_DISTANCE = 200n;
 const MAX_NODE_COUNT_DISTANCE = 100;
 
@@ -17,7 +20,8 @@ export function areServersCloseToLeader(reports: readonly ServerSrvrReport[]): b
   const leaders = reports.filter(({ role }) => role === 'leader' || role === 'standalone');
   const { zxid: leaderZxid = null, nodeCount: leaderCount = null, product } = leaders[0] ?? {};
   if (leaders.length !== 1 || leaderZxid === null) return false;
-  // A new leader reports its epoch before its followers do. Keeper's zxids have no epoch.
+  // Skip the zxid comparison if the leader has no transaction in its epoch yet, because the followers still report the
+  // old epoch. ClickHouse Keeper's zxids have no epoch.
   const isUnusedEpoch = product !== 'keeper' && getZxidCounter(leaderZxid) === 0;
   return reports.every(({ zxid = null, nodeCount = null }) => {
     if (zxid === null || Math.abs((nodeCount ?? 0) - (leaderCount ?? 0)) > MAX_NODE_COUNT_DISTANCE) return false;

@@ -50,14 +50,22 @@ function parseJsonValue(text: string): ParsedJson | null {
 const decodeJsonValue = (data: Uint8Array | null): ParsedJson | null =>
   data && parseJsonValue(decodeValueAsText(data).text?.replace(/^\ufeff/, '') ?? '');
 
-/** @throws ConsoleError if `keys` is not a valid JSON path. */
+/**
+ * Parses a JSON path argument.
+ *
+ * @throws ConsoleError if `keys` is not a valid JSON path.
+ */
 function readJsonPath(keys: string): JsonPath {
   const path = ['', '.', '$.'].includes(keys) ? [] : parseJsonPath(keys);
   if (path === null) throw createUsageError('badJsonPath', { keys });
   return path;
 }
 
-/** @throws ConsoleError unless the JSON path selects exactly one field. */
+/**
+ * Parses a JSON path argument that must select exactly one field.
+ *
+ * @throws ConsoleError if the path could select several fields.
+ */
 function readDefinitePath(keys: string): JsonPath {
   const path = readJsonPath(keys);
   if (!isDefinitePath(path)) throw createUsageError('jsonPathNotUnique', { keys });
@@ -130,7 +138,8 @@ function toJsonLiteral(word: string, type: string): string {
 type JsonEdit = (value: ParsedJson) => string;
 
 /**
- * Removes the ASCII characters, because they have the same bytes in all encodings that can be confused with each other.
+ * Removes the ASCII characters. They have the same bytes in every candidate encoding, so only the other characters
+ * depend on a guessed encoding.
  */
 const stripAscii = (text: string): string => text.replace(/\p{ASCII}/gu, '');
 

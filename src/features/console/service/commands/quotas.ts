@@ -23,7 +23,11 @@ import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import { setNodeValue } from '../writing/single-node.ts';
 import { confirmAndSendTransaction } from '../writing/recorded-writes.ts';
 
-/** @returns Null if the path has no quota. */
+/**
+ * Reads the quota limits of a path.
+ *
+ * @returns Null if the path has no quota.
+ */
 async function readLimits(
   call: CommandInvocation,
   path: string,

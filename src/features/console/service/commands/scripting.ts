@@ -7,7 +7,7 @@ import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import type { ConsoleOutput } from '../ports.ts';
 import { QUOTING_MODES } from '../quoting.ts';
 
-/** The longest delay, chosen to stay well below the maximum that a timer supports. */
+/** The longest allowed delay in seconds. It stays well below the maximum that a timer supports. */
 const MAX_SECONDS = 1_000_000;
 const MAX_HISTORY_LINES_SHOWN = 50;
 

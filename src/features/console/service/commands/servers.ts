@@ -45,14 +45,17 @@ const READ_ONLY_COMMANDS = [
 ];
 /** The additional read-only four-letter commands of ClickHouse Keeper. */
 const KEEPER_READS = ['apiv', 'ftfl', 'lgif', 'pfev'];
-/** ClickHouse Keeper allows these commands by default, although they change the cluster. */
+/**
+ * The four-letter commands of ClickHouse Keeper that change the cluster, each with its warning text. Keeper allows them
+ * by default.
+ */
 const KEEPER_WRITES: Readonly<Partial<Record<string, ConsoleTextKey>>> = {
   rcvr: 'willRecoverKeeper',
   rqld: 'willChangeLeader',
   ydld: 'willChangeLeader',
   csnp: 'willSnapshot',
 };
-/** For these commands, an empty reply can also mean that there is nothing to list. */
+/** The four-letter commands whose reply is empty when there is nothing to list. */
 const MAY_BE_EMPTY = ['cons', 'wchc', 'wchp'];
 const MAX_CONFIG_BYTES = 1_000_000;
 
@@ -201,7 +204,8 @@ async function reconfig(call: CommandInvocation): Promise<void> {
     preview: () => printLineDiff(call, before, after),
   });
   if (!wasConfirmed) call.warn('willReconfig');
-  // Even if the reply is lost, a later `undo` must not mistake an older write for the last one.
+  // If the reconfig may have been applied, push an undo entry anyway. Otherwise a later `undo` would revert an older
+  // write.
   const rememberAttempt = (error: unknown): never => {
     if (mayWriteHaveApplied(error)) pushUndoEntry(call, CONFIG_NODE_PATH, {});
     throw error;

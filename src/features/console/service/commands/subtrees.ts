@@ -38,8 +38,8 @@ import { toOperationInfo, pushUndoEntry, printUndoHint } from '../writing/undo-s
 import { createSingleNode, createOrSetValue } from './writing.ts';
 
 /**
- * Returns the roots of the subtrees to delete. A `*` in a path is never a wildcard: Kafka and Dubbo have znodes named
- * `*`, and once such a znode is gone, a wildcard would match its siblings.
+ * Returns the roots of the subtrees to delete. A `*` in a path is never a wildcard, because Kafka and Dubbo have znodes
+ * that are literally named `*`.
  */
 async function selectSubtreeRoots(call: CommandInvocation): Promise<string[]> {
   const paths = call.args.texts('path').map((typed) => call.targetPath(typed));
@@ -134,7 +134,8 @@ async function withLocations(
   const opened: ConsoleSession[] = [];
   const open = async (name: 'src' | 'dst'): Promise<CopyLocation> => {
     const text = call.args.text(name);
-    // The `!` form of json:// ends with a znode path, so it is not parsed with the rules for local file names.
+    // Treat the argument as a local file name, unless it is the `json://!dir!file/path` form, which ends with a znode
+    // path.
     const typed = /^(?:file:\/\/|json:\/\/(?![^/]*!))/.test(text) ? call.fileName(name) : text;
     const [, scheme, first = '', rest = ''] = /^(zk|json|file):\/\/([^/]*)([^]*)$/.exec(typed) ?? [];
     if (scheme === undefined) return { kind: 'live', session: call.session, path: call.targetPath(typed) };

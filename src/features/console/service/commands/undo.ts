@@ -24,9 +24,12 @@ import { deleteAndReportNodes, toLiveSubtreeRef } from '../writing/subtree-jobs.
 import { toOperationInfo, UNDO_ID_LENGTH } from '../writing/undo-stack.ts';
 import { UndoJsonCollector, type UnrestoredNode } from '../writing/undo-results.ts';
 
-/** The limit for `undo --list` when no path is given and the output is not piped. */
+/**
+ * The maximum number of operations that `undo --list` prints. It applies only if no path is given and the output is not
+ * piped.
+ */
 const MAX_LISTED_OPERATIONS = 20;
-/** The skip reasons that mean that the znode was written again after the operation. */
+/** The skip reasons that indicate a conflict: the znode was written again after the operation. */
 const CONFLICT_REASONS = ['changed', 'exists'];
 
 const loadOperations = async (call: CommandInvocation): Promise<HistoryOperation[]> =>

@@ -67,7 +67,7 @@ export interface NodeCreationRequest {
   readonly data: Uint8Array | null;
   readonly mode: CreateMode;
   readonly acl: readonly Acl[];
-  /** The user gave no ACL, so `acl` is zkCli's open default. */
+  /** True if the user gave no ACL, in which case `acl` is zkCli's default, `world:anyone:cdrwa`. */
   readonly defaultAcl?: true;
   readonly ttlMs?: bigint;
 }
@@ -75,7 +75,7 @@ export interface NodeCreationRequest {
 /** Parses the arguments of `create`. */
 export async function parseCreateArguments(call: CommandInvocation): Promise<NodeCreationRequest> {
   const { args } = call;
-  // At the position of zkCli's ACL argument, zk_shell has a boolean that makes the znode ephemeral.
+  // The third argument is an ACL in zkCli. In zk_shell it is a boolean that makes the znode ephemeral.
   const [, ephemeralText] = /^(?:ephemeral=)?(true|false)$/i.exec(args.text('acl')) ?? [];
   const ephemeral = args.isEnabled('-e') || ephemeralText?.toLowerCase() === 'true';
   const sequential = args.isEnabled('-s', 'sequence');
@@ -100,13 +100,18 @@ export async function parseCreateArguments(call: CommandInvocation): Promise<Nod
   };
 }
 
-/** The identities that the console's session certainly has, including those added with `addauth`. */
+/** Returns the identities that the console's session is known to have, including those added with `addauth`. */
 const identitiesOf = (call: CommandInvocation): Id[] => [...call.session.source.identities, ...call.state.identities];
 
-/** A sequential path may end with a slash, because the server appends the name. */
+/**
+ * Returns the parent path. The path of a sequential znode may end with a slash, because the server appends the name.
+ */
 const parentOf = (path: string): string => parentPath(`${path}0`) ?? '/';
 
-/** ZooKeeper does not inherit ACLs, so zkCli's open default exposes a znode even if its parent is protected. */
+/**
+ * Warns if the default open ACL grants more access than the ACL of the nearest ancestor. ZooKeeper does not inherit
+ * ACLs, so a protected parent does not protect the new znode.
+ */
 function warnIfMoreOpen(
   call: CommandInvocation,
   { path, defaultAcl }: NodeCreationRequest,
@@ -165,11 +170,17 @@ async function chooseAcls(
   return { acl, parentAcl };
 }
 
-/** Recording a create takes several disk syncs, which would dominate a script that creates thousands of znodes. */
+/**
+ * The maximum number of `create` commands per script that History records. Recording takes several disk syncs, which
+ * would slow down a script that creates thousands of znodes.
+ */
 export const MAX_RECORDED_SCRIPT_CREATES = 100;
 const scriptCreateCounts = new WeakMap<ConsoleShellState, number>();
 
-/** Counts a create, and warns before the first one that History does not record. */
+/**
+ * Counts a `create` command and returns whether History should record it. Prints a warning when a script first exceeds
+ * the limit.
+ */
 function shouldRecordInHistory(call: CommandInvocation): boolean {
   if (call.output.canAsk) return true;
   const earlier = scriptCreateCounts.get(call.state) ?? 0;
@@ -209,7 +220,8 @@ async function runUndoably<T>(
       history.recorder = opened;
       return create(recorder);
     }).catch((error: unknown) => {
-      // A create destroys nothing, so it also works if History is not writable.
+      // If History is not writable, create the znode without recording it. This is safe, because a create destroys no
+      // data.
       if (history.recorder !== undefined || !(error instanceof ZooError)) throw error;
       return create(recorder);
     });

@@ -91,7 +91,7 @@ export class ConsoleService {
     }
   }
 
-  /** Adds to the console's session any credentials that the user has since added to the connection. */
+  /** Copies credentials to the console's session if the user added them to the connection after the console opened. */
   async #shareCredentials(panel: ConsolePanelState, signal: CancelSignal): Promise<void> {
     const added = this.#parts.connections
       .get(panel.connectionId)

@@ -11,7 +11,7 @@ import type { ConsoleOutput } from '../ports.ts';
 import { formatConsoleText, type ConsoleLanguage } from '../texts/texts.ts';
 
 const EMIT_INTERVAL_MS = 60;
-/** Limits a very long line, such as the child list of a znode with many children. */
+/** The maximum number of segments in one output line. The child list of a znode can have far more. */
 const MAX_SEGMENTS_PER_LINE = 4_000;
 const MAX_CHARACTERS_PER_LINE = 100_000;
 

@@ -19,6 +19,8 @@ export interface ConsolePanelDeps extends JobSessionDeps {
 }
 
 /**
+ * Opens a dedicated session for a console panel.
+ *
  * @param hosts A subset of the connection's servers, or null for all of them.
  * @throws ConsoleError if `hosts` names a server outside the connection.
  */

@@ -27,7 +27,11 @@ interface WriteProposal {
   readonly session?: ConsoleSession;
 }
 
-/** @throws ConsoleError if the session is read-only. */
+/**
+ * Rejects a write on a read-only session.
+ *
+ * @throws ConsoleError if the session is read-only.
+ */
 export function throwIfSessionReadOnly({ readOnly, name }: ConsoleSession): void {
   if (readOnly) throw createCommandError('readOnly', { name });
 }

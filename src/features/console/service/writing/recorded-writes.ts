@@ -1,6 +1,7 @@
 /**
- * Sends the console's single writes and transactions with their before-images. A command without a version is sent with
- * the version of its image and repeated on a conflict, so that History has exactly the state that it overwrote.
+ * Sends the console's writes and records the previous state of each znode (its before-image) in History. If the user
+ * gave no version, the write uses the version of the before-image and is retried on a conflict. History therefore holds
+ * exactly the state that was overwritten.
  */
 
 import type { MultiOp } from '../../../../core/client/api.ts';
@@ -20,7 +21,10 @@ import { confirmWrite, type WriteRiskLevel } from './confirm-write.ts';
 import { toOperationInfo, pushUndoEntry } from './undo-stack.ts';
 
 const ANY_VERSION = -1;
-/** After this many conflicts the write is sent without a version, as zkCli sends it. */
+/**
+ * The maximum number of retries after a version conflict. After that, the write is sent without a version check, as
+ * zkCli does.
+ */
 const MAX_CONFLICTS = 5;
 
 /**
@@ -51,7 +55,8 @@ export function warnIfNotUndoable(
   let result = weight;
   for (const image of images) {
     const obstacle = findUndoObstacle(image);
-    // A session that cannot read the whole ACL lacks ADMIN, and the server will refuse to set it.
+    // Skip the warning for setAcl. If the session cannot read the whole ACL, it lacks ADMIN and the server rejects the
+    // write anyway.
     if (obstacle === null || image.action === 'setAcl') continue;
     call.warn(`cannotUndo.${obstacle}`, { path: image.path });
     result = 'risky';
@@ -140,7 +145,7 @@ export async function confirmAndSendTransaction(
   }
 }
 
-/** Runs a write and makes it the next one to undo, unless it certainly had no effect. */
+/** Runs a write and pushes it onto the undo stack. A failed write is pushed only if it may have been applied. */
 async function rememberWrite<T>(
   call: CommandInvocation,
   path: string,

@@ -171,8 +171,8 @@ async function previewJob(
         sample.push({ path, action });
     },
   );
-  // A copy with a masked ACL would lock out the users who may change it, so that it could be neither filled nor
-  // repaired.
+  // Refuse to copy a znode whose ACL has masked digest ids. No user would match those ids, so nobody could write to the
+  // copy or fix its ACL.
   if (masked[0] !== undefined) throw createCommandError('aclNotCopied', { path: masked[0] });
   return { preview, sample };
 }

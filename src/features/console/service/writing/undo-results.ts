@@ -1,6 +1,6 @@
 /**
- * Builds the JSON results of `undo`. Scripts rely on their shape: one object with the counts of the znodes that are
- * restored, followed by one with `deleted` and `left` for the znodes that the command had created.
+ * Builds the JSON results of `undo`, whose shape scripts rely on. The first object counts the restored znodes. The
+ * second covers the znodes that the undone command had created, and has the fields `deleted` and `left`.
  */
 
 import { findCommonAncestor } from '../../../../core/model/znode-path.ts';

@@ -44,8 +44,8 @@ export function pushUndoEntry(
 }
 
 /**
- * Prints how to undo a write of many znodes. A script is given the operation id, because its next call runs in a new
- * console.
+ * Prints how to undo a write of many znodes. For a script, the hint includes the operation id, because a later `undo`
+ * runs in a new console with an empty undo stack.
  */
 export function printUndoHint(call: CommandInvocation): void {
   const id = call.state.writes.at(-1)?.operationId?.slice(0, UNDO_ID_LENGTH);

@@ -1,5 +1,8 @@
 <script setup lang="ts">
-/** Sessions that wait for each other. A deadlock is only inferred, so this panel does not offer to break a lock. */
+/**
+ * The side panel that shows a cycle of sessions that wait for each other's locks. A deadlock is only inferred, so this
+ * panel does not offer to break a lock.
+ */
 import { computed } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useText } from '../../../../app/view/i18n/use-text.ts';

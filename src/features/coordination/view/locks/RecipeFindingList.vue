@@ -11,7 +11,7 @@ import { useDialogsStore } from '../../../../app/view/stores/dialogs.ts';
 import FindingRow from '../../../../app/view/components/patterns/FindingRow.vue';
 import { useRecipeFindingText } from './use-recipe-finding-text.ts';
 
-/** More rows would push the table off the screen. */
+/** The number of findings shown at first. More rows would push the table off the screen. */
 const INITIAL_ROW_COUNT = 5;
 const ROW_COUNT_STEP = 50;
 

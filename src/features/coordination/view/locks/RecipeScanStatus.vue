@@ -10,7 +10,7 @@ import { useText } from '../../../../app/view/i18n/use-text.ts';
 import { useConnectionsStore } from '../../../../app/view/stores/connections.ts';
 import { useCoordinationStore } from '../store.ts';
 
-/** Longer lists of scanned paths are cut off with an ellipsis. */
+/** The maximum number of scanned paths that are listed. An ellipsis replaces the rest. */
 const MAX_PATHS_SHOWN = 4;
 
 const { connectionId } = defineProps<{ connectionId: string }>();

@@ -23,8 +23,8 @@ const GROUP_BY_KIND: Readonly<Record<DetectedRecipe['kind'], LockTableGroup | nu
 export const getLockTableGroup = ({ kind }: DetectedRecipe): LockTableGroup | null => GROUP_BY_KIND[kind];
 
 /**
- * Whether the UI may offer to break the lock. For znodes of a detected application, only that application's lens
- * recommends changes.
+ * Returns whether the UI may offer to break the lock by deleting the holder's znode. This is never offered for znodes
+ * that belong to a known product such as Kafka.
  */
 export const isLockBreakable = (one: DetectedRecipe): boolean =>
   (getLockTableGroup(one) === 'locks' || getLockTableGroup(one) === 'elections') &&

@@ -47,7 +47,8 @@ const submitted = ref<boolean>(false);
 const busy = ref<boolean>(false);
 const failure = shallowRef<Failure | null>(null);
 
-// Dubbo's consumers cannot read an application instance that has no payload.
+// Returns whether this dialog cannot register instances of the service. For example, instances of a Dubbo application
+// need a payload that the dialog does not write.
 const hasUnsupportedFormat = ({ madeBy, holders, holdersTotal }: DetectedRecipe): boolean =>
   (madeBy === null && holdersTotal > 0) || holders.some(({ instance }) => instance?.framework === 'Dubbo');
 const suggestions = computed(() =>

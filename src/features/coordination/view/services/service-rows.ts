@@ -44,7 +44,7 @@ const DUBBO_DEFAULT_WARMUP_MS = 600_000;
 export const getDubboLoadBalanceRule = (one: RecipeParticipantInfo): string =>
   getMetadataValue(one, 'loadbalance') ?? 'random';
 
-/** A provider's weight grows linearly during its warm-up (AbstractLoadBalance.getWeight). */
+/** Returns a provider's current weight, which grows linearly during its warm-up (AbstractLoadBalance.getWeight). */
 function getDubboWeight(provider: RecipeParticipantInfo, nowMs: number): number {
   const weight = Math.max(0, Number(getMetadataValue(provider, 'weight') ?? DUBBO_DEFAULT_WEIGHT));
   const warmupMs = Number(getMetadataValue(provider, 'warmup') ?? DUBBO_DEFAULT_WARMUP_MS);

@@ -140,7 +140,9 @@ async function checkLog(
     );
 }
 
-/** If a log from another ensemble overlaps no other log, only its timestamps can reveal it. */
+/**
+ * Reports a log that starts more than a day before the previous log ends. Such a log may come from another ensemble.
+ */
 async function checkDates({ dir, baseZxid, readOptions }: DataDirCheckContext): Promise<DataDirCheckProblem[]> {
   const problems: DataDirCheckProblem[] = [];
   let previousMs = 0;
@@ -158,6 +160,8 @@ async function checkDates({ dir, baseZxid, readOptions }: DataDirCheckContext): 
 }
 
 /**
+ * Checks every transaction log for damage and naming problems.
+ *
  * @throws UsageError FileFailed if a log cannot be read.
  * @throws CancelledError if the signal is cancelled.
  */

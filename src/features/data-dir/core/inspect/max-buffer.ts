@@ -20,6 +20,8 @@ const OLD_ALLOWANCE_BYTES = 1_024;
 export const DEFAULT_MAX_RECORD_BYTES = 2 * DEFAULT_MAX_BUFFER;
 
 /**
+ * Reports a record that may be too large for a server to read.
+ *
  * @param maxBuffer The server's jute.maxbuffer, or null if it is not known.
  * @param hasDigests Whether the files were written by 3.6 or later.
  */

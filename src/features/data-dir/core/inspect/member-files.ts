@@ -13,7 +13,7 @@ function parseNumber(text: string): number | null {
 }
 
 async function checkEpochs(dir: DataDir, dataEpoch: number, isMember: boolean): Promise<DataDirCheckProblem[]> {
-  // A standalone server ignores the epoch files.
+  // A standalone server ignores the epoch files, so a problem is confirmed only for an ensemble member.
   const reject = (file: string, detail: string): DataDirCheckProblem =>
     createDataDirProblem('epoch', { fatal: true, file, detail, confidence: isMember ? 'confirmed' : 'inferred' });
   const problems: DataDirCheckProblem[] = [];
@@ -35,7 +35,11 @@ async function checkEpochs(dir: DataDir, dataEpoch: number, isMember: boolean): 
   return accepted < current ? [reject('acceptedEpoch', `${accepted} < ${current}`)] : problems;
 }
 
-/** @throws UsageError FileFailed if a file cannot be read. */
+/**
+ * Checks that `myid` and the epoch files are valid and match the data.
+ *
+ * @throws UsageError FileFailed if a file cannot be read.
+ */
 export async function checkMyidAndEpochFiles({ dir, past }: DataDirCheckContext): Promise<DataDirCheckProblem[]> {
   const myid = await dir.readSmallFile('myid');
   const problems = await checkEpochs(dir, getZxidEpoch(past?.zxid ?? 0n), myid !== null);

@@ -20,7 +20,7 @@ export interface DataDirCheckProblem extends DataDirFileProblem {
   readonly castsDoubt: boolean;
 }
 
-/** A problem is confirmed and not fatal, unless `fields` says otherwise. */
+/** Creates a problem. By default it is confirmed and not fatal; `fields` can override both. */
 export function createDataDirProblem(
   reason: DataDirProblemReason,
   fields: Partial<Omit<DataDirCheckProblem, 'code' | 'reason'>> = {},

@@ -19,8 +19,8 @@ interface SnapshotReport {
 }
 
 /**
- * A snapshot newer than the one that the tree was built from failed to load, possibly because of an invalid structure.
- * Only loading it into a tree can detect that.
+ * Returns the target into which a snapshot is read. A snapshot that is newer than the one in use must have failed to
+ * load. It is loaded into a real tree, because only that detects an invalid tree structure.
  */
 function createTarget({ past }: DataDirCheckContext, snapshot: SnapshotFile): Partial<SnapshotTarget> {
   if (past?.snapshot != null && (past.snapshot === snapshot || snapshot.zxid < past.snapshot.zxid)) return {};
@@ -42,13 +42,16 @@ async function classifyDamage({ past, baseZxid }: DataDirCheckContext, { file, z
     fatal,
     file: file.name,
     detail,
-    // A snapshot from the start of an epoch may hold nothing that the logs lack.
+    // A snapshot taken at the start of an epoch may contain only changes that are also in the logs, so data loss is not
+    // certain.
     confidence: fatal && getZxidCounter(zxid) === 0 ? 'inferred' : 'confirmed',
     castsDoubt: isLoaded,
   });
 }
 
 /**
+ * Checks every snapshot for damage and naming problems.
+ *
  * @throws UsageError FileFailed if a snapshot cannot be read.
  * @throws CancelledError if the signal is cancelled.
  */

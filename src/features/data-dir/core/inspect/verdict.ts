@@ -56,7 +56,8 @@ export function decideStartupVerdict(
   const confidence = rateVerdict(context, problems);
   const fatal = problems.filter((problem) => problem.fatal);
   if (fatal.length === 0) return { starts: true, confidence, remedies: [] };
-  // Every remedy would either keep the foreign transactions or discard the server's own.
+  // Recommend nothing if a log may be from another ensemble. Each remedy could keep the wrong transactions or discard
+  // the right ones.
   if (replaysSuspectLog(problems)) return { starts: false, confidence, remedies: [] };
 
   // A skipped file may contain the data that seems to be lost.
@@ -73,7 +74,7 @@ export function decideStartupVerdict(
     past?.precision === 'exact' &&
     !hasUnreadData &&
     !fatal.some(({ reason }) => DATA_LOSS_REASONS.includes(reason));
-  // A repaired copy would still have the invalid myid, or the oversized value if it is still in the tree.
+  // A repaired copy does not fix an invalid myid, or a value that is too large and still in the tree.
   const copyHelps = !fatal.some(
     ({ reason, detail }) => reason === 'myid' || (reason === 'tooLarge' && !detail.startsWith('closeSession')),
   );

@@ -3,7 +3,7 @@
  * match.
  */
 
-/** This gives a false positive rate of about 1 in 1,000. */
+/** The filter size per key, which gives a false positive rate of about 1 in 1,000. */
 const BYTES_PER_KEY = 2;
 const PROBES = 6;
 const FNV_OFFSET = 0x811c_9dc5;
@@ -11,9 +11,12 @@ const FNV_PRIME = 0x0100_0193;
 const SLASH = 0x2f;
 
 /**
- * What a key records. For a path: its data was set (`value`), it changed in another way (`node`), or a descendant
- * changed (`below`). For a session: it has any transaction (`acted`), or it was opened, was closed or created an
- * ephemeral znode (`introduced`).
+ * The kinds of key in a Bloom filter.
+ * - `value`: the data of this znode was set.
+ * - `node`: this znode changed in another way.
+ * - `below`: a descendant of this znode changed.
+ * - `acted`: this session has a transaction.
+ * - `introduced`: this session was opened or closed, or created an ephemeral znode.
  */
 export const BloomKeyRole = { value: 1, node: 2, below: 3, acted: 4, introduced: 5 } as const;
 

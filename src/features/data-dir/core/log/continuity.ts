@@ -1,8 +1,7 @@
 /**
- * Finds logs that overlap no other log but come from another ensemble's history. Every create of a top-level znode
- * records the root's cversion, which can only grow, even across purged logs, elections and clock changes. A decrease is
- * therefore a contradiction. The result is only an inference, because the files do not show which side is the foreign
- * one.
+ * Finds logs that come from another ensemble but overlap no other log. Every create of a top-level znode records the
+ * root's cversion. That number only grows, even across purged logs, elections and clock changes. If it decreases
+ * between two logs, one of them is foreign, but the files do not show which one.
  */
 
 import type { CancelSignal } from '../../../../core/base/signal.ts';
@@ -42,7 +41,10 @@ interface ConflictSide {
 const HEAD_BYTES = 256 * 1024;
 const MAX_LOGS_PER_CHAIN = 3;
 const MAX_LOGS_READ = 64;
-/** A leader without a quorum steps down after syncLimit ticks, which is far less than this. */
+/**
+ * The longest time for which a leader is assumed to log proposals without committing them. A leader without a quorum
+ * steps down much sooner, after syncLimit ticks.
+ */
 const MAX_UNCOMMITTED_MS = 10 * 60_000;
 
 function groupIntoChains(logs: readonly TxnLogWithRange[]): LogChain[] {
@@ -58,8 +60,10 @@ function groupIntoChains(logs: readonly TxnLogWithRange[]): LogChain[] {
 }
 
 /**
- * @param initialDigest The digest of a new tree. It covers the root's stat, so a tree that was emptied has a different
- *   digest.
+ * Reads the root's cversion from the transactions at the start of a log.
+ *
+ * @param initialDigest The digest of a new tree, whose root has cversion 0. A tree that was emptied has a different
+ *   digest, because the digest covers the root's stat.
  */
 async function readRootVersions(file: DataDirFile, initialDigest: bigint): Promise<RootVersion[]> {
   const head = await readDataFileRange(file, LOG_HEADER_BYTES, Math.min(file.bytes, HEAD_BYTES));
@@ -74,7 +78,10 @@ async function readRootVersions(file: DataDirFile, initialDigest: bigint): Promi
   return versions;
 }
 
-/** A SNAP sync writes a snapshot, and leaves the proposals that were never committed in the log. */
+/**
+ * Returns whether a logged transaction may never have been committed. Such proposals stay in a follower's log after a
+ * SNAP sync, which writes a snapshot instead of truncating the log.
+ */
 function mayBeUncommitted(
   { zxid, atMs }: RootVersion,
   { last }: LogChain,
@@ -119,7 +126,8 @@ function chooseSuspects(contradictions: readonly ConflictSide[][], snapshotZxids
 }
 
 /**
- * Reads only the beginning of a limited number of logs, and nothing if all zxids are consecutive.
+ * Finds the logs that may be from another server or ensemble. It reads only the beginning of a limited number of logs,
+ * and nothing if all zxids are consecutive.
  *
  * @param logs The logs in use, sorted by their first zxid.
  * @throws UsageError FileFailed if a log cannot be read.

@@ -1,12 +1,12 @@
 /**
- * Groups the consecutive deletes of a session into runs, so that a `deleteall` with thousands of transactions appears
+ * Groups the consecutive deletes of a session into bursts, so that a `deleteall` with thousands of transactions appears
  * as one action.
  */
 
 import type { DeletionBurst } from '../../contract.ts';
 import { isInSubtree } from '../../../../core/model/znode-path.ts';
 
-/** A longer pause between two deletes starts a new run. */
+/** The longest pause between two deletes of the same burst. */
 const MAX_PAUSE_MS = 5_000;
 export const MAX_DELETION_RUNS = 200;
 
@@ -22,7 +22,7 @@ export class DeletionRunCollector {
   #runs: DeletionBurst[] = [];
   #limit = 10 * MAX_DELETION_RUNS;
 
-  /** Adds a single delete, or a run from another log. Calls must be in zxid order. */
+  /** Adds a single delete, or a whole burst from a log's index. Calls must be in zxid order. */
   add(next: DeletionBurst): void {
     const last = this.#lastRunBySession.get(next.session);
     if (last !== undefined && next.firstMs - last.lastMs <= MAX_PAUSE_MS) {
@@ -41,12 +41,12 @@ export class DeletionRunCollector {
     for (const retained of this.#runs) this.#lastRunBySession.set(retained.session, retained);
   }
 
-  /** Returns the largest runs, sorted by size and then newest first. */
+  /** Returns the largest bursts, sorted by size and then newest first. */
   getLargestRuns(): DeletionBurst[] {
     return this.#runs.toSorted((a, b) => b.nodes - a.nodes || b.lastMs - a.lastMs).slice(0, MAX_DELETION_RUNS);
   }
 
-  /** Returns the largest runs and the runs that may continue in an adjacent log, oldest first. */
+  /** Returns the largest bursts, and the bursts that may continue in an adjacent log. The oldest comes first. */
   getRetainedRuns(): DeletionBurst[] {
     const largest = new Set(this.getLargestRuns());
     const beginMs = this.#runs[0]?.firstMs ?? 0;

@@ -22,7 +22,7 @@ export class LogIndexBuilder {
   readonly #sessions = new Set<bigint>();
   readonly #deletions = new DeletionRunCollector();
   /**
-   * The paths of ephemeral znodes. Deleting one usually just releases a lock, so it does not count as a deletion run.
+   * The paths of ephemeral znodes. Deleting one usually just releases a lock, so it is not counted in a deletion burst.
    */
   readonly #ephemerals = new Set<string>();
   #block: { -readonly [K in keyof LogBlock]: LogBlock[K] } | null = null;

@@ -50,7 +50,7 @@ const LogIndex = defineRecordCodec('LogIndex', {
   deletions: defineVectorCodec(
     defineRecordCodec('DeletionRun', { ...range, session: longCodec, path: ustringCodec, nodes: intCodec }),
   ),
-  /** Contains at most one entry. */
+  /** The first damage in the log. The list is empty if the log is intact, and never has more than one entry. */
   damages: defineVectorCodec(
     defineRecordCodec('Damage', { offset: longAsNumber, what: ustringCodec, torn: boolCodec, entriesAfter: intCodec }),
   ),
@@ -69,7 +69,11 @@ export function encodeLogIndex(index: LogIndex): Uint8Array {
   return encodeJute(ChecksummedIndex, { version: VERSION, checksum: adler32(bytes), index: bytes });
 }
 
-/** @returns Null if the index is corrupt or has another format version. */
+/**
+ * Decodes a stored index.
+ *
+ * @returns Null if the index is corrupt or has another format version.
+ */
 export function decodeLogIndex(bytes: Uint8Array): LogIndex | null {
   try {
     const { version, checksum, index } = decodeJute(ChecksummedIndex, bytes);

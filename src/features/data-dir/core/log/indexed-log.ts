@@ -52,7 +52,7 @@ export class IndexedTxnLog {
   }
 
   /**
-   * Scans the whole log, unless indexing has already computed the statistics.
+   * Returns the statistics of this log. It scans the whole log, unless indexing has already computed them.
    *
    * @throws UsageError FileFailed if the log cannot be read.
    * @throws CancelledError if the signal is cancelled.
@@ -84,7 +84,11 @@ export class IndexedTxnLog {
     }
   }
 
-  /** @throws UsageError FileFailed if the file cannot be read, or has changed since it was indexed. */
+  /**
+   * Reads the transactions of one block.
+   *
+   * @throws UsageError FileFailed if the file cannot be read, or has changed since it was indexed.
+   */
   async read(block: LogBlock): Promise<Transaction[]> {
     const txns = Array.from(
       parseLogEntries(await readDataFileRange(this.file, block.offset, block.end), block.offset, block.end),

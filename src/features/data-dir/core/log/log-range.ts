@@ -24,6 +24,8 @@ function parseEntryHeader(bytes: Uint8Array): TxnHeader | null {
 }
 
 /**
+ * Reads the header of the first transaction in a log.
+ *
  * @returns Null if the log has no readable first transaction.
  * @throws UsageError FileFailed if the file cannot be read.
  */

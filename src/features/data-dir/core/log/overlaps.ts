@@ -18,10 +18,17 @@ export interface TxnLogWithRange extends LogFileZxidRange {
 
 type Pair = readonly [earlier: TxnLogWithRange, later: TxnLogWithRange];
 
-/** A server starts a new log within a few transactions of each snapshot. */
+/**
+ * The maximum number of transactions between a snapshot and the start of the next log. A server starts a new log
+ * whenever it takes a snapshot.
+ */
 const ROLL_DISTANCE = 2n;
 
-/** @param logs The logs, sorted by their first zxid. */
+/**
+ * Returns every pair of logs whose zxid ranges overlap.
+ *
+ * @param logs The logs, sorted by their first zxid.
+ */
 function findOverlaps(logs: readonly TxnLogWithRange[]): Pair[] {
   return logs.flatMap((earlier, index) => {
     const pairs: Pair[] = [];
@@ -79,7 +86,8 @@ function findRedundant([earlier, later]: Pair): TxnLogWithRange | null {
 }
 
 /**
- * Only logs that seem to overlap are indexed. Throws the same errors as `IndexedTxnLog.index`.
+ * Decides which overlapping logs to skip. Only logs that seem to overlap are indexed. Throws the same errors as
+ * `IndexedTxnLog.index`.
  *
  * @param probed The logs, sorted by their first zxid.
  * @returns The logs to skip.

@@ -26,8 +26,8 @@ const KINDS: Readonly<Record<Exclude<TxnBody['type'], 13 | 14>, TxnChangeKind>> 
 };
 
 /**
- * A failed multi has no effect and becomes a single error. A closeSession becomes one operation for each ephemeral
- * znode that it lists.
+ * Returns the operations of a transaction. A failed multi yields a single error operation. A closeSession yields one
+ * operation for each ephemeral znode that it lists.
  */
 export function listTxnOperations(body: TxnBody): readonly TxnOperation[] {
   if (body.type === OpCode.check) return [];

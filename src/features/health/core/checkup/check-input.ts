@@ -7,7 +7,7 @@ import type { Acl } from '../../../../core/model/acl.ts';
 import type { EnsembleMember } from '../../../../core/model/server-address.ts';
 import type { AlertRuleInput } from '../rules/violations.ts';
 
-/** The details of a server that is serving. A field is null if the server did not report it. */
+/** The data that the health checks collect from one running server. A field is null if the server did not report it. */
 export interface HealthCheckServerDetails {
   readonly status: ServerStatus;
   /** The server's settings, keyed by their names in the output of `conf`. */
@@ -31,16 +31,16 @@ export interface HealthCheckInput extends AlertRuleInput {
   readonly details: readonly HealthCheckServerDetails[];
   /** The ensemble's members. Empty for a standalone server, or if the configuration is unknown. */
   readonly members: readonly EnsembleMember[];
-  /** Null if no ACL could be read. */
+  /** The ACLs of the root and its children, or null if no ACL could be read. */
   readonly acls: TopLevelAcls | null;
-  /** Null if the quotas could not be read. `more` is true if the list is incomplete. */
+  /** The quotas, or null if they could not be read. `more` is true if the list is incomplete. */
   readonly quotas: { readonly quotas: readonly Quota[]; readonly more: boolean } | null;
 }
 
 export type HealthCheckUnknownReason = NonNullable<HealthCheckResult['reason']>;
 
 /**
- * The outcome of a check: its findings (empty if it passed), the reason why the result is unknown, or null if its input
- * is missing.
+ * The outcome of one health check. An array holds the findings, and is empty if the check passed. A string is the
+ * reason why the result is unknown. Null means that the check's input is missing.
  */
 export type HealthCheckOutcome = HealthFinding[] | HealthCheckUnknownReason | null;

@@ -15,17 +15,18 @@ import { toComparableVersion } from './security-advisories.ts';
 import { ENSEMBLE_SETUP_CHECKS } from './setup-checks.ts';
 
 interface Requirements {
-  /** The four-letter commands that provide the input. */
+  /** The four-letter commands that provide the input of the check. */
   readonly command?: string;
-  /** The first ZooKeeper release that provides the input. */
+  /** The first ZooKeeper release that provides the input of the check. */
   readonly release?: string;
   /** Whether the check can pass only with input from every member. */
   readonly everyServer?: true;
   /**
-   * Set if ClickHouse Keeper lacks the checked feature (`absent`), or has it but does not report on it (`unreported`).
+   * How the check is limited on ClickHouse Keeper. `absent` means that Keeper lacks the feature, and `unreported` means
+   * that Keeper reports nothing about it.
    */
   readonly keeper?: 'absent' | 'unreported';
-  /** Whether a pass depends on an assumption, so that its confidence is only `inferred`. */
+  /** Whether a passing result rests on an assumption. Such a result has the confidence `inferred`. */
   readonly inferredPass?: true;
 }
 
@@ -73,7 +74,10 @@ const ENSEMBLE_ONLY_CHECKS: readonly HealthCheckName[] = [
 const isSetupCheck = (check: HealthCheckName): check is keyof typeof ENSEMBLE_SETUP_CHECKS =>
   check in ENSEMBLE_SETUP_CHECKS;
 
-/** Returns the result of every applicable check, most severe first. The durations of alert rules are ignored. */
+/**
+ * Returns the result of every applicable check, most severe first. A rule violation counts immediately, regardless of
+ * how long the alert rule requires it to last.
+ */
 export function evaluateHealthChecks(rules: AlertRulesConfig, input: HealthCheckInput): HealthCheckResult[] {
   const violations = findRuleViolations(rules, input);
   return HEALTH_CHECK_NAMES.filter((check) => appliesTo(check, rules, input))
@@ -95,8 +99,8 @@ function appliesTo(
   if (status.servers.length === 1 && health.verdict === 'single' && ENSEMBLE_ONLY_CHECKS.includes(check)) return false;
   switch (check) {
     case 'login':
-      // This check is shown only if it fails. It cannot pass, because a server accepts a wrong digest password
-      // silently.
+      // The login check is shown only if it fails. Success cannot be verified, because a server silently accepts a
+      // wrong digest password.
       return session === 'loginFailed' || session === 'loginMissing';
     case 'path':
       return rules.paths.length > 0;
@@ -165,8 +169,8 @@ function checkRuleInput(
 }
 
 /**
- * Returns whether a server in the connect string did not report its state, or the ensemble has members that are not in
- * it.
+ * Returns whether data is missing for some server. Either a server in the connect string did not report its state, or
+ * the connect string omits a member of the ensemble.
  */
 function lacksServers({ details, members, health }: HealthCheckInput, listed: number): boolean {
   return health.verdict === 'member' || details.length < Math.max(listed, members.length, health.all);
@@ -193,7 +197,8 @@ function toCheckResult(check: HealthCheckName, result: HealthCheckOutcome, input
 }
 
 function getPassConfidence(check: HealthCheckName, { status: { members } }: HealthCheckInput): Confidence {
-  // If the members' names differ from those in the connect string, only their number was compared.
+  // If the configuration and the connect string use different host names, only the numbers of servers could be
+  // compared.
   if (check === 'listed') return members?.every(({ server }) => server !== null) ? 'confirmed' : 'inferred';
   return REQUIREMENTS[check].inferredPass ? 'inferred' : 'confirmed';
 }
@@ -215,7 +220,8 @@ function isAnsweredByAll(command: string, { details, sample, status }: HealthChe
 }
 
 function findRequiredRelease(check: HealthCheckName, { details }: HealthCheckInput): string | undefined {
-  // Before 3.6, mntr has only the proposal sizes of a leader, so a standalone server reports no sizes.
+  // A standalone server reports packet sizes only since 3.6. Before that, `mntr` had only the proposal sizes of a
+  // leader.
   if (check === 'packet' && details.some((detail) => detail.status.role === 'standalone')) return '3.6';
   return REQUIREMENTS[check].release;
 }

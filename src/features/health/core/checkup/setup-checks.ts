@@ -33,13 +33,16 @@ const SHARED_SETTINGS = [
   'electionTimeoutLowerBoundMs',
   'electionTimeoutUpperBoundMs',
 ];
-/** Three snapshots and their logs take far less disk space than `bytes` plus `factor` times the data size. */
+/**
+ * The disk usage above which old snapshots are assumed not to be purged: `bytes` plus `factor` times the data size.
+ * Three snapshots and their logs take far less space.
+ */
 const PURGED_DISK_LIMIT = { bytes: 2e9, factor: 20 };
 const MAX_SNAPSHOT_AGE_MS = 7 * MS_PER_DAY;
 const MAX_EXPIRIES_PER_HOUR = 20;
 const MIN_NEW_CONNECTIONS = 20;
 
-/** Runs a check on each server and reports the worst finding. It passes only if every server replied. */
+/** Runs a check on each server and reports the worst finding. The check passes only if every server replied. */
 function checkEachServer(
   { details }: HealthCheckInput,
   check: (detail: HealthCheckServerDetails, server: string) => HealthCheckOutcome,

@@ -28,11 +28,17 @@ const buildZooscopeSelector = ({ job }: PrometheusExportTarget, name: string, ex
   `zooscope_${name}{job=${quote(`${job}-zooscope`)}${extraLabels}}`;
 const hasPrometheusProvider = ({ release }: PrometheusExportTarget): boolean =>
   toComparableVersion(release) >= toComparableVersion('3.6');
-/** Servers before 3.6 have no Prometheus endpoint. Their exporters use the `mntr` names, which start with `zk_`. */
+/**
+ * Builds the PromQL selector for a server metric. Servers before 3.6 have no Prometheus endpoint, and external
+ * exporters use the `mntr` names, which start with `zk_`.
+ */
 const buildServerSelector = (target: PrometheusExportTarget, name: string, extraLabels = ''): string =>
   `${hasPrometheusProvider(target) ? '' : 'zk_'}${name}{job=${quote(target.job)}${extraLabels}}`;
 
-/** Returns a PromQL query for each metric that the release provides. Each query yields the metric's own unit. */
+/**
+ * Returns a PromQL query for each metric that the ZooKeeper release provides. A query returns values in the unit that
+ * `HEALTH_METRICS` defines.
+ */
 export function buildPrometheusQueries(target: PrometheusExportTarget): Partial<Record<HealthMetricName, string>> {
   const selector = (name: string, extraLabels = ''): string => buildServerSelector(target, name, extraLabels);
   const rate = (name: string): string => `rate(${selector(name)}[2m])`;
@@ -58,8 +64,8 @@ export function buildPrometheusQueries(target: PrometheusExportTarget): Partial<
   const window = `[${ALERT_RULE_WINDOW_MS / MS_PER_MINUTE}m]`;
   const ifIncreased = (name: string): string => `(${selector(name)} and delta(${selector(name)}${window}) > 0)`;
   const mismatches = `increase(${counter('digest_mismatches_count')}${window})`;
-  // 3.6 has no leader_unavailable_time. Every voter counts each election, but a follower also counts its own rejoins, so
-  // the minimum is taken. Observers count nothing.
+  // ZooKeeper 3.6 has no leader_unavailable_time, so election_time_count is used. Every voter counts each election, and
+  // observers count none. A follower also counts its own rejoins, so the lowest count is taken.
   const electionCount = selector('election_time_count');
   const elections =
     toComparableVersion(target.release) >= toComparableVersion('3.7')
@@ -76,8 +82,8 @@ export function buildPrometheusQueries(target: PrometheusExportTarget): Partial<
     packet: `100 * max by (job) (${write} > ${reply} or ${reply} or ${write}) / ${target.packetBytesMax}`,
     expired: `sum by (job) (increase(${counter('stale_sessions_expired')}${window}))`,
     elections: `floor(${elections})`,
-    // The embedded server has no unrecoverable_error_count. A sum with a missing series is empty, so the query falls
-    // back to the mismatches.
+    // The embedded server has no unrecoverable_error_count. In PromQL, a sum with a missing series is empty, so the
+    // query falls back to the digest mismatches alone.
     errors: `(${mismatches} + increase(${counter('unrecoverable_error_count')}${window}) or ${mismatches})`,
   };
 }
@@ -163,7 +169,10 @@ function formatAlertLines(
   ];
 }
 
-/** Returns a file for Prometheus's `rule_files`. A rule whose metric the release lacks is written as a comment. */
+/**
+ * Formats the alert rules as a file for Prometheus's `rule_files`. If the ZooKeeper release lacks a rule's metric, a
+ * comment replaces the rule.
+ */
 export function formatPrometheusRules(rules: AlertRulesConfig, target: PrometheusExportTarget): string {
   const builtIn = ALERT_RULE_NAMES.filter((rule) => rules.settings[rule].on).flatMap((rule) => {
     const { limit, forMs } = rules.settings[rule];

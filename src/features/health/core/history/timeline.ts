@@ -21,7 +21,7 @@ const collectServers = (samples: readonly HealthSample[]): string[] => [
 ];
 
 /**
- * Aggregates several samples into one, which has the time of the last.
+ * Aggregates several samples into one. The result has the timestamp of the last sample.
  *
  * @param samples At least one sample.
  * @param servers Every server that occurs in the samples.
@@ -85,7 +85,8 @@ export class HealthTimeline {
       dropBefore(this.#events, own.atMs - DOWNSAMPLED_RETENTION_MS);
     }
     this.#currentInterval.push(own);
-    // Samples that are loaded from disk have already been downsampled.
+    // When raw samples are loaded from disk, the aggregate of their interval already exists and must not be added
+    // again.
     if (
       downsampled === null ||
       this.#downsampled.findLast(({ atMs }) => atMs <= downsampled.atMs)?.atMs === downsampled.atMs
@@ -104,7 +105,10 @@ export class HealthTimeline {
     if (this.#events.push(event) > MAX_HEALTH_EVENTS) this.#events.shift();
   }
 
-  /** Returns the start of the current period without sampling gaps or alerts, or null if there are no samples. */
+  /**
+   * Returns the time since which the ensemble has been monitored without interruption and without any alert, or null if
+   * there are no samples.
+   */
   quietSinceMs(): number | null {
     const isFirst = ({ joined }: HealthSample): boolean => !joined;
     const first = this.#raw.findLast(isFirst) ?? this.#downsampled.findLast(isFirst) ?? this.#downsampled[0];
@@ -141,8 +145,8 @@ export class HealthTimeline {
   }
 
   /**
-   * Inserts a sample in time order, even if the clock was set back. Consecutive samples share their server list if it
-   * is equal.
+   * Inserts a sample in time order, even if the clock was set back. To save memory, consecutive samples with the same
+   * servers share one array of server names.
    */
   #insert(list: HealthSample[], sample: HealthSample): HealthSample {
     const index = list.findLastIndex(({ atMs }) => atMs <= sample.atMs);

@@ -1,6 +1,6 @@
 /**
- * The English text of each health finding: what it is, why it matters and what to do next. The UI's translations use
- * the same keys.
+ * Defines the English text of each health finding: what the problem is, why it matters and what to do next. The UI's
+ * translations use the same keys.
  */
 
 export const HEALTH_FINDING_TEXTS = {

@@ -22,8 +22,8 @@ const formatList = (names: readonly string[]): string =>
   names.slice(0, MAX_LISTED_NAMES).join(', ') + (names.length > MAX_LISTED_NAMES ? ', …' : '');
 
 /**
- * Returns the parameters for a finding's text templates. `server` is the worst affected server, followed by the number
- * of other servers.
+ * Returns the parameters for a finding's text templates. The `server` parameter names the worst affected server and
+ * counts the others, as in `zk-1 (+2)`.
  */
 export function getFindingTemplateParams(
   { facts, servers, paths }: HealthFinding,
@@ -104,7 +104,10 @@ const FINDING_CODES_BY_VIEW = {
 const findKeyContaining = <Key extends string>(table: Record<Key, readonly string[]>, entry: string): Key | undefined =>
   (Object.keys(table) as Key[]).find((key) => table[key].includes(entry));
 
-/** Returns the view in which the user can investigate a finding. `node` means the znode at the finding's first path. */
+/**
+ * Returns the view in which the user can investigate a finding. The result `node` means that the finding's first path
+ * is opened in the znode editor.
+ */
 export const getViewForFinding = ({ code }: HealthFinding): keyof typeof FINDING_CODES_BY_VIEW | 'health' =>
   findKeyContaining(FINDING_CODES_BY_VIEW, code) ?? 'health';
 
@@ -172,8 +175,8 @@ const ENGLISH_FORMATTER: HealthReportFormatter = {
 };
 
 /**
- * Formats a check that has no findings. A check with an unknown result is worded so that it cannot be mistaken for a
- * pass.
+ * Formats the report line for a check that has no findings. An unknown result is worded so that it cannot be mistaken
+ * for a pass.
  */
 export function formatHealthCheckLine(
   { point, reason, needs = '', confidence }: HealthCheckResult,

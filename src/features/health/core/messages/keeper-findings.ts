@@ -1,4 +1,4 @@
-/** The parts of findings that differ for ClickHouse Keeper, which has no zoo.cfg and no JVM. */
+/** Defines the finding texts that differ for ClickHouse Keeper, which has no zoo.cfg and no JVM. */
 
 export const KEEPER_FINDING_TEXT_OVERRIDES = {
   noLeader: {

@@ -1,7 +1,9 @@
 /**
- * Turns rule violations into alerts. An alert fires only after its rule's duration, and is notified once when it fires
- * and once when it resolves. It does not resolve merely because it cannot be measured, and it is suppressed while an
- * alert for its cause is firing.
+ * Turns rule violations into alerts. An alert fires after its rule has been violated for the configured duration. One
+ * notification is sent when it fires, and one when it resolves.
+ *
+ * A brief lack of measurements does not resolve an alert. An alert is suppressed while another alert that explains it
+ * is firing.
  */
 
 import type { HealthAlert, AlertTransition } from '../../contract.ts';
@@ -16,13 +18,14 @@ import {
 import { BUILT_IN_ALERT_RULES, type AlertRuleDefinition, type AlertRulesConfig } from './rules.ts';
 
 /**
- * An alert resolves only after its rule has been satisfied for this long, so that a flapping problem raises one alert.
+ * How long a rule must be satisfied before its alert resolves. The delay ensures that a flapping problem raises only
+ * one alert.
  */
 const RESOLVE_DELAY_MS = 20 * MS_PER_SECOND;
 const UNMEASURED_MS = 10 * MS_PER_MINUTE;
 /**
- * A pending alert is dropped sooner if it has no measurements. Two slow writes that are far apart do not show that the
- * disk was slow in between.
+ * How long a pending alert is kept without measurements. This is short, because two slow writes that are far apart do
+ * not prove that the disk was slow in between.
  */
 const UNMEASURED_PENDING_MS = MS_PER_MINUTE;
 
@@ -31,7 +34,10 @@ interface TrackedAlert {
   readonly sinceMs: number;
   seenMs: number;
   firing: boolean;
-  /** The alert as it was notified. The notification of its resolution uses the same text. */
+  /**
+   * The alert as it was when its notification was sent, or null if none was sent. The notification about its resolution
+   * reuses this text.
+   */
   notifiedAlert: HealthAlert | null;
 }
 
@@ -125,8 +131,8 @@ export class AlertTracker {
   }
 
   /**
-   * Returns whether an alert for one of the rule's causes is firing, either on one of the same servers or on the
-   * leader.
+   * Returns whether a firing alert explains this violation. That alert must belong to one of the rule's `causes`, and
+   * must affect the leader or one of the violation's servers.
    */
   #isSuppressedByCause(breach: AlertRuleViolation): boolean {
     return (getRuleDefinition(breach).causes ?? []).some((rule) => {

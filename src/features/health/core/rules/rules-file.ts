@@ -25,7 +25,10 @@ export const MAX_ALERT_RECEIVERS = 10;
 /** The maximum size of a rules file. The code that reads the file must enforce it. */
 export const MAX_RULES_FILE_BYTES = 200_000;
 const MAX_LINE_LENGTH = 2_000;
-/** Version 2 adds webhook formats. Rules that use none are written as version 1, which older releases can read. */
+/**
+ * The supported versions of the file format. Version 2 adds webhook formats. Rules without a webhook format are written
+ * as version 1, which older releases can read.
+ */
 const VERSIONS = ['1', '2'];
 
 type ExpectationKey = keyof typeof RULE_SYNTAX_EXPECTATIONS;
@@ -51,7 +54,8 @@ function throwSyntaxError(expected: AlertRuleParseProblem['expected']): never {
 }
 
 /**
- * Formats a problem in English. The line's text is omitted, because it may contain a webhook URL, which is a secret.
+ * Formats a syntax error as an English message. The message omits the invalid line, because the line may contain a
+ * secret webhook URL.
  */
 export function formatRuleParseProblem({ line, expected }: AlertRuleParseProblem): string {
   return `line ${line}: expected ${typeof expected === 'string' ? RULE_SYNTAX_EXPECTATIONS[expected] : FILTER_EXPECTATION_MESSAGES[expected.filter]}`;
@@ -185,8 +189,8 @@ function formatSettingLines(name: AlertRuleName, { on, limit, forMs }: AlertRule
 /**
  * Formats rules in the syntax that `parseAlertRules` accepts.
  *
- * @param includeDefaults Also writes the rules that have default values, which pins them if a later release changes the
- *   defaults.
+ * @param includeDefaults Whether to also write the rules that have default values. They then keep these values if a
+ *   later release changes the defaults.
  */
 export function formatAlertRules(rules: AlertRulesConfig, includeDefaults: boolean): string {
   const settings = ALERT_RULE_NAMES.flatMap((name) => {

@@ -15,7 +15,10 @@ export interface AlertRuleDefinition {
   readonly limit?: readonly [value: number, unit: MetricUnit];
   /** The metric that is compared with the threshold. */
   readonly metric?: HealthMetricName;
-  /** A recovery shorter than this neither restarts the rule's duration nor resolves its alert. */
+  /**
+   * The longest interruption of a violation that is ignored. Such an interruption neither restarts the `forMs` timer
+   * nor resolves the alert.
+   */
   readonly lullMs?: number;
   /**
    * The rules that detect possible causes of this problem. While one of their alerts is firing, this rule's alert is
@@ -26,7 +29,10 @@ export interface AlertRuleDefinition {
 
 const NOISY_RULE_DEFAULTS = { tone: 'wrong', lullMs: 20 * MS_PER_SECOND } as const;
 
-/** Causes are listed before their symptoms and have shorter durations, so that they fire first. */
+/**
+ * The built-in alert rules. A rule that detects a cause comes before the rules for its symptoms and has a shorter
+ * duration, so that it fires first.
+ */
 const RULE_TABLE = {
   unreachable: { tone: 'wrong', forMs: MS_PER_MINUTE },
   leader: { tone: 'wrong', forMs: 15 * MS_PER_SECOND },
@@ -73,7 +79,7 @@ const RULE_TABLE = {
 export type AlertRuleName = keyof typeof RULE_TABLE;
 export const BUILT_IN_ALERT_RULES: Readonly<Record<AlertRuleName, AlertRuleDefinition>> = RULE_TABLE;
 export const ALERT_RULE_NAMES = Object.keys(RULE_TABLE) as readonly AlertRuleName[];
-/** The alerts of these rules repeat what the summary of an ensemble's health already says. */
+/** The rules about whether servers are up. Their alerts repeat what the ensemble's health summary already shows. */
 export const AVAILABILITY_RULE_NAMES: readonly string[] = ['unreachable', 'leader', 'down'];
 
 export interface AlertRuleSetting {

@@ -7,9 +7,10 @@ import type { AlertRuleInput } from './violations.ts';
 import { ALERT_RULE_NAMES, type AlertRuleName, type AlertRulesConfig } from './rules.ts';
 
 /**
- * Lists the enabled rules whose metric no serving server reports.
+ * Lists the enabled rules that cannot fire, because no running server reports their metric.
  *
- * @param hasResources Whether memory and disk usage, which are polled less often, have been read yet.
+ * @param hasResources Whether memory and disk usage have been read yet. They are polled less often than the other
+ *   metrics.
  */
 export function listUnmeasuredRules(
   rules: AlertRulesConfig,

@@ -40,7 +40,10 @@ export type WriteProbeResult =
 export interface PathRuleResult {
   readonly found: number;
   readonly paths: readonly string[];
-  /** Set if the result dates from before an outage. Its alert keeps its state, but the count is not a current value. */
+  /**
+   * Set if the result was obtained before the connection was lost. The rule's alert keeps its state, but `found` is out
+   * of date.
+   */
   readonly stale?: true;
   readonly unchecked: string | null;
   /** Set if the znode at the rule's path does not exist. */
@@ -68,7 +71,8 @@ export interface AlertRuleInput extends Pick<HealthSamplerInput, 'status' | 'hea
 }
 
 /**
- * These findings always depend on an assumption. All others are confirmed unless the caller lowers their confidence.
+ * The finding codes that always rest on an assumption and so have the confidence `inferred`. Other findings are
+ * `confirmed` by default.
  */
 const INFERRED_CODES: ReadonlySet<HealthFindingCode> = new Set([
   // Servers do not report jute.maxbuffer, so the limit is the connection's setting.
@@ -83,7 +87,7 @@ const INFERRED_CODES: ReadonlySet<HealthFindingCode> = new Set([
   'knownFaults',
   // The uptime restarts with each election, but the count of expired sessions does not.
   'flapping',
-  // The age of a connection compares the server's clock with ours.
+  // The age of a connection is computed from the server's clock and the local clock, which may differ.
   'reconnecting',
   // Servers do not report their autopurge settings.
   'noPurge',
@@ -100,12 +104,15 @@ export function createHealthFinding(
   return { code, tone, confidence, servers: [...servers], facts, paths: [] };
 }
 
-/** Marks a finding about ClickHouse Keeper, whose texts must not refer to ZooKeeper's settings. */
+/**
+ * Marks a finding as being about ClickHouse Keeper if the ensemble runs Keeper. The finding's texts then avoid settings
+ * that only ZooKeeper has.
+ */
 export function tagKeeperFinding(finding: HealthFinding, { isKeeper }: ClusterStatus): HealthFinding {
   return isKeeper === true ? { ...finding, facts: { ...finding.facts, product: 'keeper' } } : finding;
 }
 
-/** Returns the violations, with causes listed before their symptoms. */
+/** Returns the rule violations in one sample. Causes are listed before their symptoms. */
 export function findRuleViolations(rules: AlertRulesConfig, input: AlertRuleInput): AlertRuleViolation[] {
   const builtIn = ALERT_RULE_NAMES.filter((rule) => rules.settings[rule].on).flatMap((rule) => {
     const setting = rules.settings[rule];
@@ -130,8 +137,8 @@ const isEnsembleUnreachable = ({ health }: AlertRuleInput): boolean =>
   ['none', 'singleDown', 'singleHangs'].includes(health.verdict);
 
 /**
- * Returns whether a violation that is no longer observed may only be masked by an outage, so that its alert must not
- * resolve.
+ * Returns whether an outage prevents an earlier violation from being observed. The violation may still exist, so its
+ * alert must not resolve.
  */
 export function mayViolationBeHidden({ rule, finding }: AlertRuleViolation, input: AlertRuleInput): boolean {
   if (finding.code === 'diverged') return mayStillDiverge(finding, input);
@@ -141,7 +148,10 @@ export function mayViolationBeHidden({ rule, finding }: AlertRuleViolation, inpu
   );
 }
 
-/** Diverged servers have recovered only when all of them have been compared again. */
+/**
+ * Returns whether servers that had different data may still differ. They count as recovered only after all of them have
+ * been compared again.
+ */
 function mayStillDiverge({ servers }: HealthFinding, { status, previous, states }: AlertRuleInput): boolean {
   const isMissing = (server: string): boolean => states.has(server) && states.get(server) !== 'up';
   return servers.some(isMissing) || compareNodeCounts(status.servers, previous).kind === 'incomparable';
@@ -189,7 +199,7 @@ function evaluateRule(rule: AlertRuleName, { limit }: AlertRuleSetting, input: A
 }
 
 function checkLeader({ health, status }: AlertRuleInput): HealthFinding[] {
-  // For a single server, `health.up` counts it only if it is serving, but a leaderless server is still running.
+  // A single server without a leader is running, but `health.up` does not count it because it is not serving.
   const running = health.verdict === 'singleLeaderless' ? 1 : health.up;
   if (isEnsembleLeaderless(health))
     return [
@@ -214,7 +224,11 @@ function checkLeader({ health, status }: AlertRuleInput): HealthFinding[] {
   ];
 }
 
-/** @returns The findings, or null if the servers could not be compared. */
+/**
+ * Reports servers that have different znode counts at the same zxid.
+ *
+ * @returns The findings, or null if the servers could not be compared.
+ */
 export function findDataDivergence({ status, previous }: AlertRuleInput): HealthFinding[] | null {
   const result = compareNodeCounts(status.servers, previous);
   if (result.kind !== 'different') return result.kind === 'equal' ? [] : null;
@@ -293,7 +307,11 @@ function checkThreshold(
     : [createHealthFinding(code, tone, overLimit, { value: getValue(overLimit[0]), limit, unit })];
 }
 
-/** @returns Null if the rule is satisfied or has not been evaluated. */
+/**
+ * Converts the scan result of a path rule to a finding.
+ *
+ * @returns Null if the rule is satisfied or has not been evaluated.
+ */
 export function evaluatePathRule(
   { text, path, demand, count }: PathAlertRule,
   result: PathRuleResult | undefined,

@@ -3,7 +3,7 @@
 import { decodeUtf8, encodeUtf8 } from '../../../../core/base/utf8.ts';
 import type { Webhook } from './webhook.ts';
 
-/** This is WeCom's limit for a text message. The other services allow more. */
+/** The maximum size of a chat message's text. This is WeCom's limit, and the other services allow more. */
 export const MAX_CHAT_TEXT_BYTES = 2_048;
 const ELLIPSIS = '…';
 
@@ -28,7 +28,7 @@ function truncateText(text: string): string {
   return decodeUtf8(bytes, 0, end) + ELLIPSIS;
 }
 
-/** DingTalk expects the signature in the query, and counts in milliseconds. */
+/** Signs a DingTalk request. The signature goes in the URL's query string, and the timestamp is in milliseconds. */
 function signDingTalkUrl(url: string, secret: string, { nowMs, hmacSha256 }: WebhookSigner): string {
   const timestamp = Math.floor(nowMs);
   const signature = encodeURIComponent(hmacSha256(secret, `${timestamp}\n${secret}`));
@@ -36,7 +36,10 @@ function signDingTalkUrl(url: string, secret: string, { nowMs, hmacSha256 }: Web
   return `${base}${base.includes('?') ? '&' : '?'}timestamp=${timestamp}&sign=${signature}`;
 }
 
-/** Feishu expects the signature in the body, counts in seconds, and signs an empty message. */
+/**
+ * Returns the signature fields for the body of a Feishu request. The timestamp is in seconds, and the HMAC is computed
+ * over an empty message.
+ */
 function signFeishuBody(secret: string, { nowMs, hmacSha256 }: WebhookSigner): { timestamp: string; sign: string } {
   const timestamp = String(Math.floor(nowMs / 1_000));
   return { timestamp, sign: hmacSha256(`${timestamp}\n${secret}`, '') };
@@ -57,7 +60,11 @@ function buildTeamsBody(text: string): unknown {
   };
 }
 
-/** @param alert The body for the `json` format. The chat formats send only its `text`. */
+/**
+ * Builds the URL and body that deliver an alert to a webhook.
+ *
+ * @param alert The body for the `json` format. The chat formats send only its `text`.
+ */
 export function buildWebhookRequest(
   { url, format, secret }: Webhook,
   alert: { readonly text: string },

@@ -14,10 +14,12 @@ export interface WebhookResponse {
 type JsonObject = Readonly<Record<string, unknown>>;
 
 const MAX_MESSAGE_LENGTH = 200;
-/** Shorter parts of a URL are not masked, because they are ordinary words such as `hooks`. */
+/**
+ * The minimum length at which a part of a URL is masked as a secret. Shorter parts are ordinary words such as `hooks`.
+ */
 const MIN_TOKEN_LENGTH = 8;
 
-/** These services confirm every message with a code, which is 0 for success. */
+/** The response fields in which each chat service returns its result code. The code 0 means success. */
 const CODE_FIELDS: Partial<Record<WebhookFormat, readonly string[]>> = {
   dingtalk: ['errcode'],
   wecom: ['errcode'],
@@ -53,7 +55,10 @@ function describeError(code: unknown, json: JsonObject): string {
   return [hasCode ? `error ${code}` : 'an error', findMessage(json)].filter((part) => part !== '').join(': ');
 }
 
-/** Other receivers report success with codes such as 1, 200 or 10000, so only a clear error counts. */
+/**
+ * Looks for an error in the response of an unknown service. Only a clear error counts, because such services report
+ * success with various codes, such as 1, 200 or 10000.
+ */
 function findGenericError(json: JsonObject): string | null {
   const code = json['errcode'] ?? (typeof json['msg'] === 'string' ? json['code'] : undefined);
   const isErrorCode = typeof code === 'number' && (code < 0 || code >= 400);

@@ -14,7 +14,7 @@ const SIGNED_FORMATS: readonly WebhookFormat[] = ['dingtalk', 'feishu'];
 
 export const isWebhookUrl = (text: string): boolean => /^https?:\/\/[^\s/?#]+\S*$/i.test(text);
 
-/** Returns null if the text is not a valid webhook. */
+/** Parses a webhook from its text in the alert rules. Returns null if the text is invalid. */
 export function parseWebhook(text: string): Webhook | null {
   const [, url = '', name = 'json', secret = null] = /^(\S+)(?:\s+(\S+)(?:\s+secret\s+(\S+))?)?$/i.exec(text) ?? [];
   const format = WEBHOOK_FORMATS.find((each) => each === name.toLowerCase());
@@ -28,7 +28,10 @@ export function formatWebhook({ url, format, secret }: Webhook): string {
   return secret === null ? `${url} ${format}` : `${url} ${format} secret ${secret}`;
 }
 
-/** The host and port. This is the only part of the URL that may be shown, because the rest is a credential. */
+/**
+ * Returns the host and port of a webhook. This is the only part of the URL that may be shown, because the rest is a
+ * credential.
+ */
 export function getWebhookHost({ url }: Webhook): string {
   return url.split(/[/?#]/)[2]?.split('@').at(-1) ?? '';
 }

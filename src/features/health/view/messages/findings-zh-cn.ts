@@ -1,4 +1,4 @@
-/** Messages for the findings that health alerts and the check-up report. */
+/** Chinese messages for the findings of health alerts and health checks. */
 
 import type { HEALTH_FINDING_TEXTS } from '../../core/messages/findings.ts';
 import type { KEEPER_FINDING_TEXT_OVERRIDES } from '../../core/messages/keeper-findings.ts';

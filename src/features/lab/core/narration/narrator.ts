@@ -1,4 +1,7 @@
-/** Describes each timeline mark with a sentence and a short label. The text states only what the events show. */
+/**
+ * Describes each mark on the Lab's timeline with a sentence and a short label. A mark is the drawing of one event. The
+ * text states only what the events show.
+ */
 
 import type { OperationSummary, LabEvent, LabEventOf } from '../../../../core/model/server-events.ts';
 import { getZxidCounter, getZxidEpoch } from '../../../../core/model/zxid.ts';
@@ -9,7 +12,7 @@ import type { TimelineMessages } from './en.ts';
 type Params = Readonly<Record<string, unknown>>;
 const MAX_LISTED_CHANGES = 8;
 const MAX_LABEL_CHARS = 30;
-/** These packets are too frequent to label. The legend identifies them by line style. */
+/** The packet types that are too frequent to get a label. The legend identifies them by line style. */
 const UNLABELLED_PACKETS: ReadonlySet<string> = new Set([
   'NOTIFICATION',
   'PROPOSAL',
@@ -18,13 +21,22 @@ const UNLABELLED_PACKETS: ReadonlySet<string> = new Set([
   'REQUEST',
   'REVALIDATE',
 ]);
-/** Chinese text has a space next to a Latin name, but not next to a Chinese name. This matches the spaces to remove. */
+/**
+ * Matches an unwanted space between Chinese text and an inserted Chinese name. The templates contain the space because
+ * a Latin name needs it.
+ */
 const SPACE_BETWEEN_HAN = /(?<=\p{Script=Han}) (?=服务器|会话|其他|本窗口)|(?<=服务器|本窗口) (?=\p{Script=Han})/gu;
 
-/** Shows `create2` as `create`. The only difference is that its reply includes a stat. */
+/**
+ * Replaces an operation name such as `create2` with `create`. The two differ only in that the reply to `create2`
+ * includes a stat.
+ */
 const normalizeOpName = (op = ''): string => op.replace(/2$/, '');
 
-/** Curator, kazoo and our own recipes prefix znode names with a UUID, which is too long to display. */
+/**
+ * Replaces the UUIDs in znode names with an ellipsis. Curator, kazoo and Zooscope's recipes add these UUIDs, which are
+ * too long to display.
+ */
 const elideUuids = (text: string): string => text.replace(/_c_[\da-f-]{36}-|\b[\da-f]{32}(?=__)/g, '…');
 
 export class TimelineNarrator {
@@ -46,7 +58,7 @@ export class TimelineNarrator {
     this.#committed = new Map(events.filter((event) => event.kind === 'quorum').map((event) => [event.zxid, event]));
   }
 
-  /** Whether the mark belongs in the short summary of a run. */
+  /** Returns whether a timeline mark is important enough for the summary of a run. */
   isNoteworthy({ event }: TimelineMark): boolean {
     if (event.kind === 'proposed') return !this.#committed.has(event.zxid);
     // Omit the opening and closing of external sessions, including those that the Lab uses to inspect the tree.

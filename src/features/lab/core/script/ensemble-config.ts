@@ -15,6 +15,8 @@ export const getScriptServerEngine = (steps: readonly LabScriptStep[]): ScriptEn
   steps.findLast(({ form }) => form === 'engine')?.choice === 'apache' ? 'apache' : 'embedded';
 
 /**
+ * Returns the ensemble configuration that a script's header lines define.
+ *
  * @param parseErrors Errors from parsing, which are reported together with the errors found here.
  * @throws UsageError BadLabScript if a number is out of range, or if a step refers to a server that will not exist.
  */

@@ -43,7 +43,7 @@ export const LAB_SCRIPT_GRAMMAR = {
 
 export type LabStepKind = keyof typeof LAB_SCRIPT_GRAMMAR;
 
-/** These steps configure the ensemble, and must come before all other steps. */
+/** The kinds of step that configure the ensemble. They must come before all other steps in a script. */
 export const HEADER_STEP_KINDS: readonly LabStepKind[] = ['servers', 'observers', 'engine', 'tick'];
 
 export const SERVER_ROLE_KEYWORDS: readonly string[] = ['leader', 'follower', 'observer'];

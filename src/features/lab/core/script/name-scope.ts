@@ -4,7 +4,7 @@ import { findSimilarWords } from './suggestions.ts';
 import { parseServerOfReference, SERVER_ROLE_KEYWORDS, type LabStepKind, type LabScriptStep } from './grammar.ts';
 import { isValidScriptName, type LabScriptToken } from './match.ts';
 
-/** In these steps, WHO must be a server and not a client or a program. */
+/** The kinds of step whose target (WHO) must be a server, and not a client or a program. */
 const SERVER_ONLY_STEPS: readonly LabStepKind[] = ['name', 'remove', 'client', 'spawn', 'expectRole'];
 
 export class LabScriptNameScope {
@@ -12,8 +12,8 @@ export class LabScriptNameScope {
   /** Maps the name of each client or program to the verb that created it (`client` or `spawn`). */
   readonly #actors: Map<string, string>;
   /**
-   * Maps each name that `as` tried to give to a client or program to that client or program. Only servers can be named
-   * with `as`.
+   * Maps each invalid alias to the client or program that it was meant for. The alias is invalid because `as` can name
+   * only servers.
    */
   readonly #rejectedAliases = new Map<string, string>();
 

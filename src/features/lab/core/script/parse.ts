@@ -13,12 +13,15 @@ import { matchLabScriptStep, type ScriptSourceLine } from './match.ts';
 import { LabScriptNameScope } from './name-scope.ts';
 
 export const MAX_LAB_SCRIPT_CHARS = 1_000_000;
-/** No supported encoding needs more than 4 bytes per character. */
+/** The maximum size of a script file. No supported encoding needs more than 4 bytes per character. */
 export const MAX_LAB_SCRIPT_BYTES = 4 * MAX_LAB_SCRIPT_CHARS;
 export const MAX_REPORTED_SCRIPT_ERRORS = 20;
 const MAX_QUOTED_LINE_CHARS = 120;
 
-/** An unquoted folder that ends with a backslash, followed by another path or an option: `D:\a\ D:\b`. */
+/**
+ * Matches two arguments that a backslash has joined by accident, as in `D:\a\ D:\b`. The backslash at the end of the
+ * folder name escapes the space.
+ */
 const MERGED_ARGUMENTS = /^[^'"]*\\ (?:[A-Za-z]:|[-/][-\w]|\\\\|\.\.?\\)/;
 
 interface ReadStep {
@@ -47,7 +50,7 @@ export function createBadScriptError(mistakes: readonly ScriptLineError[]): Usag
   );
 }
 
-/** On Windows, the arguments of a program that look like paths keep their backslashes. */
+/** Restores the backslashes in program arguments that look like Windows paths. */
 function withWindowsPaths(step: LabScriptStep, words: readonly CommandToken[]): ReadStep {
   const args = words.slice(words.length - step.command.length);
   const command = args.map((word) => (isWindowsPath(word) ? toFileName(word, 'win32') : word.text));
@@ -97,10 +100,11 @@ export function decodeLabScriptFile(bytes: Uint8Array): string {
 }
 
 /**
- * Reads on past mistakes, until there are more than are told. Where there is one, the steps are guesses and not to be run.
+ * Parses a Lab script and collects its errors instead of throwing. Parsing stops when there are more errors than can be
+ * reported. If there is any error, the steps are guesses and must not be run.
  *
- * @param platform the `process.platform` on which the script's programs are started
- * @throws UsageError BadLabScript when it is too long
+ * @param platform The `process.platform` on which the script's programs are started.
+ * @throws UsageError BadLabScript if the script is too long.
  */
 export function parseLabScriptLeniently(
   script: string,

@@ -7,7 +7,7 @@ import { parseServerOfReference, type LabScriptStep } from './grammar.ts';
 import { matchLabScriptStep, LAB_STEP_PATTERNS, LAB_SCRIPT_VERBS, type ScriptSourceLine } from './match.ts';
 
 const MAX_SUGGESTED_FORMS = 3;
-/** No syntax form has more words than this, except those that end with an external command. */
+/** The number of words that are checked for typos. Only a line that ends with an external command can be longer. */
 const MAX_WORDS_CHECKED = 12;
 
 const PLACEHOLDER_HELP = {

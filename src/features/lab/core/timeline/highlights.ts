@@ -4,9 +4,9 @@ import type { OperationSummary, LabEvent } from '../../../../core/model/server-e
 import type { WalkthroughStep } from '../walkthroughs/walkthrough.ts';
 import type { TimelineMark } from './marks.ts';
 
-/** This limit does not count the mark of the last action. */
+/** The maximum number of highlighted events. The user's last action is shown in addition to them. */
 const MAX_HIGHLIGHTS = 3;
-/** Topics in order of priority, for when there are more marks than can be shown. */
+/** The categories of event that can be highlighted, most important first. */
 const TOPICS = [
   'unanswered',
   'missed',
@@ -23,7 +23,7 @@ const TOPICS = [
 type Topic = (typeof TOPICS)[number];
 const EXPECT_SAYS_LINE = /^expect (\S+) (?:says|once said) (?:"([^"]*)"|(\S+))/;
 
-/** Whether this is the no-op multi with which the app checks a server that it has started. */
+/** Returns whether an operation is the no-op multi that the app sends to test a newly started server. */
 const isStartCheck = ({ op, path }: OperationSummary): boolean => op === 'multi' && path === '/';
 
 function classifyEvent(event: LabEvent): Topic | undefined {
@@ -44,7 +44,8 @@ const isServerOutage = (event: LabEvent): boolean =>
   (event.kind === 'action' && ['kill', 'stop', 'pause'].includes(event.verb));
 
 /**
- * Returns the latest mark of each topic, newest first. A server is not reported as leader if it has gone down since.
+ * Returns the latest timeline mark of each topic, newest first. A leader's election is skipped if that server has gone
+ * down since.
  */
 function findLatestByTopic(marks: readonly TimelineMark[]): Map<Topic, TimelineMark> {
   const newest = new Map<Topic, TimelineMark>();
@@ -62,8 +63,8 @@ const sortByTopic = (newest: ReadonlyMap<Topic, TimelineMark>): TimelineMark[] =
   TOPICS.flatMap((topic) => newest.get(topic) ?? []);
 
 /**
- * Returns the last action and its effects, in time order. The only earlier mark that can be included is the one that
- * names the current leader.
+ * Returns the timeline marks of the user's last action and its effects, in time order. The election of the current
+ * leader may be included even if it came before the action.
  */
 export function selectTimelineHighlights(marks: readonly TimelineMark[]): TimelineMark[] {
   const newest = findLatestByTopic(marks);
@@ -95,8 +96,8 @@ function findExpectedOutput(marks: readonly TimelineMark[], script: readonly str
 }
 
 /**
- * Returns the highlights of a walkthrough step. Marks that answer the step's question come first; usually they are the
- * expected client output. Other marks fill the remaining slots.
+ * Selects the timeline marks to highlight after a walkthrough step. Marks that answer the step's question have
+ * priority, and are usually the expected client output. Other marks fill the remaining slots.
  */
 export function selectWalkthroughStepHighlights(
   marks: readonly TimelineMark[],

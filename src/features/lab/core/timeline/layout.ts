@@ -36,7 +36,7 @@ export const isServerLane = (lane: string): boolean => /^\d+$/.test(lane);
 export const estimateLabelWidth = (text: string): number =>
   [...text].reduce((sum, char) => sum + (char > '\u2e7f' ? 11.5 : /[A-Z]/.test(char) ? 7.6 : 6), 0);
 
-/** Returns the lanes in display order: servers by id, like the server cards, and then clients. */
+/** Returns the timeline's lanes in display order: first the servers by id, and then the clients. */
 export function sortTimelineLanes(marks: readonly TimelineMark[], servers: readonly number[]): string[] {
   const all = [...new Set([...servers.map(String), ...marks.flatMap(({ lane, to = '' }) => [lane, to])])].filter(
     (lane) => lane !== '',
@@ -78,7 +78,8 @@ export function layOutTimeline(
     }
     if (x - (ticks.at(-1)?.x ?? -Infinity) >= TICK_WIDTH) ticks.push({ x, at: event.at });
     xOf.set(event.seq, x);
-    // The leader sends packets right after this event. Skip past its label so that their arrows do not cross it.
+    // The leader sends packets right after this event. Move x past the event's label, so that the packets' arrows do
+    // not cross the label.
     if (event.kind === 'proposed' || event.kind === 'quorum') x += Math.max(0, estimateLabelWidth(label) - STEP_PX);
     lastAt = event.at;
   }

@@ -1,6 +1,6 @@
 /**
- * Converts events to marks on the lanes of the Lab's timeline. An arrow reaches another server only if that server
- * reported receiving the packet.
+ * Converts events to marks, which are the dots and arrows on the Lab's timeline. Each server and client has its own
+ * horizontal lane. An arrow reaches another server only if that server reported receiving the packet.
  */
 
 import type { LabEvent, LabEventOf } from '../../../../core/model/server-events.ts';

@@ -38,7 +38,11 @@ function getStateChange(
     : { state };
 }
 
-/** @param events The events, sorted by time. */
+/**
+ * Returns the state of each server after the given events.
+ *
+ * @param events The events, sorted by time.
+ */
 export function replayServerStates(events: readonly LabEvent[]): HistoricalServerState[] {
   const servers = new Map<number, HistoricalServerState>();
   for (const event of events) {

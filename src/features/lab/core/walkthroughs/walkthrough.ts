@@ -1,6 +1,7 @@
 /**
- * Defines the structure of a walkthrough. Each script asserts what its text claims, so an unexpected run fails instead
- * of teaching something wrong. Steps must not depend on how long the user pauses between them.
+ * Defines the structure of a walkthrough, which is a guided lesson in the Lab. Each step's script verifies what the
+ * step's text claims, so an unexpected run fails instead of teaching something wrong. Steps must not depend on how long
+ * the user pauses between them.
  */
 
 /** The parent of all znodes that walkthroughs create. */
@@ -8,8 +9,8 @@ export const WALKTHROUGH_ROOT = '/walkthrough';
 /** The walkthrough texts assume this number of voting servers. */
 export const WALKTHROUGH_VOTER_COUNT = 3;
 /**
- * The script name of an observer that a walkthrough adds. The observer is removed when the user leaves the walkthrough
- * at any step.
+ * The name by which scripts refer to an observer that a walkthrough adds. This observer is removed when the user leaves
+ * the walkthrough.
  */
 export const WALKTHROUGH_OBSERVER_NAME = 'guest';
 
@@ -34,7 +35,10 @@ export type GlossaryTerm = (typeof GLOSSARY_TERMS)[number];
 
 type Translated<T> = Readonly<Record<'en' | 'zh-CN', T>>;
 
-/** In these texts, a placeholder such as `{old}` is replaced with the id of the server that the script named `old`. */
+/**
+ * The texts of one walkthrough step in one language. A placeholder such as `{old}` is replaced with the id of the
+ * server that the script named `old`.
+ */
 export interface WalkthroughStepTexts {
   readonly action: string;
   readonly question: string;
@@ -46,7 +50,9 @@ export interface WalkthroughStep extends Translated<WalkthroughStepTexts> {
   readonly script: readonly string[];
   /** The zero-based index of the correct answer. */
   readonly right: number;
-  /** The kind of event that answers the question, if the clients' output does not. */
+  /**
+   * The kind of event that shows the answer to the step's question. By default, the clients' output shows the answer.
+   */
   readonly decidedBy?: 'watch';
 }
 

@@ -35,7 +35,10 @@ async function addActor(name: string, servers: readonly LabServerState[], { stag
   return { actor, say: print, connectString: formatLocalConnectString([...ports.values()].map(({ port }) => port)) };
 }
 
-/** Returns the servers for a connect string. For `on WHO`, the note tells the report which server that resolved to. */
+/**
+ * Returns the servers for a new client's connect string. If the step names one server with `on WHO`, the result also
+ * has a note with that server's id for the report.
+ */
 async function selectServers(
   who: string | undefined,
   { stage: lab, signal }: LabStepContext,
@@ -101,8 +104,8 @@ export const LAB_ACTOR_STEPS = {
       transport,
       clock,
       random,
-      // The requests that identify the server's product would appear in the timeline, which should show only what the
-      // script does.
+      // Tell the client which server it talks to. Otherwise it sends requests to detect the product, and they would
+      // clutter the timeline.
       knownServer: lab.parts.engine() === 'embedded' ? { product: 'zookeeper', version: '3.9' } : undefined,
       ...(ms === null ? {} : { sessionTimeoutMs: ms }),
     });

@@ -44,7 +44,9 @@ function describeTargets(
     .join(' and ');
 }
 
-/** Records the action that is about to run, and starts a new section in every transcript. */
+/**
+ * Records the action that is about to run. The output of every client and program starts a new section at this point.
+ */
 function recordAction(
   lab: LabSession,
   { name }: LabScriptStep,

@@ -25,7 +25,11 @@ export type LabStepHandler = (
 /** Returns whether a script refers to a server by its numeric id, and not by a name or role. */
 export const isServerId = (who: string): boolean => /^\d+$/.test(who);
 
-/** @throws UsageError (LabStepFailed) if no client or program has this name. */
+/**
+ * Returns the client or program with this name.
+ *
+ * @throws UsageError (LabStepFailed) if there is none.
+ */
 export function getLabActor(lab: LabSession, name: string): LabActor {
   const actor = lab.actors.get(name);
   if (actor === undefined) throw createStepError(`${name} is no client and no program`);

@@ -5,9 +5,12 @@ import { expandPathPattern } from '../kit/patterns.ts';
 import type { LensTree } from '../kit/tree.ts';
 import { decodeClickHouseHostName, parseDdlHosts, getClickHouseField, maskSqlStrings } from './entries.ts';
 
-/** ClickHouse keeps 1,000 tasks. A host runs them in order, so the newest tasks are enough to reveal a stuck host. */
+/**
+ * The number of newest tasks that are read, out of the 1,000 that ClickHouse keeps. A host runs tasks in order, so the
+ * newest ones are enough to reveal a stuck host.
+ */
 const MAX_TASKS_READ = 50;
-/** Reading a task's results costs one request per host, so they are read only for the newest tasks. */
+/** The number of newest tasks whose results are read. Reading a task's results costs one request per host. */
 const MAX_TASKS_WITH_RESULTS = 10;
 
 export interface ClickHouseDdlTask {

@@ -7,7 +7,10 @@ const RESTART_REPLICA: RemediationStepTexts = [
   '启动 {replica} 所在的服务器。如果它已在运行，请在该服务器上重新初始化此表的 ZooKeeper 状态。',
   'SYSTEM RESTART REPLICA {database:id}.{table:id}',
 ];
-/** Uses FROM TABLE, because older releases reject FROM ZKPATH on any server that has the table. */
+/**
+ * The step that removes a replica. It uses FROM TABLE, because older releases reject FROM ZKPATH on any server that has
+ * the table.
+ */
 const DROP_REPLICA: RemediationStepTexts = [
   'Only if {replica} will never return, run this on the server of {peer}. It deletes the znodes of {replica}. Rows that only {replica} has are never replicated.',
   '仅当 {replica} 永久下线时，才在 {peer} 所在的服务器上执行此语句。它会删除 {replica} 的节点，仅存于 {replica} 的数据将不再被复制。',

@@ -29,7 +29,7 @@ const MANY_PARTITIONS = 1_000;
 
 const createFindings = createLensFindingFactory(CLICKHOUSE_FINDING_TEXTS);
 
-/** A replica together with its table, which is in `of`. */
+/** A replica of a ClickHouse table. The `of` field holds the table. */
 export type ClickHouseTableReplica = ClickHouseReplica & { readonly of: ClickHouseTable };
 type QualifiedReplica = ClickHouseTableReplica & { readonly replica: string };
 
@@ -43,7 +43,10 @@ export const qualifyReplicaName = (copy: ClickHouseTableReplica): QualifiedRepli
   name: `${copy.of.name} (${copy.name})`,
 });
 
-/** Each server may have its own name for a table, so a statement uses the names of the server on which it runs. */
+/**
+ * Returns the database and table names to use in an SQL statement for a replica. Each server may have its own name for
+ * the same table.
+ */
 const describeTable = (table: ClickHouseTable, replica: ClickHouseReplica | undefined) => ({
   database: getClickHouseField(replica?.host, 'database') || table.database,
   table: getClickHouseField(replica?.host, 'table') || table.table,
@@ -97,8 +100,8 @@ function findMissingMetadata(tables: readonly ClickHouseTable[], copies: readonl
   const tableSubjects = tables.map((of) => ({ ...of, of, copy: of.replicas[0] }));
   const subjects = [...tableSubjects, ...copies.map((copy) => ({ ...copy, copy: { ...copy, name: copy.replica } }))]
     .filter(({ lacks }) => lacks.length > 0)
-    // Dropping a replica marks it as lost and then deletes its znodes one by one. For a lost replica, a drop may
-    // therefore be in progress.
+    // If the replica is marked as lost, the finding is only inferred. The replica may be in the middle of being
+    // dropped, which marks it as lost and then deletes its znodes one by one.
     .map((subject) => ({ ...subject, confidence: subject.copy?.isLost === false ? undefined : ('inferred' as const) }));
   return createFindings('metadataMissing', subjects, ({ of, copy, lacks }) => ({
     ...describeTable(of, copy),
@@ -116,7 +119,8 @@ function findUnavailableReplicas(
   const inactive = intact.filter(({ active, isLost, of }) => active === null && !isLost && !of.isOffline);
   const hasLasted = ({ missedMs = 0 }: ClickHouseReplica): boolean => missedMs > RESTART_GRACE_MS;
   const offline = tables.filter((table) => table.isOffline && intact.some(({ of }) => of === table));
-  // SYSTEM DROP REPLICA on the last usable replica would remove the table's metadata.
+  // Suggest SYSTEM DROP REPLICA only if a healthy replica remains. Dropping the last usable replica would remove the
+  // table's metadata.
   const reportReplicas = (
     code: keyof typeof CLICKHOUSE_FINDING_TEXTS,
     subjects: readonly QualifiedReplica[],
@@ -173,7 +177,7 @@ function findLongLogs(tables: readonly ClickHouseTable[]): LensFinding[] {
   const [last] =
     long[0]?.replicas.filter(({ isLost }) => !isLost).sort((a, b) => (b.toCopy ?? 0) - (a.toCopy ?? 0)) ?? [];
   const findings = createFindings('longLog', long, ({ log = 0 }) => ({ log, replica: last?.name ?? '' }));
-  // If every replica has copied the log, the table's settings keep it long, and no replica is to blame.
+  // Suggest repairing a replica only if one is far behind. Otherwise the log is long because of the table's settings.
   return (last?.toCopy ?? 0) >= LARGE_BACKLOG ? findings : findings.map((each) => ({ ...each, steps: [] }));
 }
 

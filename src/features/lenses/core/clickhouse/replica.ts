@@ -21,8 +21,8 @@ export interface ClickHouseReplicaZnodes {
   /** Whether CREATE TABLE has just added the replica, and the replica has not started yet. */
   readonly isNew: boolean;
   /**
-   * Whether the replica is stale. `is_lost` is also 1 while a replica copies another replica's list of parts, which
-   * sets `isCloning` instead.
+   * Whether the replica is marked as lost. ClickHouse also sets `is_lost` while a replica clones another one, but that
+   * case is reported as `isCloning`.
    */
   readonly isLost: boolean;
   readonly isCloning: boolean;
@@ -44,8 +44,7 @@ export interface ClickHouseReplica extends ClickHouseReplicaZnodes {
   readonly toCopy: number | undefined;
   /**
    * The age of the first log entry that the replica has not copied. A running replica copies entries immediately, so
-   * this shows how long it has been inactive. There is no other evidence, because ZooKeeper does not record when
-   * is_active was deleted.
+   * this shows how long the replica has been inactive. ZooKeeper does not record when `is_active` was deleted.
    */
   readonly missedMs: number | undefined;
 }
@@ -53,13 +52,18 @@ export interface ClickHouseReplica extends ClickHouseReplicaZnodes {
 export const countReplicationBacklog = ({ toCopy = 0, queued = 0 }: ClickHouseReplica): number => toCopy + queued;
 
 /**
- * Returns whether the replica is behind, judged mainly by delayed inserts, because only those hide rows from queries. A
- * busy replica always has a queue, and a large merge can stay in it for hours.
+ * Returns whether the replica is behind. The main criterion is delayed inserts, because only they hide rows from
+ * queries. The queue length is not used, because a busy replica always has a queue and a large merge can stay in it for
+ * hours.
  */
 export const isReplicaBehind = ({ insertDelayMs, missedMs = 0, oldest }: ClickHouseReplica): boolean =>
   Math.max(insertDelayMs, missedMs) > MAX_DELAY_MS || (oldest?.ageMs ?? 0) > DAY_MS;
 
-/** @returns The replica, or null if it was dropped after its name was listed. */
+/**
+ * Reads the znodes of one replica.
+ *
+ * @returns The replica, or null if it was dropped after its name was listed.
+ */
 export async function readClickHouseReplica(
   tree: LensTree,
   hasMutations: boolean,
@@ -101,7 +105,11 @@ async function measureInsertDelay(tree: LensTree, oldest: NullableOrUnknown<Lens
   return asInteger(waitingSince?.text) ? (waitingSince?.unchangedMs ?? 0) : 0;
 }
 
-/** @param next The sequence number of the table's next log entry. */
+/**
+ * Determines how far a replica is behind its table's replication log.
+ *
+ * @param next The sequence number of the table's next log entry.
+ */
 export async function measureReplicationBacklog(
   table: LensTree,
   replica: ClickHouseReplicaZnodes,

@@ -16,7 +16,7 @@ import {
 } from './replica.ts';
 
 const TABLE_CHILDREN = ['metadata', 'columns', 'log', 'blocks', 'block_numbers', 'replicas'];
-/** These subtrees can be large and never contain a table. */
+/** The subtrees that the search for tables skips. They can be large and never contain a table. */
 const SKIPPED_SUBTREES = ['task_queue', 'zero_copy', 'sessions', 'access', 'backups', 'zookeeper'];
 const MAX_MUTATIONS_READ = 20;
 
@@ -39,8 +39,8 @@ export interface ClickHouseTable {
 }
 
 /**
- * Returns whether these children belong to a table, even one that has lost some znodes. The threshold is four, because
- * a Replicated database has three of the same names.
+ * Returns whether a znode with these children is a replicated table, even if some children are missing. Four of the
+ * usual names are required, because a Replicated database has three of them too.
  */
 export const isClickHouseTable = (names: readonly string[]): boolean => countPresentNames(names, TABLE_CHILDREN) >= 4;
 
@@ -52,8 +52,8 @@ export function listTableCandidatePaths(path: string, names: readonly string[]):
 }
 
 /**
- * Reads each table as soon as it is found. If the request budget runs out, some tables are then missing instead of all
- * being incomplete.
+ * Finds and reads all replicated tables. Each table is read as soon as it is found, so that the tables are complete
+ * even if the request budget runs out before all are found.
  */
 export async function readClickHouseTables(tree: LensTree): Promise<ClickHouseTable[]> {
   const tables: ClickHouseTable[] = [];
@@ -110,8 +110,9 @@ async function readTable(tree: LensTree, names: readonly string[]): Promise<Clic
 }
 
 /**
- * The sequence number of the next log entry. For a log that is too long to list, the furthest log pointer is a lower
- * bound. cversion cannot be used instead, because ClickHouse Keeper also raises it when a child's data changes.
+ * Returns the sequence number of the next log entry. If the log is too long to list, the highest log pointer is
+ * returned as a lower bound. The log's cversion cannot be used, because ClickHouse Keeper also raises it when a child's
+ * data changes.
  */
 async function findNextEntry(
   tree: LensTree,

@@ -33,7 +33,11 @@ const COLUMN_KINDS = new Map<string, LensColumn['kind']>([
 type NodeWithText = LensNodeInfo & { readonly text: string };
 type SelectedNode = NodeWithText & { readonly captures: PathPatternCaptures };
 
-/** @param id The ID by which the lens is requested, which is its file's name. */
+/**
+ * Creates a lens from a parsed lens file.
+ *
+ * @param id The ID of the lens, which is the name of its file.
+ */
 export function createCustomLens(id: string, file: CustomLensDefinition): Lens {
   const {
     name,

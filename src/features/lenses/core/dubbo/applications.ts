@@ -13,7 +13,9 @@ import {
 import type { LensTree } from '../kit/tree.ts';
 import { getDubboUrlParam, type DubboServiceOffer, type DubboUrl } from './url.ts';
 
-/** Only this many instances of an application are read. The exports of the others remain unknown. */
+/**
+ * The maximum number of instances that are read for each application. The exports of further instances remain unknown.
+ */
 const MAX_INSPECTED_INSTANCES = 20;
 /** The maximum number of versions and groups that are read below one znode in `metadata`. */
 const MAX_DEFINITION_VARIANTS = 20;
@@ -52,7 +54,10 @@ export class DubboApplicationReader {
     return node.stat.numChildren > 0 ? this.#tree.listChildren(node.path) : splitCommaList(node.text);
   }
 
-  /** Returns whether instances may exist that have no mapping here, because the metadata center is elsewhere. */
+  /**
+   * Returns whether there may be instances that cannot be found through `mapping`. This happens if Dubbo's metadata
+   * center is not in this registry.
+   */
   async mayHaveUnmappedInstances(): Promise<boolean> {
     if ((await this.#tree.stat('mapping')) != null) return false;
     if (this.#isDefaultRoot) return (await this.#tree.countChildren(this.#servicesPath)) !== 0;
@@ -64,7 +69,7 @@ export class DubboApplicationReader {
    * Lists an application's instances. Since Dubbo 3.0.9, a registry group stores its own instances. Otherwise they are
    * in `/services` (CuratorFrameworkUtils.getRootPath).
    *
-   * @param consumers The consumers, whose releases show whether a group still uses `/services`.
+   * @param consumers The interface's consumers. Their Dubbo versions show whether the group still uses `/services`.
    */
   async listInstances(application: string, consumers: readonly DubboUrl[]): Promise<DubboInstance[] | undefined> {
     const hasOldRelease = consumers.some((each) => /^(2\.7\.|3\.0\.[0-8]\b)/.test(getDubboUrlParam(each, 'release')));
@@ -101,8 +106,8 @@ export class DubboApplicationReader {
   }
 
   /**
-   * Reads the service definitions to find the versions and groups in which an application has ever exported an
-   * interface. Returns undefined if there are none, or if some could not be read.
+   * Returns the versions and groups in which an application has ever exported an interface, according to its service
+   * definitions. Returns undefined if there are no definitions, or if some could not be read.
    */
   async readDefinitions(
     name: string,
@@ -122,7 +127,10 @@ export class DubboApplicationReader {
     return [...offersByPath.values()];
   }
 
-  /** A definition is at `metadata/INTERFACE[/VERSION][/GROUP]/provider/APPLICATION`. */
+  /**
+   * Searches for all service definitions of an application. Each is at
+   * `metadata/INTERFACE[/VERSION][/GROUP]/provider/APPLICATION`.
+   */
   async #scanDefinitions(name: string, application: string): Promise<DubboServiceOffer[] | undefined> {
     const offers: DubboServiceOffer[] = [];
     const folders = [{ path: `metadata/${name}`, depth: 0 }];

@@ -4,11 +4,14 @@ import type { Confidence } from '../../../../core/model/confidence.ts';
 import { consumerAcceptsOffer, usesInstanceDiscovery, type DubboServiceOffer, type DubboUrl } from './url.ts';
 
 export interface DubboOfferSets {
-  /** The offers from the enabled URLs in `providers`, which every consumer can see. */
+  /** The services that the enabled URLs in `providers` offer. Every consumer can see them. */
   readonly byInterface: readonly DubboServiceOffer[];
-  /** The offers that application instances are known to export. */
+  /** The services that application instances are known to export. */
   readonly byInstance: readonly DubboServiceOffer[];
-  /** The offers that instances without published metadata may export, based on their application's past exports. */
+  /**
+   * The services that instances may export but do not list in ZooKeeper. They are inferred from what the application
+   * exported in the past.
+   */
   readonly possible: readonly DubboServiceOffer[];
 }
 
@@ -21,7 +24,10 @@ export interface UnservedDubboConsumer<Consumer extends DubboUrl = DubboUrl> {
 
 export interface DubboConsumerMatchResult<Consumer extends DubboUrl> {
   readonly unserved: readonly UnservedDubboConsumer<Consumer>[];
-  /** Consumers that depend on instances whose exports are not in ZooKeeper. */
+  /**
+   * The consumers that cannot be checked, because they depend on instances that do not list their services in
+   * ZooKeeper.
+   */
   readonly unverified: readonly Consumer[];
 }
 
@@ -34,7 +40,11 @@ export const hasMatchingDubboProvider = (
 ): boolean =>
   acceptsAny(consumer, byInterface) || (usesInstanceDiscovery(consumer) && acceptsAny(consumer, byInstance));
 
-/** @param mayMissInstances Whether instances may exist that `offers` does not include. */
+/**
+ * Finds the consumers that have no matching provider, and those that cannot be checked.
+ *
+ * @param mayMissInstances Whether instances may exist that `offers` does not include.
+ */
 export function matchDubboConsumers<Consumer extends DubboUrl>(
   consumers: readonly Consumer[],
   offers: DubboOfferSets,

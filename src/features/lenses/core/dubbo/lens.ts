@@ -125,7 +125,10 @@ async function hasUrls(tree: LensTree, interfaces: readonly string[]): Promise<b
   return hasFolders ? false : null;
 }
 
-/** Identifies a registry group that has only application-level registrations. */
+/**
+ * Returns whether a mapped application has a Dubbo instance. This identifies a registry group that has only
+ * application-level registrations.
+ */
 async function hasInstances(tree: LensTree, mapped: readonly string[]): Promise<boolean> {
   const reader = new DubboApplicationReader(tree);
   for (const name of mapped.slice(0, MAX_PROBES)) {
@@ -200,7 +203,8 @@ function checkProviders({ services, providers }: Registry): LensFinding[] {
   const persistent = providers.filter(({ node }) => node?.session === null);
   const disabled = providers
     .filter(({ state }) => state === 'disabled')
-    // Consumers that discover the instance use its metadata, which may disagree with its URL.
+    // If the provider also has an application instance, the finding is only inferred. Consumers then use the instance's
+    // metadata, which may disagree with the provider's URL.
     .map((provider) => ({ ...provider, confidence: provider.hasInstance ? ('inferred' as const) : undefined }));
   const partlyDisabled = providers.filter(({ state }) => state === 'partlyDisabled');
   const local = providers.filter(({ address }) => /^(127\.|localhost:|169\.254\.|172\.17\.0\.)/.test(address));

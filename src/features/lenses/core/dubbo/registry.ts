@@ -24,7 +24,10 @@ import {
 /** The children of the registry's root that are not interfaces. */
 export const DUBBO_RESERVED_NAMES = ['config', 'mapping', 'metadata'];
 const INTERFACE_FOLDERS = ['providers', 'consumers', 'configurators', 'routers'];
-/** After a process crashes and restarts, its old znode remains for one session timeout, which is 60 s by default. */
+/**
+ * How long a provider's old znode may remain after a crash and restart. It disappears after one session timeout, which
+ * is 60 s by default.
+ */
 export const SESSION_EXPIRY_GRACE_MS = 2 * MINUTE_MS;
 
 export interface DubboRegistryEntry extends DubboUrl {
@@ -57,17 +60,17 @@ export interface DubboService extends DubboConsumerMatchResult<DubboRegistryEntr
   readonly duplicates: readonly DuplicateDubboProviders[];
   /** The applications that are mapped to the interface. */
   readonly applications: readonly string[];
-  /** The instances of those applications, except instances that are known not to export the interface. */
+  /** The instances of the mapped applications. Instances that are known not to export the interface are left out. */
   readonly instances: readonly DubboInstance[];
   /**
-   * The number of provider URLs, plus the instances that export the interface without a URL. Null if there are only
-   * instances with unknown exports.
+   * The number of providers: the provider URLs, plus the instances that export the interface without a URL. Null if
+   * there are only instances with unknown exports.
    */
   readonly providerCount: number | null;
   readonly offers: DubboOfferSets;
   /** Whether all providers and instances could be listed. If not, no consumer is reported as unserved. */
   readonly isComplete: boolean;
-  /** The consumers without a known provider, if `isComplete` is false. */
+  /** The consumers that have no known provider but could not be checked, because `isComplete` is false. */
   readonly unjudged: readonly DubboRegistryEntry[];
 }
 
@@ -99,8 +102,8 @@ export class DubboRegistryReader {
   }
 
   /**
-   * Reads every interface that has a znode or a mapping. In a registry group, application znodes are siblings of the
-   * interfaces and are skipped.
+   * Reads every interface that has a znode or a mapping. Application znodes are skipped; in a registry group they are
+   * siblings of the interfaces.
    */
   async readServices(): Promise<DubboService[]> {
     const mapped = new Set(await this.#tree.listChildren('mapping'));
@@ -218,7 +221,10 @@ export class DubboRegistryReader {
     return { instances, providerCount, offers: { ...known, possible: deduplicateOffers(possible) } };
   }
 
-  /** One port may offer several versions and groups, so these are part of a provider's identity. */
+  /**
+   * Finds the providers that are registered more than once with the same address, protocol, version and group. One port
+   * may offer several versions and groups.
+   */
   async #findDuplicates(providers: readonly DubboProvider[]): Promise<DuplicateDubboProviders[]> {
     const enabled = providers.filter(({ state }) => state === 'enabled');
     const duplicates: DuplicateDubboProviders[] = [];

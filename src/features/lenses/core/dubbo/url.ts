@@ -20,7 +20,7 @@ export interface DubboServiceOffer {
   readonly protocol: string | undefined;
 }
 
-/** Returns null for a name that is not an encoded URL. */
+/** Parses a znode name as a URL-encoded Dubbo URL. Returns null if the name is not such a URL. */
 export function parseDubboRegistryUrl(name: string): DubboUrl | null {
   const [, protocol, authority = '', query = ''] =
     /^([\w+-]+):\/\/([^/?]*)[^?]*\??(.*)$/s.exec(decodeUrlEncodedName(name) ?? '') ?? [];

@@ -21,8 +21,8 @@ export const HADOOP_ELECTOR_NODE_NAMES = [LOCK_NAME, BREADCRUMB_NAME];
 export const createHadoopFindings = createLensFindingFactory(HADOOP_FINDING_TEXTS);
 
 /**
- * The kind of daemon that is elected, and the names of its protobuf fields starting at number 1. The first two are the
- * election's name and the candidate's ID.
+ * The kind of Hadoop daemon that is elected, and the names of the protobuf fields in its znodes. The first field is the
+ * election's name, and the second is the candidate's ID.
  */
 export interface HadoopElectionRole {
   readonly role: 'NameNode' | 'ResourceManager';
@@ -41,15 +41,18 @@ export interface HadoopElection {
   readonly lock: NullableOrUnknown<Claim>;
   readonly crumb: NullableOrUnknown<Claim>;
   /**
-   * Whether the breadcrumb still names the previous holder. The winner replaces it after fencing, and then becomes
-   * active.
+   * Whether the new lock holder is still fencing the previous one. Until fencing has finished, the ActiveBreadCrumb
+   * znode names the previous holder.
    */
   readonly isFencing: boolean;
   /** Whether the lock is a persistent znode, in which case no candidate can ever win the election. */
   readonly isPersistent: boolean;
 }
 
-/** Decodes the protobuf fields of a lock or breadcrumb. Unknown fields from later releases are labelled by number. */
+/**
+ * Decodes the protobuf fields of an ActiveStandbyElectorLock or ActiveBreadCrumb znode. Unknown fields from later
+ * releases are labelled by number.
+ */
 export function decodeElectorFields({ data }: LensNode, { fields }: HadoopElectionRole): DisplayFields {
   return (parseProtobufFields(data) ?? []).map(({ number, value }) => [
     fields[number - 1] ?? `#${number}`,
@@ -75,7 +78,8 @@ function parseClaim(
 async function readLock(election: LensTree): Promise<NullableOrUnknown<LensNode>> {
   const lock = await election.read(LOCK_NAME);
   if (lock !== null) return lock;
-  // With other children, this is Curator's elector or not Hadoop at all, and no lock will appear.
+  // Do not wait for the lock if the znode has other children. It then belongs to Curator's elector or to another
+  // application, so no lock will appear.
   if (!(await election.listChildren(''))?.every((name) => name === LOCK_NAME || name === BREADCRUMB_NAME)) return null;
   return election.readLeader(LOCK_NAME, (path) => election.read(path));
 }
@@ -104,7 +108,10 @@ export function readHadoopElections(
   });
 }
 
-/** With curator-leader-elector.enabled, ResourceManagers use a LeaderLatch whose values are their ids. */
+/**
+ * Reads the leader of a Curator LeaderLatch. ResourceManagers use a latch if curator-leader-elector.enabled is set, and
+ * store their IDs as its znode data.
+ */
 async function readLatchLeader(tree: LensTree): Promise<NullableOrUnknown<Claim>> {
   const names = await tree.listChildren('');
   const [first] = sortBySequenceNumber(names?.filter((name) => name.includes('latch-')) ?? []);
@@ -113,8 +120,10 @@ async function readLatchLeader(tree: LensTree): Promise<NullableOrUnknown<Claim>
 }
 
 /**
- * Returns true if one of the first three elections holds a Hadoop value, false if they are all empty or unreadable, and
- * null if one holds other data or there are none.
+ * Checks whether the first three elections belong to Hadoop.
+ *
+ * @returns True if one contains Hadoop's data, and false if all are empty or unreadable. Null if one contains other
+ *   data, or if there are no elections.
  */
 export async function confirmHadoopElections(
   tree: LensTree,
@@ -149,7 +158,10 @@ export function findPersistentElectionLocks(elections: readonly HadoopElection[]
   return createHadoopFindings('persistentLock', locks);
 }
 
-/** An election without a lock does not show who is active: a NameNode stays active when its ZKFC stops. */
+/**
+ * Describes the active daemon of an election. Returns undefined if there is no valid lock, because a NameNode can stay
+ * active after its ZKFC has stopped.
+ */
 function describeActive({ lock, isFencing, isPersistent }: HadoopElection): LocalizedText | undefined {
   if (lock == null || isPersistent) return undefined;
   return renderBilingual(isFencing ? HADOOP_LABELS.takingOver : HADOOP_LABELS.since, {

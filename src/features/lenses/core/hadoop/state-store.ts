@@ -11,8 +11,8 @@ const MASTER_KEYS = 'RMDTSecretManagerRoot/RMDTMasterKeysRoot';
 const HIERARCHIES = 'HIERARCHIES';
 const MAX_SIZED_APPLICATIONS = 200;
 /**
- * A breadcrumb version this high indicates failed takeovers. A clean stop deletes the breadcrumb, so a rolling restart
- * never raises its version.
+ * The version of the ActiveBreadCrumb znode from which takeovers are assumed to be failing. A clean stop deletes that
+ * znode, so a rolling restart never raises its version.
  */
 const MIN_FAILED_TAKEOVERS = 3;
 const SLOW_RECOVERY_MS = 10 * MINUTE_MS;
@@ -23,9 +23,11 @@ export interface YarnRecoveryState {
 }
 
 /**
- * Returns null unless the winner of the election has yet to become active. The election alone does not show
- * this, because the winner writes the lock and the breadcrumb first. It then increments EpochNode, loads the store, and
- * stores a new master key only after that (ResourceManager.RMActiveServices.serviceStart).
+ * Determines whether the elected ResourceManager is still recovering its state, or is failing to. Returns null if there
+ * is no sign of either.
+ *
+ * The election znodes do not show this, because the winner writes them first. It then increments EpochNode, loads the
+ * store, and finally stores a new master key (ResourceManager.RMActiveServices.serviceStart).
  */
 export async function readYarnRecoveryState(
   store: LensTree,
@@ -52,7 +54,8 @@ export async function readYarnRecoveryState(
   if (isAbandoned) return null;
 
   if (hasManyTakeovers) {
-    // A breadcrumb that is older than the key also counts takeovers that succeeded.
+    // If the breadcrumb is older than the master key, its version also counts successful takeovers, so the result is
+    // only inferred.
     return { code: 'recoveryFails', confidence: crumb.stat.ctime > key.stat.ctime ? 'confirmed' : 'inferred' };
   }
   if (lock == null) return null;
@@ -73,7 +76,10 @@ export interface YarnStoredApplications {
   readonly newest: readonly LensNodeInfo[];
 }
 
-/** With a split index, the last digits of an application ID are the name of a child znode. */
+/**
+ * Lists the applications that are stored below HIERARCHIES. There, YARN splits each application ID and uses its last
+ * digits as the name of a child znode.
+ */
 async function listSplitApplications(
   tree: LensTree,
 ): Promise<{ applications: ApplicationPath[]; isComplete: boolean }> {
@@ -91,7 +97,11 @@ async function listSplitApplications(
   return { isComplete, applications: paths.map((path) => ({ name: path.split('/').slice(2).join(''), path })) };
 }
 
-/** @param tree The subtree at RMAppRoot. */
+/**
+ * Counts the applications in the state store and reads the sizes of the newest ones.
+ *
+ * @param tree The subtree at RMAppRoot.
+ */
 export async function readYarnApplications(tree: LensTree): Promise<YarnStoredApplications> {
   const flat = (await tree.listChildren(''))?.filter((name) => name.startsWith('application_'));
   const split = await listSplitApplications(tree);

@@ -23,9 +23,15 @@ const RESOURCE_MANAGER: HadoopElectionRole = { role: 'ResourceManager', fields: 
 const ELECTION_PATH = 'yarn-leader-election';
 const STORE_PATH = 'rmstore/ZKRMStateRoot';
 const APPS_PATH = `${STORE_PATH}/RMAppRoot`;
-/** Each name takes 35 bytes of a getChildren reply, so this is 80% of the default jute.maxbuffer. */
+/**
+ * The number of applications at which a warning is shown. Each name takes 35 bytes of a getChildren reply, so this many
+ * fill 80% of the default jute.maxbuffer.
+ */
 const MANY_APPLICATIONS = 24_000;
-/** A ResourceManager rejects applications above 1 MiB by default. */
+/**
+ * The size above which an application is reported as large. By default, a ResourceManager rejects applications above 1
+ * MiB.
+ */
 const LARGE_APPLICATION_BYTES = 900_000;
 
 export const yarnLens: Lens = {

@@ -14,8 +14,8 @@ import {
 
 export const HBASE_META_NODE_NAME = 'meta-region-server';
 /**
- * HBase 2.6 moves these switches into the master's own store and deletes the znodes, so a missing znode does not mean
- * "on".
+ * The znodes that store HBase's on/off switches. HBase 2.6 moves the switches into the master's own store and deletes
+ * the znodes, so a missing znode does not mean "on".
  */
 export const HBASE_SWITCH_PATHS = [
   'balancer',
@@ -29,7 +29,7 @@ type Decoded<Decode> = Decode extends HBaseValueDecoder<infer Value> ? LensNodeI
 export type HBaseMaster = Decoded<typeof decodeHBaseMaster>;
 export type HBaseMetaLocation = Decoded<typeof decodeHBaseMetaLocation>;
 
-/** A registered server or a peer. Its value is missing if it could not be read. */
+/** A registered server or a replication peer. The decoded fields are missing if its znode data could not be read. */
 type ListedNode<Decode> = Partial<Decoded<Decode>> & { readonly name: string; readonly path: string };
 
 export type HBaseReplicationPeer = ListedNode<typeof decodeHBasePeer> & { readonly enabled: boolean | undefined };
@@ -105,7 +105,10 @@ async function readQueues(tree: LensTree): Promise<HBaseReplicationQueue[]> {
   }));
 }
 
-/** Reads the most important znodes first, because a large cluster can exhaust the request budget. */
+/**
+ * Reads the state of an HBase cluster. The most important znodes are read first, because a large cluster can exhaust
+ * the request budget.
+ */
 export async function readHBaseCluster(tree: LensTree): Promise<HBaseClusterState> {
   const running = await tree.stat('running');
   const meta = await readValue(tree, HBASE_META_NODE_NAME, decodeHBaseMetaLocation);
@@ -130,7 +133,10 @@ export async function readHBaseCluster(tree: LensTree): Promise<HBaseClusterStat
   };
 }
 
-/** Whether the list of region servers is known and lacks this server. Host names are not case-sensitive. */
+/**
+ * Returns whether a server is missing from the list of region servers, ignoring case. Returns false if the list could
+ * not be read.
+ */
 export function isRegionServerUnregistered({ regionServers }: HBaseClusterState, server: string): boolean {
   const lowerCaseName = server.toLowerCase();
   return regionServers?.every(({ name }) => name.toLowerCase() !== lowerCaseName) ?? false;

@@ -8,9 +8,15 @@ import { isWithinGracePeriod } from '../kit/restarts.ts';
 import { isRegionServerUnregistered, type HBaseClusterState } from './cluster.ts';
 import { HBASE_FINDING_TEXTS } from './finding-texts.ts';
 
-/** Moving hbase:meta, or assigning it on the first start, normally takes seconds. */
+/**
+ * How long hbase:meta may be in transition before this is an error. Moving it, or assigning it on the first start,
+ * normally takes seconds.
+ */
 const META_TRANSITION_MS = MINUTE_MS;
-/** A healthy replication queue holds one WAL, or one per group with the multiwal provider. */
+/**
+ * The number of write-ahead logs (WALs) at which a replication queue counts as a backlog. A healthy queue holds one
+ * WAL, or one per group with the multiwal provider.
+ */
 export const MIN_WALS_FOR_BACKLOG = 10;
 
 const createFindings = createLensFindingFactory(HBASE_FINDING_TEXTS);

@@ -85,7 +85,7 @@ export function buildHBaseLensTables(cluster: HBaseClusterState): LensTable[] {
           replica: name.slice(HBASE_META_NODE_NAME.length + 1) || '0',
           server: isRegionServerUnregistered(cluster, server) ? createHighlightedCell('risky', server) : server,
           state: state === 'OPEN' ? state : createHighlightedCell('risky', state),
-          // No znode records when the server left.
+          // Show no duration for an unregistered server, because no znode records when it left.
           unchangedMs: isRegionServerUnregistered(cluster, server) ? null : unchangedMs,
         },
       }),

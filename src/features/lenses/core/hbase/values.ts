@@ -13,7 +13,7 @@ import { maskAndTruncateValue } from '../kit/fields.ts';
 
 type Message = readonly ProtobufField[];
 
-/** Returns null for a value that HBase did not write. */
+/** Decodes the data of one kind of HBase znode. It returns null for data that HBase did not write. */
 export type HBaseValueDecoder<Value> = (data: Uint8Array) => Value | null;
 
 /** The values of RegionState.State in ClusterStatus.proto, by number. */
@@ -64,7 +64,7 @@ function getMessage(message: Message, number: number): Message {
   return (bytes && parseProtobufFields(bytes)) ?? [];
 }
 
-/** A server without a web UI writes 0 or -1. */
+/** Returns the port of a server's web UI, or undefined if it has none. HBase then writes 0 or -1. */
 function getInfoPort(message: Message, number: number): number | undefined {
   const port = getInteger(message, number) ?? 0n;
   return port > 0n && port <= 65_535n ? Number(port) : undefined;
@@ -108,7 +108,10 @@ export const decodeHBasePeer = createDecoder((message) => ({
   endpoint: getText(message, 2),
 }));
 
-/** ReplicationState uses 0 for ENABLED, which is the opposite of a switch. */
+/**
+ * Decodes whether a replication peer is enabled. HBase's ReplicationState uses 0 for ENABLED, whereas its switch znodes
+ * use 0 for off.
+ */
 export const decodeHBasePeerState = createDecoder((message) => {
   const state = getInteger(message, 1);
   return state === 0n || state === 1n ? { enabled: state === 0n } : null;

@@ -5,7 +5,10 @@ import type { NullableOrUnknown } from '../kit/reader.ts';
 import type { LensTree } from '../kit/tree.ts';
 import { readHelixRecord, type HelixRecord } from './records.ts';
 
-/** Messages have random names, so the first few are a fair sample of a long queue's age. */
+/**
+ * The number of messages that are read for each instance. Messages have random names, so the first few are a fair
+ * sample of a long queue.
+ */
 const MAX_MESSAGES_PER_INSTANCE = 20;
 
 export interface HelixInstance {

@@ -4,9 +4,15 @@ import { asInteger } from '../kit/fields.ts';
 import { MINUTE_MS } from '../kit/phrases.ts';
 import type { HelixClusterState, HelixResource, HelixStateModel } from './cluster.ts';
 
-/** A partition has no replica in the top state for a few seconds while Helix hands that state over. */
+/**
+ * How long a partition may have no replica in its top state, such as MASTER. Helix needs a few seconds to move that
+ * state to another replica.
+ */
 const HANDOVER_GRACE_MS = MINUTE_MS;
-/** Instances and replicas are missing for a while in every rolling restart. */
+/**
+ * How long instances and replicas may be missing before this is a warning. They are missing for a while in every
+ * rolling restart.
+ */
 export const HELIX_RESTART_GRACE_MS = 5 * MINUTE_MS;
 
 export interface HelixPartition {
@@ -32,7 +38,9 @@ interface Target {
 export const isHelixResourceDisabled = ({ ideal }: HelixResource): boolean =>
   ideal.simple.get('HELIX_ENABLED') === 'false';
 
-/** Older releases write only IDEAL_STATE_MODE, in which AUTO means SEMI_AUTO. */
+/**
+ * Returns a resource's rebalance mode. Older Helix releases write only IDEAL_STATE_MODE, in which AUTO means SEMI_AUTO.
+ */
 export function getHelixRebalanceMode({ ideal }: HelixResource): string {
   const legacy = ideal.simple.get('IDEAL_STATE_MODE');
   const fallback = legacy === 'AUTO_REBALANCE' ? 'FULL_AUTO' : legacy === 'CUSTOMIZED' ? legacy : 'SEMI_AUTO';
@@ -62,7 +70,10 @@ function listTargets(resource: HelixResource, { activeStates, maxReplicas }: Hel
   });
 }
 
-/** Returns undefined if the resource is disabled, or if a znode that the comparison needs is unknown. */
+/**
+ * Compares each partition's ideal state with the external view. Returns undefined if the resource is disabled, or if a
+ * required znode could not be read.
+ */
 export function compareHelixPartitions(
   resource: HelixResource,
   cluster: HelixClusterState,
@@ -80,7 +91,8 @@ export function compareHelixPartitions(
     const states = new Map(reported.filter(([instance]) => liveNames.has(instance)));
     const active = [...states.values()].filter((state) => model.activeStates.includes(state));
     const topRank = model.activeStates.indexOf(topState);
-    // The view still lists an instance that has just left. The controller is about to react.
+    // The external view is stale if it still lists an instance that is no longer live. The controller is then about to
+    // react.
     const isStale = states.size < reported.length;
     const hasLasted = (ms: number): boolean => quietMs >= ms && !(isManaged && isStale);
     const canRecover =

@@ -42,7 +42,10 @@ export interface KafkaClusterState {
   readonly controller: NullableOrUnknown<LensJsonNode>;
   /** Whether /controller names a KRaft controller. Brokers in KRaft mode do not register in ZooKeeper (KIP-866). */
   readonly isMigrated: boolean;
-  /** Whether the znodes may be outdated, because nothing in them shows that a migration to KRaft was finalized. */
+  /**
+   * Whether the znodes may be outdated. Kafka stops updating them when a migration to KRaft is finalized, and no znode
+   * records that this has happened.
+   */
   readonly mayBeOutdated: boolean;
   /** Whether all brokers and assignments were read. */
   readonly knowsAssignments: boolean;
@@ -54,7 +57,10 @@ export interface KafkaClusterState {
   readonly overrides: readonly KafkaConfigOverride[];
 }
 
-/** Brokers and the controller are read first and partitions last, so the request budget cuts off only partitions. */
+/**
+ * Reads the state of a Kafka cluster. Partitions are read last, so that only partitions are missing if the request
+ * budget runs out.
+ */
 export async function readKafkaCluster(tree: LensTree): Promise<KafkaClusterState> {
   const [id, { controller, isMigrated, mayBeMigrated }, registered] = await Promise.all([
     tree.readJson('cluster/id', 'id'),
@@ -107,7 +113,10 @@ export async function readKafkaCluster(tree: LensTree): Promise<KafkaClusterStat
   return { id, controller, ...flags, brokers, isGone, topics, partitions, deletions, overrides };
 }
 
-/** A KRaft controller registers persistently, so it also appears in an export without ephemeral znodes. */
+/**
+ * Reads the controller's znode and determines whether the cluster has migrated to KRaft. A KRaft controller's znode is
+ * persistent, so it appears even in an export without ephemeral znodes.
+ */
 async function readController(tree: LensTree) {
   const znode = await tree.readJson('controller', 'brokerid');
   const controller = znode === null && tree.live === undefined ? undefined : znode;
@@ -154,8 +163,8 @@ function readStates(
 }
 
 /**
- * Returns the deleted topics, including those whose deletion began while the states were being read. Their partitions
- * would otherwise appear offline.
+ * Returns the topics that are being deleted, including those whose deletion began while the partition states were being
+ * read. Their partitions must not be reported as offline.
  */
 async function findDeletedTopics(
   tree: LensTree,
@@ -172,7 +181,10 @@ async function findDeletedTopics(
   return new Set([...deletions, ...deleted].map(({ name }) => name));
 }
 
-/** Prefers `endpoints`, because `host` is null if the broker has no PLAINTEXT listener. */
+/**
+ * Returns the addresses that a broker advertises. `endpoints` is preferred, because `host` is null if the broker has no
+ * PLAINTEXT listener.
+ */
 function getBrokerAddresses({ endpoints, host, port }: UntypedJsonObject): string[] {
   const addresses = asStringArray(endpoints).map((endpoint) => endpoint.replace(/^[\w-]+:\/\//, ''));
   return addresses.length > 0 || typeof host !== 'string' ? addresses : [`${host}:${asStringOrEmpty(port)}`];

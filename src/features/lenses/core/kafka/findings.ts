@@ -17,7 +17,9 @@ import { KAFKA_FINDING_TEXTS } from './finding-texts.ts';
 import type { KafkaPartition } from './partitions.ts';
 import { KAFKA_LABELS } from './texts.ts';
 
-/** A deletion takes seconds unless something blocks it. */
+/**
+ * The age at which a pending topic deletion is reported as slow. A deletion takes seconds unless something blocks it.
+ */
 const DELETION_SLOW_MS = 10 * MINUTE_MS;
 const LOOPBACK_ADDRESS = /^(localhost:|127\.|\[::1\])/;
 
@@ -33,16 +35,21 @@ interface Analysis extends KafkaClusterState {
   readonly isDown: (broker: string) => boolean;
 }
 
-/** A rolling restart takes one replica of a partition out of the ISR for a short time, and blocks no producer. */
+/**
+ * Returns whether a rolling restart could explain a partition's state. A restart takes one replica out of the ISR for a
+ * short time, and blocks no producer.
+ */
 const mayBeRestartEffect = ({ is, missingReplicas, unchangedMs }: KafkaPartition): boolean =>
   !is.offline && !is.belowMinIsr && missingReplicas <= 1 && isWithinGracePeriod(unchangedMs, RESTART_GRACE_MS);
 
 /**
- * ZooKeeper does not record when an ephemeral znode was deleted. But the controller rewrites the state of every
- * partition from whose ISR it removes a broker, so the age of those states shows how long the broker has been away.
+ * Returns whether an unregistered broker has been away only briefly. ZooKeeper does not record when the broker's znode
+ * was deleted, so the age of its partitions' state znodes is used. The controller rewrites them when it removes the
+ * broker from the ISR.
  */
 function mayBeRestarting({ holds }: KafkaBroker): boolean {
-  // A replica that a reassignment is adding was never in the ISR, so its partition's state was not rewritten.
+  // Ignore partitions that are being reassigned. The broker may never have been in their ISR, and then their state was
+  // not rewritten when it left.
   const settled = holds.filter(({ is }) => !is.moving);
   const known = (settled.length > 0 ? settled : holds).filter(({ leader }) => leader !== undefined);
   return known.length > 0 && known.every(mayBeRestartEffect);
@@ -84,7 +91,8 @@ function findBrokerProblems({ brokers, restarting, down, controller, isMigrated,
     held: renderBilingual(KAFKA_LABELS.partitions, { n: new Set(owners.flatMap(({ holds }) => holds)).size }),
     grace: formatLocalizedDuration(RESTART_GRACE_MS),
   });
-  // An empty replacement of the last in-sync replica would become the leader, and the followers would truncate to it.
+  // Suggest replacing the broker only if none of its partitions is offline. Otherwise the empty replacement could
+  // become the leader, and the followers would discard their data.
   const isReplaceable = down[0]?.holds.every(({ is, leader }) => !is.offline && leader !== undefined) === true;
   const registrations = [
     ...brokers.flatMap(({ node }) => node ?? []),

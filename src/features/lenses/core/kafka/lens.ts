@@ -20,7 +20,7 @@ import { KAFKA_NODE_DESCRIPTIONS } from './nodes.ts';
 import type { KafkaPartition } from './partitions.ts';
 import { KAFKA_QUESTIONS, KAFKA_TABLE_TEXTS, KAFKA_LABELS } from './texts.ts';
 
-/** These settings hold secrets, although their names contain no word such as "password". */
+/** Matches the Kafka settings that hold secrets although their names contain no word such as "password". */
 const CREDENTIAL_SETTINGS = /^SCRAM-|sasl\.jaas\.config$/i;
 
 export const kafkaLens: Lens = {

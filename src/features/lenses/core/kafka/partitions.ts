@@ -19,8 +19,8 @@ export interface KafkaPartition {
    */
   readonly targets: readonly string[];
   /**
-   * `leader` and `isr` exclude unregistered brokers. The state znode may still list them, because only a running
-   * controller updates it.
+   * The leader's broker ID. An unregistered broker is excluded here and in `isr`. The state znode may still list it,
+   * because only a running controller updates that znode.
    */
   readonly leader: NullableOrUnknown<string>;
   readonly isr: readonly string[];

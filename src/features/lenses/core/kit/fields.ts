@@ -14,7 +14,7 @@ const MAX_CHARACTERS = 1_000;
 const isObject = (value: unknown): value is UntypedJsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** Returns undefined if the text is not valid JSON. */
+/** Parses JSON without throwing. Returns undefined if the text is not valid JSON. */
 export function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text);
@@ -23,7 +23,7 @@ export function tryParseJson(text: string): unknown {
   }
 }
 
-/** Returns null if the text is not a JSON object. */
+/** Parses a JSON object without throwing. Returns null if the text is anything else. */
 export function tryParseJsonObject(text: string): UntypedJsonObject | null {
   const value = tryParseJson(text);
   return isObject(value) ? value : null;

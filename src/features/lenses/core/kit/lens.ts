@@ -39,18 +39,18 @@ export interface Lens {
   /** The path patterns at which the product is looked for automatically. `/` is always checked too. */
   readonly defaultPaths: readonly string[];
   /**
-   * Znode names that are rare outside this product. Opening a path that contains one starts a search for the product
-   * among its ancestors.
+   * Znode names that are rare outside this product. When the user opens a path with such a name, the path's ancestors
+   * are searched for the product.
    */
   readonly markerNames: readonly string[];
-  /** Whether matches in several subtrees of one znode are merged into a single product. */
+  /** Whether matches in sibling subtrees count as one product, as ClickHouse's tables do. */
   readonly mergesSubtrees?: boolean;
   /** The znode descriptions. The first pattern that matches a path is used. */
   readonly nodes: readonly LensNodeDescription[];
   /**
-   * Checks whether the tree's root belongs to this product. It must send no requests unless `names`, the root's
-   * children, match or `expected` is true.
+   * Checks whether the tree's root belongs to this product.
    *
+   * @param names The root's children. If they do not fit the product and `expected` is false, no requests may be sent.
    * @returns Null if the product is not here.
    */
   recognise(tree: LensTree, names: readonly string[], expected: boolean): Promise<LensRecognition | null>;

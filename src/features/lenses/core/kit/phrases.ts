@@ -6,8 +6,8 @@
 import type { LocalizedText } from '../../contract.ts';
 
 /**
- * A template in English and Chinese. `{name}` inserts a parameter, and the parameter `n` selects between
- * `singular | plural`.
+ * A text template in English and Chinese. `{name}` inserts a parameter. A template of the form `singular | plural` is
+ * resolved by the parameter `n`.
  */
 export type BilingualTemplate = readonly [en: string, zh: string];
 export type LensTemplateParams = Readonly<Record<string, LocalizedText | number>>;

@@ -31,14 +31,16 @@ export interface LensSource {
   listChildren(path: string): Promise<readonly string[]>;
   read(path: string): Promise<{ readonly stat: Stat; readonly data: Uint8Array | null }>;
   owners(sessions: readonly bigint[]): Promise<ReadonlyMap<bigint, SessionOwnerInfo>>;
-  /** False for an export without ephemeral znodes. A missing znode then does not mean that its owner is down. */
+  /**
+   * Whether the source includes ephemeral znodes. If it does not, a missing znode does not mean that its owner is down.
+   */
   readonly hasEphemerals: boolean;
   /**
    * True for a tree that was rebuilt from transaction logs alone. Any znode may be missing from it, so lenses report no
    * findings.
    */
   readonly isPartial?: boolean;
-  /** Waits for this many milliseconds. Only a live ensemble provides it, because a file does not change. */
+  /** Waits for this many milliseconds. Only a live ensemble provides this function, because a file does not change. */
   readonly sleep?: (ms: number) => Promise<void>;
   /** The time of the state that the source shows, in Unix ms. */
   readonly atMs: number;
@@ -54,8 +56,8 @@ export interface LensReadBudget {
 }
 
 /**
- * The budgets for automatic detection (`glance`), a search, a product's first report, and a report for which the user
- * asked to read everything (`all`).
+ * The read budgets of lenses. `glance` is for automatic detection, and `search` is for a search below a path. `first`
+ * is for a normal report, and `all` is for a report that the user asked to read in full.
  */
 export const LENS_READ_BUDGETS = {
   glance: { requests: 200, bytes: 8e6, children: 20_000 },
@@ -64,7 +66,9 @@ export const LENS_READ_BUDGETS = {
   all: { requests: 250_000, bytes: 512e6, children: 250_000 },
 } as const satisfies Record<string, LensReadBudget>;
 
-/** During a planned handover, the leader's znode is missing for a moment. */
+/**
+ * The interval at which a missing leader znode is polled. During a planned handover, the znode is missing for a moment.
+ */
 const HANDOVER_POLL_MS = 500;
 const HANDOVER_POLLS = 4;
 

@@ -54,9 +54,10 @@ export function capFindingConfidence(finding: LensFinding, limit: Confidence): L
 }
 
 /**
- * Creates a function that returns one finding for all subjects with the same problem, or no finding if there are no
- * subjects. The templates can use `n`, `names`, the first subject's `name` and `path`, and the parameters from
- * `getParams`.
+ * Returns a function that builds findings from these texts. That function merges all subjects with the same problem
+ * into one finding, and returns none if there are no subjects.
+ *
+ * The templates can use `n`, `names`, the first subject's `name` and `path`, and the parameters from `getParams`.
  */
 export function createLensFindingFactory<Code extends string>(texts: Readonly<Record<Code, LensFindingTexts>>) {
   return <S extends LensFindingSubject>(
@@ -157,7 +158,11 @@ export const createHighlightedCell = (
 
 export const LOCALIZED_NONE = renderBilingual(['none', '无']);
 
-/** @param answer The answer, or undefined if it is unknown. */
+/**
+ * Creates a question with its answer for a lens report.
+ *
+ * @param answer The answer, or undefined if it is unknown.
+ */
 export const createLensAnswer = (
   question: BilingualTemplate,
   answer: LocalizedText | undefined,
@@ -169,7 +174,7 @@ export const createLensAnswer = (
 });
 
 /**
- * Formats the subjects' names. If there are no subjects, returns "none" when `isComplete` is true and undefined
+ * Formats a list of names. For an empty list, returns "none" if `isComplete` is true, and undefined (unknown)
  * otherwise.
  */
 export function formatNamesOrNone(

@@ -7,6 +7,9 @@ export const RESTART_GRACE_MS = 5 * MINUTE_MS;
 /** The time allowed for an election, which normally takes a few seconds. */
 export const ELECTION_GRACE_MS = MINUTE_MS;
 
-/** Returns false for an unknown age, so that a file without timestamps cannot hide an outage. */
+/**
+ * Returns whether an age is less than the grace period. An unknown age gives false, so that a file without timestamps
+ * cannot hide an outage.
+ */
 export const isWithinGracePeriod = (ageMs: number | null | undefined, graceMs: number): boolean =>
   ageMs != null && ageMs < graceMs;

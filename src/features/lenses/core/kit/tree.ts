@@ -43,7 +43,10 @@ export class LensTree {
     this.root = root;
   }
 
-  /** Returns this tree for reading ephemeral znodes, or undefined if the source does not contain them. */
+  /**
+   * This tree if its source includes ephemeral znodes, and otherwise undefined. Read ephemeral znodes through this
+   * getter, so that the report can say when they are unavailable.
+   */
   get live(): LensTree | undefined {
     if (this.reader.source.hasEphemerals) return this;
     this.reader.missedEphemerals = true;

@@ -43,7 +43,7 @@ export interface PatroniClusterState {
   /** Patroni's `ttl`. Within this time, every live member reacts to a change and reports the result. */
   readonly ttlMs: number;
   readonly maxLagBytes: number;
-  /** With check_timeline, the oldest timeline from which a replica may be promoted. Otherwise 0. */
+  /** The oldest PostgreSQL timeline from which a replica may be promoted. It is 0 unless check_timeline is on. */
   readonly minTimeline: number;
   readonly members: readonly PatroniMember[];
   readonly hasAllMembers: boolean;
@@ -101,7 +101,10 @@ export async function readPatroniCluster(tree: LensTree): Promise<PatroniCluster
   };
 }
 
-/** A Citus cluster is stored as NAMESPACE/SCOPE/GROUP, and its coordinator is group 0. */
+/**
+ * Determines the cluster's scope and Citus group from its path. A Citus cluster is stored as NAMESPACE/SCOPE/GROUP, and
+ * its coordinator is group 0.
+ */
 async function readIdentity(tree: LensTree): Promise<Pick<PatroniClusterState, 'scope' | 'group'>> {
   const name = nodeName(tree.root);
   const parent = parentPath(tree.root) ?? '/';
@@ -113,7 +116,7 @@ async function readIdentity(tree: LensTree): Promise<Pick<PatroniClusterState, '
 
 async function readStatus(tree: LensTree): Promise<PatroniLeaderStatus> {
   const status = await tree.readJson('status');
-  // Releases before 2.1 write only the position, to another znode.
+  // Patroni releases before 2.1 have no `status` znode, and write the leader's position to `optime/leader`.
   const legacy = status === null ? await tree.read('optime/leader') : undefined;
   return {
     position: asInteger(status?.json['optime'] ?? legacy?.text),

@@ -231,7 +231,11 @@ const FINDINGS = {
 
 export type PatroniFindingCode = keyof typeof FINDINGS;
 
-/** @param clusterArguments The template for the patronictl arguments that select the cluster. */
+/**
+ * Returns the finding texts with the cluster's arguments inserted into each command.
+ *
+ * @param clusterArguments The template for the patronictl arguments that select the cluster.
+ */
 export function createPatroniFindingTexts(clusterArguments: string): Record<PatroniFindingCode, LensFindingTexts> {
   const fill = ([en, zh, command, risk]: RemediationStepTexts): RemediationStepTexts => {
     const filled = command?.replace('{cluster}', clusterArguments);

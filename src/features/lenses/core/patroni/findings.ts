@@ -91,8 +91,8 @@ function classifyMissingLeader(cluster: PatroniClusterState): PatroniFindingCode
   if (isRequested && hasRunningMember) return 'electing';
   if (isPaused) return 'pausedWithoutLeader';
   if (isEveryReplicaBlocked(cluster)) return 'nobodyFit';
-  // A leader that shuts down cleanly writes its position as its last action. A crashed leader has written nothing for
-  // one ttl by the time its lock expires.
+  // A recently written status indicates a clean handover, because a leader writes its position just before it shuts
+  // down. After a crash, the status is at least one ttl old when the lock expires.
   return hasRunningMember && !hasLastedAtLeast(status.unchangedMs, ttlMs) ? 'electing' : 'noLeader';
 }
 
@@ -158,7 +158,10 @@ function findMemberProblems(cluster: PatroniClusterState): LensFinding[] {
   return subjects.flatMap(([code, affected]) => reportMembers(code, affected));
 }
 
-/** `patronictl reinit` erases a replica. It is advised only if the replica is stuck and a running leader can be copied. */
+/**
+ * Returns whether to advise `patronictl reinit`, which erases a replica. The replica must be stuck, and a running
+ * leader must be available to copy from.
+ */
 function canReinitialize(cluster: PatroniClusterState, member: PatroniMember): boolean {
   const leader = findPatroniLeader(cluster);
   if (leader?.phase !== 'running' || member === leader || member.isPrimary) return false;

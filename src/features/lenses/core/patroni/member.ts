@@ -3,9 +3,9 @@
 import { asInteger, asObjectOrEmpty, asStringOrEmpty, type UntypedJsonObject } from '../kit/fields.ts';
 import type { LensJsonNode } from '../kit/tree.ts';
 
-/** The first release that reports `replication_state` is 3.0.4. */
+/** Matches the Patroni versions that report `replication_state`, which are 3.0.4 and later. */
 const REPORTS_REPLICATION_STATE = /^(3\.0\.[4-9]|3\.[1-9]|[4-9]\.|\d\d)/;
-/** These states can last for hours in a healthy cluster, because they copy a database. */
+/** Matches the member states in which a database is being copied. They can last for hours in a healthy cluster. */
 const COPYING_STATES = /^(creating replica|initializing new cluster|running custom bootstrap script|starting after)/;
 const FAILED_STATES = /(failed|crashed)$/;
 
@@ -20,7 +20,7 @@ export interface PatroniLeaderStatus {
 
 export interface PatroniMember extends LensJsonNode {
   readonly state: string;
-  /** `changing` covers the temporary states of a restarting member or a new replica. */
+  /** A summary of `state`. `changing` covers the temporary states of a restarting member or a new replica. */
   readonly phase: 'running' | 'changing' | 'down';
   readonly isPrimary: boolean;
   /**
@@ -44,7 +44,10 @@ interface MemberContext {
   readonly maxLagBytes: number;
 }
 
-/** Returns true for an unknown elapsed time, because a source without timestamps cannot show that a state is recent. */
+/**
+ * Returns whether at least `minMs` has elapsed. An unknown time gives true, because a source without timestamps cannot
+ * show that a state is recent.
+ */
 export const hasLastedAtLeast = (elapsedMs: number | null | undefined, minMs: number): boolean =>
   elapsedMs == null || elapsedMs >= minMs;
 
@@ -57,15 +60,16 @@ export function toPatroniMember(node: LensJsonNode, context: MemberContext): Pat
   const isReplicating =
     replication !== '' || (REPORTS_REPLICATION_STATE.test(asStringOrEmpty(json['version'])) ? false : undefined);
   const position = asInteger(json['xlog_location']);
-  // The slot of a cascading replica follows that replica's reports, so it is no independent measurement.
+  // Use the leader's replication slot only for a replica that streams directly from the leader. The slot of a cascading
+  // replica merely copies that replica's own reports.
   const hasOwnSlot = replication === 'streaming' && tags['replicatefrom'] == null;
   const slot = hasOwnSlot ? asInteger(status.slots[toSlotName(node.name)]) : undefined;
   const lag =
     status.position === undefined || position === undefined
       ? undefined
       : Math.max(0, status.position - Math.max(position, slot ?? 0));
-  // The leader and the member report at different times. Under load, the difference between their positions is real lag
-  // only if the member's position was still current when the leader reported.
+  // The leader and the member report their positions at different times, so a difference may only mean that the
+  // member's report is old. It counts as lag only if that report was still current when the leader reported.
   const isLagMeasured =
     slot !== undefined ||
     (unchangedMs !== null && unchangedMs <= (status.unchangedMs ?? 0)) ||

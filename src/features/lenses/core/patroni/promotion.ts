@@ -72,8 +72,9 @@ function satisfiesSyncMode(cluster: PatroniClusterState, candidate: PatroniMembe
 }
 
 /**
- * The replica whose manual promotion loses the fewest transactions. Patroni promotes a named candidate without
- * comparing it with the others. Positions on different timelines are not comparable, so the timeline comes first.
+ * Returns the replica whose manual promotion would lose the fewest transactions. Patroni itself does not compare a
+ * named candidate with the others. Replicas are ranked by timeline first, because positions on different timelines are
+ * not comparable.
  */
 export function findBestPromotionCandidate(cluster: PatroniClusterState): PatroniMember | undefined {
   const candidates = listPatroniReplicas(cluster).filter(

@@ -11,7 +11,10 @@ import {
   type SolrShard,
 } from './collections.ts';
 
-/** A longer queue is only counted, because listing it would burden an ensemble that is already in trouble. */
+/**
+ * The maximum length of an overseer queue that is listed. A longer queue is only counted, because listing it would
+ * burden an ensemble that is already in trouble.
+ */
 const MAX_LISTED_MESSAGES = 1_000;
 
 export interface SolrOverseerQueue extends LensNodeInfo {
@@ -38,9 +41,11 @@ export interface SolrCloudState {
 export const parseSolrElectionNodeName = (id: unknown): string => asStringOrEmpty(id).replace(/^-?\d+-|-n_\d+$/g, '');
 
 /**
- * A Solr node that shuts down first leaves live_nodes, then queues a message that marks its replicas as down, and then
- * leaves the elections. To always see one of these steps, this function reads the live nodes, the election, the queue
- * and the collections in that order.
+ * Reads the state of a SolrCloud cluster.
+ *
+ * The order of the reads matters. A stopping Solr node leaves live_nodes, queues a message that marks its replicas as
+ * down, and then leaves the elections. Reading the live nodes, the election, the queue and the collections in that
+ * order always shows one of these steps.
  */
 export async function readSolrCloudState(tree: LensTree): Promise<SolrCloudState> {
   const [nodes, configs, aliases, properties, shared] = await Promise.all([

@@ -45,7 +45,7 @@ export interface SolrCollection {
   readonly name: string;
   readonly path: string;
   readonly config: string;
-  /** Only the active shards, because the others (such as the parent of a split) serve no requests. */
+  /** The active shards. Other shards, such as the parent of a split, serve no requests and are left out. */
   readonly shards: readonly SolrShard[];
 }
 
@@ -65,7 +65,11 @@ export interface SolrCollectionZnodes {
 export const isSolrReplicaDown = ({ isGone, state }: SolrReplica): boolean =>
   isGone || (state ?? 'active') !== 'active';
 
-/** @param shared The clusterstate.json znode, which held all collections before Solr 5. */
+/**
+ * Reads the znodes of one collection.
+ *
+ * @param shared The clusterstate.json znode, which held all collections before Solr 5.
+ */
 export async function readSolrCollection(
   tree: LensTree,
   name: string,
@@ -85,7 +89,10 @@ export async function readSolrCollection(
   };
 }
 
-/** The children have names such as `core_node3:7:A:L`. The highest version of each replica counts (PerReplicaStates). */
+/**
+ * Reads the per-replica states, which are child znodes with names such as `core_node3:7:A:L`. If a replica has several,
+ * the highest version counts (PerReplicaStates).
+ */
 async function readPerReplicaStates(tree: LensTree): Promise<SolrCollectionZnodes['perReplica']> {
   const names = await tree.listChildren('');
   if (names === undefined) return undefined;
@@ -104,7 +111,10 @@ async function readPerReplicaStates(tree: LensTree): Promise<SolrCollectionZnode
   return states;
 }
 
-/** With per-replica states, Solr ignores the JSON, and a replica without a child znode is down (Replica.getState). */
+/**
+ * Returns the state that a replica has published. With per-replica states, Solr ignores state.json, and a replica
+ * without a child znode is down (Replica.getState).
+ */
 function findPublishedState(
   { znode, perReplica }: SolrCollectionZnodes,
   id: string,

@@ -5,7 +5,10 @@ import { ELECTION_GRACE_MS, isWithinGracePeriod, RESTART_GRACE_MS } from '../kit
 import type { SolrCloudState } from './cloud.ts';
 import { isSolrReplicaDown, type SolrReplica, type SolrShard } from './collections.ts';
 
-/** A healthy overseer keeps its queues nearly empty. */
+/**
+ * The queue length above which Solr's overseer is considered to have a backlog. A healthy overseer keeps its queues
+ * nearly empty.
+ */
 export const MAX_HEALTHY_OVERSEER_QUEUE_LENGTH = 100;
 
 export interface SolrTransientStates {
@@ -26,7 +29,8 @@ export function findSolrTransientStates(
   const hasFreshUpdates =
     updateCount <= MAX_HEALTHY_OVERSEER_QUEUE_LENGTH && isWithinGracePeriod(updates?.oldestMs, ELECTION_GRACE_MS);
   const hasStaleUpdates = updateCount > 0 && !hasFreshUpdates;
-  // Between leaving live_nodes and the overseer's update, the replicas of a stopping node are still marked as active.
+  // A stopping node leaves live_nodes first. Its replicas stay marked as active until the overseer has processed its
+  // message.
   const mayBeStopping = (node: string): boolean => !hasStaleUpdates && (hasFreshUpdates || candidates.includes(node));
   const wasMarkedDown = ({ state, unchangedMs }: SolrReplica, graceMs: number): boolean =>
     state === 'down' && isWithinGracePeriod(unchangedMs, graceMs);

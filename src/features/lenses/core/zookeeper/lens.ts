@@ -122,7 +122,8 @@ export const zooKeeperLens: Lens = {
 };
 
 /**
- * Returns an empty list if any `server.` line cannot be parsed, because a partial list would give a wrong quorum size.
+ * Parses the ensemble's members from its configuration. Returns an empty list if any `server.` line is invalid, because
+ * a partial list would give a wrong quorum size.
  */
 function readMembers(tree: LensTree, config: string): EnsembleMember[] {
   const lines = config
@@ -136,6 +137,8 @@ function readMembers(tree: LensTree, config: string): EnsembleMember[] {
 }
 
 /**
+ * Describes the quota that is closest to its limit.
+ *
  * @param limits The limits, sorted with the fullest first.
  * @returns Undefined if the usage of any quota is unknown.
  */

@@ -79,7 +79,10 @@ export async function retryWithParentCreated<T>(
   return work();
 }
 
-/** Creates the missing part of `folder` with the ACL of its nearest existing ancestor. Requests are pipelined. */
+/**
+ * Creates the znode `folder` and its missing ancestors. They get the ACL of the nearest existing ancestor. Requests are
+ * pipelined.
+ */
 async function createFolder({ client, signal }: DemoClientContext, folder: string): Promise<void> {
   const lineage = listPathsFromRoot(folder);
   const readAcl = (path: string) =>

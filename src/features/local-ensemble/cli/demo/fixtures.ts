@@ -13,7 +13,7 @@ export interface DemoParticipant {
   readonly folder: string;
   /** The prefix of the znode's name. The server appends the sequence number. */
   readonly prefix: string;
-  /** The value of the znode. */
+  /** The data of the znode. */
   readonly text: string;
   /** Whether the client waits until it is first in the queue. Its hold time starts only then. */
   readonly waitsForTurn: boolean;
@@ -64,7 +64,7 @@ export const DEMO_PARTICIPANTS: readonly DemoParticipant[] = [
 export const DEMO_QUEUE = {
   folder: '/queue',
   prefix: 'job-',
-  /** The job values that the producer writes. The consumer removes only jobs with these values. */
+  /** The znode data of the jobs that the producer creates. The consumer removes only jobs with this data. */
   jobs: [
     { job: 'resize', image: 'a.png' },
     { job: 'resize', image: 'b.png' },
@@ -78,7 +78,7 @@ export const DEMO_QUEUE = {
 
 export const DEMO_SETTING = {
   path: '/config/app/rate-limit',
-  /** A value that does not match this pattern was written by another client and is not overwritten. */
+  /** Matches the values that the demo writes. Any other value was written by another client and is not overwritten. */
   valuePattern: /^\d+ requests per second$/,
   lowest: 80,
   highest: 200,

@@ -20,7 +20,10 @@ import {
 
 /** A waiting client checks the queue again after this time, even if no watch has fired. */
 const RECHECK_INTERVAL_MS = 60_000;
-/** The number of children checked under each parent. The sample tree has fewer placeholders than this. */
+/**
+ * The maximum number of children to check per parent when removing the sample tree's placeholder znodes. No parent has
+ * that many placeholders.
+ */
 const MAX_PLACEHOLDERS = 10;
 
 /**
@@ -88,8 +91,9 @@ async function waitUntilFirst(context: DemoClientContext, folder: string, path: 
 }
 
 /**
- * Deletes the sample tree's placeholders for the demo clients. They are persistent znodes with the same values, and
- * would otherwise block the head of each queue forever. Other znodes are not touched.
+ * Deletes the placeholder znodes that represent the demo clients in the sample tree. Placeholders are persistent, so
+ * they would stay first in each lock or election queue forever. They are recognized by their data, and other znodes are
+ * not touched.
  *
  * @throws ZooError if a request fails.
  */

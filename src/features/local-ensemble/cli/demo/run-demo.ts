@@ -24,7 +24,10 @@ export interface RunDemoOptions {
   readonly signal: AbortSignal;
 }
 
-/** Long enough to survive a leader election, and short enough that the znodes of a killed client disappear soon. */
+/**
+ * The session timeout is long enough to survive a leader election. It is also short enough that the znodes of a killed
+ * client disappear soon.
+ */
 const SESSION_TIMEOUT_MS = 15_000;
 /** The time allowed for closing the sessions. It is limited because the servers may already be gone. */
 const CLOSE_TIMEOUT_MS = 2_000;

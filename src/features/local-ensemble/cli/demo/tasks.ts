@@ -64,7 +64,7 @@ export async function dequeueDemoJob(context: DemoClientContext): Promise<void> 
   await sleepRandomTime(context, intervalMs);
   const { stat } = await client.exists(folder, { signal });
   const count = stat?.numChildren ?? 0;
-  // A queue with that many children is in use by another client, so leave it alone.
+  // Keep the minimum number of jobs. Also skip a very long queue, because another client must be using it.
   if (count <= minJobs || count > DEMO_QUEUE.maxJobs * 10) return;
   const queue = sortBySequenceNumber((await client.getChildren(folder, { signal })).children);
   for (const name of queue.slice(0, MAX_JOBS_INSPECTED)) {

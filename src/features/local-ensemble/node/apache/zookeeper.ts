@@ -79,7 +79,7 @@ function detectVersion(folder: string): string | null {
 }
 
 function buildDebianClasspath(folder: string, names: readonly string[]): string[] {
-  // The manifest of Debian's jar lists neither a working logger nor the servlet API that the AdminServer needs.
+  // Add a logger and the servlet API, which the AdminServer needs. The manifest of Debian's jar does not provide them.
   const extraJars = ['slf4j-simple.jar', 'servlet-api.jar'].filter((name) => names.includes(name));
   return [
     ...(existsSync(DEBIAN_CONF) ? [DEBIAN_CONF] : []),

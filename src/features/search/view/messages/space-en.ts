@@ -1,4 +1,4 @@
-/** What fills the tree. */
+/** Messages for the Space view, which shows the largest subtrees. */
 
 export const spaceUsageMessages = {
   question: 'What fills the tree?',

@@ -1,4 +1,4 @@
-/** What fills the tree. */
+/** Messages for the Space view, which shows the largest subtrees. */
 
 import type * as en from './space-en.ts';
 import type { TranslationOf } from '../../../../app/view/i18n/message-types.ts';

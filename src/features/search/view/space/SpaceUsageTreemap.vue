@@ -13,7 +13,10 @@ import type { SubtreeSizeMetric, NodeNearSizeLimit } from './space-rows.ts';
 import { layOutTreemap } from './treemap-layout.ts';
 
 const HEIGHT_PX = 260;
-/** Smaller tiles would be too small to click, so they are merged into one tile. */
+/**
+ * The minimum size of a tile, as a fraction of the whole. Smaller parts would be hard to click, so they are merged into
+ * one tile.
+ */
 const MIN_TILE_SHARE = 0.002;
 
 const { whole, parts, by, near } = defineProps<{

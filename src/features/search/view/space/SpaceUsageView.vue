@@ -32,7 +32,7 @@ import {
 import SpaceUsageTables from './SpaceUsageTables.vue';
 import SpaceUsageTreemap from './SpaceUsageTreemap.vue';
 
-/** Up to this size, a full scan costs about the same as sampling. */
+/** A tree with up to this many znodes is scanned completely, because that costs about the same as sampling. */
 const MAX_NODES_FOR_FULL_SCAN = 20_000;
 const MAX_FINDINGS_SHOWN = 4;
 

@@ -14,8 +14,9 @@ export const getChildSubtreesBySize = (
 ): SubtreeSize[] => subtrees.filter((each) => parentPath(each.path) === path).sort((a, b) => b[metric] - a[metric]);
 
 /**
- * Breaks a subtree down to show where most of its size is. A part that takes more than half of the total is replaced by
- * its children, unless its size comes from single values or is spread over many children.
+ * Returns the subtrees that hold most of the size of `root`, largest first. It starts with the root's children. A child
+ * that holds more than half of the total is replaced by its own children, recursively. That is skipped if its largest
+ * child is a leaf or holds at most a fifth of its size.
  */
 export function findLargestSubtrees(
   report: SpaceUsageReport,
@@ -35,7 +36,8 @@ export function findLargestSubtrees(
 }
 
 /**
- * Returns an error at or above the limit, and a warning above half of the limit, as the Health view does.
+ * Returns the severity of a size: an error at or above the limit, and a warning above half of it. The Health view uses
+ * the same thresholds.
  *
  * @param share The size as a fraction of the limit.
  */

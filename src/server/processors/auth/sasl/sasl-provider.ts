@@ -5,7 +5,11 @@
 
 import type { AuthProvider } from '../auth-provider.ts';
 
-/** @param anyUserId An ACL id that matches every SASL user (zookeeper.letAnySaslUserDoX), or null. */
+/**
+ * Creates the provider of the sasl scheme.
+ *
+ * @param anyUserId An ACL id that matches every SASL user (zookeeper.letAnySaslUserDoX), or null.
+ */
 export function createSaslAuthProvider(anyUserId: string | null): AuthProvider {
   return {
     scheme: 'sasl',

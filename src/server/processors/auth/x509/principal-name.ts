@@ -62,7 +62,8 @@ function formatAttribute(attribute: DerElement): string | null {
 }
 
 /**
- * Spaces and carriage returns are escaped only at the start and end of a value (sun.security.x509.AVA.toRFC2253String).
+ * Escapes an attribute value as Java does (sun.security.x509.AVA.toRFC2253String). Spaces and carriage returns are
+ * escaped only at the start and the end.
  */
 function escapeValue(text: string): string {
   const inner = text.replace(ESCAPED, '\\$&').replaceAll('\0', '\\00');

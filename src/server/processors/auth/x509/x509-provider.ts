@@ -8,6 +8,8 @@ import type { AuthProvider } from '../auth-provider.ts';
 import { isDistinguishedName } from './distinguished-name.ts';
 
 /**
+ * Creates the provider of the x509 scheme.
+ *
  * @param superUser The certificate subject that has all permissions (X509AuthenticationProvider.superUser), or null.
  */
 export function createX509AuthProvider(superUser: string | null): AuthProvider {

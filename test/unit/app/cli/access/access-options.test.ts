@@ -84,7 +84,7 @@ describe('a diff argument that could be a znode path or an export file', () => {
   const saved = (path: string) => ({ connect: '(saved)', path });
 
   test.each(['a.jsonl', 'a.jsonl.gz', 'a.jsonl.zst', 'a.gz', 'a.zst', 'a.json'])(
-    'is a file next to a saved connection if it exists and is named %s',
+    'is a file when the other side is a saved connection and a file named %s exists',
     (name) => {
       const file = join(folder, name);
       expect(parse('diff', file, '/', '--connection', 'o')).toMatchObject({ task: { a: { file }, b: saved('/') } });
@@ -152,7 +152,7 @@ const listConnectCommandHelps = (): readonly string[] => {
     return command.kind === 'end' ? command.out : '';
   };
   const names = [...help('--help').matchAll(/^ {2}([a-z]+) /gm)].map(([, name = '']) => name);
-  // `demo` connects only to servers on this machine.
+  // The `demo` command is excluded, because it connects only to servers on this machine.
   return names
     .filter((name) => name !== 'demo')
     .map((name) => help(name, '--help'))

@@ -5,7 +5,10 @@ import type { Connection, ConnectionEvents, Transport } from '../../../../../src
 import { createTransportDiagnostics } from '../../../../../src/app/cli/access/transport-diagnostics.ts';
 import { combineEnsembleFailures } from '../../../../../src/app/cli/access/connection-failures.ts';
 
-/** Creates diagnostics on a fake transport whose connections the test closes. */
+/**
+ * Creates the diagnostics on a fake transport. `begin` opens a connection and returns its event handlers, so that a
+ * test can simulate data or a disconnect.
+ */
 function createFixture() {
   let events: ConnectionEvents | null = null;
   const transport: Transport = {

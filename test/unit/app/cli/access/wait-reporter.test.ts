@@ -37,7 +37,11 @@ function encodeIntFrame(...ints: number[]): Buffer {
   return frame;
 }
 
-/** Starts a server that grants sessions and replies to each request with `code()`, or not at all if that is null. */
+/**
+ * Starts a fake server that accepts every session.
+ *
+ * @param code Returns the error code for the next reply, or null to send no reply.
+ */
 const startReplyingServer = (code: () => number | null): Promise<string> =>
   listen((socket) =>
     socket.once('data', (first: Buffer) => {
@@ -106,7 +110,7 @@ test('the wait reporter prints a failure reason once after a second, and reports
   expect(clock.timers).toBe(0);
 });
 
-test('the error says so when the port speaks HTTP', async () => {
+test('the error reports that the port speaks HTTP when the server sends an HTTP response', async () => {
   const server = await listen((socket) => socket.once('data', () => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n')));
   expect(await runQuery(['locks', server])).toEqual({
     exitCode: 1,

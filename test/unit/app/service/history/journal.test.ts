@@ -1,4 +1,4 @@
-/** Tests the journal on in-memory logs: recovery from a crash at any write, eviction order, and undo state. */
+/** Tests the undo journal on in-memory logs: recovery from a crash at any write, eviction order, and undo state. */
 
 import { expect, test, vi } from 'vitest';
 import { createSeededRandom } from '../../../../../src/core/base/random.ts';
@@ -213,7 +213,8 @@ test('a damaged operation does not prevent recording new ones', async () => {
   const folder = createMemoryLogFolder();
   const operation = await openJournal(folder).journal.begin(operationInfo);
   await operation.save([createImage('/a'), createImage('/a/b'), createImage('/a/c')]);
-  // Simulate a power failure: the middle of the last write is not on disk, and the operation was never ended.
+  // Simulate a power failure. The middle of the last write never reached the disk, and the operation was not marked as
+  // ended.
   const lines = folder.files.get(`${operation.operationId}.log`) as string[];
   lines[1] = '\0'.repeat(200);
   const { journal } = openJournal(folder);
@@ -227,7 +228,7 @@ test('a damaged operation does not prevent recording new ones', async () => {
   expect((await readEntries(journal, operation.operationId)).map(({ path }) => path)).toEqual(['/a', '/a/c']);
 });
 
-// Each offset makes the compaction start at a different kind of index line.
+// The number of earlier operations varies, so that a different kind of index line triggers the compaction in each case.
 test.each([1, 2, 3])(
   'compacting the index neither loses nor restores an operation, with %i earlier operations',
   async (others) => {

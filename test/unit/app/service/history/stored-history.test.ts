@@ -1,6 +1,6 @@
 /**
- * Opens History files that commit a7ec4b5 wrote. They contain created znodes, checksums, `auth` ACLs, and znodes that
- * undo recreated.
+ * Tests that History files written by commit a7ec4b5 still open. The files record created znodes, checksums, `auth`
+ * ACLs, and znodes that an undo recreated.
  */
 
 import { readdirSync, readFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-/** The work of an undo grows linearly with the depth and the width of the operation. */
+/** Tests that the cost of undoing a delete grows linearly with the depth and the width of the deleted subtree. */
 
 import { expect, test } from 'vitest';
 import { silentLogger } from '../../../../../src/core/base/logger.ts';
@@ -23,7 +23,10 @@ const widePaths = (width: number): string[] => [
   ...Array.from({ length: width - 1 }, (_, index) => `/a/${index}`),
 ];
 
-/** Deletes these znodes with a journaled job. Returns the journal, and an undo function that counts its own work. */
+/**
+ * Deletes these znodes with a journaled job. Returns the journal, and a function that undoes the delete and measures
+ * the cost.
+ */
 async function deleteRecorded(paths: readonly string[]) {
   const ensemble = new FakeTransferEnsemble(createSeededRandom(1));
   for (const path of paths) ensemble.put(path, 'value');
@@ -74,7 +77,7 @@ test.each([
   const { counts, linesRead, requests } = await undo(operationId);
   expect(counts.create).toBe(paths.length);
   expect(linesRead).toBe(2 * paths.length);
-  // The extra request is the sync at the start.
+  // The undo sends one request per znode, plus one initial sync.
   expect(requests).toBe(paths.length + 1);
 });
 

@@ -45,9 +45,9 @@ function setUp() {
   const begin = (kind: 'delete' | 'transfer' | 'undo') =>
     journal.begin({ ensemble: 'e', profileId: 'p', kind, path: '/a' });
   /**
-   * Runs a job with journaling.
+   * Runs a job and records its changes in the undo journal.
    *
-   * @returns The id of its operation.
+   * @returns The id of the journal operation.
    */
   const run = async (work: JobSpec, kind: 'delete' | 'transfer' = 'transfer'): Promise<string> => {
     const operation = await begin(kind);
@@ -55,7 +55,7 @@ function setUp() {
     await operation.end();
     return operation.operationId;
   };
-  /** Journals before-images for writes that are never performed. */
+  /** Stores the previous znode states in the undo journal, but never performs the writes. */
   const recordWithoutWriting = async (images: readonly BeforeImage[]): Promise<string> => {
     const operation = await begin('transfer');
     await operation.save(images);
@@ -153,8 +153,8 @@ test('undo restores overwritten data, unless another client has written since', 
   expect(after).toEqual(before);
 });
 
-// The app was closed, or the server rejected the write, after the journal entry was stored. So the next version of the
-// znode is not the app's write.
+// The app stores a journal entry, but its write never happens: the app is closed, or the server rejects the write.
+// Another client then writes the next version of the znode.
 test("undo preserves another client's write that happened instead of the app's", async () => {
   const { keeper, keep: recordWithoutWriting, undo } = setUp();
   keeper.put('/a', 'old', FULL_ACL);

@@ -71,7 +71,7 @@ test('an opened file serves the tree and znode calls', async () => {
     kind: 'wide',
     count: 2,
   });
-  // Only one of the seven children is in the file, and the tree counts only those that can be opened.
+  // The znode had seven children, but the file contains only one. The tree counts only the children in the file.
   expect(await h.call('tree.stats', { connectionId, paths: ['/config', '/none'] })).toMatchObject([
     { stat: { numChildren: 1 }, locked: false, error: null },
     { stat: null, error: 'NoNode' },

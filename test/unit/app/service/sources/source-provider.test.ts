@@ -1,4 +1,4 @@
-/** The extension point through which a feature opens its own kind of file. */
+/** Tests the extension point that lets a feature open its own file format as a read-only connection. */
 
 import { expect, test, vi } from 'vitest';
 import type { FileSourceInfo } from '../../../../../src/app/contract/sources.ts';
@@ -22,7 +22,10 @@ const INFO: Omit<FileSourceInfo, 'file'> = {
   zxid: 7n,
 };
 
-/** Registers a provider for the paths below /provided. It uses each path as the connection id. */
+/**
+ * Creates a registry of open files, with a fake provider that opens the paths below /provided. The provider uses each
+ * path as the connection id.
+ */
 function createFiles() {
   const emit = vi.fn();
   const close = vi.fn();

@@ -1,4 +1,7 @@
-/** Runs the four protocols with each fault injected at every step, and checks the outcomes that the textbooks prove. */
+/**
+ * Tests the simulated commit protocols, such as ZAB and Paxos. Each fault is injected at every step, and the outcome
+ * must match the protocol's known guarantees.
+ */
 
 import { expect, test } from 'vitest';
 import type {

@@ -1,6 +1,6 @@
 /**
- * Tests which lines cause the warning that zkCli would parse them differently. An interop test compares with the real
- * zkCli.
+ * Tests the console's warning about command lines that zkCli would parse differently. An interop test compares the
+ * console with the real zkCli.
  */
 
 import { expect, test } from 'vitest';

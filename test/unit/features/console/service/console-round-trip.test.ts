@@ -1,4 +1,4 @@
-/** Generated commands and completions must address exactly the znode, value and ACL that they were made from. */
+/** Tests that generated console commands and completions parse back to the original path, data and ACL. */
 
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';

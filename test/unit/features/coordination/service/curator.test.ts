@@ -1,4 +1,4 @@
-/** Replays the trees that the product tests recorded from Curator's own recipes. */
+/** Tests recipe detection on znode trees that were recorded from real Curator recipes. */
 
 import { expect, test } from 'vitest';
 import { findAllRecipesInMemory } from '../../../../../src/features/coordination/service/recipe-finder.ts';

@@ -1,4 +1,7 @@
-/** Tests what is confirmed about a lock, what is only inferred, and what a product's lens overrides. */
+/**
+ * Tests when a lock or a problem counts as confirmed or only as inferred. Also tests that a product's lens takes
+ * precedence over generic lock detection.
+ */
 
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';

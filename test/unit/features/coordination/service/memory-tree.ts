@@ -13,7 +13,7 @@ export interface MemoryTreeNode {
   /** The id of the owning session. Omit it for a persistent znode. */
   readonly session?: bigint;
   readonly ctimeMs?: number;
-  /** The number of children ever created below this znode, if that is more than it has now. */
+  /** The number of children ever created below this znode. Set it only if some children have since been deleted. */
   readonly createdChildren?: number;
   /** Overrides the cversion that is derived from the number of created children. */
   readonly cversion?: number;

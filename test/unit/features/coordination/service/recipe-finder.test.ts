@@ -1,4 +1,7 @@
-/** Tests which recipes and problems are found below the well-known paths, and how many requests that takes. */
+/**
+ * Tests the search for locks, elections and services below well-known paths such as /locks: what it finds, and how many
+ * requests it sends.
+ */
 
 import { expect, test } from 'vitest';
 import type { RecipeReport } from '../../../../../src/features/coordination/contract.ts';
@@ -110,7 +113,7 @@ test('reports a disconnected holder with its expiry time and the next waiter', a
       facts: { path: '/locks/a', who: 'worker-7', waiting: 1, expiresAtMs: NOW_MS + 12_000, next: 'worker-4' },
     },
   ]);
-  // There is no finding if no server reports the connection state.
+  // Nothing is reported if no server says whether the lock holder is connected.
   expect(summarizeFindings(await find(nodes, { sessions: [{ ...disconnected, connected: null }] }))).toStrictEqual([]);
 });
 

@@ -1,6 +1,6 @@
 /**
- * Replays recorded trees of Dubbo and Spring Cloud, and compares the Services view with their real clients and with the
- * Dubbo lens.
+ * Tests the Services view on znode trees recorded from Dubbo and Spring Cloud. The view must agree with the behaviour
+ * of the real clients, and with the Dubbo lens.
  */
 
 import { readdirSync } from 'node:fs';
@@ -71,7 +71,8 @@ describe.each(listRecordings('dubbo-'))('the recording %s', (name) => {
     const inServices = (await search(scene)).findings
       .filter(({ tone, confidence }) => tone !== 'note' || confidence === 'unknown')
       .map(({ code, facts, tone, confidence }) => `${lensCodes[code] ?? facts['reason']} ${tone} ${confidence}`);
-    // Services shows a disabled provider as a state, not as a finding.
+    // The Services view shows a disabled provider as a status, not as a finding, so such findings are left out of the
+    // comparison.
     const inLens = lens?.findings
       .filter(({ code }) => !['disabled', 'partlyDisabled', 'restarted'].includes(code))
       .map(({ code, tone, confidence }) => `${code} ${tone} ${confidence}`);

@@ -1,6 +1,6 @@
 /**
- * Tests that a log from another history is detected even if its zxids overlap no other log, and that valid histories
- * are not flagged.
+ * Tests the detection of a transaction log that belongs to another server or ensemble, even if its zxids overlap no
+ * other log. Logs that belong together must not be flagged.
  */
 
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -32,7 +32,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(home, { recursive: true }));
 
-/** The history of one server or ensemble. All histories write into the same folder. */
+/** Builds the transaction history of one server or ensemble. All instances write their files into the same folder. */
 class History {
   atMs = 1_700_000_000_000;
   readonly #database = new ZkDatabase({ extendedTypes: false, digestEnabled: true });
@@ -43,6 +43,8 @@ class History {
   }
 
   /**
+   * Writes one transaction log.
+   *
    * @param steps A space-separated list: `+path` creates a znode, `-path` deletes it, and `session` opens a session.
    */
   log(firstZxid: bigint, steps: string, stepMs = 1_000): this {

@@ -39,7 +39,10 @@ afterEach(() => rmSync(home, { recursive: true, force: true }));
 const open = (path = files.dataDir): Promise<DataDir> => openTestDataDir(home, path);
 const listSkipped = ({ skipped }: DataDir): string[] => skipped.map(({ name, reason }) => `${name} ${reason}`).sort();
 
-/** Asserts that every transaction is found in both directions and from the middle, and that the tree is complete. */
+/**
+ * Asserts that a search finds every transaction, whether it runs forwards, backwards or from the middle. Also asserts
+ * that the rebuilt tree is complete.
+ */
 async function expectOwnHistory(dir: DataDir): Promise<void> {
   const headers = files.txns.map(({ header }) => header);
   for (const [query, expected] of [

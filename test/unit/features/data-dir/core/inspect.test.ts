@@ -1,4 +1,7 @@
-/** Tests the verdicts of `inspect`. An interop test starts Apache's server on the same directories. */
+/**
+ * Tests how `inspect` predicts whether a server can start from a data directory. An interop test starts Apache's server
+ * on the same directories.
+ */
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

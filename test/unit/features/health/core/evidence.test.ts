@@ -1,4 +1,4 @@
-/** Tests that a health check passes only if it examined something, and that an inferred result is labelled as such. */
+/** Tests that a health check never passes without data, and that an inferred result is labelled as inferred. */
 
 import { describe, expect, test } from 'vitest';
 import { WORLD_ANYONE_ID, Perms, READ_ACL } from '../../../../../src/core/model/acl.ts';

@@ -15,7 +15,8 @@ function useKeeperReplies(servers: SimulatedServers, overrides: Record<string, s
   servers.all.forEach((server, index) => {
     const isLeader = index + 1 === servers.leader;
     server.answers = {
-      // The zxid extends into the upper 32 bits, where ZooKeeper would store an epoch.
+      // Keeper's zxid is a plain counter. This one extends into the upper 32 bits, which must not be read as a
+      // ZooKeeper epoch.
       srvr: `ClickHouse Keeper version: v24.1.1.2048-stable-5a024dfc\nLatency min/avg/max: 0/1/9\nReceived: 9\nSent: 9\nConnections: 1\nOutstanding: 0\nZxid: ${2 ** 32 - 2 + index * 500}\nMode: ${isLeader ? 'leader' : 'follower'}\nNode count: 40\n`,
       mntr: `zk_watch_count\t1\nzk_approximate_data_size\t723\nzk_open_file_descriptor_count\t310\nzk_max_file_descriptor_count\t10240\n${isLeader ? 'zk_synced_followers\t2\n' : ''}`,
       lgif: 'last_log_idx\t101\nlast_committed_log_idx\t100\nleader_committed_log_idx\t101\n',

@@ -1,4 +1,7 @@
-/** Tests alerts sent over HTTP to a local mock, which responds as the chat services' documentation describes. */
+/**
+ * Tests the delivery of alerts to webhooks. A local mock server responds as each chat service's documentation
+ * describes.
+ */
 
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';

@@ -1,4 +1,7 @@
-/** Tests `expect … does not say` with fake programs whose output and timing the test controls. */
+/**
+ * Tests the Lab script step `expect … does not say`, which asserts that a program does not print a text. The programs
+ * are fakes whose output and timing the test controls.
+ */
 
 import { expect, test } from 'vitest';
 import { parseLabScript } from '../../../../../src/features/lab/core/script/parse.ts';
@@ -11,9 +14,9 @@ import '../../../../../src/features/lab/view/messages.ts';
 import { createFakeClock, flushAsyncWork } from '../../../app/service/fake-clock.ts';
 
 /**
- * Runs a script after spawning the programs a and b, and returns the result of its last step.
+ * Spawns the fake programs `a` and `b`, runs the script, and returns the result of its last step.
  *
- * @param lines The output as [time in ms, program, text].
+ * @param lines The programs' output. Each entry is [time in ms, program, text].
  */
 async function runToLastStep(
   script: string,

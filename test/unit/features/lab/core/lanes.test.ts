@@ -1,6 +1,6 @@
 /**
- * Tests Lab event files and their timeline, using a stored run of three real servers: complete, in parts and randomly
- * corrupted.
+ * Tests how Lab event files are parsed and shown as a timeline. The input is a recording of three real servers, which
+ * the tests also split and corrupt.
  */
 
 import { readFileSync } from 'node:fs';

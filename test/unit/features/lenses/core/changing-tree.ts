@@ -1,4 +1,7 @@
-/** Reads a tree that changes during the read, because a lens never gets an atomic view. */
+/**
+ * Runs a lens on a tree that changes while it is read. This also happens on a live ensemble, where a lens cannot read
+ * the tree atomically.
+ */
 
 import { BUILT_IN_LENSES } from '../../../../../src/features/lenses/core/built-in.ts';
 import { LENS_READ_BUDGETS, LensReader, type LensSource } from '../../../../../src/features/lenses/core/kit/reader.ts';
@@ -7,7 +10,10 @@ import { listProblems } from '../../../../support/products/problems.ts';
 import { createFixtureLensSource, type TreeFixture } from '../../../../support/products/tree-fixture.ts';
 import { PRODUCT_ROOTS, type LensId } from '../../../../support/products/trees.ts';
 
-/** Returns the warnings and errors from all reads in which `before` changes to `after` between any two requests. */
+/**
+ * Runs the lens repeatedly, and switches the tree from `before` to `after` at a different request each time. Returns
+ * the warnings and errors of all runs.
+ */
 export async function listProblemsDuringChange(id: LensId, before: TreeFixture, after: TreeFixture): Promise<string[]> {
   const lens = BUILT_IN_LENSES.find((each) => each.id === id)!;
   const sources = [createFixtureLensSource(before), createFixtureLensSource(after)] as const;

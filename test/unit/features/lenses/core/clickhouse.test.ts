@@ -137,7 +137,8 @@ describe('missing metadata (ClickHouse/ClickHouse#7972)', () => {
 
 it('measures a log that is too long to list without its cversion (ClickHouse/ClickHouse#56505)', async () => {
   const { says, rows, whole } = await read(BROKEN, createSequentialZnodes(`${EVENTS}/log/log-`, 21_000), {
-    // ClickHouse Keeper also counts writes to the children.
+    // In ClickHouse Keeper, cversion also counts writes to the children, so it says nothing about the length of the
+    // log.
     [`${EVENTS}/log`]: persistentZnode('', { cversion: 90_000 }),
     [`${EVENTS}/replicas/ch1/log_pointer`]: persistentZnode('21000'),
     [`${CH2}/log_pointer`]: persistentZnode('6'),

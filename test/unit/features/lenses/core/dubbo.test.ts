@@ -1,4 +1,4 @@
-/** Tests the Dubbo lens on constructed trees. The service discovery tests replay the recorded ones. */
+/** Tests the Dubbo lens on synthetic znode trees. The tests of the Services view cover trees recorded from Dubbo. */
 
 import { describe, expect, test } from 'vitest';
 import { dubboLens } from '../../../../../src/features/lenses/core/dubbo/lens.ts';

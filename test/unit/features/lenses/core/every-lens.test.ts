@@ -91,7 +91,7 @@ describe.each(IDS)('the %s lens', (id) => {
       ...[...report.answers, ...report.tables.flatMap(({ rows }) => rows)].flatMap(({ path }) => path ?? []),
     ];
     expect(listAllPaths(BROKEN_TREES[id])).toEqual(expect.arrayContaining(links));
-    // Dubbo stores its token in the path itself.
+    // Dubbo stores its token in the znode path, so Dubbo paths are excluded from this check for secrets.
     expect(jsonLine(report).replace(/"\/dubbo\/[^"]*"/g, '')).not.toContain('not-for-all-eyes');
     for (const each of [report, (await readFixtureReport(id, HEALTHY_TREES[id]))!]) {
       expect(

@@ -91,7 +91,10 @@ describe('YARN', () => {
   const CRUMB = '/yarn-leader-election/batch/ActiveBreadCrumb';
   const EPOCH = '/rmstore/ZKRMStateRoot/EpochNode';
   const healthy = loadRecording('yarn-healthy').scene;
-  /** Returns a tree whose lock holder started to load the store `ms` ago, and whose newest master key is a day old. */
+  /**
+   * Returns a YARN tree in which a ResourceManager took the lock `ms` milliseconds ago and is still loading its state
+   * store. The newest master key is a day old.
+   */
   const loadingFor = (ms: number): TreeFixture => {
     const aged = Object.entries(healthy).map(([path, each]) => [path, { ...each, ageMs: 24 * 60 * MINUTE_MS }]);
     return withFields(withFields(Object.fromEntries(aged) as TreeFixture, EPOCH, { unchangedMs: ms }), LOCK, {

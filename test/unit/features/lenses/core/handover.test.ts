@@ -1,4 +1,7 @@
-/** A leader's znode is briefly missing during every planned handover, which a lens must not report as an outage. */
+/**
+ * A leader's znode is briefly missing during every planned handover. These tests check that no lens reports this as an
+ * outage.
+ */
 
 import { describe, expect, test } from 'vitest';
 import { BUILT_IN_LENSES } from '../../../../../src/features/lenses/core/built-in.ts';

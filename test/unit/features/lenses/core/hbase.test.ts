@@ -79,7 +79,8 @@ test('the queue lengths add up to the number that HBase reports', async () => {
   expect(rows('peers')).toMatchObject([
     { peer: 'dr', state: 'enabled', clusterKey: expect.stringMatching(/:\/standby$/) },
   ]);
-  // The region servers ran in one JVM and shared one gauge, so the newest of their reports is the total.
+  // In the recording, the region servers ran in one JVM and shared one metric. Their largest reported value is
+  // therefore the total of all queues.
   const total = rows('queues').reduce((sum, { wals }) => sum + Number(wals), 0);
   expect(total).toBe(Math.max(...says.trim().split('\n').map(Number)));
 });

@@ -1,4 +1,4 @@
-/** Tests the Helix lens on recorded trees, and on variations that the product test does not produce. */
+/** Tests the Helix lens on trees recorded from Helix, and on variations of them. */
 
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
@@ -38,7 +38,7 @@ const segment = (...states: string[]): States => ({
   s0: Object.fromEntries(states.map((state, index) => [`node${index + 1}_7000`, state])),
 });
 
-// The API and the znodes are read at different times, so only recordings of an idle cluster can be compared.
+// A recording reads Helix's admin API and the znodes at different times. The two agree only if the cluster was idle.
 test.each(['healthy', 'broken'])(
   'the replica states of helix-%s equal those of Helix’s admin API',
   async (scenario) => {

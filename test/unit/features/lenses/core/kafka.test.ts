@@ -40,7 +40,8 @@ test.each(['healthy', 'restarting', 'below-min-isr', 'offline', 'migration'])(
     const partitions = (await readReportSummary('kafka', scene)).rows('partitions').map((row) => {
       const replicas = row['replicas'] as { name: string; state: string }[];
       const isr = replicas.filter(({ state }) => state === 'leader' || state === 'inSync').map(({ name }) => name);
-      // For an offline partition, Kafka prints the last ISR, which the lens names in its finding instead.
+      // The ISR of an offline partition is not compared. Kafka prints the last known ISR, but the lens shows that list
+      // in a finding instead of the table.
       const expectedIsr: unknown = row['leader'] === 'none' ? expect.any(Array) : isr.sort();
       return [`${row['topic'] as string}-${row['partition'] as number}`, { leader: row['leader'], isr: expectedIsr }];
     });
@@ -60,7 +61,7 @@ test('a partition shows a duration only if its state znode records the state tha
   expect(new Set(await listDurations(omitSubtrees(healthy, '/kafka/controller', ...brokers)))).toEqual(
     new Set([false]),
   );
-  // Here a controller was running, and wrote that the partition has no leader.
+  // In this recording, a running controller wrote to the state znode that the partition has no leader.
   expect(await listDurations(load('offline'), 'none')).toContain(true);
 });
 

@@ -26,7 +26,10 @@ export const readFixtureReport = (
     PRODUCT_ROOTS[id],
   );
 
-/** Returns the report in English, with the full text of each finding under its code in `says`. */
+/**
+ * Runs a lens on the tree and returns its report in English. The `says` field maps each finding's code to its full
+ * text.
+ */
 export async function readReportSummary(id: LensId, tree: TreeFixture, options?: FixtureSourceOptions) {
   const report = toLensReportJson((await readFixtureReport(id, tree, options))!);
   const says = Object.fromEntries(

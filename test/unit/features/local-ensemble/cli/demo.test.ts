@@ -70,7 +70,7 @@ const startClients = (...cycles: ((context: DemoClientContext) => Promise<void>)
   void clientRuns.push(
     ...cycles.map((cycle) => runDemoClient({ openClient, clock, random, signal: cancelSource.signal }, cycle)),
   );
-/** Starts these clients and waits until their first requests are answered. */
+/** Starts these demo clients and waits for the replies to their first requests. */
 async function startParticipants(all: typeof DEMO_PARTICIPANTS): Promise<void> {
   startClients(
     ...all.map((participant) => (context: DemoClientContext) => runDemoParticipantCycle(context, participant)),
@@ -82,7 +82,10 @@ const readText = (path: string): string => new TextDecoder().decode(ensemble.nod
 const listQueue = (folder: string): string[] =>
   sortBySequenceNumber(ensemble.children(folder)).map((name) => readText(`${folder}/${name}`));
 
-/** Advances the clock, and returns the first entry of the folder's queue at each second. */
+/**
+ * Advances the clock one second at a time, and returns the first znode in the wait queue below `folder` after each
+ * second.
+ */
 async function sampleQueueHeads(folder: string, seconds: number): Promise<(string | undefined)[]> {
   const seen = [];
   for (let second = 0; second < seconds; second++) {

@@ -23,7 +23,10 @@ function createFile(file: string, text = '', mode = 0o644): string {
 }
 const createProgram = (file: string, exitCode: number): string =>
   createFile(file, `#!/bin/sh\nexit ${exitCode}\n`, 0o755);
-/** Describes a platform that has no default installation paths, so that only the given variables count. */
+/**
+ * Returns a fake platform without default installation paths, so that the search uses only the given environment
+ * variables.
+ */
 const unknownSystem = (env: Record<string, string> = {}) => ({ env: { PATH: '', ...env }, platform: 'plan9' });
 
 test("relative folders are resolved to absolute paths, so that they also work from a server's directory", async () => {

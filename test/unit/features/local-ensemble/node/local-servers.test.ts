@@ -27,7 +27,10 @@ const FAKE_SERVER_SCRIPT = `
   require('node:net').createServer().listen(port, '127.0.0.1');
 `;
 
-/** A stub for the guard process. The real guard is tested with the built program. */
+/**
+ * A stub for the guard process, which kills the servers if the app dies. The tests of the built program cover the real
+ * guard.
+ */
 const FAKE_GUARD = { command: process.execPath, args: ['-e', 'console.log("ready"); process.stdin.resume()'] };
 const START_OPTIONS: LocalServerStartOptions = { engine: 'embedded', zookeeper: null, stays: false, movesPort: true };
 const ensembleOfSize = (servers: number) => ({ servers, observers: 0, clientPort: null });

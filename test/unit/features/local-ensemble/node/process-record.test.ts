@@ -1,4 +1,7 @@
-/** Tests servers that outlive the app: each is recorded, found again, and never mistaken for another process. */
+/**
+ * Tests local servers that keep running after the app exits. The next run must find each server through its process
+ * record, and never mistake another process for it.
+ */
 
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
@@ -21,7 +24,7 @@ let configFile: string;
 const children: ChildProcess[] = [];
 
 beforeEach(() => {
-  // In the C locale, ps escapes non-ASCII names like this one.
+  // The folder name is non-ASCII on purpose, because ps escapes such names in the C locale.
   folder = createTemporaryDirectory('zooscope-张三-');
   configFile = join(folder, 'server-1', 'zoo.cfg');
   mkdirSync(join(folder, 'server-1'));

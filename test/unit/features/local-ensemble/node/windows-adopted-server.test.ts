@@ -1,6 +1,6 @@
 /**
- * Tests adopting a server that an earlier run left running, on Windows. The process is real, and PowerShell's replies
- * are scripted.
+ * Tests how the app on Windows takes over a local server that an earlier run left running. The server process is real,
+ * but PowerShell is mocked.
  */
 
 import { spawn, type ChildProcess } from 'node:child_process';

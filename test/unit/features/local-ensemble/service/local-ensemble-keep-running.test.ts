@@ -38,7 +38,7 @@ describe('when the app exits', () => {
     ]);
     await restarted.clock.advance(500);
     expect(rolesOf(await getFirstEnsemble(restarted))).toEqual(['follower', 'follower', 'leader']);
-    // Opening the connection of an adopted ensemble starts no further server.
+    // The ensemble is still running from the previous run of the app, so opening its connection starts no new server.
     await restarted.call('connections.open', { profileId: stays.profileId });
     expect(runningServers(restarted)).toHaveLength(3);
     runningServers(restarted)[0]?.exit({ code: null, signal: null, logTail: 'the last words' });

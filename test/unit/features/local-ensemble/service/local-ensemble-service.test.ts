@@ -144,7 +144,7 @@ describe('local servers', () => {
     });
     expect(ensemble?.failure?.message).toContain('SIGKILL');
     expect(ensemble?.failure?.message).toContain('the last words');
-    // The log cannot explain a SIGKILL, so the reason has no cause.
+    // A server that gets SIGKILL cannot log why it ended, so the failure names only the signal.
     expect(ensemble?.failure?.reason).toEqual({ key: 'reason.endedSignal', params: { id: 1, signal: 'SIGKILL' } });
     expect((await h.call('localEnsemble.start', { labId })).state).toBe('running');
   });

@@ -1,4 +1,7 @@
-/** Tests which uses of an ensemble are detected from znode names and a few values, and how many requests that takes. */
+/**
+ * Tests how the Overview detects locks, elections, services and products from znode names and data, and how many
+ * requests it sends.
+ */
 
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../../../src/core/base/utf8.ts';
@@ -80,7 +83,7 @@ test('the lowest sequence number holds a lock, whatever the name prefix is', asy
       held: 1,
       locks: [{ name: 'nightly', holder: { who: 'worker-1', ephemeral: true, confidence: 'confirmed' }, waiting: 2 }],
     },
-    // The znode's name is shown when its value is not a short text.
+    // The leader is identified by its znode name when the znode data is not a short text.
     {
       kind: 'election',
       path: '/election',

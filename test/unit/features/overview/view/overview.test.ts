@@ -1,4 +1,4 @@
-/** Tests what the UI derives from the overview: the counts next to the views, and the warnings. */
+/** Tests the counts and warnings that the UI derives from the overview of an ensemble. */
 
 import { expect, test } from 'vitest';
 import type { ServerStatus } from '../../../../../src/app/contract/cluster.ts';

@@ -158,7 +158,8 @@ test('the watches of a session are unknown if its server did not list them', asy
 
 describe('a search by the address of the owner', () => {
   /**
-   * Searches two znodes: /a, owned by session 1 at 10.0.0.1, and /b, owned by session 2, which `cons` does not list.
+   * Runs a search over two ephemeral znodes. Session 1, at 10.0.0.1, owns /a. Session 2 owns /b, and is missing from
+   * the output of `cons`.
    */
   async function search(text: string, conf: string) {
     const filter = parseFilter(text).filter!;

@@ -6,8 +6,10 @@ export const RECORDED_ENGINES = ['apache-3.8.0', 'apache-3.9.5', 'embedded'] as 
 export type RecordedServer = 'alone' | 'member-1' | 'member-3';
 
 /**
- * @param command A four-letter command, or an AdminServer command with the suffix `.http`. For the latter, only the
- *   HTTP body is returned.
+ * Returns a real server's recorded reply to a command.
+ *
+ * @param command A four-letter command, or an AdminServer command with the suffix `.http`. For an AdminServer command,
+ *   only the HTTP body is returned.
  */
 export function readRecordedReply(
   engine: (typeof RECORDED_ENGINES)[number],

@@ -6,7 +6,10 @@ import type { JobProgress } from '../../../../../src/core/transfer/api.ts';
 
 const COUNTS = { create: 0, change: 0, remove: 0, same: 0, leave: 0, fail: 0 };
 
-/** Reports a state every 250 ms, and returns each written line prefixed with its time in seconds. */
+/**
+ * Feeds a job state to the progress reporter every 250 ms. Returns the printed lines, each prefixed with its time in
+ * seconds.
+ */
 function recordProgress(
   ms: number,
   getState: (elapsedMs: number) => {

@@ -1,4 +1,4 @@
-/** Tests the suggestions of the transfer dialog. */
+/** Tests the target paths and file names that the transfer dialog suggests. */
 
 import { expect, test } from 'vitest';
 import {
@@ -22,7 +22,7 @@ test.each([
   ['copy', '/a/app', target(true), '/a/app-copy'],
   ['copy', '/a/app', target(false, '/archive'), '/a/app'],
   ['copy', '/a/app', target(true, '/archive'), '/archive/app'],
-  // The last folder is the znode's current parent, or is below the znode itself.
+  // The last used target folder is not suggested if it is the znode's own parent, or is below the znode.
   ['copy', '/a/app', target(true, '/a'), '/a/app-copy'],
   ['copy', '/a/app', target(true, '/a/app/old'), '/a/app-copy'],
   ['copy', '/a', target(true, '/archive', true), '/archive'],

@@ -9,7 +9,7 @@ const TARGET = { pid: 1, hop: 'ops@target:22', isDestination: true };
 const PASSPHRASE = "Enter passphrase for key '/k':";
 const PASSWORD = "ops@target's password:";
 
-/** Starts a login that has a saved secret but no user to prompt. */
+/** Starts a non-interactive SSH login, which has a saved secret but cannot prompt the user. */
 function startLogin(secret = 'saved') {
   const answers = new SshPromptResponder('target');
   answers.add({ promptUser: undefined, keepSecret: undefined, secret });
