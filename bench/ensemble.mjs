@@ -23,7 +23,7 @@ import { parseArgs } from 'node:util';
 import { cleanUpProcessesAndFiles } from '../scripts/golden/launch.mjs';
 import { startBenchEnsemble } from './lib/bench-ensemble.mjs';
 import { SERVER_KINDS } from './lib/bench-servers.mjs';
-import { createLoadNodes, runLoad } from './lib/load-run.mjs';
+import { createLoadTestNodes, runLoad } from './lib/load-run.mjs';
 import { median, printTable, formatRatio } from './lib/table.mjs';
 
 process.on('exit', cleanUpProcessesAndFiles);
@@ -92,7 +92,7 @@ async function measureLoads() {
   const ensembles = [];
   for (const kind of SERVER_KINDS) ensembles.push(await startBenchEnsemble(kind, `load-${kind}`));
   for (const ensemble of ensembles) {
-    await createLoadNodes(ensemble);
+    await createLoadTestNodes(ensemble);
     for (const kind of loads) await runLoad(ensemble, { kind, connections: 8, seconds: WARM_UP_SECONDS });
   }
   const rows = [];
@@ -129,7 +129,7 @@ async function measureLoads() {
 async function profile(directory) {
   mkdirSync(directory, { recursive: true });
   const ensemble = await startBenchEnsemble('ours', 'profile', ['--cpu-prof', `--cpu-prof-dir=${directory}`]);
-  await createLoadNodes(ensemble);
+  await createLoadTestNodes(ensemble);
   for (const kind of loads) {
     for (const connections of connectionCounts) {
       const { perSecond, p50, p99, cpu } = await runLoad(ensemble, { kind, connections, seconds });

@@ -102,11 +102,11 @@ async function generateLoad(perSecond, forSeconds, request) {
     await Promise.allSettled([sleep(100), ...Array.from({ length: perSecond / 10 }, request)]);
 }
 
-/** @param {string} name @param {() => Promise<unknown>} play */
-async function runScenario(name, play) {
+/** @param {string} name @param {() => Promise<unknown>} injectFaults */
+async function runScenario(name, injectFaults) {
   console.log(name);
   beganMs = Date.now();
-  await play();
+  await injectFaults();
   log('the scene is over');
   await sleepSeconds(45);
 }

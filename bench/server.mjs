@@ -15,8 +15,8 @@
  */
 import { cleanUpProcessesAndFiles } from '../scripts/golden/launch.mjs';
 import { SERVER_KINDS, restartBenchServer, startBenchServer } from './lib/bench-servers.mjs';
-import { createLoadNodes, runLoad } from './lib/load-run.mjs';
-import { LOAD_KINDS } from './lib/loads.mjs';
+import { createLoadTestNodes, runLoad } from './lib/load-run.mjs';
+import { LOAD_TEST_REQUEST_KINDS } from './lib/loads.mjs';
 import { median, printTable, formatRatio } from './lib/table.mjs';
 
 process.on('exit', cleanUpProcessesAndFiles);
@@ -43,24 +43,24 @@ const dataBytes = getNumberOption('bytes', 100);
 const warmUpSeconds = getNumberOption('warm', 3);
 const STARTS = 7;
 const DELETIONS = 50_000;
-const loads = Object.keys(LOAD_KINDS).filter((kind) => onlyLoads?.includes(kind) ?? true);
+const loads = Object.keys(LOAD_TEST_REQUEST_KINDS).filter((kind) => onlyLoads?.includes(kind) ?? true);
 const connectionCounts = getListOption('at')?.map(Number) ?? [64];
 
 const formatMib = (/** @type {number} */ bytes) => (bytes / 1024 / 1024).toFixed(0);
 
 /** @typedef {Awaited<ReturnType<typeof startBenchServer>>} BenchServer */
 
-/** @param {BenchServer} server @param {Parameters<typeof runLoad>[1]} what */
-async function run(server, what) {
+/** @param {BenchServer} server @param {Parameters<typeof runLoad>[1]} loadOptions */
+async function run(server, loadOptions) {
   const target = { ...server, ports: [server.port] };
-  if (what.kind !== 'delete') return runLoad(target, { seconds, dataBytes, ...what });
-  const counted = { ...what, dataBytes, seconds: 0, nodes: DELETIONS, prefix: 'doomed-' };
+  if (loadOptions.kind !== 'delete') return runLoad(target, { seconds, dataBytes, ...loadOptions });
+  const counted = { ...loadOptions, dataBytes, seconds: 0, nodes: DELETIONS, prefix: 'doomed-' };
   await runLoad(target, { ...counted, kind: 'create', connections: 64 });
   return runLoad(target, counted);
 }
 
 /** @param {BenchServer} server */
-const prepareNodes = (server) => createLoadNodes({ ...server, ports: [server.port] }, dataBytes);
+const prepareNodes = (server) => createLoadTestNodes({ ...server, ports: [server.port] }, dataBytes);
 
 async function measureStarts() {
   /** @type {Record<string, number[]>} */
@@ -112,8 +112,8 @@ async function measureLoads(servers) {
       for (let round = 0; round < rounds; round++) {
         for (const server of servers) results[server.kind]?.push(await run(server, { kind, connections }));
       }
-      const medianOf = (/** @type {string} */ server, /** @type {'perSecond' | 'p50' | 'p99' | 'cpu'} */ what) =>
-        median((results[server] ?? []).map((result) => result[what]));
+      const medianOf = (/** @type {string} */ server, /** @type {'perSecond' | 'p50' | 'p99' | 'cpu'} */ loadOptions) =>
+        median((results[server] ?? []).map((result) => result[loadOptions]));
       rows.push([
         `${kind}, ${connections}`,
         medianOf('apache', 'perSecond').toFixed(0),

@@ -16,7 +16,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { startWebHostInHome } from './lib/app.mjs';
+import { startWebHostWithHomeDirectory } from './lib/app.mjs';
 import { launchUninstrumentedTab } from './lib/plain-tab.mjs';
 import { listDescendantProcesses } from './lib/process-tree.mjs';
 import { median, printTable } from './lib/table.mjs';
@@ -133,7 +133,7 @@ async function measureStart(home, later, open) {
   if (waiting !== null) await delay(SETTLE_MS);
   const stopWatching = startCpuSampling();
   const beganMs = Date.now();
-  const app = await startWebHostInHome(home, ['--port', '0']);
+  const app = await startWebHostWithHomeDirectory(home, ['--port', '0']);
   /** @type {Marks} */
   const marks = { 'the address is printed': Date.now() };
   const page = waiting ?? (await launchUninstrumentedTab());

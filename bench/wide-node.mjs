@@ -18,7 +18,7 @@ import { cleanUpProcessesAndFiles, sendFourLetterCommand, startApacheServer } fr
 import { readLargestRendererBytes, startWebHost } from './lib/app.mjs';
 import { startDelayProxy } from './lib/delay-proxy.mjs';
 import { launchUninstrumentedTab } from './lib/plain-tab.mjs';
-import { measureRawListingMs, createWideNode } from './lib/populate.mjs';
+import { measureRawGetChildrenMs, createWideNode } from './lib/populate.mjs';
 import { median, printTable, formatRatio } from './lib/table.mjs';
 
 const { values } = parseArgs({
@@ -150,7 +150,7 @@ async function measure(port, path) {
   try {
     await page.goto(app.url);
     await delay(SETTLE_MS);
-    const bare = await measureRawListingMs(port, path);
+    const bare = await measureRawGetChildrenMs(port, path);
     const before = await queryReceivedCount(port);
     let seen = await page.evaluate(measureClickToRows, {
       path,
@@ -205,7 +205,7 @@ try {
     const path = `/wide${children}`;
     // Warm up the server's JIT compiler and response cache, so that the first measurement is not slower than the
     // others.
-    for (let warm = 0; warm < 3; warm++) await measureRawListingMs(server.port, path);
+    for (let warm = 0; warm < 3; warm++) await measureRawGetChildrenMs(server.port, path);
     /** @type {Record<string, number>[]} */
     const all = [];
     for (let run = 0; run < runs; run++) all.push(await measure((proxy ?? server).port, path));

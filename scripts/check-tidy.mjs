@@ -22,7 +22,7 @@ const MAX_FUNCTION_LINES = 70;
  * The files and functions that may exceed the length limits, each with a reason. Keep this list short.
  * @type {readonly { file: string, function?: string, why: string }[]}
  */
-export const exceptions = [];
+export const lengthLimitExceptions = [];
 
 /**
  * @typedef {object} Finding
@@ -36,7 +36,7 @@ export const exceptions = [];
 export function checkTidy(root) {
   const files = listFilesRecursively(root, 'src').filter(isSourceFile);
   const findings = files.flatMap((file) => checkFile(file, readRepositoryFile(root, file)));
-  const exceptionsByKey = new Map(exceptions.map((entry) => [toExceptionKey(entry.file, entry.function), entry]));
+  const exceptionsByKey = new Map(lengthLimitExceptions.map((entry) => [toExceptionKey(entry.file, entry.function), entry]));
   const used = new Set();
   const problems = findings.flatMap(({ file, line, what, exception }) => {
     if (exception === undefined || !exceptionsByKey.has(exception)) return [`${file}:${line}: ${what}`];

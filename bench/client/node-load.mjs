@@ -88,10 +88,10 @@ async function openBareSocket() {
   socket.write(toFrame(encodeConnectRequest({ timeoutMs: SESSION_TIMEOUT_MS })));
   await once(socket, 'data');
   /** @type {Done} */
-  let answered = () => {};
+  let onReply = () => {};
   let headBytes = 0;
   let left = 0;
-  socket.on('close', () => answered('the server closed the connection'));
+  socket.on('close', () => onReply('the server closed the connection'));
   socket.on('data', (chunk) => {
     socket.cork();
     for (let at = 0; at < chunk.length;) {
@@ -101,13 +101,13 @@ async function openBareSocket() {
       left -= consumed;
       if (headBytes < 4 || left > 0) break;
       headBytes = 0;
-      answered();
+      onReply();
     }
     socket.uncork();
   });
   const createSender = (/** @type {number} */ type, /** @type {Uint8Array} */ body, /** @type {Done} */ done) => {
     const frame = toFrame(Buffer.concat([encodeInt(1), encodeInt(type), body]));
-    answered = done;
+    onReply = done;
     return () => socket.write(frame);
   };
   return {
@@ -127,15 +127,15 @@ async function openBareSocket() {
  */
 function keepBusy(operation, path, inFlight, ms) {
   return new Promise((resolve, reject) => {
-    let answered = 0;
+    let onReply = 0;
     let open = inFlight;
     let isOver = false;
     setTimeout(() => (isOver = true), ms);
     const send = operation(path, (failure) => {
-      answered++;
+      onReply++;
       if (failure) reject(new Error(`${path}: ${failure}`));
       else if (!isOver) send();
-      else if (--open === 0) resolve(answered);
+      else if (--open === 0) resolve(onReply);
     });
     for (let n = 0; n < inFlight; n++) send();
   });
@@ -155,8 +155,8 @@ for await (const line of createInterface(process.stdin)) {
   const operation = operations[operationName];
   if (operation === undefined) throw new Error(`no operation ${operationName}`);
   const before = process.cpuUsage();
-  const answered = await keepBusy(operation, path, Number(inFlight), Number(ms));
+  const onReply = await keepBusy(operation, path, Number(inFlight), Number(ms));
   const { user, system } = process.cpuUsage(before);
-  console.log(`${answered} ${user + system}`);
+  console.log(`${onReply} ${user + system}`);
 }
 process.exit(0);

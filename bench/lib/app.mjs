@@ -16,7 +16,7 @@ const bin = new URL('../../bin/zooscope.js', import.meta.url).pathname;
  */
 export async function startWebHost(hosts) {
   const home = mkdtempSync(join(tmpdir(), 'zooscope-bench-'));
-  const app = await startWebHostInHome(home, ['--connect', hosts]);
+  const app = await startWebHostWithHomeDirectory(home, ['--connect', hosts]);
   return { ...app, stop: () => app.stop().then(() => rmSync(home, { recursive: true, force: true })) };
 }
 
@@ -24,7 +24,7 @@ export async function startWebHost(hosts) {
  * Starts `zooscope serve` and waits until it prints its URL.
  * @param {string} home @param {readonly string[]} args
  */
-export async function startWebHostInHome(home, args) {
+export async function startWebHostWithHomeDirectory(home, args) {
   const child = spawn(process.execPath, [bin, 'serve', ...args], {
     stdio: ['ignore', 'pipe', 'inherit'],
     env: { ...process.env, ZOOSCOPE_HOME: home },

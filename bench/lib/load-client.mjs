@@ -5,7 +5,7 @@
 import { connect } from 'node:net';
 import { once } from 'node:events';
 import { encodeConnectRequest, encodeInt } from '../../scripts/golden/raw.mjs';
-import { LOAD_KINDS, LOAD_PARENT_PATH } from './loads.mjs';
+import { LOAD_TEST_REQUEST_KINDS, LOAD_TEST_PARENT_PATH } from './loads.mjs';
 
 /**
  * @typedef {object} Load
@@ -25,7 +25,7 @@ import { LOAD_KINDS, LOAD_PARENT_PATH } from './loads.mjs';
 /** @type {Load} */
 const load = JSON.parse(process.argv[2] ?? '{}');
 const data = Buffer.alloc(load.dataBytes, 'd');
-const kind = /** @type {import('./loads.mjs').LoadKind} */ (LOAD_KINDS[load.kind]);
+const kind = /** @type {import('./loads.mjs').LoadKind} */ (LOAD_TEST_REQUEST_KINDS[load.kind]);
 /**
  * Caches the request frame for each znode, so that the load generator does not become the bottleneck.
  * @type {Buffer[]}
@@ -33,8 +33,8 @@ const kind = /** @type {import('./loads.mjs').LoadKind} */ (LOAD_KINDS[load.kind
 const framesByNode = [];
 
 let started = 0;
-let answered = 0;
-let refused = 0;
+let replyCount = 0;
+let failedCount = 0;
 let measuring = false;
 let ending = false;
 /** @type {number[]} */
@@ -45,7 +45,7 @@ const latencies = [];
  * @param {string} name
  */
 function buildFrame(name) {
-  const [type, body] = kind.request(`${LOAD_PARENT_PATH}/${name}`, data);
+  const [type, body] = kind.request(`${LOAD_TEST_PARENT_PATH}/${name}`, data);
   return Buffer.concat([encodeInt(body.length + 8), encodeInt(0), encodeInt(type), body]);
 }
 
@@ -120,10 +120,10 @@ class Connection {
       if (this.#buffered.length - at < 4 + length) break;
       if (!this.#isHandshakeDone) this.#isHandshakeDone = true;
       else {
-        if (this.#buffered.readInt32BE(at + 16) !== (kind.answer ?? 0)) refused++;
+        if (this.#buffered.readInt32BE(at + 16) !== (kind.answer ?? 0)) failedCount++;
         if (measuring) {
           latencies.push(now - /** @type {number} */ (this.#sendTimes[this.#first]));
-          answered++;
+          replyCount++;
         }
         this.#first++;
         count++;
@@ -171,7 +171,7 @@ latencies.sort((a, b) => a - b);
 const percentile = (/** @type {number} */ fraction) =>
   latencies[Math.min(latencies.length - 1, Math.floor(latencies.length * fraction))] ?? NaN;
 process.stdout.write(
-  `${JSON.stringify({ perSecond: (answered / tookAllMs) * 1000, p50: percentile(0.5), p99: percentile(0.99), refused, started })}\n`,
+  `${JSON.stringify({ perSecond: (replyCount / tookAllMs) * 1000, p50: percentile(0.5), p99: percentile(0.99), refused: failedCount, started })}\n`,
 );
 if (load.linger === true) {
   process.stdin.resume();

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { LOOPBACK_HOST, spawnTrackedProcess } from '../../scripts/golden/launch.mjs';
 import { encodeCreateRequest, OpCode } from '../../scripts/golden/raw.mjs';
 import { PipelinedSession } from '../../scripts/lib/pipelined-session.mjs';
-import { LOAD_PARENT_PATH, WIDE_NODE_PATH, WIDE_NODE_CHILD_COUNT } from './loads.mjs';
+import { LOAD_TEST_PARENT_PATH, WIDE_NODE_PATH, WIDE_NODE_CHILD_COUNT } from './loads.mjs';
 
 const LOAD_CLIENT_PATH = fileURLToPath(new URL('load-client.mjs', import.meta.url));
 const IN_FLIGHT = 8;
@@ -69,14 +69,14 @@ export async function runLoad(target, overrides) {
  * Creates the znodes that the loads read and set, and the parent of the znodes that the loads create.
  * @param {Target} target
  */
-export async function createLoadNodes({ ports: [port = 0] }, dataBytes = DATA_BYTES) {
+export async function createLoadTestNodes({ ports: [port = 0] }, dataBytes = DATA_BYTES) {
   const session = await PipelinedSession.open(LOOPBACK_HOST, port);
   const names = (/** @type {string} */ start, /** @type {number} */ length) =>
     Array.from({ length }, (_, n) => `${start}${n}`);
   const paths = [
-    LOAD_PARENT_PATH,
+    LOAD_TEST_PARENT_PATH,
     WIDE_NODE_PATH,
-    ...names(`${LOAD_PARENT_PATH}/`, NODE_COUNT),
+    ...names(`${LOAD_TEST_PARENT_PATH}/`, NODE_COUNT),
     ...names(`${WIDE_NODE_PATH}/member-00000000`, WIDE_NODE_CHILD_COUNT),
   ];
   for (const path of paths) await session.send(OpCode.create, encodeCreateRequest(path, 'd'.repeat(dataBytes)));

@@ -11,7 +11,7 @@ import {
   encodeString,
 } from '../../scripts/golden/raw.mjs';
 
-export const LOAD_PARENT_PATH = '/bench';
+export const LOAD_TEST_PARENT_PATH = '/bench';
 /** The path of a znode that has `WIDE_NODE_CHILD_COUNT` children. */
 export const WIDE_NODE_PATH = '/wide';
 export const WIDE_NODE_CHILD_COUNT = 100;
@@ -27,7 +27,7 @@ const NODE_EXISTS = -110;
  */
 
 /** @type {Readonly<Record<string, LoadKind>>} */
-export const LOAD_KINDS = {
+export const LOAD_TEST_REQUEST_KINDS = {
   get: { request: (path) => [OpCode.getData, encodePathAndWatch(path)] },
   exists: { request: (path) => [OpCode.exists, encodePathAndWatch(path)] },
   missing: { request: (path) => [OpCode.exists, encodePathAndWatch(`${path}/none`)], answer: NO_NODE },
@@ -40,7 +40,7 @@ export const LOAD_KINDS = {
     request: (path, data) => [
       OpCode.multi,
       encodeMultiRequest([
-        [OpCode.check, encodePathAndInt(LOAD_PARENT_PATH, 0)],
+        [OpCode.check, encodePathAndInt(LOAD_TEST_PARENT_PATH, 0)],
         [OpCode.setData, encodeSetDataRequest(path, data)],
         [OpCode.setData, encodeSetDataRequest(WIDE_NODE_PATH, data)],
       ]),

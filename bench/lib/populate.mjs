@@ -50,7 +50,7 @@ export async function createWideNode(port, parent, children) {
  * @param {number} port @param {string} path
  * @returns {Promise<number>} The time in milliseconds.
  */
-export async function measureRawListingMs(port, path) {
+export async function measureRawGetChildrenMs(port, path) {
   const socket = connect({ host: '127.0.0.1', port, noDelay: true });
   const exchange = (/** @type {Uint8Array} */ payload) =>
     new Promise((resolve, reject) => {

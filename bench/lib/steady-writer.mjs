@@ -85,10 +85,10 @@ export class ContinuousWriter {
       createFrameSplitter((frame) => onFrame(frame)),
     );
     const sendAndWait = (/** @type {Uint8Array} */ payload, /** @type {number} */ timeoutMs) => {
-      const answer = /** @type {Promise<Buffer>} */ (new Promise((resolve) => (onFrame = resolve)));
+      const replyFrame = /** @type {Promise<Buffer>} */ (new Promise((resolve) => (onFrame = resolve)));
       socket.write(Buffer.concat([encodeInt(payload.length), payload]));
       socket.setTimeout(timeoutMs, () => socket.destroy());
-      return Promise.race([answer, closed]);
+      return Promise.race([replyFrame, closed]);
     };
     const connectRequest = encodeConnectRequest({
       timeoutMs: 30_000,

@@ -7,7 +7,7 @@ import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'nod
 import { join } from 'node:path';
 import { sendFourLetterCommand } from './launch.mjs';
 import { startKazooDriver } from './genuine.mjs';
-import { RawClient, encodeCreateRequest, OpCode } from './raw.mjs';
+import { RawProtocolClient, encodeCreateRequest, OpCode } from './raw.mjs';
 
 const LOG_PADDING_BYTES = 64;
 
@@ -36,7 +36,7 @@ export async function captureDataFiles(server, recorder, target) {
   writeFileSync(join(target, 'empty-snapshot.0'), emptySnapshot);
 
   // Leave a session open so that the files contain sessions and ephemeral znodes.
-  const openSession = new RawClient(recorder);
+  const openSession = new RawProtocolClient(recorder);
   await openSession.connect('session left open', { timeoutMs: 40_000 });
   await openSession.request('ephemeral left behind', OpCode.create, encodeCreateRequest('/left-open', 'still here', 1));
   const kazoo = await startKazooDriver({ port: server.port }, [['digest', 'super:admin']]);

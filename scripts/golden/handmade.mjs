@@ -3,7 +3,7 @@
  * every jute record in both directions, and the error replies.
  */
 import {
-  RawClient,
+  RawProtocolClient,
   encodeAuthPacket,
   encodeBuffer,
   encodeBool,
@@ -31,7 +31,7 @@ const EMPTY_BODY = Buffer.alloc(0);
 /** @param {Recorder} recorder */
 export async function runRawRequestScenario(recorder) {
   const a = await recordHandshakes(recorder);
-  const b = new RawClient(recorder);
+  const b = new RawProtocolClient(recorder);
   await b.connect('second session');
   await recordCreates(a);
   await recordCreateErrors(a);
@@ -47,7 +47,7 @@ export async function runRawRequestScenario(recorder) {
 
 /** @param {Recorder} recorder */
 async function recordHandshakes(recorder) {
-  const old = new RawClient(recorder);
+  const old = new RawProtocolClient(recorder);
   await old.connect(
     'connect without the readOnly byte',
     { readOnly: 'omit' },
@@ -55,25 +55,25 @@ async function recordHandshakes(recorder) {
   );
   await old.request("close the old client's session", OpCode.closeSession);
   await old.waitForClose();
-  const nullPassword = new RawClient(recorder);
+  const nullPassword = new RawProtocolClient(recorder);
   await nullPassword.connect('connect with a null password', { password: null });
   await nullPassword.request('close the session made with a null password', OpCode.closeSession);
-  const lowTimeout = new RawClient(recorder);
+  const lowTimeout = new RawProtocolClient(recorder);
   await lowTimeout.connect(
     'connect asking for 1 ms',
     { timeoutMs: 1, readOnly: true },
     "readOnly true; the server's least timeout comes back",
   );
   await lowTimeout.request('close the 1 ms session', OpCode.closeSession);
-  const expired = new RawClient(recorder);
+  const expired = new RawProtocolClient(recorder);
   const unknown = { sessionId: 0x1234n, password: Buffer.alloc(16, 7) };
   await expired.connect('connect to an expired session', unknown, 'the answer has timeOut 0; the server then closes');
   await expired.waitForClose();
-  const ahead = new RawClient(recorder);
+  const ahead = new RawProtocolClient(recorder);
   const response = await ahead.connect('connect with a zxid ahead of the server', { lastZxid: 1n << 40n });
   if (response === null) recorder.annotateLastEntry('the server closed the connection without an answer');
 
-  const a = new RawClient(recorder);
+  const a = new RawProtocolClient(recorder);
   await a.connect('connect with the readOnly byte', undefined, '45 bytes');
   return a;
 }
@@ -370,7 +370,7 @@ async function recordReconnect(recorder, a, b) {
   await b.request('meanwhile: data changed', OpCode.setData, encodeSetDataRequest('/raw/multi', 'meanwhile'));
   await b.request('meanwhile: child created', OpCode.create, encodeCreateRequest('/raw/multi/meanwhile', ''));
   await b.request('meanwhile: deleted', OpCode.delete, encodePathAndInt('/raw/w', -1));
-  const reconnected = new RawClient(recorder);
+  const reconnected = new RawProtocolClient(recorder);
   const identity = { sessionId: a.sessionId, password: a.password, lastZxid: lastSeenZxid };
   await reconnected.connect('reconnect to a living session', identity, 'session id and password come back');
   await reconnected.request(
@@ -408,7 +408,7 @@ async function recordReconnect(recorder, a, b) {
  * @param {RawProtocolClient} b
  */
 async function recordSessionEnds(recorder, b) {
-  const refused = new RawClient(recorder);
+  const refused = new RawProtocolClient(recorder);
   await refused.connect('session for an unknown auth scheme');
   await refused.request('auth digest with an empty credential', OpCode.auth, encodeAuthPacket('digest', ''), {
     xid: -4,
@@ -419,7 +419,7 @@ async function recordSessionEnds(recorder, b) {
     note: 'an unknown scheme; the server then closes',
   });
   await refused.waitForClose();
-  const unknown = new RawClient(recorder);
+  const unknown = new RawProtocolClient(recorder);
   await unknown.connect('session for an unknown opcode');
   await unknown.request('unknown opcode', 9999, EMPTY_BODY, { note: 'err -6, zxid -1, then the server closes' });
   await unknown.waitForClose();
@@ -432,7 +432,7 @@ async function recordSessionEnds(recorder, b) {
  * @param {Recorder} recorder
  */
 export async function runForbiddenRequestScenario(recorder) {
-  const a = new RawClient(recorder);
+  const a = new RawProtocolClient(recorder);
   await a.connect('session for what clients must not send');
   await a.request('createSession sent by a client', OpCode.createSession, encodeInt(12_000), {
     note: 'answered with a second ConnectResponse, without a reply header',
@@ -460,7 +460,7 @@ export async function runForbiddenRequestScenario(recorder) {
   );
   a.send(Buffer.concat([encodeInt(1000), encodeInt(OpCode.check), encodePathAndInt('/', -1)]));
   await recorder.waitUntilIdle(300);
-  const negative = new RawClient(recorder);
+  const negative = new RawProtocolClient(recorder);
   await negative.connect('session for a body that is not jute');
   await negative.request('multiRead: MarshallingError', OpCode.multiRead, EMPTY_BODY, { note: 'no body at all' });
   await negative.request(

@@ -133,7 +133,7 @@ export function encodeConnectRequest(options = {}) {
 }
 
 /** A client connection that sends manually encoded frames through a recording proxy. */
-export class RawClient {
+export class RawProtocolClient {
   /** @type {Buffer[]} */
   #frames = [];
   /** @type {Buffer[]} */

@@ -5,7 +5,7 @@ import { sendFourLetterCommand, findFreePort, LOOPBACK_HOST, startApacheServer, 
 import { runJavaClientScenario } from './genuine.mjs';
 import { runForbiddenRequestScenario } from './handmade.mjs';
 import {
-  RawClient,
+  RawProtocolClient,
   encodeCreateRequest,
   OpCode,
   encodePathAndWatch,
@@ -39,7 +39,7 @@ export async function captureSaslTraffic() {
   const server = await startApacheServer({ name: 'sasl', options: [login, provider, ...enforce] });
   const recorder = await startRecordingProxy(server.port);
   await runJavaClientScenario(recorder, [login], ['sasl']);
-  const raw = new RawClient(recorder);
+  const raw = new RawProtocolClient(recorder);
   await raw.connect('session without SASL');
   await raw.request('SessionClosedRequireSaslAuth', OpCode.getData, encodePathAndWatch('/'), {
     note: 'the server then closes',
@@ -74,7 +74,7 @@ async function startReadOnlyServer(name, localSessions) {
 export async function captureReadOnlyTraffic() {
   const strict = await startReadOnlyServer('read-only-strict', 'false');
   const strictRecorder = await startRecordingProxy(strict.port);
-  const rejected = new RawClient(strictRecorder);
+  const rejected = new RawProtocolClient(strictRecorder);
   const note =
     'without localSessionsEnabled the answer is a bare reply header with NotReadOnly, then the server closes';
   await rejected.connect('connect to a read-only server without local sessions', { readOnly: true }, note);
@@ -84,11 +84,11 @@ export async function captureReadOnlyTraffic() {
 
   const server = await startReadOnlyServer('read-only', 'true');
   const recorder = await startRecordingProxy(server.port);
-  const refused = new RawClient(recorder);
+  const refused = new RawProtocolClient(recorder);
   const response = await refused.connect('connect to a read-only server without readOnly');
   if (response === null) recorder.annotateLastEntry('the server closed the connection without an answer');
   else await refused.disconnect();
-  const a = new RawClient(recorder);
+  const a = new RawProtocolClient(recorder);
   await a.connect('connect to a read-only server', { readOnly: true }, 'the answer says readOnly true');
   await a.request('read-only: getData', OpCode.getData, encodePathAndWatch('/'));
   await a.request('read-only: create NotReadOnly', OpCode.create, encodeCreateRequest('/x'));
@@ -152,7 +152,7 @@ export async function captureReconfigTraffic() {
  * @param {readonly number[]} unusedPorts Ports on which nothing listens.
  */
 async function runReconfigScenario(recorder, leaving, line, unusedPorts) {
-  const a = new RawClient(recorder);
+  const a = new RawProtocolClient(recorder);
   await a.connect('ensemble: connect', undefined, 'a local session');
   await a.request('ensemble: create EphemeralOnLocalSession', OpCode.create, encodeCreateRequest('/e', '', 1));
   await a.request('ensemble: sync', OpCode.sync, encodeString('/'));

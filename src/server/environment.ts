@@ -4,8 +4,8 @@ import type { Clock } from '../core/base/clock.ts';
 import type { Logger } from '../core/base/logger.ts';
 import type { Random } from '../core/base/random.ts';
 import type { AuditSink } from './audit-logger.ts';
-import type { ListenHttp } from './admin/http/http-types.ts';
-import type { ListenOnPort } from './clients/listener.ts';
+import type { HttpListenerFactory } from './admin/http/http-types.ts';
+import type { SocketListenerFactory } from './clients/listener.ts';
 import type { MessageDigests } from '../core/base/message-digests.ts';
 import type { CompressionCodec } from './log/stream-codec.ts';
 import type { DataDirStorage } from './log/storage.ts';
@@ -33,8 +33,8 @@ export interface ServerEnvironment {
   readonly audit?: AuditSink;
   /** Receives the server's trace events. Omit it to disable tracing. */
   readonly events?: ServerEventSink | undefined;
-  readonly listen: ListenOnPort;
-  readonly listenHttp: ListenHttp;
+  readonly listen: SocketListenerFactory;
+  readonly listenHttp: HttpListenerFactory;
   readonly host: ServerHostInfo;
   /** The codec for gzip-compressed snapshots. */
   readonly gzip: CompressionCodec;

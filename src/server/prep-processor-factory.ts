@@ -18,6 +18,6 @@ export function createPrepRequestProcessor(
   const { tree } = database;
   const options = { ...settings, reconfigEnabled: config.reconfigEnabled };
   const outstanding = new OutstandingChanges(tree, options.digestEnabled);
-  const deps = { options, tree, outstanding, access, sessions, quotaPassed: createQuotaLogger(logger, clock) };
+  const deps = { options, tree, outstanding, access, sessions, onQuotaExceeded: createQuotaLogger(logger, clock) };
   return new PrepRequestProcessor(reconfigure === undefined ? deps : { ...deps, reconfigure }, lastZxid);
 }

@@ -13,9 +13,9 @@ import { ClientConnection, type ClientConnectionOwner } from './clients/client-c
 import type { ServerSettings } from './config/server-settings.ts';
 import type { ServerConfig } from './config/server-config.ts';
 import type { ClientConnectionRegistry } from './clients/connection-registry.ts';
-import type { RoleEffects, ServerRole, RoleOutboundMessage } from './roles/server-role.ts';
+import type { ServerRoleEffects, ServerRole, ServerRoleOutboundMessage } from './roles/server-role.ts';
 import type { ServerEnvironment } from './environment.ts';
-import { ClientRequestHandler, type RevalidateSession } from './clients/client-request-handler.ts';
+import { ClientRequestHandler, type SessionRevalidator } from './clients/client-request-handler.ts';
 import { ClientEventTap } from './clients/client-event-tap.ts';
 import { AdmissionGuards } from './clients/admission-guards.ts';
 import { ServerHousekeeping } from './housekeeping.ts';
@@ -74,9 +74,9 @@ export interface ServerRoleOptions {
   readonly readOnly?: boolean;
   readonly createRole: (access: AccessControl) => ServerRole;
   /** Delivers the role's messages to the ensemble. It is absent if the server is not part of a quorum. */
-  readonly send?: (message: RoleOutboundMessage) => void;
+  readonly send?: (message: ServerRoleOutboundMessage) => void;
   /** Asks the leader whether a session is alive. It is null if this server tracks all sessions itself. */
-  readonly revalidate: RevalidateSession | null;
+  readonly revalidate: SessionRevalidator | null;
   /**
    * Returns the number of voters that share globalOutstandingLimit. It is absent if this server does not share the
    * limit.
@@ -219,7 +219,7 @@ export class ZooKeeperServer implements ClientConnectionOwner {
   }
 
   /** Performs the role's effects. */
-  perform(effects: RoleEffects): void {
+  perform(effects: ServerRoleEffects): void {
     const { database, stats, environment } = this.#deps;
     for (const txn of effects.persist) this.#deps.persist(txn);
     for (const message of effects.send) this.#send?.(message);

@@ -10,7 +10,7 @@ import type { AppServices } from '../../src/app/service/services.ts';
 import * as v from 'valibot';
 import { createLocalEnsembleOptions } from '../support/local-ensemble-options.ts';
 import { flushAsyncWork } from '../unit/app/service/fake-clock.ts';
-import { createServiceHarness, createProfileDraft, toBytes } from '../unit/app/service/service-harness.ts';
+import { createServiceHarness, createProfileDraft, toUtf8Bytes } from '../unit/app/service/service-harness.ts';
 
 const { commands: COMMANDS, eventSchemas: EVENTS } = createServiceHarness().services;
 
@@ -18,7 +18,7 @@ const failureOf = (outcome: unknown): unknown => (outcome as { failure: unknown 
 
 /** Returns valid params for each write command, on the given connection. */
 const createWriteParams = (connectionId: string): Partial<Record<CommandName, unknown>> => ({
-  'node.write': { connectionId, path: '/a', data: toBytes('x'), version: 0 },
+  'node.write': { connectionId, path: '/a', data: toUtf8Bytes('x'), version: 0 },
   'node.create': { connectionId, path: '/b', kind: 'persistent', data: null, acl: null, ttlMs: null, parents: false },
   'node.delete': { connectionId, path: '/a', token: 't', jobId: 'j' },
   'acl.write': { connectionId, path: '/a', acl: [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }], aversion: 0 },
@@ -106,10 +106,10 @@ describe('access checks and validation', () => {
     const harness = createServiceHarness();
     const connectionId = await harness.open({ readOnly: true });
     harness.ensemble.put('/a', 'one');
-    expect((await harness.call('node.read', { connectionId, path: '/a', watch: false })).data).toEqual(toBytes('one'));
+    expect((await harness.call('node.read', { connectionId, path: '/a', watch: false })).data).toEqual(toUtf8Bytes('one'));
     const [profile] = await harness.call('profiles.list', {});
     await harness.call('profiles.save', createProfileDraft({ id: profile?.id ?? null, readOnly: false }));
-    const write = { connectionId, path: '/a', data: toBytes('two'), version: 0 };
+    const write = { connectionId, path: '/a', data: toUtf8Bytes('two'), version: 0 };
     expect(await harness.call('node.write', write)).toMatchObject({ kind: 'written' });
     await harness.call('profiles.save', createProfileDraft({ id: profile?.id ?? null, readOnly: true }));
     expect(await harness.fail('node.write', write)).toMatchObject({ code: 'ReadOnlyConnection', path: '/a' });

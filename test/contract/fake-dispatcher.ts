@@ -4,7 +4,7 @@ import type { Failure } from '../../src/app/contract/shapes.ts';
 import type { RpcCallOutcome } from '../../src/app/contract/wire-api.ts';
 import type { RendererDispatcher, DispatcherFactory } from '../../src/app/node/renderer-session.ts';
 
-export const SAMPLE_FAILURE: Failure = {
+export const SAMPLE_BAD_VERSION_FAILURE: Failure = {
   kind: 'answer',
   code: 'BadVersion',
   message: 'version 3 was shown, version 4 stands there: /a/b',
@@ -56,7 +56,7 @@ export function createFakeDispatchers(values: Readonly<Record<string, unknown>> 
           waiting.set(id, () => {
             resolve({
               ok: false,
-              failure: { ...SAMPLE_FAILURE, kind: 'cancelled', code: 'Cancelled', message: 'cancelled' },
+              failure: { ...SAMPLE_BAD_VERSION_FAILURE, kind: 'cancelled', code: 'Cancelled', message: 'cancelled' },
             });
           });
         });
@@ -65,7 +65,7 @@ export function createFakeDispatchers(values: Readonly<Record<string, unknown>> 
       case 'throw':
         throw new TypeError('a bug of the dispatcher');
       default:
-        return { ok: false, failure: SAMPLE_FAILURE };
+        return { ok: false, failure: SAMPLE_BAD_VERSION_FAILURE };
     }
   };
   const open = (): RendererDispatcher => {

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { LogLevel } from '../../src/core/base/logger.ts';
 import { ApiError, createApi, type Api } from '../../src/app/view/api/api-client.ts';
 import { TEST_TRANSPORTS, type TestTransport, type TestRendererConnection } from './transport-fixtures.ts';
-import { SAMPLE_FAILURE, createFakeDispatchers, type FakeDispatchers } from './fake-dispatcher.ts';
+import { SAMPLE_BAD_VERSION_FAILURE, createFakeDispatchers, type FakeDispatchers } from './fake-dispatcher.ts';
 
 /** The fake dispatcher's commands are not in the contract, so the calls are untyped. */
 type AnyCall = (name: string, params: unknown, options?: { signal?: AbortSignal }) => Promise<unknown>;
@@ -111,8 +111,8 @@ describe.each(TEST_TRANSPORTS)('$name', (kind) => {
   test('returns a failure with all its fields', async () => {
     const { call } = await openApi();
     const error = await expectApiError(call('fail', {}));
-    expect(error.failure).toStrictEqual(SAMPLE_FAILURE);
-    expect(error.message).toBe(SAMPLE_FAILURE.message);
+    expect(error.failure).toStrictEqual(SAMPLE_BAD_VERSION_FAILURE);
+    expect(error.message).toBe(SAMPLE_BAD_VERSION_FAILURE.message);
   });
 
   test('reports an exception in the dispatcher as a bug with its message', async () => {

@@ -11,14 +11,14 @@ import { startWebHost, type WebHost } from '../../src/hosts/web/web-host.ts';
 import { createApi } from '../../src/app/view/api/api-client.ts';
 import type { HostLink, HostLinkState } from '../../src/app/view/api/link.ts';
 import { createWebSocketLink } from '../../src/app/view/api/websocket-link.ts';
-import { logInToWebHost, createWebSocketLinkOptions, type WebCredentials } from '../support/web-page.ts';
+import { logInToWebHost, createWebSocketLinkOptions, type WebHostCredentials } from '../support/web-page.ts';
 import { createFakeDispatchers } from './fake-dispatcher.ts';
 
 type AnyCall = (name: string, params: unknown) => Promise<unknown>;
 
 let folder: string;
 let host: WebHost;
-let page: WebCredentials;
+let page: WebHostCredentials;
 let sockets: WebSocket[];
 let link: HostLink;
 let states: HostLinkState[];

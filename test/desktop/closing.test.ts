@@ -7,7 +7,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import {
   getEditedBadge,
   getValueEditor,
-  eventually,
+  retryUntilPasses,
   navigateToNode,
   readDisplayedSessionId,
   getToast,
@@ -15,36 +15,36 @@ import {
 } from '../e2e/support/workbench.ts';
 import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { attachToWindow, createDataDirectory, launchApp, type DesktopApp } from './support/app.ts';
-import { startMockServices, type MockServices } from './support/services.ts';
+import { attachToWindow, createDataDirectoryWithProfile, launchApp, type DesktopApp } from './support/app.ts';
+import { startMockDesktopServices, type MockDesktopServices } from './support/services.ts';
 import { DesktopSession } from './support/session.ts';
 import {
-  answerMessageBox,
+  pressKeysInMessageBox,
   clickDialogButton,
   closeWindow,
   expectWindowInFront,
-  listRenderers,
+  listRendererPids,
   minimizeWindow,
-  openConnection,
+  openSavedConnection,
 } from './support/window.ts';
 
 describeWithPrerequisites(['electron', 'desktop'], 'a window with an unsaved edit', () => {
   let servers: ServerGroupHandle;
   let session: DesktopSession;
-  let services: MockServices;
+  let services: MockDesktopServices;
   let dataDirectory: string;
   let app: DesktopApp;
 
   beforeAll(async () => {
     [servers, session] = await Promise.all([startEmbeddedStandalone(), DesktopSession.start()]);
-    services = await startMockServices(session);
+    services = await startMockDesktopServices(session);
   });
   afterAll(() => Promise.all([session?.stop(), servers?.stopAll()]));
 
   async function launchAndEdit(): Promise<void> {
-    dataDirectory = createDataDirectory(session, servers.connectString);
+    dataDirectory = createDataDirectoryWithProfile(session, servers.connectString);
     app = await launchApp(session, { dataDirectory });
-    await openConnection(app.page);
+    await openSavedConnection(app.page);
     await navigateToNode(app.page, '/zookeeper');
     await waitForEditorText(app.page, '/zookeeper', '');
     await expectWindowInFront(session);
@@ -84,7 +84,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'a window with an unsaved edi
     });
 
     test('on a system shutdown, which it delays', async () => {
-      await eventually(() => expect(services.eventsOf('login1.Inhibit').map(([what]) => what)).toContain('shutdown'));
+      await retryUntilPasses(() => expect(services.eventsOf('login1.Inhibit').map(([what]) => what)).toContain('shutdown'));
       services.announceShutdown();
       await cancelPrompt();
       expect(services.eventsOf('login1.Released')).not.toContainEqual(['shutdown']);
@@ -100,7 +100,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'a window with an unsaved edi
       await waitForPrompt();
       await clickDialogButton(session, app.page, 'Close');
       expect(await app.exited).toBe(0);
-      await eventually(() => expect(services.eventsOf('login1.Released')).toContainEqual(['shutdown']));
+      await retryUntilPasses(() => expect(services.eventsOf('login1.Released')).toContainEqual(['shutdown']));
     });
   });
 
@@ -110,10 +110,10 @@ describeWithPrerequisites(['electron', 'desktop'], 'a window with an unsaved edi
     test('asks in a native dialog if the page hangs, and closes on a second signal', async () => {
       await launchAndEdit();
       await minimizeWindow(session);
-      const renderers = await listRenderers(app.page);
+      const renderers = await listRendererPids(app.page);
       for (const pid of renderers) process.kill(pid, 'SIGSTOP');
       await closeWindow(session);
-      await answerMessageBox(session, 'Escape');
+      await pressKeysInMessageBox(session, 'Escape');
       for (const pid of renderers) process.kill(pid, 'SIGCONT');
       await expectWindowInFront(session);
       await cancelPrompt();
@@ -132,10 +132,10 @@ describeWithPrerequisites(['electron', 'desktop'], 'a window with an unsaved edi
     afterAll(() => app.stop());
 
     async function killRenderer(): Promise<number[]> {
-      const renderers = await listRenderers(page);
+      const renderers = await listRendererPids(page);
       for (const pid of renderers) process.kill(pid, 'SIGKILL');
       crashes++;
-      await eventually(() => {
+      await retryUntilPasses(() => {
         const log = readFileSync(join(dataDirectory, 'logs/zooscope.log'), 'utf8');
         expect(log.match(/: killed$/gm)).toHaveLength(crashes);
       });
@@ -145,7 +145,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'a window with an unsaved edi
     /** Kills the renderer and attaches to the new one, because Playwright cannot use a page after it has crashed. */
     async function crashAndReattach(): Promise<void> {
       const killed = await killRenderer();
-      await eventually(async () => expect((await listRenderers(page)).some((pid) => !killed.includes(pid))).toBe(true));
+      await retryUntilPasses(async () => expect((await listRendererPids(page)).some((pid) => !killed.includes(pid))).toBe(true));
       page = await attachToWindow(app.port);
       await page.getByRole('tab', { name: 'orders' }).waitFor();
     }
@@ -164,7 +164,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'a window with an unsaved edi
       await crashAndReattach();
       await minimizeWindow(session);
       await killRenderer();
-      await answerMessageBox(session, 'Tab', 'space');
+      await pressKeysInMessageBox(session, 'Tab', 'space');
       expect(await app.exited).toBe(0);
     });
   });

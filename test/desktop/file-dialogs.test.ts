@@ -4,13 +4,13 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { eventually, clickTreeRowMenuItem, getToast } from '../e2e/support/workbench.ts';
+import { retryUntilPasses, clickTreeRowMenuItem, getToast } from '../e2e/support/workbench.ts';
 import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { createDataDirectory, launchApp } from './support/app.ts';
-import { answerDialog, enterPath, waitForFocusedWindow } from './support/native-ui.ts';
+import { createDataDirectoryWithProfile, launchApp } from './support/app.ts';
+import { pressKeysInNativeDialog, enterPathInFileDialog, waitForFocusedWindow } from './support/native-ui.ts';
 import { DesktopSession } from './support/session.ts';
-import { openConnection } from './support/window.ts';
+import { openSavedConnection } from './support/window.ts';
 
 const SAVE = /^Save File$/;
 const REPLACE = /^Replace File$/;
@@ -23,8 +23,8 @@ describeWithPrerequisites(['electron', 'desktop'], 'file dialogs in Electron', (
 
   beforeAll(async () => {
     [server, session] = await Promise.all([startEmbeddedStandalone(), DesktopSession.start()]);
-    ({ page } = await launchApp(session, { dataDirectory: createDataDirectory(session, server.connectString) }));
-    await openConnection(page);
+    ({ page } = await launchApp(session, { dataDirectory: createDataDirectoryWithProfile(session, server.connectString) }));
+    await openSavedConnection(page);
   });
   afterAll(async () => {
     await session?.stop();
@@ -39,8 +39,8 @@ describeWithPrerequisites(['electron', 'desktop'], 'file dialogs in Electron', (
   }
 
   async function saveTo(file: string): Promise<void> {
-    await enterPath(session, SAVE, file);
-    await answerDialog(session, SAVE, 'alt+s');
+    await enterPathInFileDialog(session, SAVE, file);
+    await pressKeysInNativeDialog(session, SAVE, 'alt+s');
   }
 
   async function openDialog(command: string, name: string): Promise<Locator> {
@@ -49,7 +49,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'file dialogs in Electron', (
     return page.getByRole('dialog', { name });
   }
 
-  const confirmReplace = (): Promise<void> => answerDialog(session, REPLACE, 'Tab', 'Return');
+  const confirmReplace = (): Promise<void> => pressKeysInNativeDialog(session, REPLACE, 'Tab', 'Return');
 
   test('Export asks once before it replaces a file, and not for a new file', async () => {
     const file = createFile('orders.jsonl');
@@ -60,7 +60,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'file dialogs in Electron', (
 
     await dialog.getByRole('button', { name: 'Browse…' }).click();
     await saveTo(`${file}.gz`);
-    await eventually(async () => expect(await field.inputValue()).toBe(`${file}.gz`));
+    await retryUntilPasses(async () => expect(await field.inputValue()).toBe(`${file}.gz`));
     expect(await replace.isChecked()).toBe(false);
 
     await dialog.getByRole('button', { name: 'Browse…' }).click();
@@ -68,9 +68,9 @@ describeWithPrerequisites(['electron', 'desktop'], 'file dialogs in Electron', (
     await waitForFocusedWindow(session, REPLACE);
     await session.screenshot('replace-file');
     await confirmReplace();
-    await eventually(async () => expect(await replace.isChecked()).toBe(true));
+    await retryUntilPasses(async () => expect(await replace.isChecked()).toBe(true));
     await dialog.getByRole('button', { name: 'Export', exact: true }).click();
-    await eventually(() => expect(readFileSync(file, 'utf8')).toContain('zooscope'));
+    await retryUntilPasses(() => expect(readFileSync(file, 'utf8')).toContain('zooscope'));
     await dialog.waitFor({ state: 'detached' });
   });
 
@@ -81,8 +81,8 @@ describeWithPrerequisites(['electron', 'desktop'], 'file dialogs in Electron', (
     await button.click();
     await saveTo(file);
     // Cancel is the default, and leads back to the save dialog.
-    await answerDialog(session, REPLACE, 'Return');
-    await answerDialog(session, SAVE, 'Escape');
+    await pressKeysInNativeDialog(session, REPLACE, 'Return');
+    await pressKeysInNativeDialog(session, SAVE, 'Escape');
     expect(readFileSync(file, 'utf8')).toBe(OLD_CONTENTS);
 
     await button.click();
@@ -120,10 +120,10 @@ describeWithPrerequisites(['electron', 'desktop'], 'file dialogs in Electron', (
 
     const file = createFile('.client');
     await findButton('Certificate of your own').click();
-    await enterPath(session, /^Certificate of your own$/, file);
-    await answerDialog(session, /^Certificate of your own$/, 'alt+o');
+    await enterPathInFileDialog(session, /^Certificate of your own$/, file);
+    await pressKeysInNativeDialog(session, /^Certificate of your own$/, 'alt+o');
     const field = dialog.getByLabel('Certificate of your own');
-    await eventually(async () => expect(await field.inputValue()).toBe(file));
+    await retryUntilPasses(async () => expect(await field.inputValue()).toBe(file));
 
     await dialog.getByRole('radio', { name: 'Kerberos' }).click();
     await dialog.getByRole('button', { name: 'Use a keytab…' }).click();
@@ -134,7 +134,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'file dialogs in Electron', (
     await session.screenshot('path-fields');
 
     await findButton('Certificate of your own').click();
-    await answerDialog(session, /^Certificate of your own$/, 'Escape');
+    await pressKeysInNativeDialog(session, /^Certificate of your own$/, 'Escape');
     expect(await field.inputValue()).toBe(file);
   });
 });

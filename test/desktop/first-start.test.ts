@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { eventually } from '../e2e/support/workbench.ts';
+import { retryUntilPasses } from '../e2e/support/workbench.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { clickWithMouse, launchApp, type DesktopApp } from './support/app.ts';
 import { DesktopSession } from './support/session.ts';
@@ -30,7 +30,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'the first start in Electron'
     const row = app.page.getByRole('treeitem').nth(2);
     await row.waitFor({ timeout: 90_000 });
     await clickWithMouse(session, row);
-    await eventually(async () => expect(await row.getAttribute('aria-selected')).toBe('true'));
+    await retryUntilPasses(async () => expect(await row.getAttribute('aria-selected')).toBe('true'));
     await session.screenshot('first-start');
   });
 

@@ -9,14 +9,14 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { START_URL } from '../../src/hosts/electron/app-scheme.ts';
-import { eventually, navigateToNode, waitUntilConnected } from '../e2e/support/workbench.ts';
+import { RENDERER_START_URL } from '../../src/hosts/electron/app-scheme.ts';
+import { retryUntilPasses, navigateToNode, waitUntilConnected } from '../e2e/support/workbench.ts';
 import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { createDataDirectory, launchApp, type DesktopApp } from './support/app.ts';
+import { createDataDirectoryWithProfile, launchApp, type DesktopApp } from './support/app.ts';
 import { callBackend } from './support/bridge.ts';
 import { DesktopSession } from './support/session.ts';
-import { openConnection } from './support/window.ts';
+import { openSavedConnection } from './support/window.ts';
 
 describeWithPrerequisites(['electron', 'desktop'], 'the page in Electron', () => {
   let servers: ServerGroupHandle;
@@ -39,16 +39,16 @@ describeWithPrerequisites(['electron', 'desktop'], 'the page in Electron', () =>
     listenerUrl = `http://127.0.0.1:${(listener.address() as AddressInfo).port}/`;
     writeFileSync(join(session.home, 'other.html'), '<title>other</title>');
     fileUrl = pathToFileURL(join(session.home, 'other.html')).href;
-    app = await launchApp(session, { dataDirectory: createDataDirectory(session, servers.connectString) });
+    app = await launchApp(session, { dataDirectory: createDataDirectoryWithProfile(session, servers.connectString) });
     page = app.page;
-    await openConnection(page);
+    await openSavedConnection(page);
   });
   afterAll(async () => {
     listener?.close();
     await Promise.all([session?.stop(), servers?.stopAll()]);
   });
 
-  const waitForLog = (text: string): Promise<void> => eventually(() => expect(app.stderr()).toContain(text));
+  const waitForLog = (text: string): Promise<void> => retryUntilPasses(() => expect(app.stderr()).toContain(text));
 
   test('has no Node globals, and a frozen bridge of five functions from its own realm', async () => {
     const globals = ['require', 'process', 'module', 'Buffer', 'global', 'ipcRenderer', 'electron'];
@@ -104,7 +104,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'the page in Electron', () =>
   test('cannot open a window', async () => {
     expect(await page.evaluate((url) => window.open(url) === null, listenerUrl)).toBe(true);
     await waitForLog(`a link was not opened: ${listenerUrl}`);
-    expect(await page.evaluate((url) => window.open(url) === null, START_URL)).toBe(true);
+    expect(await page.evaluate((url) => window.open(url) === null, RENDERER_START_URL)).toBe(true);
     expect(await session.listWindows()).toHaveLength(1);
     expect(connectionCount).toBe(0);
   });
@@ -153,7 +153,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'the page in Electron', () =>
   test('cannot navigate away, and is still served after the attempt', async () => {
     await page.evaluate((url) => location.assign(url), listenerUrl);
     await waitForLog(`a page was not let go to ${listenerUrl}`);
-    expect(await page.evaluate(() => location.href)).toBe(START_URL);
+    expect(await page.evaluate(() => location.href)).toBe(RENDERER_START_URL);
     expect(connectionCount).toBe(0);
     const served = callBackend(page, 'connections.list', {});
     await expect.poll(() => Promise.race([served, Promise.resolve(null)]), { timeout: 15_000 }).toHaveLength(1);

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import {
   getValueEditor,
   readEditorText,
-  eventually,
+  retryUntilPasses,
   navigateToNode,
   waitUntilConnected,
   getNodeView,
@@ -15,18 +15,18 @@ import {
 } from '../e2e/support/workbench.ts';
 import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { clickWithMouse, createDataDirectory, launchApp } from './support/app.ts';
+import { clickWithMouse, createDataDirectoryWithProfile, launchApp } from './support/app.ts';
 import { callBackend } from './support/bridge.ts';
 import {
   listMenuHeights,
-  pressInMenu,
-  readBrightness,
+  pressKeysInNativeMenu,
+  readPixelBrightness,
   readClipboard,
   runMenuItem,
   setClipboard,
 } from './support/native-ui.ts';
 import { DesktopSession } from './support/session.ts';
-import { openConnection } from './support/window.ts';
+import { openSavedConnection } from './support/window.ts';
 
 const EDIT = { undo: 0, redo: 1, cut: 2, copy: 3, paste: 4, selectAll: 5 };
 const HELP = { manual: 0, shortcuts: 1, about: 4 };
@@ -40,11 +40,11 @@ let page: Page;
 
 const runEdit = (item: keyof typeof EDIT): Promise<void> => runMenuItem(session, 'alt+e', EDIT[item]);
 const expectEditorText = (text: string): Promise<void> =>
-  eventually(async () => expect(await readEditorText(page, PATH)).toBe(text));
+  retryUntilPasses(async () => expect(await readEditorText(page, PATH)).toBe(text));
 const expectValue = (field: Locator, text: string): Promise<void> =>
-  eventually(async () => expect(await field.inputValue()).toBe(text));
+  retryUntilPasses(async () => expect(await field.inputValue()).toBe(text));
 const expectFocus = (target: Locator): Promise<void> =>
-  eventually(async () => expect(await target.evaluate((element) => element.matches(':focus-within'))).toBe(true));
+  retryUntilPasses(async () => expect(await target.evaluate((element) => element.matches(':focus-within'))).toBe(true));
 
 async function closeDialog(): Promise<void> {
   await session.pressKeys('Escape');
@@ -65,11 +65,11 @@ async function pasteFromEditorMenu(lines: Locator, label: string): Promise<void>
 describeWithPrerequisites(['electron', 'desktop'], 'menus and shortcuts in Electron', () => {
   beforeAll(async () => {
     [server, session] = await Promise.all([startEmbeddedStandalone(), DesktopSession.start()]);
-    const dataDirectory = createDataDirectory(session, server.connectString);
+    const dataDirectory = createDataDirectoryWithProfile(session, server.connectString);
     writeFileSync(join(dataDirectory, 'settings.json'), JSON.stringify({ schema: 1, settings: { theme: 'dark' } }));
     session.giveToUser(join(dataDirectory, 'settings.json'));
     ({ page } = await launchApp(session, { dataDirectory }));
-    await openConnection(page);
+    await openSavedConnection(page);
     const [{ connectionId } = { connectionId: '' }] = await callBackend(page, 'connections.list', {});
     const data = new TextEncoder().encode('hello');
     const options = { kind: 'persistent', acl: null, ttlMs: null, parents: false } as const;
@@ -89,7 +89,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'menus and shortcuts in Elect
       height: outerHeight - innerHeight,
     }));
     expect(height).toBeGreaterThan(15);
-    expect(await readBrightness(session, x, y + Math.round(height / 2))).toBeLessThan(100);
+    expect(await readPixelBrightness(session, x, y + Math.round(height / 2))).toBeLessThan(100);
   });
 
   test.each(['alt+f', 'F10'])('%s opens the File menu while the editor has the focus', async (shortcut) => {
@@ -104,10 +104,10 @@ describeWithPrerequisites(['electron', 'desktop'], 'menus and shortcuts in Elect
     let heights: number[] = [];
     for (const [depth, key] of steps.entries()) {
       await session.pressKeys(key);
-      await eventually(async () => expect((heights = await listMenuHeights(session))).toHaveLength(depth + 1));
+      await retryUntilPasses(async () => expect((heights = await listMenuHeights(session))).toHaveLength(depth + 1));
     }
     await session.screenshot(`menu-${steps.join('-')}`);
-    await pressInMenu(session, ...steps.map(() => 'Escape'));
+    await pressKeysInNativeMenu(session, ...steps.map(() => 'Escape'));
     expect(Math.max(...heights)).toBeLessThanOrEqual(MAX_MENU_HEIGHT);
   });
 
@@ -122,7 +122,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'menus and shortcuts in Elect
     await runEdit('selectAll');
     await getNodeView(page, PATH).locator('.selected-text').first().waitFor();
     await runEdit('copy');
-    await eventually(async () => expect(await readClipboard(session)).toBe('hellox'));
+    await retryUntilPasses(async () => expect(await readClipboard(session)).toBe('hellox'));
     await runEdit('cut');
     await expectEditorText('');
     await setClipboard(session, 'pasted');
@@ -137,14 +137,14 @@ describeWithPrerequisites(['electron', 'desktop'], 'menus and shortcuts in Elect
     await setClipboard(session, '订单');
     await clickWithMouse(session, field, 3);
     // In a native menu, typing a letter runs the item that starts with it, if there is only one. Here P runs Paste.
-    await pressInMenu(session, 'p');
+    await pressKeysInNativeMenu(session, 'p');
     await expectValue(field, '订单');
     await runEdit('undo');
     await expectValue(field, '');
     await runEdit('redo');
     await expectValue(field, '订单');
     await runEdit('selectAll');
-    await eventually(async () =>
+    await retryUntilPasses(async () =>
       expect(await field.evaluate((input: HTMLInputElement) => input.selectionStart)).toBe(0),
     );
     await session.pressKeys('x');
@@ -159,9 +159,9 @@ describeWithPrerequisites(['electron', 'desktop'], 'menus and shortcuts in Elect
   test('Ctrl+0 resets the zoom, and Ctrl+Shift+E focuses the tree', async () => {
     const readZoom = (): Promise<number> => page.evaluate(() => devicePixelRatio);
     await session.pressKeys('ctrl+equal');
-    await eventually(async () => expect(await readZoom()).toBeGreaterThan(1));
+    await retryUntilPasses(async () => expect(await readZoom()).toBeGreaterThan(1));
     await session.pressKeys('ctrl+0');
-    await eventually(async () => expect(await readZoom()).toBe(1));
+    await retryUntilPasses(async () => expect(await readZoom()).toBe(1));
     await session.pressKeys('ctrl+shift+e');
     await expectFocus(page.getByRole('tree'));
   });
@@ -175,7 +175,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'menus and shortcuts in Elect
     await dialog.getByRole('button', { name: 'Back' }).click();
     await dialog.getByRole('link', { name: 'trying it out' }).click();
     const heading = dialog.getByRole('heading', { name: 'Trying it out' });
-    await eventually(async () => expect((await heading.boundingBox())?.y).toBeLessThan(700));
+    await retryUntilPasses(async () => expect((await heading.boundingBox())?.y).toBeLessThan(700));
     await closeDialog();
 
     await runMenuItem(session, 'alt+h', HELP.shortcuts);
@@ -197,14 +197,14 @@ describeWithPrerequisites(['electron', 'desktop'], 'menus and shortcuts in Elect
     await callBackend(page, 'settings.set', { language: 'zh-CN' });
     await page.getByRole('button', { name: '保存', exact: true }).waitFor();
     await pasteFromEditorMenu(lines, '粘贴');
-    await eventually(async () => expect(await lines.textContent()).toBe('pasted11'));
+    await retryUntilPasses(async () => expect(await lines.textContent()).toBe('pasted11'));
     await runMenuItem(session, 'alt+h', HELP.about);
     await page.getByRole('dialog', { name: '关于 Zooscope' }).waitFor();
     await closeDialog();
 
     await callBackend(page, 'settings.set', { language: 'en' });
     await page.getByRole('button', { name: 'Save', exact: true }).click();
-    await eventually(async () => expect(await page.getByText('Edited', { exact: true }).count()).toBe(0));
+    await retryUntilPasses(async () => expect(await page.getByText('Edited', { exact: true }).count()).toBe(0));
   });
 
   test('with macOS emulated, text fields keep Option and the arrows, and the Mac shortcuts work', async () => {

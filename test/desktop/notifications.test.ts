@@ -4,24 +4,24 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { eventually, clickTreeRowMenuItem, getToast } from '../e2e/support/workbench.ts';
+import { retryUntilPasses, clickTreeRowMenuItem, getToast } from '../e2e/support/workbench.ts';
 import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
 import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
-import { createDataDirectory, launchApp, type DesktopApp } from './support/app.ts';
+import { createDataDirectoryWithProfile, launchApp, type DesktopApp } from './support/app.ts';
 import { callBackend } from './support/bridge.ts';
 import {
-  startMockServices,
+  startMockDesktopServices,
   startNotificationDaemon,
-  type MockServices,
+  type MockDesktopServices,
   type NotificationDaemon,
 } from './support/services.ts';
 import { DesktopSession } from './support/session.ts';
-import { expectWindowInFront, minimizeWindow, openConnection } from './support/window.ts';
+import { expectWindowInFront, minimizeWindow, openSavedConnection } from './support/window.ts';
 
 describeWithPrerequisites(['electron', 'desktop'], 'the app and the desktop around it', () => {
   let servers: ServerGroupHandle;
   let session: DesktopSession;
-  let services: MockServices;
+  let services: MockDesktopServices;
   let notifications: NotificationDaemon;
   let dataDirectory: string;
   let app: DesktopApp;
@@ -29,10 +29,10 @@ describeWithPrerequisites(['electron', 'desktop'], 'the app and the desktop arou
 
   beforeAll(async () => {
     [servers, session] = await Promise.all([startEmbeddedStandalone(), DesktopSession.start()]);
-    [services, notifications] = await Promise.all([startMockServices(session), startNotificationDaemon(session)]);
-    dataDirectory = createDataDirectory(session, servers.connectString);
+    [services, notifications] = await Promise.all([startMockDesktopServices(session), startNotificationDaemon(session)]);
+    dataDirectory = createDataDirectoryWithProfile(session, servers.connectString);
     app = await launchApp(session, { dataDirectory });
-    await openConnection(app.page);
+    await openSavedConnection(app.page);
     connectionId = (await callBackend(app.page, 'connections.list', {}))[0]!.connectionId;
   });
   afterAll(() => Promise.all([session?.stop(), servers?.stopAll()]));
@@ -50,7 +50,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'the app and the desktop arou
   test('"Show the log file" shows zooscope.log in the file manager', async () => {
     const log = join(dataDirectory, 'logs/zooscope.log');
     await runCommand('Show the log file');
-    await eventually(() =>
+    await retryUntilPasses(() =>
       expect(services.eventsOf('FileManager1.ShowItems')[0]?.[0]).toEqual([pathToFileURL(log).href]),
     );
     expect(readFileSync(log, 'utf8')).toMatch(/Zooscope \S+ starts/);
@@ -77,10 +77,10 @@ describeWithPrerequisites(['electron', 'desktop'], 'the app and the desktop arou
     }
     await clickTreeRowMenuItem(page, '/slow', 'Export…');
     const dialog = page.getByRole('dialog', { name: /^Export / });
-    await eventually(async () => expect(await dialog.getByLabel('File on this machine').inputValue()).not.toBe(''));
+    await retryUntilPasses(async () => expect(await dialog.getByLabel('File on this machine').inputValue()).not.toBe(''));
     await dialog.getByLabel('Nodes per second at most').fill('1');
     await dialog.getByRole('button', { name: 'Export', exact: true }).click();
-    await eventually(() => expect(services.eventsOf('PowerManagement.Inhibit')).toHaveLength(1));
+    await retryUntilPasses(() => expect(services.eventsOf('PowerManagement.Inhibit')).toHaveLength(1));
     const job = page.getByRole('region', { name: 'Export', exact: true });
     await job.waitFor();
     await page.getByRole('button', { name: 'Start page' }).click();
@@ -91,7 +91,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'the app and the desktop arou
     expect(await notifications.click('Job done')).toBe('/slow');
     await expectWindowInFront(session);
     await job.getByText('done', { exact: true }).waitFor();
-    await eventually(() => expect(services.eventsOf('PowerManagement.UnInhibit')).toHaveLength(1));
+    await retryUntilPasses(() => expect(services.eventsOf('PowerManagement.UnInhibit')).toHaveLength(1));
   });
 
   test('a click on the notification of an alert restores the window and shows Health', async () => {
@@ -99,7 +99,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'the app and the desktop arou
     await callBackend(app.page, 'health.saveRules', { connectionId, rules: 'in /zookeeper at least 3 for 0 s' });
     // Each status request makes the health monitor take a sample. Otherwise, the next sample would be taken only after
     // a minute.
-    await eventually(async () => {
+    await retryUntilPasses(async () => {
       await callBackend(app.page, 'cluster.status', { connectionId });
       expect((await callBackend(app.page, 'health.state', { connectionId })).alarms).toHaveLength(1);
     }, 90_000);

@@ -12,7 +12,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import {
   createAndOpenConnection,
   getValueEditor,
-  eventually,
+  retryUntilPasses,
   navigateToNode,
   getTreeRow,
   clickTreeRowMenuItem,
@@ -20,21 +20,21 @@ import {
   waitForEditorText,
 } from '../e2e/support/workbench.ts';
 import { startApacheStandalone } from '../support/apache.ts';
-import { freePort } from '../support/ports.ts';
-import { guardPid, guardProcess, createTemporaryDirectory } from '../support/process-guard.ts';
+import { pickFreePort } from '../support/ports.ts';
+import { killPidOnExit, killChildOnExit, createTemporaryDirectory } from '../support/process-guard.ts';
 import { restoreExtraCaCertificates } from '../support/registry.ts';
 import { describeWithPrerequisites, arePrerequisitesMandatory } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { attachToWindow, CHROMIUM_FLAGS, createDataDirectory } from './support/app.ts';
+import { attachToWindow, CHROMIUM_FLAGS, createDataDirectoryWithProfile } from './support/app.ts';
 import {
-  findInstallObstacle,
+  findReasonNotToInstallDeb,
   findLinkedLibraries,
   installDeb,
-  listInstalledPaths,
+  listInstalledDebPaths,
   purgeDeb,
-  readDependencies,
+  readDebDependencies,
 } from './support/deb.ts';
-import { findPackage, listProcessTree, preparePackages, unpackApp, type UnpackedApp } from './support/packages.ts';
+import { findLinuxPackage, listProcessTree, prepareDesktopPackages, unpackApp, type UnpackedApp } from './support/packages.ts';
 import { DesktopSession } from './support/session.ts';
 import { closeWindow } from './support/window.ts';
 
@@ -67,7 +67,7 @@ function start(program: string, args: readonly string[], env: Readonly<Record<st
   if (IS_LINUX) child = session.spawn(program, args, { stdio, env });
   else if (program.endsWith('.cmd')) child = spawn(`"${[program, ...args].join('" "')}"`, { ...options, shell: true });
   else child = spawn(program, args, options);
-  guardProcess(child);
+  killChildOnExit(child);
   let output = '';
   for (const stream of [child.stdout, child.stderr])
     stream?.setEncoding('utf8').on('data', (text: string) => (output += text));
@@ -100,7 +100,7 @@ function testUnpackedApp(): void {
   });
 
   test('the window opens the sample tree on local servers, and the app exits with it', async () => {
-    const port = await freePort();
+    const port = await pickFreePort();
     const app = start(unpacked.program, [...CHROMIUM_FLAGS, `--remote-debugging-port=${port}`], createEnvironment());
     const page = await attachToWindow(port).catch((cause: unknown) => {
       throw new Error(`The app did not open its window.\n${app.output()}`, { cause });
@@ -121,9 +121,9 @@ function testLinuxCommand(): void {
   });
 
   test('serves the app to a browser if there is no display', async () => {
-    const env = { ...createEnvironment(), ZOOSCOPE_HOME: createDataDirectory(session, '127.0.0.1:1'), DISPLAY: '' };
+    const env = { ...createEnvironment(), ZOOSCOPE_HOME: createDataDirectoryWithProfile(session, '127.0.0.1:1'), DISPLAY: '' };
     const { child, exitCode, output } = start(unpacked.command, [], env);
-    const url = await eventually(() => {
+    const url = await retryUntilPasses(() => {
       const address = /^Zooscope: (\S+)\n/m.exec(output())?.[1];
       expect(address, output()).toBeDefined();
       return new URL(address!);
@@ -179,9 +179,9 @@ function testInstalledDeb(): void {
 
   beforeAll(async () => {
     apache = await startApacheStandalone();
-    installDeb(findPackage(packages, 'deb'));
-    installedPaths = listInstalledPaths();
-    Object.assign(session.env, createEnvironment(), { ZOOSCOPE_HOME: createDataDirectory(session, '127.0.0.1:1') });
+    installDeb(findLinuxPackage(packages, 'deb'));
+    installedPaths = listInstalledDebPaths();
+    Object.assign(session.env, createEnvironment(), { ZOOSCOPE_HOME: createDataDirectoryWithProfile(session, '127.0.0.1:1') });
     exportFile = join(session.createDirectory('exports'), '配置 backup.jsonl');
   });
   afterAll(async () => {
@@ -190,7 +190,7 @@ function testInstalledDeb(): void {
   });
 
   test('depends on every library that its binaries link to', () => {
-    const dependencies = readDependencies(findPackage(packages, 'deb'));
+    const dependencies = readDebDependencies(findLinuxPackage(packages, 'deb'));
     const libraries = findLinkedLibraries('/opt/Zooscope');
     expect([...libraries.keys()]).toEqual(expect.arrayContaining(['libasound.so.2', 'libgbm.so.1']));
     expect([...libraries].filter(([, owners]) => !owners.some((name) => dependencies.includes(name)))).toEqual([]);
@@ -204,7 +204,7 @@ function testInstalledDeb(): void {
   test('starts from its desktop entry, and edits a znode on an Apache server', async () => {
     expect(execFileSync('desktop-file-validate', [DESKTOP_ENTRY], { encoding: 'utf8' })).toBe('');
     // A desktop entry takes no flags, so the test launches a copy that adds them to the Exec line.
-    const port = await freePort();
+    const port = await pickFreePort();
     const flags = [...CHROMIUM_FLAGS, `--remote-debugging-port=${port}`].join(' ');
     const entry = join(session.home, 'zooscope.desktop');
     writeFileSync(entry, readFileSync(DESKTOP_ENTRY, 'utf8').replace(' %U', ` ${flags} %U`));
@@ -214,7 +214,7 @@ function testInstalledDeb(): void {
     const { processInfo } = await devtools.send('SystemInfo.getProcessInfo');
     mainPid = processInfo.find(({ type }) => type === 'browser')!.id;
     rendererPid = processInfo.find(({ type }) => type === 'renderer')!.id;
-    releasePid = guardPid(mainPid);
+    releasePid = killPidOnExit(mainPid);
 
     await createAndOpenConnection(page, {
       name: 'apache',
@@ -243,10 +243,10 @@ function testInstalledDeb(): void {
     await clickTreeRowMenuItem(page, '/config', 'Export…');
     const dialog = page.getByRole('dialog', { name: 'Export config' });
     const field = dialog.getByLabel('File on this machine');
-    await eventually(async () => expect(await field.inputValue()).toContain('config-'));
+    await retryUntilPasses(async () => expect(await field.inputValue()).toContain('config-'));
     await field.fill(exportFile);
     await dialog.getByRole('button', { name: 'Export', exact: true }).click();
-    await eventually(() => expect(readFileSync(exportFile, 'utf8')).toContain('"end":true,"nodes":2'), 60_000);
+    await retryUntilPasses(() => expect(readFileSync(exportFile, 'utf8')).toContain('"end":true,"nodes":2'), 60_000);
     expect(readFileSync(exportFile, 'utf8')).toContain('old and new');
   });
 
@@ -270,14 +270,14 @@ function testInstalledDeb(): void {
   test('fills in a new connection from a zk:// link', async () => {
     await run('xdg-open', [`zk://${apache.connectString}/linked`]);
     const servers = page.getByRole('dialog', { name: 'New connection' }).getByLabel('Servers', { exact: true });
-    await eventually(async () => expect(await servers.inputValue()).toBe(`${apache.connectString}/linked`), 60_000);
+    await retryUntilPasses(async () => expect(await servers.inputValue()).toBe(`${apache.connectString}/linked`), 60_000);
     await page.keyboard.press('Escape');
   });
 
   test('leaves no process, file or association behind after its removal', async () => {
     const pids = listProcessTree(mainPid).map(({ pid }) => pid);
     await closeWindow(session);
-    await eventually(() => expect(pids.flatMap(listProcessTree)).toEqual([]), 60_000);
+    await retryUntilPasses(() => expect(pids.flatMap(listProcessTree)).toEqual([]), 60_000);
     releasePid();
     const generated = [
       '/usr/bin/zooscope-desktop',
@@ -296,7 +296,7 @@ function testInstalledDeb(): void {
 
 function describeInstalledDeb(): void {
   const title = 'the installed deb';
-  const obstacle = findInstallObstacle();
+  const obstacle = findReasonNotToInstallDeb();
   if (obstacle === undefined) return describeWithPrerequisites(['java', 'zookeeper'], title, testInstalledDeb);
   if (arePrerequisitesMandatory()) return void test('the deb can be installed', () => expect.fail(obstacle));
   process.stderr.write(`skipped: ${obstacle}\n`);
@@ -307,7 +307,7 @@ restoreExtraCaCertificates();
 
 describeWithPrerequisites(IS_LINUX ? ['electron', 'desktop', 'registry'] : ['registry'], 'the desktop packages', () => {
   beforeAll(async () => {
-    packages = await preparePackages();
+    packages = await prepareDesktopPackages();
     unpacked = await unpackApp(packages);
     if (IS_LINUX) session = await DesktopSession.start();
   }, BUILD_TIMEOUT_MS);

@@ -5,7 +5,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import {
   createAndOpenConnection,
-  eventually,
+  retryUntilPasses,
   navigateToNode,
   waitUntilConnected,
   getTreeRow,
@@ -13,11 +13,11 @@ import {
 } from '../e2e/support/workbench.ts';
 import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { createDataDirectory, launchApp, type DesktopApp } from './support/app.ts';
+import { createDataDirectoryWithProfile, launchApp, type DesktopApp } from './support/app.ts';
 import { callBackend } from './support/bridge.ts';
 import { startKeyring } from './support/services.ts';
 import { DesktopSession } from './support/session.ts';
-import { findAppWindow, openConnection, quitApp } from './support/window.ts';
+import { findAppWindow, openSavedConnection, quitApp } from './support/window.ts';
 
 const PASSWORD = 'open sesame 密码';
 
@@ -72,7 +72,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'a restart', () => {
     beforeAll(async () => {
       session = await DesktopSession.start();
       await startKeyring(session);
-      dataDirectory = createDataDirectory(session, servers.connectString);
+      dataDirectory = createDataDirectoryWithProfile(session, servers.connectString);
       app = await launchApp(session, { dataDirectory });
       const { page } = app;
 
@@ -99,19 +99,19 @@ describeWithPrerequisites(['electron', 'desktop'], 'a restart', () => {
       serverPids = await listServerPids();
 
       await session.run('wmctrl', ['-i', '-r', await findAppWindow(session), '-e', '0,130,70,1100,750']);
-      await eventually(async () => expect(await readGeometry()).toMatch(/ 1100 750$/));
+      await retryUntilPasses(async () => expect(await readGeometry()).toMatch(/ 1100 750$/));
       geometry = await readGeometry();
       await restart();
     });
     afterAll(() => session?.stop());
 
     test('restores the position and size of the window', async () => {
-      await eventually(async () => expect(await readGeometry()).toBe(geometry));
+      await retryUntilPasses(async () => expect(await readGeometry()).toBe(geometry));
     });
 
     test('finds a local server that was left running, and opens its tree', async () => {
       expect(serverPids).toEqual([expect.any(Number)]);
-      await eventually(async () => expect(await listServerPids()).toEqual(serverPids));
+      await retryUntilPasses(async () => expect(await listServerPids()).toEqual(serverPids));
       await app.page.getByRole('button', { name: 'Start page' }).click();
       await app.page
         .getByRole('region', { name: 'Local servers' })
@@ -124,7 +124,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'a restart', () => {
     test('logs in with the saved password, which is in no file as plaintext', async () => {
       await app.page.getByRole('button', { name: 'Start page' }).click();
       await app.page.getByText('Passwords are kept with the system’s keychain.').waitFor();
-      await openConnection(app.page, 'vault');
+      await openSavedConnection(app.page, 'vault');
       await navigateToNode(app.page, '/vault');
       await waitForEditorText(app.page, '/vault', 'gold');
       expect(listFilesWithPassword()).toBe('');
@@ -134,14 +134,14 @@ describeWithPrerequisites(['electron', 'desktop'], 'a restart', () => {
       await app.stop();
       expect(isRunning(serverPids[0]!)).toBe(true);
       await session.stop();
-      await eventually(() => expect(isRunning(serverPids[0]!)).toBe(false));
+      await retryUntilPasses(() => expect(isRunning(serverPids[0]!)).toBe(false));
     });
   });
 
   describe('without a keychain', () => {
     beforeAll(async () => {
       session = await DesktopSession.start();
-      dataDirectory = createDataDirectory(session, servers.connectString);
+      dataDirectory = createDataDirectoryWithProfile(session, servers.connectString);
       app = await launchApp(session, { dataDirectory });
       await saveConnectionWithPassword();
       const id = await findAppWindow(session);
@@ -153,7 +153,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'a restart', () => {
 
     test('maximizes a window that was maximized', async () => {
       const id = await findAppWindow(session);
-      await eventually(async () => expect(await session.readWindowState(id)).toMatchObject({ maximized: true }));
+      await retryUntilPasses(async () => expect(await session.readWindowState(id)).toMatchObject({ maximized: true }));
     });
 
     test('says that passwords are not stored, and asks for the password again', async () => {

@@ -4,10 +4,10 @@ import { copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { eventually, getTreeRow, getToast } from '../e2e/support/workbench.ts';
+import { retryUntilPasses, getTreeRow, getToast } from '../e2e/support/workbench.ts';
 import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { createDataDirectory, launchApp, type DesktopApp } from './support/app.ts';
+import { createDataDirectoryWithProfile, launchApp, type DesktopApp } from './support/app.ts';
 import { dropFile } from './support/services.ts';
 import { DesktopSession } from './support/session.ts';
 import { expectWindowInFront, findAppWindow, minimizeWindow, runSecondInstance } from './support/window.ts';
@@ -30,13 +30,13 @@ describeWithPrerequisites(['electron', 'desktop'], 'links, files and a second la
 
   async function expectNewConnection(path: string): Promise<void> {
     const field = app.page.getByRole('dialog', { name: 'New connection' }).getByLabel('Servers', { exact: true });
-    await eventually(async () => expect(await field.inputValue()).toBe(servers.connectString + path));
+    await retryUntilPasses(async () => expect(await field.inputValue()).toBe(servers.connectString + path));
     await expectWindowInFront(session);
   }
 
   beforeAll(async () => {
     [servers, session] = await Promise.all([startEmbeddedStandalone(), DesktopSession.start()]);
-    dataDirectory = createDataDirectory(session, servers.connectString);
+    dataDirectory = createDataDirectoryWithProfile(session, servers.connectString);
     const args = [`zk://${servers.connectString}/first`, pathToFileURL(copyExport('of today.jsonl')).href];
     app = await launchApp(session, { dataDirectory, args });
   });
@@ -70,7 +70,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'links, files and a second la
         '-b',
         `${maximized ? 'add' : 'remove'},maximized_vert,maximized_horz`,
       ]);
-      await eventually(async () => expect(await session.readWindowState(id)).toMatchObject({ maximized }));
+      await retryUntilPasses(async () => expect(await session.readWindowState(id)).toMatchObject({ maximized }));
     };
     await setMaximized(true);
     await minimizeWindow(session);
@@ -100,14 +100,14 @@ describeWithPrerequisites(['electron', 'desktop'], 'links, files and a second la
 
   test('a file that is given while the first instance is still starting is not lost', async () => {
     await app.stop();
-    dataDirectory = createDataDirectory(session, servers.connectString);
+    dataDirectory = createDataDirectoryWithProfile(session, servers.connectString);
     // The app reads window.json just before it creates its window. Making the file a named pipe blocks the startup
     // there until the test writes to it.
     const windowState = join(dataDirectory, 'window.json');
     await session.run('mkfifo', [windowState]);
     const launching = launchApp(session, { dataDirectory });
     const log = join(dataDirectory, 'logs/zooscope.log');
-    await eventually(() => expect(existsSync(log) && readFileSync(log, 'utf8')).toContain('starts'), 60_000);
+    await retryUntilPasses(() => expect(existsSync(log) && readFileSync(log, 'utf8')).toContain('starts'), 60_000);
     await launchAgain(copyExport('early.jsonl'));
     await session.run('sh', ['-c', 'echo null > "$0"', windowState]);
     app = await launching;

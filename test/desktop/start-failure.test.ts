@@ -8,9 +8,9 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { EXIT_DESKTOP_FAILED } from '../../src/app/node/exit-codes.ts';
 import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { createDataDirectory, spawnApp, stageApp, type LaunchOptions } from './support/app.ts';
+import { createDataDirectoryWithProfile, spawnApp, prepareElectronCommand, type DesktopLaunchOptions } from './support/app.ts';
 import { DesktopSession } from './support/session.ts';
-import { answerMessageBox } from './support/window.ts';
+import { pressKeysInMessageBox } from './support/window.ts';
 
 describeWithPrerequisites(['electron', 'desktop'], 'a start that fails', () => {
   let servers: ServerGroupHandle;
@@ -21,7 +21,7 @@ describeWithPrerequisites(['electron', 'desktop'], 'a start that fails', () => {
   });
   afterAll(() => Promise.all([session?.stop(), servers?.stopAll()]));
 
-  async function runApp(options: LaunchOptions): Promise<{ code: unknown; stderr: string }> {
+  async function runApp(options: DesktopLaunchOptions): Promise<{ code: unknown; stderr: string }> {
     const child = spawnApp(session, options);
     let stderr = '';
     child.stderr?.setEncoding('utf8').on('data', (text: string) => (stderr += text));
@@ -30,27 +30,27 @@ describeWithPrerequisites(['electron', 'desktop'], 'a start that fails', () => {
   }
 
   test('shows an error box and exits with code 1 if `zooscope serve` uses the data directory', async () => {
-    const [electron = '', appDirectory = ''] = stageApp();
-    const dataDirectory = createDataDirectory(session, servers.connectString);
+    const [electron = '', appDirectory = ''] = prepareElectronCommand();
+    const dataDirectory = createDataDirectoryWithProfile(session, servers.connectString);
     const serve = session.spawn(electron, [join(appDirectory, 'bin/zooscope.js'), 'serve', '--port', '0'], {
       env: { ELECTRON_RUN_AS_NODE: '1', ZOOSCOPE_HOME: dataDirectory },
       stdio: ['ignore', 'pipe', 'inherit'],
     });
     await once(serve.stdout!, 'data');
     const exited = runApp({ dataDirectory });
-    await answerMessageBox(session, 'Escape');
+    await pressKeysInMessageBox(session, 'Escape');
     expect(await exited).toEqual({ code: 1, stderr: expect.stringContaining('Zooscope is already running') });
   });
 
   test('exits with its own code if the page cannot be loaded, so that the launcher can use a browser', async () => {
-    const [electron = '', appDirectory = ''] = stageApp();
+    const [electron = '', appDirectory = ''] = prepareElectronCommand();
     const damaged = `${appDirectory}-damaged`;
     execFileSync('cp', ['-alT', appDirectory, damaged]);
     const index = join(damaged, 'out/renderer/index.html');
     // The file is a hard link to the real build, so it must be replaced and not modified.
     rmSync(index);
     writeFileSync(index, '', { mode: 0 });
-    const dataDirectory = createDataDirectory(session, servers.connectString);
+    const dataDirectory = createDataDirectoryWithProfile(session, servers.connectString);
     expect(await runApp({ dataDirectory, command: [electron, damaged] })).toEqual({
       code: EXIT_DESKTOP_FAILED,
       stderr: expect.stringContaining('the window could not be shown'),

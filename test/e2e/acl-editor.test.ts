@@ -6,10 +6,10 @@ import type { ProfileDraft } from '../../src/app/contract/connections.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { findAxeViolations } from './support/accessibility.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
-import { useBrowserSuite } from './support/suite.ts';
+import { setUpBrowserSuite } from './support/suite.ts';
 import {
   selectDropdownOption,
-  eventually,
+  retryUntilPasses,
   expandTreeRow,
   navigateToNode,
   waitUntilConnected,
@@ -35,7 +35,7 @@ zk.create(args + '/unreadable', acl=[stranger])
 `;
 
 describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL editor', () => {
-  const suite = useBrowserSuite();
+  const suite = setUpBrowserSuite();
 
   async function openTree(root: string, profile: Partial<ProfileDraft> = {}) {
     await suite.other.run(CREATE_TREE_SCRIPT, root);
@@ -57,7 +57,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
     within.getByRole('button', { name, exact: true }).click();
   const checkbox = (within: Page | Locator, name: string): Locator => within.getByRole('checkbox', { name });
   const waitForEntries = (page: Page, path: string, count: number): Promise<void> =>
-    eventually(async () => {
+    retryUntilPasses(async () => {
       expect(
         await page
           .getByRole('table', { name: `ACL of ${path}` })
@@ -187,7 +187,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
     const connectionId = (await api.call('connections.list', {}))[0]?.connectionId ?? '';
     const allowWrites = (allowed: boolean) => api.call('connections.allowWrites', { connectionId, allowed });
     const apply = page.getByRole('button', { name: 'Apply to 3 znodes…' });
-    const expectEnabled = (enabled: boolean) => eventually(async () => expect(await apply.isEnabled()).toBe(enabled));
+    const expectEnabled = (enabled: boolean) => retryUntilPasses(async () => expect(await apply.isEnabled()).toBe(enabled));
     await allowWrites(true);
     await checkbox(page, 'Apply to descendants').click();
     await page.getByText('3 znodes scanned: 0 will change, 3 are unchanged').waitFor();

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { spawn, type ChildProcess } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { guardProcess } from '../support/process-guard.ts';
+import { killChildOnExit } from '../support/process-guard.ts';
 
 /** The path of the launcher. Set ZOOSCOPE_CLI to test another one. */
 export const CLI_LAUNCHER_PATH =
@@ -30,7 +30,7 @@ export function spawnCli(
     env: { ...rest, ZOOSCOPE_HOME: home, ZOOSCOPE_EXPORTS: join(home, 'exports'), ...env },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
-  guardProcess(child);
+  killChildOnExit(child);
   let out = '';
   let err = '';
   child.stdout.setEncoding('utf8').on('data', (text: string) => {

@@ -6,11 +6,11 @@ import { expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { findAxeViolations } from './support/accessibility.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
-import { useBrowserSuite } from './support/suite.ts';
+import { setUpBrowserSuite } from './support/suite.ts';
 import { waitUntilConnected } from './support/workbench.ts';
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the protocol comparison', () => {
-  const suite = useBrowserSuite();
+  const suite = setUpBrowserSuite();
 
   test('shows which protocol blocks and which diverges when the coordinator fails', async () => {
     const { page, app } = await suite.open(undefined, { environment: 'local' });

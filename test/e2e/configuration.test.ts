@@ -17,7 +17,7 @@ import {
   type AppPage,
 } from './support/browser.ts';
 import {
-  eventually,
+  retryUntilPasses,
   waitUntilConnected,
   waitForJobAndOpenDetail,
   getTreeRow,
@@ -100,7 +100,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the configuration view on the 
       .getByRole('dialog', { name: /^Undo: shop/ })
       .getByRole('button', { name: 'Undo', exact: true })
       .click();
-    await eventually(async () =>
+    await retryUntilPasses(async () =>
       expect([await readValue('db/pool'), await readValue('greeting')]).toEqual(['10', 'good day']),
     );
     await configurationView(page)
@@ -134,7 +134,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the configuration view on the 
     await configurationView(page).getByRole('button', { name: 'Review 1 change…' }).click();
     await captureScreenshotVariants(app, page, 'configuration-take-over');
     await page.getByRole('dialog').getByRole('button', { name: 'Change 1 value' }).click();
-    await eventually(async () => expect(await readValue('greeting')).toBe('hi there'));
+    await retryUntilPasses(async () => expect(await readValue('greeting')).toBe('hi there'));
     await configurationView(page).getByRole('heading', { name: '4 values differ from /staging' }).waitFor();
     await page.reload();
     await configurationView(page).getByRole('heading', { name: '5 values below /shop' }).waitFor();

@@ -7,14 +7,14 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
-import { useBrowserSuite } from './support/suite.ts';
+import { setUpBrowserSuite } from './support/suite.ts';
 import { waitUntilConnected } from './support/workbench.ts';
 
 const PROGRAM = join(import.meta.dirname, '../../out/main/sh-start.cjs');
 const PATTERN = String.raw`^\d+\.\d+$`;
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'safe writes in the console', () => {
-  const suite = useBrowserSuite();
+  const suite = setUpBrowserSuite();
   const home = mkdtempSync(join(tmpdir(), 'zooscope-sh-'));
   afterAll(() => rmSync(home, { recursive: true }));
   const readValue = async (path: string): Promise<string> => (await suite.other.get(path)).data.toString();

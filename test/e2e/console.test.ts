@@ -11,9 +11,9 @@ import { MAX_CONSOLE_LINES } from '../../src/features/console/contract.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { findAxeViolations } from './support/accessibility.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
-import { useBrowserSuite } from './support/suite.ts';
+import { setUpBrowserSuite } from './support/suite.ts';
 import {
-  eventually,
+  retryUntilPasses,
   waitUntilConnected,
   getNodeView,
   openBottomPanel,
@@ -25,7 +25,7 @@ const PROGRAM = join(import.meta.dirname, '../../out/main/sh-start.cjs');
 const TERMINAL_DRIVER = join(import.meta.dirname, '../support/at_terminal.py');
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the console', () => {
-  const suite = useBrowserSuite();
+  const suite = setUpBrowserSuite();
   const home = mkdtempSync(join(tmpdir(), 'zooscope-sh-'));
   afterAll(() => rmSync(home, { recursive: true }));
 
@@ -154,7 +154,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the conso
     await captureScreenshotVariants(app, page, 'console-empty');
     await input.fill('cd /config/ch');
     await input.press('Tab');
-    await eventually(async () => expect(await input.inputValue()).toBe('cd /config/checkout'));
+    await retryUntilPasses(async () => expect(await input.inputValue()).toBe('cd /config/checkout'));
     await submitCommand(await input.inputValue());
     await submitCommand('find --value db-01');
     await log.getByRole('link', { name: '/config/checkout/db.properties' }).click();
@@ -188,7 +188,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'the conso
     await getSaveButton(page, '/config/checkout/db.properties').click();
     await page.getByRole('dialog').getByRole('button', { name: /^Save/ }).click();
     await (await openBottomPanel(page, 'Feed')).getByRole('button', { name: 'Copy as command' }).click();
-    await eventually(async () =>
+    await retryUntilPasses(async () =>
       expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(
         "set /config/checkout/db.properties 'two words'",
       ),

@@ -3,10 +3,10 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { formatAcl, parseAcl, type Acl } from '../../src/core/model/acl.ts';
-import { startCreateFaultProxy } from '../support/create-fault-proxy.ts';
+import { startLostCreateRequestProxy } from '../support/create-fault-proxy.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
-import { useBrowserSuite } from './support/suite.ts';
+import { setUpBrowserSuite } from './support/suite.ts';
 import {
   selectDropdownOption,
   navigateToNode,
@@ -18,7 +18,7 @@ import {
 } from './support/workbench.ts';
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating znodes in the UI', () => {
-  const suite = useBrowserSuite();
+  const suite = setUpBrowserSuite();
   const submit = (dialog: Locator): Locator => dialog.getByRole('button', { name: 'Create', exact: true });
 
   /** Opens the app, logged in as the user of the suite's other client. */
@@ -117,7 +117,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'creating 
   });
 
   test('a sequential create with an unknown outcome is not repeated by Enter', async () => {
-    const proxy = await startCreateFaultProxy(Number(suite.server.connectString.split(':')[1]));
+    const proxy = await startLostCreateRequestProxy(Number(suite.server.connectString.split(':')[1]));
     onTestFinished(() => proxy.close());
     await suite.other.create('/queue', '');
     const { page, app } = await openAuthenticated(proxy.connectString);

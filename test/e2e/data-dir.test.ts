@@ -10,10 +10,10 @@ import { buildCreateTxnBody, encodeTxnLog, toEpochOneZxid } from '../support/dat
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { findAxeViolations } from './support/accessibility.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
-import { useBrowserSuite } from './support/suite.ts';
+import { setUpBrowserSuite } from './support/suite.ts';
 import {
   selectDropdownOption,
-  eventually,
+  retryUntilPasses,
   navigateToNode,
   waitUntilConnected,
   selectNodeTab,
@@ -33,7 +33,7 @@ async function openDataDirectory(page: Page, path: string): Promise<void> {
 }
 
 describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data directory', () => {
-  const suite = useBrowserSuite();
+  const suite = setUpBrowserSuite();
   const items = Array.from({ length: 40 }, (_, index) => `/catalogue/${index}`);
   const createItemJson = (price: number): string => `{"name": "a cup of stoneware, with a saucer", "price": ${price}}`;
   let owner: ZooKeeper;
@@ -74,7 +74,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data di
     await navigateToNode(page, '/catalogue/7');
     await waitForEditorText(page, '/catalogue/7', '"price": 11');
     await page.getByRole('region', { name: 'Moment that is shown' }).getByText('Node', { exact: true }).click();
-    await eventually(async () => {
+    await retryUntilPasses(async () => {
       await clickButton(page, 'Step back');
       await waitForEditorText(page, '/catalogue/7', '"price": 12', 1_000);
     });
@@ -89,10 +89,10 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data di
     expect(warning!.y).toBeLessThan(list!.y);
     await captureScreenshotVariants(app, page, 'data-dir-preview');
     await clickButton(page, 'Put back 41 nodes');
-    await eventually(async () => expect((await owner.getChildren('/catalogue')).children).toHaveLength(40));
+    await retryUntilPasses(async () => expect((await owner.getChildren('/catalogue')).children).toHaveLength(40));
     expect(fromUtf8Bytes((await owner.getData('/catalogue/7')).data)).toBe(createItemJson(11));
     const api = await app.api();
-    await eventually(async () => {
+    await retryUntilPasses(async () => {
       const [job] = (await api.call('jobs.list', {})).filter(({ dryRun }) => !dryRun);
       const connectionId = job?.work.kind === 'write' ? job.work.connectionId : '';
       expect(await api.call('feed.history', { connectionId, afterSeq: -1 })).toContainEqual(
@@ -164,7 +164,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data di
       ['modified', 'char-insert'],
     ]) {
       const frame = page.locator(`.editor.${side}`);
-      await eventually(async () => {
+      await retryUntilPasses(async () => {
         const outer = await frame.boundingBox();
         const inner = await frame.locator(`.${mark}`).last().boundingBox();
         expect(inner!.x + inner!.width).toBeLessThan(outer!.x + outer!.width);
@@ -187,7 +187,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a data di
     await clickTreeRowMenuItem(page, '/catalogue', 'Export');
     await page.getByLabel('File on this machine').fill(join(app.home, 'then.jsonl'));
     await clickButton(page, 'Export');
-    await eventually(async () =>
+    await retryUntilPasses(async () =>
       expect((await readFile(join(app.home, 'then.jsonl'), 'utf8')).match(/"path":/g)).toHaveLength(41),
     );
   }, 180_000);

@@ -17,10 +17,10 @@ import {
   formatBearerHeader,
   buildWebSocketProtocols,
 } from '../../src/app/contract/wire-api.ts';
-import { guardProcess, createTemporaryDirectory } from '../support/process-guard.ts';
+import { killChildOnExit, createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { launchBrowser, captureScreenshot, captureScreenshotOnFailure } from './support/browser.ts';
-import { eventually, navigateToNode, waitUntilConnected, getTreeRow, waitForEditorText } from './support/workbench.ts';
+import { retryUntilPasses, navigateToNode, waitUntilConnected, getTreeRow, waitForEditorText } from './support/workbench.ts';
 
 const REPOSITORY = join(import.meta.dirname, '../..');
 const COPIED = ['src', 'scripts', 'resources', 'package.json', 'tsconfig.shared.json', 'electron.vite.config.ts'];
@@ -51,7 +51,7 @@ describeWithPrerequisites(['chromium'], 'the dev server', () => {
   let backendSource: string;
 
   const waitForOutput = (text: string | RegExp): Promise<void> =>
-    eventually(() => expect(output).toMatch(text), TIMEOUT_MS / 2);
+    retryUntilPasses(() => expect(output).toMatch(text), TIMEOUT_MS / 2);
   const listProcesses = (): string[] => listCommandLines().filter((line) => line.includes(root));
 
   function fetchStatus(path: string, headers: OutgoingHttpHeaders = {}): Promise<number | undefined> {
@@ -80,7 +80,7 @@ describeWithPrerequisites(['chromium'], 'the dev server', () => {
       env: { ...process.env, ZOOSCOPE_HOME: join(root, 'real-home'), NO_COLOR: '1' },
       stdio: ['ignore', 'pipe', 'pipe'],
     });
-    guardProcess(devServer);
+    killChildOnExit(devServer);
     for (const stream of [devServer.stdout, devServer.stderr]) {
       stream?.setEncoding('utf8').on('data', (text: string) => (output += text));
     }
@@ -174,6 +174,6 @@ describeWithPrerequisites(['chromium'], 'the dev server', () => {
     const exited = once(devServer, 'exit');
     devServer.kill('SIGINT');
     expect(await exited).toEqual([0, null]);
-    await eventually(() => expect(listProcesses()).toEqual([]));
+    await retryUntilPasses(() => expect(listProcesses()).toEqual([]));
   });
 });

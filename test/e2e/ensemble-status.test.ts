@@ -14,7 +14,7 @@ import { spawnCli } from './cli-process.ts';
 import { startWebApp } from './support/app.ts';
 import { closeAppPages, captureScreenshotVariants, openAppPage } from './support/browser.ts';
 import {
-  eventually,
+  retryUntilPasses,
   waitUntilConnected,
   openBottomPanel,
   getClusterServerRow,
@@ -81,7 +81,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the status of an e
     expect(await page.locator('body').innerText()).not.toMatch(/3 of 3|firewall|silent|Healthy/);
     await captureScreenshotVariants(app, page, 'status-paused-overview');
     await page.getByRole('button', { name: 'Health', exact: true }).first().click();
-    await eventually(async () => {
+    await retryUntilPasses(async () => {
       const text = await page.getByRole('region', { name: 'Health', exact: true }).innerText();
       expect(text).toContain('2 of 3 up');
       expect(text).not.toMatch(/3 of 3|firewall/);

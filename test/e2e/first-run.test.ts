@@ -16,7 +16,7 @@ import {
 } from './support/browser.ts';
 import {
   selectDropdownOption,
-  eventually,
+  retryUntilPasses,
   navigateToNode,
   waitUntilConnected,
   getNodeView,
@@ -58,7 +58,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
     );
     expect(await otherClient.children('/')).toContain('samples');
     // The sample workers are real clients: three sessions own the znodes of the lock that the overview shows.
-    await eventually(async () => {
+    await retryUntilPasses(async () => {
       const contenders = (await otherClient.children('/locks/nightly-report')).sort();
       const owners = await Promise.all(contenders.map((name) => otherClient.exists(`/locks/nightly-report/${name}`)));
       expect(new Set(owners.map((stat) => stat?.ephemeralOwner)).size).toBe(3);
@@ -92,7 +92,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
       await clickTreeRowMenuItem(page, '/made', 'Create a child…');
       const dialog = page.getByRole('dialog', { name: 'Create a node' });
       // The path field has the focus, and typed text is appended to the parent path.
-      await eventually(async () => expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('INPUT'));
+      await retryUntilPasses(async () => expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('INPUT'));
       if (kind === 'Persistent') {
         await page.keyboard.type('typed');
         expect(await dialog.getByLabel('Path', { exact: true }).inputValue()).toBe('/made/typed');
@@ -251,7 +251,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
     const pids = [...servers, ...clients];
     expect(opened.complaints).toEqual([]);
     expect(await app.end()).toBe(0);
-    await eventually(() => expect(findServerPids(app.home)).toEqual([]));
+    await retryUntilPasses(() => expect(findServerPids(app.home)).toEqual([]));
     for (const pid of pids) expect(existsSync(`/proc/${pid}`)).toBe(false);
   });
 });

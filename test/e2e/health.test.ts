@@ -10,7 +10,7 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 import { findAxeViolations } from './support/accessibility.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
 import { closeAppPages, captureScreenshotVariants, openAppPage } from './support/browser.ts';
-import { eventually, waitUntilConnected } from './support/workbench.ts';
+import { retryUntilPasses, waitUntilConnected } from './support/workbench.ts';
 
 /** Makes the page behave as an unfocused window, and records its desktop notifications in `window.notified`. */
 const FAKE_DESKTOP_SCRIPT = `document.hasFocus = () => false; window.notified = [];
@@ -78,7 +78,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium'], 'the Health view', 
     await click('Run the check-up');
     await page.getByRole('listitem').filter({ hasText: 'One server holds everything' }).getByRole('button').click();
     await page.getByText('run three servers on three hosts').waitFor();
-    await eventually(
+    await retryUntilPasses(
       async () =>
         expect(await page.evaluate('notified')).toEqual([
           expect.stringContaining('orders: Alarm: Too few nodes below /zookeeper: 2 of 3'),

@@ -16,7 +16,7 @@ import {
 import {
   selectDropdownOption,
   getValueEditor,
-  eventually,
+  retryUntilPasses,
   navigateToNode,
   waitUntilConnected,
   waitForJobAndOpenDetail,
@@ -86,7 +86,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'history on the embedded server
       .getByRole('button', { name: /^Saved \/kept/ })
       .first()
       .waitFor();
-    await eventually(async () => {
+    await retryUntilPasses(async () => {
       const lines = (await history.locator('.view-lines').allTextContents()).join('\n');
       expect(lines).toContain('first');
       expect(lines).toContain('theirs');
@@ -121,7 +121,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'history on the embedded server
     expect(await readValue('/kept')).toBe('theirs');
     await backToTree(page);
     await undo('is overwritten');
-    await eventually(async () => expect(await readValue('/kept')).toBe('first'));
+    await retryUntilPasses(async () => expect(await readValue('/kept')).toBe('first'));
     await backToTree(page);
     await selectNodeTab(page, 'Data');
     await waitForEditorText(page, '/kept', 'first');

@@ -6,7 +6,7 @@ import { delimiter, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { createApi, type Api } from '../../src/app/view/api/api-client.ts';
 import { createWebSocketLink } from '../../src/app/view/api/websocket-link.ts';
-import { freePort } from '../support/ports.ts';
+import { pickFreePort } from '../support/ports.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { sendFourLetterCommand } from '../support/raw-client.ts';
 import { logInToWebHost, createWebSocketLinkOptions } from '../support/web-page.ts';
@@ -136,7 +136,7 @@ describe('serve', () => {
   });
 
   test('listens on the given host and port, and warns if other machines can reach it', async () => {
-    const port = await freePort();
+    const port = await pickFreePort();
     const run = start(['serve', '--host', '0.0.0.0', '--port', String(port), '--connect', '127.0.0.1:1']);
     expect(new URL(await waitForUrl(run)).port).toBe(String(port));
     expect(run.err()).toMatch(/^zooscope: warning: 0\.0\.0\.0 can be reached from other machines[^\n]*\n$/);
@@ -145,7 +145,7 @@ describe('serve', () => {
   });
 
   test('reports in one line that the port is in use or that the app is already running', async () => {
-    const port = await freePort();
+    const port = await pickFreePort();
     const first = start(['serve', '--port', String(port), '--connect', '127.0.0.1:1']);
     await waitForUrl(first);
     const same = start(['serve', '--port', '0']);
@@ -204,7 +204,7 @@ test('open starts a browser with a single-use URL when there is a display but no
 });
 
 test('server runs one server in the foreground, and exits with 0 on SIGTERM', async () => {
-  const port = await freePort();
+  const port = await pickFreePort();
   const file = join(home, 'zoo.cfg');
   writeFileSync(file, `dataDir=${home}/data\nclientPort=${port}\nclientPortAddress=127.0.0.1\n`);
   const run = start(['server', '-Dzookeeper.4lw.commands.whitelist=*', '-D', 'zookeeper.snapCount=1000', file]);

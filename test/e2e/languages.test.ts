@@ -2,14 +2,14 @@
 
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { en, zhCn } from '../support/messages.ts';
+import { englishMessages, chineseMessages } from '../support/messages.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { isSoak } from '../support/soak.ts';
 import { findLowContrastTexts, findAxeViolations, checkFocusVisibility } from './support/accessibility.ts';
 import { captureScreenshot } from './support/browser.ts';
-import { useBrowserSuite } from './support/suite.ts';
+import { setUpBrowserSuite } from './support/suite.ts';
 import {
-  eventually,
+  retryUntilPasses,
   navigateToNode,
   waitUntilConnected,
   openBottomPanel,
@@ -31,7 +31,7 @@ function listTranslatedEnglishMessages(english: object, chinese: object): string
   });
 }
 
-const ENGLISH_MESSAGES = new Set(listTranslatedEnglishMessages(en, zhCn));
+const ENGLISH_MESSAGES = new Set(listTranslatedEnglishMessages(englishMessages, chineseMessages));
 
 /** Returns the English messages on screen, in text nodes, ARIA labels, placeholders and tooltips. */
 async function findVisibleEnglishMessages(page: Page): Promise<string[]> {
@@ -51,7 +51,7 @@ async function findVisibleEnglishMessages(page: Page): Promise<string[]> {
 }
 
 describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages, themes and the keyboard', () => {
-  const suite = useBrowserSuite();
+  const suite = setUpBrowserSuite();
 
   test('switching to Chinese and the dark theme leaves no English text on the main screens', async () => {
     await suite.other.create('/zh', '');
@@ -69,24 +69,24 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages
     expect(
       await page.evaluate(() => [document.documentElement.lang, document.documentElement.dataset['theme']]),
     ).toEqual(['zh-CN', 'dark']);
-    for (const tabName of [zhCn.node.tabs.data, zhCn.node.tabs.stat, zhCn.node.tabs.acl, zhCn.node.tabs.watch]) {
+    for (const tabName of [chineseMessages.node.tabs.data, chineseMessages.node.tabs.stat, chineseMessages.node.tabs.acl, chineseMessages.node.tabs.watch]) {
       await page.getByRole('tab', { name: tabName, exact: true }).click();
       expect(await findVisibleEnglishMessages(page), tabName).toEqual([]);
       expect(await findLowContrastTexts(page), tabName).toEqual([]);
     }
     await captureScreenshot(page, 'zh-dark-watch');
     await page.keyboard.press('ControlOrMeta+j');
-    for (const name of [zhCn.panels.feed, zhCn.panels.cluster, zhCn.panels.requests]) {
+    for (const name of [chineseMessages.panels.feed, chineseMessages.panels.cluster, chineseMessages.panels.requests]) {
       await page.getByRole('tab', { name, exact: true }).click();
       expect(await findVisibleEnglishMessages(page), name).toEqual([]);
       await captureScreenshot(
         page,
-        `zh-dark-${name === zhCn.panels.feed ? 'feed' : name === zhCn.panels.cluster ? 'cluster' : 'requests'}`,
+        `zh-dark-${name === chineseMessages.panels.feed ? 'feed' : name === chineseMessages.panels.cluster ? 'cluster' : 'requests'}`,
       );
     }
     await getTreeRow(page, '/zh').click({ button: 'right' });
     expect(await findVisibleEnglishMessages(page)).toEqual([]);
-    await page.getByRole('menuitem', { name: zhCn.tree.menu.createChild }).click();
+    await page.getByRole('menuitem', { name: chineseMessages.tree.menu.createChild }).click();
     await page.getByRole('dialog').waitFor();
     expect(await findVisibleEnglishMessages(page)).toEqual([]);
     await captureScreenshot(page, 'zh-dark-create');
@@ -96,15 +96,15 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages
     expect(await findVisibleEnglishMessages(page)).toEqual([]);
     await captureScreenshot(page, 'zh-dark-palette');
     await page.keyboard.press('Escape');
-    await page.getByRole('button', { name: zhCn.workbench.home }).click();
-    await page.getByRole('button', { name: zhCn.start.newConnection }).first().waitFor();
+    await page.getByRole('button', { name: chineseMessages.workbench.home }).click();
+    await page.getByRole('button', { name: chineseMessages.start.newConnection }).first().waitFor();
     expect(await findVisibleEnglishMessages(page)).toEqual([]);
     expect(await findLowContrastTexts(page)).toEqual([]);
     await captureScreenshot(page, 'zh-dark-start');
     // The settings survive a page reload.
     await page.reload();
-    await page.getByRole('button', { name: zhCn.common.settings }).waitFor();
-    await eventually(async () =>
+    await page.getByRole('button', { name: chineseMessages.common.settings }).waitFor();
+    await retryUntilPasses(async () =>
       expect(await page.evaluate(() => document.documentElement.dataset['theme'])).toBe('dark'),
     );
   });
@@ -176,7 +176,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages
     await page.getByRole('tab', { name: 'orders' }).waitFor();
     await keyboard.press('Control+Alt+n');
     await page.getByRole('dialog', { name: 'New connection' }).waitFor();
-    await eventually(async () => expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('TEXTAREA'));
+    await retryUntilPasses(async () => expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('TEXTAREA'));
     await keyboard.press('Control+a');
     await keyboard.type(suite.server.connectString);
     await keyboard.press('Tab');
@@ -196,9 +196,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages
     await keyboard.press('Control+a');
     await keyboard.type('arrived');
     await keyboard.press('Control+s');
-    await eventually(async () => expect((await suite.other.get('/journey/end')).data.toString('utf8')).toBe('arrived'));
+    await retryUntilPasses(async () => expect((await suite.other.get('/journey/end')).data.toString('utf8')).toBe('arrived'));
     await keyboard.press('Control+Shift+E');
-    await eventually(async () =>
+    await retryUntilPasses(async () =>
       expect(await page.evaluate(() => document.activeElement?.getAttribute('role'))).toBe('tree'),
     );
     await captureScreenshot(page, 'keyboard-journey');

@@ -10,25 +10,25 @@ import {
   createSequentialZnodes,
   persistentZnode,
   createTreeOnServer,
-  loadRecording,
+  loadProductRecording,
   prefixPaths,
   omitSubtrees,
   type TreeFixture,
 } from '../support/products/tree-fixture.ts';
 import {
-  kafkaBrokerRegistration,
-  BROKEN_TREES,
+  createKafkaBrokerRegistration,
+  BROKEN_PRODUCT_TREES,
   CANAL_TREE,
-  LOOKALIKE_TREE,
+  PRODUCT_LOOKALIKE_TREE,
   createKafkaTopicTree,
-  HEALTHY_TREES,
+  HEALTHY_PRODUCT_TREES,
 } from '../support/products/trees.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { spawnCli } from './cli-process.ts';
 import { findAxeViolations } from './support/accessibility.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
-import { useBrowserSuite } from './support/suite.ts';
-import { eventually, navigateToNode, waitUntilConnected, getTreeRow } from './support/workbench.ts';
+import { setUpBrowserSuite } from './support/suite.ts';
+import { retryUntilPasses, navigateToNode, waitUntilConnected, getTreeRow } from './support/workbench.ts';
 
 const VIEWPORT = { width: 1440, height: 900 };
 const EVENTS_TABLE_PATH = '/clickhouse/tables/01/events';
@@ -68,7 +68,7 @@ const sidebar = (page: Page, name: string) =>
   page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name });
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', () => {
-  const suite = useBrowserSuite();
+  const suite = setUpBrowserSuite();
   const server = (): string => `127.0.0.1:${suite.server.clientPort}`;
   beforeAll(() =>
     createTreeOnServer(
@@ -78,9 +78,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
           {},
           PATRONI_STATUS_NODES,
           WIDE_NODES,
-          ...Object.values(BROKEN_TREES),
+          ...Object.values(BROKEN_PRODUCT_TREES),
           CANAL_TREE,
-          prefixPaths('/fake', LOOKALIKE_TREE),
+          prefixPaths('/fake', PRODUCT_LOOKALIKE_TREE),
         ) as TreeFixture,
         '/kafka/brokers/ids/3',
       ),
@@ -93,7 +93,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
       .getByRole('button', { name: /^Kafka.*not checked.*3 topics/ })
       .waitFor();
     const thirdBroker = await startKazoo(server(), { timeoutSeconds: 10 });
-    await thirdBroker.create('/kafka/brokers/ids/3', JSON.stringify(kafkaBrokerRegistration(3)), { ephemeral: true });
+    await thirdBroker.create('/kafka/brokers/ids/3', JSON.stringify(createKafkaBrokerRegistration(3)), { ephemeral: true });
     await sidebar(page, 'Kafka').click();
     await page.getByRole('heading', { name: '1 of 16 partitions has no leader' }).waitFor();
     await thirdBroker.kill();
@@ -166,9 +166,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     await captureScreenshotVariants(app, page, 'lens-products');
     await button(page, 'Patroni').click();
     const scenesByFinding = {
-      'waiting for leader to bootstrap': loadRecording('patroni-wiped').scene,
-      'No replica could replace the leader': loadRecording('patroni-strict').scene,
-      'No member is healthy enough': BROKEN_TREES.patroni,
+      'waiting for leader to bootstrap': loadProductRecording('patroni-wiped').scene,
+      'No replica could replace the leader': loadProductRecording('patroni-strict').scene,
+      'No member is healthy enough': BROKEN_PRODUCT_TREES.patroni,
     };
     for (const [finding, scene] of Object.entries(scenesByFinding)) {
       await suite.other.delete('/service', { recursive: true });
@@ -192,7 +192,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
         .trimEnd()
         .split('\n')
         .map((line) => (JSON.parse(line) as { lens: string }).lens),
-    ]).toEqual([3, Object.keys(BROKEN_TREES)]);
+    ]).toEqual([3, Object.keys(BROKEN_PRODUCT_TREES)]);
     expect(await cli('lens', server(), '/service')).toMatchObject({
       code: 0,
       err: '',
@@ -221,13 +221,13 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
 
   test('ignores look-alike trees, detects a large product at an unusual path from its znode, and reads it fully on request', async () => {
     const large = {
-      ...HEALTHY_TREES.kafka,
+      ...HEALTHY_PRODUCT_TREES.kafka,
       ...createKafkaTopicTree(
         'clicks',
         Array.from({ length: 5_100 }, () => [[1], 1, [1]]),
       ),
     };
-    await createTreeOnServer(suite.other, prefixPaths('/odd', { ...LOOKALIKE_TREE, ...prefixPaths('/eu', large) }));
+    await createTreeOnServer(suite.other, prefixPaths('/odd', { ...PRODUCT_LOOKALIKE_TREE, ...prefixPaths('/eu', large) }));
     const { page, app } = await suite.open(`${server()}/odd`, {}, VIEWPORT);
     await waitUntilConnected(page);
     await button(page, 'Products').click();
@@ -240,7 +240,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
     await button(page, 'Read all').click();
     await page.getByRole('heading', { name: 'All 5,104 partitions have a leader' }).waitFor();
     await page.getByRole('searchbox', { name: 'Filter the tables' }).fill('RETENTION');
-    await eventually(async () =>
+    await retryUntilPasses(async () =>
       expect(await view(page, 'Kafka').getByRole('row').allInnerTexts()).toEqual([
         expect.any(String),
         expect.stringContaining('604800000'),

@@ -16,7 +16,7 @@ import {
   type AppPage,
 } from './support/browser.ts';
 import {
-  eventually,
+  retryUntilPasses,
   navigateToNode,
   waitUntilConnected,
   getNodeView,
@@ -81,7 +81,7 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await clickServerAction(page, leader, 'Kill (kill -9)');
     await serverItem(page, leader).getByText('killed', { exact: true }).waitFor();
     await captureScreenshot(page, 'lab-killed');
-    await eventually(async () =>
+    await retryUntilPasses(async () =>
       expect((await findServersWithRole(page, 'leader')).filter((id) => id !== leader)).toHaveLength(1),
     );
     await page.getByRole('tab', { name: 'Local ensemble' }).click();
@@ -124,7 +124,7 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
       );
       return ports.filter((_port, index) => texts[index]?.trim() === 'leader');
     };
-    const [oldLeaderPort = 0] = await eventually(async () => {
+    const [oldLeaderPort = 0] = await retryUntilPasses(async () => {
       const now = await findLeaderPorts();
       expect(now).toHaveLength(1);
       return now;
@@ -139,7 +139,7 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await captureScreenshot(page, 'lab-cluster-during');
     await area.getByText('2 of 3 up').waitFor();
     await captureScreenshot(page, 'lab-cluster-during-2');
-    await eventually(async () => {
+    await retryUntilPasses(async () => {
       const now = await findLeaderPorts();
       expect(now).toHaveLength(1);
       expect(now).not.toContain(oldLeaderPort);
@@ -307,7 +307,7 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await dialog.waitFor({ state: 'detached' });
     const before = findServerPids(app.home);
     await clickServerAction(page, id, 'Restart');
-    await eventually(() => expect(findServerPids(app.home).filter((pid) => !before.includes(pid))).toHaveLength(1));
+    await retryUntilPasses(() => expect(findServerPids(app.home).filter((pid) => !before.includes(pid))).toHaveLength(1));
     await serverItem(page, id).getByText('follower', { exact: true }).waitFor();
   });
 
@@ -358,7 +358,7 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     expect(findServerPids(app.home)).toHaveLength(4);
     await opened.close();
     expect(await app.end()).toBe(0);
-    await eventually(() => expect(findServerPids(app.home)).toHaveLength(1));
+    await retryUntilPasses(() => expect(findServerPids(app.home)).toHaveLength(1));
     const remainingPids = findServerPids(app.home);
     const previousApp = app;
     app = await startWebApp('127.0.0.1:1', {}, previousApp.home);
@@ -381,7 +381,7 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     expect(findServerPids(app.home)).toHaveLength(4);
     expect(opened.complaints).toEqual([]);
     expect(await app.end()).toBe(0);
-    await eventually(() => expect(findServerPids(app.home)).toEqual([]));
+    await retryUntilPasses(() => expect(findServerPids(app.home)).toEqual([]));
   });
 });
 

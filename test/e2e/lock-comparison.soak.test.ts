@@ -4,15 +4,15 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 import { openExternalLockStore } from '../../src/features/comparisons/node/lock-stores.ts';
 import { nodeClock } from '../../src/platform/runtime/node-clock.ts';
-import { createInMemoryLockStore, type LockStore } from '../../src/features/comparisons/service/lock-store.ts';
+import { createInMemoryLockStore, type DatabaseLockStore } from '../../src/features/comparisons/service/lock-store.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { findAxeViolations } from './support/accessibility.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
-import { useBrowserSuite } from './support/suite.ts';
-import { eventually, waitUntilConnected } from './support/workbench.ts';
+import { setUpBrowserSuite } from './support/suite.ts';
+import { retryUntilPasses, waitUntilConnected } from './support/workbench.ts';
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium', 'sqlite', 'redis'], 'the lock comparison', () => {
-  const suite = useBrowserSuite();
+  const suite = setUpBrowserSuite();
 
   test('shows how each lock behaves when its holder dies, overruns or is paused', async () => {
     const { page, app } = await suite.open(undefined, { environment: 'local' });
@@ -45,20 +45,20 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium', 'sqlite', '
     await page.getByRole('button', { name: 'Run', exact: true }).click();
     await page.locator('.lock [aria-busy=true]').first().waitFor();
     await page.getByRole('button', { name: 'Stop', exact: true }).click();
-    await eventually(async () => expect(await suite.other.run('result = zk.get_children("/")')).toEqual(['zookeeper']));
+    await retryUntilPasses(async () => expect(await suite.other.run('result = zk.get_children("/")')).toEqual(['zookeeper']));
   });
 
   test.each(['table', 'redis'] as const)(
     'the model of the %s store behaves like the real one, which is null if its program is missing',
     async (kind) => {
-      const runLockSequence = async (store: LockStore): Promise<boolean[]> => {
+      const runLockSequence = async (store: DatabaseLockStore): Promise<boolean[]> => {
         const acquired = [
-          await store.tryTake('A', 60_000),
-          await store.release('B').then(() => store.tryTake('B', 1)),
-          await store.release('A').then(() => store.tryTake('B', 1)),
+          await store.tryAcquire('A', 60_000),
+          await store.release('B').then(() => store.tryAcquire('B', 1)),
+          await store.release('A').then(() => store.tryAcquire('B', 1)),
         ];
         await delay(20);
-        return [...acquired, await store.tryTake('A', 1).finally(() => store.close())];
+        return [...acquired, await store.tryAcquire('A', 1).finally(() => store.close())];
       };
       const expected = [true, false, true, kind === 'redis'];
       expect([

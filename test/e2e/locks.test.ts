@@ -18,7 +18,7 @@ import {
 } from './support/browser.ts';
 import {
   createAndOpenConnection,
-  eventually,
+  retryUntilPasses,
   fillConnectionDialog,
   navigateToNode,
   waitUntilConnected,
@@ -203,7 +203,7 @@ zk.create('/mend/open')`);
     await page.getByRole('button', { name: 'Templates' }).click();
     await page.getByRole('menuitem', { name: 'The same as its parent' }).click();
     await page.getByRole('button', { name: /^Save/ }).click();
-    await eventually(() => kazoo.run("assert zk.get_acls('/mend/open')[0] == zk.get_acls('/mend')[0]"));
+    await retryUntilPasses(() => kazoo.run("assert zk.get_acls('/mend/open')[0] == zk.get_acls('/mend')[0]"));
     await fillConnectionDialog(page, { name: 'prod', connectString: server.connectString });
     await captureScreenshotVariants(app, page, 'connection-filled');
     await page.getByRole('button', { name: 'Cancel' }).click();

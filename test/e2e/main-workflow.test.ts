@@ -19,7 +19,7 @@ import {
 import {
   getEditedBadge,
   getValueEditor,
-  eventually,
+  retryUntilPasses,
   expandTreeRow,
   fillConnectionDialog,
   navigateToNode,
@@ -133,7 +133,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'the main 
     const leader = await ensemble.leader();
     const readRowText = async (server: ServerHandle): Promise<string> =>
       (await getClusterServerRow(page, server.connectString).textContent()) ?? '';
-    await eventually(async () => {
+    await retryUntilPasses(async () => {
       expect(await readRowText(leader)).toMatch(/leader/);
       const followers = ensemble.servers.filter(({ id }) => id !== leader.id);
       for (const server of followers) expect(await readRowText(server)).toMatch(/follower/);
@@ -144,7 +144,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'the main 
 
     await leader.kill();
     const newLeader = await ensemble.leader();
-    await eventually(async () => {
+    await retryUntilPasses(async () => {
       expect(await readRowText(newLeader)).toMatch(/leader/);
       expect(await readRowText(leader)).toMatch(/down/);
       expect(await page.getByRole('region', { name: 'Panel' }).textContent()).toContain('2 of 3 up');
@@ -156,12 +156,12 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'the main 
 
     await pasteIntoEditor(page, '/a/b', '{"after": "the election"}');
     // A write during the election fails and the edit stays unsaved, so retry the save.
-    await eventually(async () => {
+    await retryUntilPasses(async () => {
       if (await getSaveButton(page, '/a/b').isEnabled()) await getSaveButton(page, '/a/b').click();
       await getEditedBadge(page, '/a/b').waitFor({ state: 'detached', timeout: 3_000 });
     }, 30_000);
     // The kazoo client may still be reconnecting.
-    const written = await eventually(async () => otherClient.get('/a/b'), 30_000);
+    const written = await retryUntilPasses(async () => otherClient.get('/a/b'), 30_000);
     expect(written.data.toString('utf8')).toBe('{"after": "the election"}');
     expect(opened.complaints).toEqual([]);
   });
@@ -185,14 +185,14 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'the main 
     await dead.start();
     await tab.getByText('3 of 3 up').waitFor({ timeout: 30_000 });
     await getStatusLine(page).getByText('3 of 3 up', { exact: true }).waitFor();
-    await eventually(() => expect(announcements).toEqual(['orders: 3 of 3 up']));
+    await retryUntilPasses(() => expect(announcements).toEqual(['orders: 3 of 3 up']));
     await Promise.all(ensemble.servers.slice(1).map((server) => server.kill()));
     await tab.getByText('no majority').waitFor({ timeout: 30_000 });
     await getStatusLine(page).getByText('1 of 3 up: no majority, nothing can be written').waitFor();
     await page.getByRole('alert').getByText('1 of 3 up: no majority, nothing can be written').waitFor();
     // The app may poll the last server before that server notices that the others are gone.
     const transientAnnouncement = 'orders: It serves, but only 1 of 3 can be reached from here';
-    await eventually(() =>
+    await retryUntilPasses(() =>
       expect(announcements.filter((text, index) => index !== 1 || text !== transientAnnouncement)).toEqual([
         'orders: 3 of 3 up',
         'orders: 1 of 3 up: no majority, nothing can be written',

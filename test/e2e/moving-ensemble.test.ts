@@ -15,7 +15,7 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerHandle } from '../support/server-process.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
 import { captureScreenshotVariants, openAppPage, captureScreenshotOnFailure, type AppPage } from './support/browser.ts';
-import { eventually, waitUntilConnected, openBottomPanel, getToast } from './support/workbench.ts';
+import { retryUntilPasses, waitUntilConnected, openBottomPanel, getToast } from './support/workbench.ts';
 
 /** Returns a host name that never resolves (RFC 2606). */
 const nameOf = (id: number): string => `zk-${id}.invalid`;
@@ -65,7 +65,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'an ensemb
 
     const dialog = page.getByRole('dialog', { name: 'Edit connection' });
     const field = dialog.getByLabel('Addresses of servers');
-    await eventually(async () =>
+    await retryUntilPasses(async () =>
       expect(await field.evaluate((element) => element === document.activeElement)).toBe(true),
     );
     expect(await field.inputValue()).toBe([1, 2, 3].map((id) => `${nameOf(id)} = 127.0.0.1`).join('\n'));
@@ -115,7 +115,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'an ensemb
     const { page } = opened;
     const [currentId, otherId] = remainingIds;
     await server(otherId).kill();
-    await eventually(async () => expect(await server(currentId).mode()).toBe('read-only'));
+    await retryUntilPasses(async () => expect(await server(currentId).mode()).toBe('read-only'));
     // A server without a quorum keeps only local sessions, and it drops the old ones when it loses the quorum. The app
     // then opens a new session automatically.
     await page.getByRole('alert').filter({ hasText: 'This server has lost its quorum' }).waitFor();

@@ -20,7 +20,7 @@ import {
 } from './support/browser.ts';
 import {
   selectDropdownOption,
-  eventually,
+  retryUntilPasses,
   expandTreeRow,
   navigateToNode,
   waitUntilConnected,
@@ -75,7 +75,7 @@ describeWithPrerequisites(['chromium'], 'an opened file', () => {
       ephemerals: false,
     } as const;
     const { jobId } = await api.call('jobs.read', { dryRun: false, work });
-    await eventually(async () =>
+    await retryUntilPasses(async () =>
       expect((await api.call('jobs.list', {})).find((job) => job.jobId === jobId)?.state).toBe('done'),
     );
   });

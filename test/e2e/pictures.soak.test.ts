@@ -10,7 +10,7 @@ import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { createTreeOnServer } from '../support/products/tree-fixture.ts';
-import { BROKEN_TREES } from '../support/products/trees.ts';
+import { BROKEN_PRODUCT_TREES } from '../support/products/trees.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
 import { closeAppPages, openAppPage, captureScreenshotOnFailure } from './support/browser.ts';
@@ -127,7 +127,7 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the README images', () => {
         .getByText(/^127\.0\.0\.1:\d+$/)
         .innerText(),
     );
-    await createTreeOnServer(kafka, BROKEN_TREES.kafka);
+    await createTreeOnServer(kafka, BROKEN_PRODUCT_TREES.kafka);
     await kafka.create(COMPRESSED_NODE_PATH, gzipSync(JSON.stringify(SHARDS, null, 2)));
     await viewButton('Overview').click();
     await page.reload();

@@ -4,14 +4,14 @@ import { expect, test } from 'vitest';
 import { PROFILE_DEFAULTS } from '../../src/app/contract/connections.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
-import { useBrowserSuite } from './support/suite.ts';
+import { setUpBrowserSuite } from './support/suite.ts';
 import { navigateToNode, pasteIntoEditor, getSaveButton, waitForEditorText } from './support/workbench.ts';
 
 describeWithPrerequisites(
   ['chromium', 'java', 'zookeeper', 'kazoo'],
   'a second connection to production servers',
   () => {
-    const suite = useBrowserSuite();
+    const suite = setUpBrowserSuite();
 
     test('shows a warning and asks before it saves', async () => {
       await suite.other.create('/limit', Buffer.from('30'));

@@ -12,7 +12,7 @@ import { startApacheStandalone } from '../support/apache.ts';
 import { BASTION_KEY_PASSPHRASE, startBastion, type BastionServer } from '../support/bastion.ts';
 import { TestCertificateAuthority, type TestCertificate } from '../support/certificates.ts';
 import { readFilesRecursively, findPasswordLeaks, captureProcessInfo, type CapturedOutput } from '../support/leaks.ts';
-import { freePort } from '../support/ports.ts';
+import { pickFreePort } from '../support/ports.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
@@ -52,7 +52,7 @@ describeWithPrerequisites(
         jaas,
         `Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_ann="${SASL_PASSWORD}"; };`,
       );
-      securePort = await freePort();
+      securePort = await pickFreePort();
       const config = {
         ...NETTY_FACTORY_CONFIG,
         ...createPemStoreConfig(rootCa, server),

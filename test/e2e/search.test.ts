@@ -9,9 +9,9 @@ import { beforeAll, expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { findAxeViolations } from './support/accessibility.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
-import { useBrowserSuite } from './support/suite.ts';
+import { setUpBrowserSuite } from './support/suite.ts';
 import {
-  eventually,
+  retryUntilPasses,
   expandTreeRow,
   waitUntilConnected,
   getNodeView,
@@ -41,7 +41,7 @@ const ORIGINAL_VALUE = '# main\r\ndb.host = db-7\r\ndb.password = hunter2\r\n';
 const PATHS = Array.from({ length: 30 }, (_, app) => `/config/app-${String(app).padStart(2, '0')}/db.properties`);
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search and space', () => {
-  const suite = useBrowserSuite();
+  const suite = setUpBrowserSuite();
   beforeAll(
     async () => void (await suite.other.run(CREATE_TREE_SCRIPT, Number(process.env['ZOOSCOPE_SEARCH_NODES'] ?? 1_500))),
   );
@@ -105,7 +105,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'search an
     expect(await suite.other.run('result = len({zk.exists(path).mzxid for path in args})', PATHS)).toBe(1);
     await dialog.getByRole('textbox').fill('config');
     await dialog.getByRole('button', { name: 'Undo', exact: true }).click();
-    await eventually(async () => expect(await readValues(PATHS)).toEqual(before));
+    await retryUntilPasses(async () => expect(await readValues(PATHS)).toEqual(before));
   });
 
   test('bulk edits a tree selection, finds a znode by fuzzy name, measures space and sets a quota', async () => {

@@ -5,7 +5,7 @@ import type { Locator, Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
-import { useBrowserSuite } from './support/suite.ts';
+import { setUpBrowserSuite } from './support/suite.ts';
 import {
   expandTreeRow,
   waitUntilConnected,
@@ -62,7 +62,7 @@ async function searchAndSelectAll(page: Page, filter: string, hits: number): Pro
 }
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'actions on a selection', () => {
-  const suite = useBrowserSuite();
+  const suite = setUpBrowserSuite();
   const create = (nodes: Record<string, string>): Promise<unknown> =>
     suite.other.run('for path, value in args.items(): zk.create(path, value.encode(), makepath=True)', nodes);
   const listChildren = (path: string): Promise<unknown> =>

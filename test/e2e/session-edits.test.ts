@@ -5,11 +5,11 @@ import { expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { WebAppProcess } from './support/app.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
-import { useBrowserSuite } from './support/suite.ts';
+import { setUpBrowserSuite } from './support/suite.ts';
 import {
   getEditedBadge,
   getValueEditor,
-  eventually,
+  retryUntilPasses,
   navigateToNode,
   waitUntilConnected,
   getNodeView,
@@ -39,7 +39,7 @@ async function createEphemeral(app: WebAppProcess, path: string): Promise<void> 
 const confirmDialog = (page: Page, name: string | RegExp): Locator => page.getByRole('alertdialog', { name });
 
 describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'unsaved edits and ephemeral znodes', () => {
-  const suite = useBrowserSuite();
+  const suite = setUpBrowserSuite();
 
   test('a save or tab close immediately after a keystroke in a large value takes that keystroke into account', async () => {
     await suite.other.create(
@@ -94,7 +94,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'unsaved e
     expect(await getValueEditor(page, '/limits').and(focused).count()).toBe(1);
     await page.keyboard.press('Escape');
     await page.keyboard.press('Tab');
-    await eventually(async () => expect(await getValueEditor(page, '/limits').and(focused).count()).toBe(0));
+    await retryUntilPasses(async () => expect(await getValueEditor(page, '/limits').and(focused).count()).toBe(0));
     expect(await getEditedBadge(page, '/limits').count()).toBe(0);
     await getValueEditor(page, '/limits').focus();
     await page.keyboard.press('Tab');
@@ -116,7 +116,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'unsaved e
     await confirmDialog(page, 'Close “orders”?').getByText('/lock-1').waitFor();
     await captureScreenshotVariants(app, page, 'session-close');
     await confirmDialog(page, 'Close “orders”?').getByRole('button', { name: 'Close' }).click();
-    await eventually(async () => expect(await suite.other.exists('/lock-1')).toBeFalsy());
+    await retryUntilPasses(async () => expect(await suite.other.exists('/lock-1')).toBeFalsy());
   });
 
   test('new credentials reopen the session after listing its ephemeral znodes, and keep the unsaved edit', async () => {
@@ -142,7 +142,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'unsaved e
     await confirmation.getByText('/lock-2').waitFor();
     await captureScreenshotVariants(app, page, 'session-renew');
     await confirmation.getByRole('button', { name: 'Reopen' }).click();
-    await eventually(async () => expect(await readDisplayedSessionId(page)).not.toBe(session));
+    await retryUntilPasses(async () => expect(await readDisplayedSessionId(page)).not.toBe(session));
     await waitUntilConnected(page);
     expect(await getEditedBadge(page, '/open').count()).toBe(1);
     await navigateToNode(page, '/gold');

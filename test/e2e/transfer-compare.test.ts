@@ -9,10 +9,10 @@ import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { captureScreenshot } from './support/browser.ts';
-import { useBrowserSuite } from './support/suite.ts';
+import { setUpBrowserSuite } from './support/suite.ts';
 import {
   selectDropdownOption,
-  eventually,
+  retryUntilPasses,
   waitForJobAndOpenDetail,
   getTreeRow,
   clickTreeRowMenuItem,
@@ -23,7 +23,7 @@ const CHILD_COUNT = 700;
 const ANYONE = { perms: 31, scheme: 'world', id: 'anyone' };
 
 describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a subtree and a file', () => {
-  const suite = useBrowserSuite();
+  const suite = setUpBrowserSuite();
   const readValue = async (path: string): Promise<string> => (await suite.other.get(path)).data.toString('utf8');
   const detail = (page: Page, kind: string): Locator => page.getByRole('region', { name: kind, exact: true });
 
@@ -42,7 +42,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a subtree
     await clickTreeRowMenuItem(page, path, 'Export…');
     const exportDialog = page.getByRole('dialog', { name: /^Export / });
     // Wait for the suggested file name first. Otherwise the typed name would be appended to it.
-    await eventually(async () =>
+    await retryUntilPasses(async () =>
       expect(await exportDialog.getByLabel('File on this machine').inputValue()).not.toBe(''),
     );
     await exportDialog.getByLabel('File on this machine').fill(file);
@@ -77,7 +77,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a subtree
     await differences.getByRole('treeitem', { name: 'limits, ACL' }).waitFor();
     await differences.getByRole('treeitem', { name: 'n-2, only in B' }).waitFor();
     await differences.getByRole('treeitem', { name: 'n-1, data' }).click();
-    await eventually(async () => {
+    await retryUntilPasses(async () => {
       const diffText = (await detail(page, 'Compare').locator('.view-lines').allTextContents())
         .join('\n')
         .replaceAll('\u00a0', ' ');

@@ -17,7 +17,7 @@ import {
   captureScreenshotOnFailure,
   type AppPage,
 } from './support/browser.ts';
-import { eventually, waitUntilConnected, getTreeRow, clickTreeRowMenuItem, getToast } from './support/workbench.ts';
+import { retryUntilPasses, waitUntilConnected, getTreeRow, clickTreeRowMenuItem, getToast } from './support/workbench.ts';
 
 describeWithPrerequisites(
   ['chromium', 'java', 'zookeeper', 'kazoo'],
@@ -49,7 +49,7 @@ describeWithPrerequisites(
     async function start(): Promise<{ page: Page; run: CliProcess }> {
       const run = spawnCli(home, ['serve', '--port', '0', '--connect', ensemble.connectString]);
       runs.push(run);
-      const url = await eventually(() => {
+      const url = await retryUntilPasses(() => {
         const address = parsePrintedUrl(run.out());
         expect(address, run.err()).toBeDefined();
         return address as string;
@@ -70,7 +70,7 @@ describeWithPrerequisites(
       await copyDialog.getByLabel('Nodes per second at most').fill('15');
       await copyDialog.getByRole('button', { name: 'Preview' }).click();
       await copyDialog.getByRole('button', { name: 'Copy 61 nodes' }).click();
-      await eventually(async () => expect((await otherClient.children('/to')).length).toBeGreaterThan(3));
+      await retryUntilPasses(async () => expect((await otherClient.children('/to')).length).toBeGreaterThan(3));
       await captureScreenshot(page, 'transfer-running');
       run.child.kill('SIGKILL');
       await run.ended;
@@ -108,7 +108,7 @@ describeWithPrerequisites(
       await differences.getByText('n-7', { exact: true }).click();
       await page.getByRole('button', { name: 'Make B like A' }).click();
       await getToast(page, 'The node is written; the comparison shows how it was').waitFor();
-      await eventually(async () => expect((await otherClient.get('/to/n-7')).data.toString('utf8')).toBe('value 7'));
+      await retryUntilPasses(async () => expect((await otherClient.get('/to/n-7')).data.toString('utf8')).toBe('value 7'));
       expect((await otherClient.get('/to/n-8')).data.toString('utf8')).toBe('ours, too');
       await page.getByRole('button', { name: 'Compare again' }).click();
       await differences.getByText('n-7', { exact: true }).waitFor({ state: 'detached' });

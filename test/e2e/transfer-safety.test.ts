@@ -9,10 +9,10 @@ import { runCliCommand, parseFinalJsonReport, killCliAfterNodes } from '../inter
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
-import { useBrowserSuite } from './support/suite.ts';
+import { setUpBrowserSuite } from './support/suite.ts';
 import {
   selectDropdownOption,
-  eventually,
+  retryUntilPasses,
   waitUntilConnected,
   getTreeRow,
   clickTreeRowMenuItem,
@@ -24,7 +24,7 @@ const READ_ONLY = { ...OPEN, perms: 1 };
 const LOOPBACK = { perms: 31, scheme: 'ip', id: '127.0.0.0/8' };
 
 describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'safe transfers', () => {
-  const suite = useBrowserSuite();
+  const suite = setUpBrowserSuite();
   const options = { home: createTemporaryDirectory(), auth: null };
   const address = (): string => `127.0.0.1:${suite.server.clientPort}`;
   const readAcl = async (path: string): Promise<unknown> => (await suite.other.getAcl(path)).acl;
@@ -85,6 +85,6 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'safe tran
     await page.getByRole('button', { name: 'Show in History' }).click();
     await page.getByRole('button', { name: /^Undo/ }).first().click();
     await page.getByRole('dialog').getByRole('button', { name: /^Undo/ }).click();
-    await eventually(async () => expect([await other.children('/to'), await readAcl('/to')]).toEqual([[], [LOOPBACK]]));
+    await retryUntilPasses(async () => expect([await other.children('/to'), await readAcl('/to')]).toEqual([[], [LOOPBACK]]));
   });
 });

@@ -6,10 +6,10 @@ import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { captureScreenshotVariants, captureScreenshot } from './support/browser.ts';
-import { useBrowserSuite } from './support/suite.ts';
+import { setUpBrowserSuite } from './support/suite.ts';
 import {
   selectDropdownOption,
-  eventually,
+  retryUntilPasses,
   navigateToNode,
   waitForJobAndOpenDetail,
   getTreeRow,
@@ -18,7 +18,7 @@ import {
 } from './support/workbench.ts';
 
 describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers', () => {
-  const suite = useBrowserSuite();
+  const suite = setUpBrowserSuite();
   const readValue = async (path: string): Promise<string> => (await suite.other.get(path)).data.toString('utf8');
 
   async function createTree(top: string): Promise<void> {
@@ -40,7 +40,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     await getTreeRow(page, '/away').waitFor();
     await clickTreeRowMenuItem(page, '/away', 'Export…');
     const exportDialog = page.getByRole('dialog', { name: 'Export away' });
-    await eventually(async () =>
+    await retryUntilPasses(async () =>
       expect(await exportDialog.getByLabel('File on this machine').inputValue()).toMatch(
         /away-\d{4}-\d\d-\d\d\.jsonl\.gz$/,
       ),
@@ -85,7 +85,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
       join(app.home, 'exports', 'away-2.jsonl.gz'),
     );
     // The target defaults to the path that was exported, not to the selected znode, but the user can switch.
-    await eventually(async () => expect(await target.inputValue()).toBe('/away'));
+    await retryUntilPasses(async () => expect(await target.inputValue()).toBe('/away'));
     await captureScreenshotVariants(app, page, 'transfer-import');
     await importDialog.getByRole('button', { name: 'Here: /back/away' }).click();
     expect(await target.inputValue()).toBe('/back/away');
@@ -163,7 +163,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     await jobDetail(page, 'Compare').getByText('A /left: ephemeral, 4 B').waitFor();
     await jobDetail(page, 'Compare').getByText('B /right: persistent, 4 B').waitFor();
     await differences.getByText('n-3', { exact: true }).click();
-    await eventually(async () => {
+    await retryUntilPasses(async () => {
       const diffText = (await jobDetail(page, 'Compare').locator('.view-lines').allTextContents())
         .join('\n')
         .replaceAll('\u00a0', ' ');
@@ -232,7 +232,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'transfers
     await deleteDialog.getByText('It is kept in History').waitFor();
     await deleteDialog.getByRole('button', { name: 'Delete 1,000 nodes' }).click();
     await deleteDialog.waitFor({ state: 'detached' });
-    await eventually(async () => expect(await suite.other.exists('/thousand')).toBeNull());
+    await retryUntilPasses(async () => expect(await suite.other.exists('/thousand')).toBeNull());
     await page.getByRole('list', { name: 'Notifications' }).getByRole('button', { name: 'Undo' }).click();
     const undoDialog = page.getByRole('dialog', { name: 'Undo: thousand' });
     await undoDialog.getByText('Puts back 1,000 nodes').waitFor();

@@ -6,7 +6,7 @@
 import { expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { captureScreenshot } from './support/browser.ts';
-import { useBrowserSuite } from './support/suite.ts';
+import { setUpBrowserSuite } from './support/suite.ts';
 import {
   getValueEditor,
   expandTreeRow,
@@ -27,7 +27,7 @@ const BOB_ACL_ENTRY = { perms: 31, scheme: 'digest', id: 'bob:9E0rf2K3eEvmsKk8Lz
 const OPEN_ACL_ENTRY = { perms: 31, scheme: 'world', id: 'anyone' };
 
 describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'denied access', () => {
-  const suite = useBrowserSuite();
+  const suite = setUpBrowserSuite();
 
   test('a znode is unreadable with a wrong password until the right one is added from its view', async () => {
     const { other } = suite;

@@ -5,13 +5,13 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startWebApp, type WebAppProcess } from './support/app.ts';
 import { captureScreenshotVariants, openAppPage, type AppPage } from './support/browser.ts';
-import { useBrowserSuite } from './support/suite.ts';
+import { setUpBrowserSuite } from './support/suite.ts';
 import { navigateToNode, waitUntilConnected, waitForEditorText } from './support/workbench.ts';
 
 const CREATOR_ACL_ENTRY = { perms: 31, scheme: 'auth', id: '' };
 
 describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'passwords after a restart', () => {
-  const suite = useBrowserSuite();
+  const suite = setUpBrowserSuite();
   let previousApp: WebAppProcess;
   let app: WebAppProcess;
   let opened: AppPage;

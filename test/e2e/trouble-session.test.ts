@@ -6,10 +6,10 @@ import { startFaultProxy, type FaultProxy } from '../support/fault-proxy.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { WebAppProcess } from './support/app.ts';
 import { captureScreenshot } from './support/browser.ts';
-import { useBrowserSuite } from './support/suite.ts';
+import { setUpBrowserSuite } from './support/suite.ts';
 import {
   getEditedBadge,
-  eventually,
+  retryUntilPasses,
   expandTreeRow,
   navigateToNode,
   waitUntilConnected,
@@ -26,7 +26,7 @@ import {
 } from './support/workbench.ts';
 
 describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network failures and session expiry', () => {
-  const suite = useBrowserSuite();
+  const suite = setUpBrowserSuite();
   let proxy: FaultProxy | undefined;
 
   afterEach(async () => {
@@ -69,7 +69,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network f
     // A request made while disconnected waits, and its row is shown as busy.
     await getTreeRow(page, '/zookeeper').click();
     await getTreeWidget(page).press('ArrowRight');
-    await eventually(async () => expect(await getTreeRow(page, '/zookeeper').getAttribute('aria-busy')).toBe('true'));
+    await retryUntilPasses(async () => expect(await getTreeRow(page, '/zookeeper').getAttribute('aria-busy')).toBe('true'));
     await getTreeRow(page, path).click();
     await captureScreenshot(page, 'trouble-disconnected');
     await suite.other.create('/meanwhile', '');
@@ -95,7 +95,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network f
       expect(await suite.server.fourLetterWord('dump')).toContain(session);
       await network.refuse();
       network.cut();
-      await eventually(async () => expect(await suite.server.fourLetterWord('dump')).not.toContain(session));
+      await retryUntilPasses(async () => expect(await suite.server.fourLetterWord('dump')).not.toContain(session));
       await network.heal();
       return session;
     };
@@ -122,7 +122,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network f
     await waitForEditorText(page, path, 'hours of typing');
     // The new session owns no ephemeral znodes, so the app replaces it without asking.
     const second = await expireSession();
-    await eventually(async () => expect(await readDisplayedSessionId(page)).not.toBe(second));
+    await retryUntilPasses(async () => expect(await readDisplayedSessionId(page)).not.toBe(second));
     await waitUntilConnected(page);
     await waitForEditorText(page, path, 'hours of typing');
     await saveNodeValue(page, path);

@@ -4,11 +4,11 @@ import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { captureScreenshot } from './support/browser.ts';
-import { useBrowserSuite } from './support/suite.ts';
+import { setUpBrowserSuite } from './support/suite.ts';
 import {
   getEditedBadge,
   getValueEditor,
-  eventually,
+  retryUntilPasses,
   navigateToNode,
   getNodeView,
   selectNodeTab,
@@ -20,7 +20,7 @@ import {
 } from './support/workbench.ts';
 
 describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'edge cases of editing a value', () => {
-  const suite = useBrowserSuite();
+  const suite = setUpBrowserSuite();
   const readValue = async (path: string): Promise<string> => (await suite.other.get(path)).data.toString('utf8');
 
   /** Starts an edit, and then lets another client change the same znode. */
@@ -45,7 +45,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'edge case
     await getSaveButton(page, '/conflict-mine').click();
     const dialog = page.getByRole('dialog', { name: 'Somebody else changed conflict-mine' });
     await dialog.waitFor();
-    await eventually(async () => {
+    await retryUntilPasses(async () => {
       const diffText = (await dialog.locator('.view-lines').allTextContents()).join('\n').replaceAll('\u00a0', ' ');
       expect(diffText).toContain('"them"');
       expect(diffText).toContain('"me"');
@@ -92,7 +92,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'edge case
     const recreate = page.getByRole('dialog', { name: 'Create /going again' });
     await recreate.getByRole('button', { name: 'Create', exact: true }).click();
     await getEditedBadge(page, path).waitFor({ state: 'detached' });
-    await eventually(async () => expect(await readValue(path)).toBe('hours of typing'));
+    await retryUntilPasses(async () => expect(await readValue(path)).toBe('hours of typing'));
     await getTreeRow(page, path).waitFor();
   });
 

@@ -12,7 +12,7 @@ import {
 } from './support/browser.ts';
 import {
   selectDropdownOption,
-  eventually,
+  retryUntilPasses,
   expandTreeRow,
   fillConnectionDialog,
   waitUntilConnected,
@@ -43,7 +43,7 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
     const palette = page.getByRole('dialog', { name: 'Commands' });
     await palette.getByRole('option', { name: 'Go to path… Ctrl+P' }).waitFor();
     await palette.getByRole('combobox').fill('dark theme');
-    await eventually(async () => expect(await palette.getByRole('option').allTextContents()).toEqual(['Theme: dark']));
+    await retryUntilPasses(async () => expect(await palette.getByRole('option').allTextContents()).toEqual(['Theme: dark']));
     await palette.getByRole('combobox').press('Enter');
     await palette.waitFor({ state: 'detached' });
     expect(await page.evaluate(() => getComputedStyle(document.documentElement).colorScheme)).toBe('dark');
@@ -60,7 +60,7 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
     await page.getByRole('menuitem', { name: 'File', exact: true }).waitFor();
     await captureScreenshot(page, 'shell-menu');
     await page.keyboard.press('Escape');
-    await eventually(async () => expect(await focused()).toBe(before));
+    await retryUntilPasses(async () => expect(await focused()).toBe(before));
     await page.keyboard.press('F10');
     await page.getByRole('menuitem', { name: 'View', exact: true }).press('ArrowRight');
     await page.getByRole('menuitem', { name: 'Show all commands Ctrl+Shift+P' }).waitFor();
@@ -68,7 +68,7 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
     await captureScreenshot(page, 'shell-submenu');
     await page.getByRole('menuitemcheckbox', { name: 'Theme: dark', checked: true }).waitFor();
     await page.getByRole('menuitemcheckbox', { name: 'Theme: light', checked: false }).press('Enter');
-    await eventually(async () =>
+    await retryUntilPasses(async () =>
       expect(await page.evaluate(() => getComputedStyle(document.documentElement).colorScheme)).toBe('light'),
     );
   });
@@ -155,7 +155,7 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
     await getTreeRow(page, '/readme').dblclick();
     await openBottomPanel(page, 'Requests');
     const readLocalStorage = (): Promise<string> => page.evaluate(() => Object.values(localStorage).join());
-    await eventually(async () =>
+    await retryUntilPasses(async () =>
       expect(await readLocalStorage()).toMatch(
         /"tabs":\[[^\]]*"\/readme".*"panel":"requests".*"expanded":\[[^\]]*"\/queue"/,
       ),
@@ -189,7 +189,7 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
     const dialog = await fillConnectionDialog(page, { name: '', connectString: 'zk1:2181,zk2:99999' });
     await dialog.getByRole('button', { name: 'Save', exact: true }).click();
     await dialog.getByText('The port of “zk2:99999” must be a number from 1 to 65535.').waitFor();
-    await eventually(async () =>
+    await retryUntilPasses(async () =>
       expect(
         await dialog.getByLabel('Servers', { exact: true }).evaluate((input) => input === document.activeElement),
       ).toBe(true),
@@ -244,9 +244,9 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
     expect(await dialog.getByLabel('Name', { exact: true }).inputValue()).toBe('orders (copy)');
     await dialog.getByLabel('Password').fill('other');
     await dialog.getByRole('button', { name: 'Save', exact: true }).click();
-    await eventually(async () => expect(await rows.count()).toBe(2));
+    await retryUntilPasses(async () => expect(await rows.count()).toBe(2));
     await page.getByRole('searchbox', { name: 'Filter by name, group or server' }).fill('shop copy');
-    await eventually(async () => expect(await rows.count()).toBe(1));
+    await retryUntilPasses(async () => expect(await rows.count()).toBe(1));
     await captureScreenshot(page, 'start-page-search');
     await rows.first().getByRole('button', { name: 'More actions' }).click();
     await page.getByRole('menuitem', { name: 'Remove…' }).click();
@@ -256,7 +256,7 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
       .click();
     await page.getByText('Nothing matches the filter').waitFor();
     await page.getByRole('searchbox', { name: 'Filter by name, group or server' }).press('Escape');
-    await eventually(async () => expect(await rows.count()).toBe(1));
+    await retryUntilPasses(async () => expect(await rows.count()).toBe(1));
   });
 
   test('the browser console has no errors or warnings', () => expect(opened.complaints).toEqual([]));

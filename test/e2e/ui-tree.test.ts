@@ -15,7 +15,7 @@ import {
   type AppPage,
 } from './support/browser.ts';
 import {
-  eventually,
+  retryUntilPasses,
   expandTreeRow,
   navigateToNode,
   waitUntilConnected,
@@ -86,19 +86,19 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     });
   const pressAndExpectActive = async (page: Page, key: string, expectedPath: string): Promise<void> => {
     await page.keyboard.press(key);
-    await eventually(async () => expect(await readActivePath(page)).toBe(expectedPath));
+    await retryUntilPasses(async () => expect(await readActivePath(page)).toBe(expectedPath));
   };
 
   test('exposes the name, level, position and state of each row through ARIA', async () => {
     const { page } = appPage;
     await expandTreeRow(page, '/keys');
     const alpha = getTreeRow(page, '/keys/alpha');
-    await eventually(async () => expect(await alpha.getAttribute('aria-label')).toBe('alpha, 2 children'));
+    await retryUntilPasses(async () => expect(await alpha.getAttribute('aria-label')).toBe('alpha, 2 children'));
     expect(await alpha.getAttribute('aria-level')).toBe('3');
     expect(await alpha.getAttribute('aria-setsize')).toBe('3');
     expect(await alpha.getAttribute('aria-posinset')).toBe('1');
     expect(await alpha.getAttribute('aria-expanded')).toBe('false');
-    await eventually(async () =>
+    await retryUntilPasses(async () =>
       expect(await getTreeRow(page, '/keys/bravo').getAttribute('aria-expanded')).toBeNull(),
     );
     await alpha.click();
@@ -110,7 +110,7 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     await page.keyboard.press('Control+Shift+E');
     await pressAndExpectActive(page, 'Home', '/');
     await page.keyboard.type('keys');
-    await eventually(async () => expect(await readActivePath(page)).toBe('/keys'));
+    await retryUntilPasses(async () => expect(await readActivePath(page)).toBe('/keys'));
     await pressAndExpectActive(page, 'ArrowRight', '/keys/alpha');
     await page.keyboard.press('ArrowRight');
     await getTreeRow(page, '/keys/alpha/one').waitFor();
@@ -144,12 +144,12 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     await getTreeRow(page, '/keys/bravo').click();
     await tabs.filter({ hasText: 'bravo' }).waitFor();
     await getTreeRow(page, '/keys/alpha/two').click();
-    await eventually(async () =>
+    await retryUntilPasses(async () =>
       expect((await tabs.allTextContents()).map((text) => text.trim())).toEqual(['alpha', 'two']),
     );
     await getTreeRow(page, '/keys/alpha/one').dblclick();
     await getTreeRow(page, '/keys/bravo').click();
-    await eventually(async () =>
+    await retryUntilPasses(async () =>
       expect((await tabs.allTextContents()).map((text) => text.trim())).toEqual(['alpha', 'one', 'bravo']),
     );
   });
@@ -167,7 +167,7 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     expect(await page.getByRole('treeitem').count()).toBeLessThan(120);
     await page.keyboard.press('Control+Shift+E');
     await page.keyboard.type('item');
-    await eventually(async () => expect(await readActivePath(page)).toBe('/wide/item-00000'));
+    await retryUntilPasses(async () => expect(await readActivePath(page)).toBe('/wide/item-00000'));
     await page.keyboard.press('End');
     await getTreeRow(page, '/zookeeper').waitFor();
     const scrolled = await getTreeWidget(page).evaluate(
@@ -175,7 +175,7 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     );
     expect(scrolled).toBeLessThan(2);
     await getTreeWidget(page).evaluate((element) => element.scrollTo(0, element.scrollHeight / 2));
-    await eventually(async () => expect(await page.locator('[data-key^="/wide/item-01"]').count()).toBeGreaterThan(10));
+    await retryUntilPasses(async () => expect(await page.locator('[data-key^="/wide/item-01"]').count()).toBeGreaterThan(10));
     await captureScreenshot(page, 'tree-wide');
   });
 
@@ -184,7 +184,7 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     // A row has `aria-expanded` until its stat shows that it has no children. Only a few rows just outside the viewport
     // may still be in that state.
     const unloadedRows = page.locator('[data-key^="/wide/item-01"][aria-expanded]');
-    await eventually(async () => expect(await unloadedRows.count()).toBeLessThanOrEqual(16));
+    await retryUntilPasses(async () => expect(await unloadedRows.count()).toBeLessThanOrEqual(16));
     const log = await api.call('requests.history', { connectionId, afterSeq: 0 });
     const requestedPaths = new Set(
       log
@@ -209,7 +209,7 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     await page.locator('[data-key="/wide/item-01500"]').waitFor();
     const boxBefore = await page.locator('[data-key="/wide/item-01500"]').boundingBox();
     await create('/0-first');
-    await eventually(async () => {
+    await retryUntilPasses(async () => {
       const { length } = await api
         .call('requests.history', { connectionId, afterSeq: 0 })
         .then((log) => log.filter(({ operation, path }) => /children/i.test(operation) && path === '/'));
@@ -225,7 +225,7 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     const filter = page.getByRole('textbox', { name: 'Filters the names that are loaded' });
     await filter.fill('0299');
     await getTreeRow(page, '/wide/item-02990').waitFor();
-    await eventually(async () => expect(await page.getByRole('treeitem').count()).toBe(13));
+    await retryUntilPasses(async () => expect(await page.getByRole('treeitem').count()).toBe(13));
     await filter.press('Escape');
     await getTreeRow(page, '/keys').waitFor();
   });
@@ -249,11 +249,11 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     const deleteDialog = page.getByRole('dialog', { name: 'Delete 4 nodes of many?' });
     await captureScreenshotVariants(app, page, 'children-delete');
     await deleteDialog.getByRole('button', { name: 'Delete 4 nodes' }).click();
-    await eventually(async () => expect((await list.getByRole('option').allTextContents()).length).toBe(1));
+    await retryUntilPasses(async () => expect((await list.getByRole('option').allTextContents()).length).toBe(1));
     await page.getByRole('list', { name: 'Notifications' }).getByRole('button', { name: 'Undo' }).click();
     await page.getByRole('dialog', { name: 'Undo: many' }).getByRole('button', { name: 'Undo', exact: true }).click();
     await page.locator('header .tab').first().click();
-    await eventually(async () => expect((await list.getByRole('option').allTextContents()).length).toBe(4));
+    await retryUntilPasses(async () => expect((await list.getByRole('option').allTextContents()).length).toBe(4));
   });
 
   test('renames a znode with F2, and undoes that with one click', async () => {
@@ -286,7 +286,7 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     ])
       await create(`/names/${name}`);
     await getTreeRow(page, '/names').dblclick();
-    await eventually(async () =>
+    await retryUntilPasses(async () =>
       expect(await getTreeRow(page, '/names/\u202egpj.exe').getAttribute('aria-label')).toBe('\\u202egpj.exe'),
     );
     const sequence = await getTreeRow(page, '/names/_c_3f2a71-9b04-4c1e-8d55-write-lock-of-the-orders-table-0000000012')
@@ -304,7 +304,7 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     await page.keyboard.press('Escape');
     const filter = page.getByRole('textbox', { name: 'Filters the names that are loaded' });
     await filter.fill('10.0.0.7:20880');
-    await eventually(async () => expect(await page.getByRole('treeitem').count()).toBe(3));
+    await retryUntilPasses(async () => expect(await page.getByRole('treeitem').count()).toBe(3));
     await filter.press('Escape');
   });
 
@@ -315,7 +315,7 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     await notifications
       .getByRole('button', { name: 'Dismiss' })
       .evaluateAll((buttons) => buttons.forEach((button) => (button as HTMLElement).click()));
-    await eventually(async () => expect(await notifications.getByRole('listitem').count()).toBe(0));
+    await retryUntilPasses(async () => expect(await notifications.getByRole('listitem').count()).toBe(0));
     await Promise.all(Array.from({ length: 50 }, (_, n) => create(`/edge/n-${n}/child`)));
     await navigateToNode(page, '/edge/n-0');
     await getTreeRow(page, '/edge/n-0').waitFor();
@@ -323,9 +323,9 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     const list = (await getTreeWidget(page).boundingBox()) ?? { x: NaN, y: NaN, height: NaN };
     const measureVisiblePx = async (path: string): Promise<number> =>
       Math.round(list.y + list.height - ((await getTreeRow(page, path).boundingBox())?.y ?? NaN));
-    await eventually(async () => expect(await measureVisiblePx('/edge/n-40')).toBe(22));
+    await retryUntilPasses(async () => expect(await measureVisiblePx('/edge/n-40')).toBe(22));
     await getTreeWidget(page).evaluate((element) => element.scrollBy(0, 8));
-    await eventually(async () => expect(await measureVisiblePx('/edge/n-41')).toBe(8));
+    await retryUntilPasses(async () => expect(await measureVisiblePx('/edge/n-41')).toBe(8));
     await page.mouse.move(list.x + 120, list.y + list.height - 4);
     await page.mouse.down();
     await page.mouse.up();
@@ -334,7 +334,7 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     await getTreeWidget(page).evaluate((element) => element.scrollBy(0, -26));
     await page.mouse.down({ clickCount: 2 });
     await page.mouse.up({ clickCount: 2 });
-    await eventually(async () => expect(await measureVisiblePx('/edge/n-41/child')).toBeGreaterThanOrEqual(22));
+    await retryUntilPasses(async () => expect(await measureVisiblePx('/edge/n-41/child')).toBeGreaterThanOrEqual(22));
     await navigateToNode(page, '/edge');
     await getTreeRow(page, '/edge').locator('.twisty').click();
   });
@@ -358,7 +358,7 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     const { token } = await api.call('node.deletePreview', { ...target, limit: 9, jobId: 'preview' });
     await api.call('node.delete', { ...target, token, jobId: 'delete' });
     await create('/names/again');
-    await eventually(async () =>
+    await retryUntilPasses(async () =>
       expect(await getTreeRow(page, '/names/again').getAttribute('aria-label')).toBe('again'),
     );
   });
@@ -375,7 +375,7 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
 
   test('uses taller rows in comfortable mode', async () => {
     await api.call('settings.set', { comfortable: true });
-    await eventually(async () =>
+    await retryUntilPasses(async () =>
       expect((await appPage.page.getByRole('treeitem').first().boundingBox())?.height).toBe(26),
     );
   });

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { createRandomTextValue } from '../support/text-values.ts';
-import { useBrowserSuite } from './support/suite.ts';
+import { setUpBrowserSuite } from './support/suite.ts';
 import {
   getValueEditor,
   navigateToNode,
@@ -18,7 +18,7 @@ const SEEDS = Number(process.env['ZOOSCOPE_SEEDS'] ?? SEEDS_PER_TEST);
 const FIRST_SEEDS = Array.from({ length: Math.ceil(SEEDS / SEEDS_PER_TEST) }, (_, index) => index * SEEDS_PER_TEST);
 
 describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'editing text values in the UI', () => {
-  const suite = useBrowserSuite();
+  const suite = setUpBrowserSuite();
 
   test.each(FIRST_SEEDS)(
     'an edit preserves the encoding, byte order mark, line endings and layers (from seed %i)',

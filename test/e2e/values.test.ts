@@ -19,11 +19,11 @@ import { describeWithPrerequisites, requirePrerequisites } from '../support/requ
 import { createRepetitiveBytes, createClusterStateJson } from '../support/sample-values.ts';
 import { findAxeViolations } from './support/accessibility.ts';
 import { captureScreenshotVariants } from './support/browser.ts';
-import { useBrowserSuite } from './support/suite.ts';
+import { setUpBrowserSuite } from './support/suite.ts';
 import {
   getEditedBadge,
   getValueEditor,
-  eventually,
+  retryUntilPasses,
   navigateToNode,
   getNodeView,
   selectNodeTab,
@@ -72,7 +72,7 @@ describeWithPrerequisites(
   ['chromium', 'java', 'zookeeper', 'kazoo', 'curator', 'codecs'],
   'values written by Java libraries',
   () => {
-    const suite = useBrowserSuite();
+    const suite = setUpBrowserSuite();
     let java: JavaProgram;
     beforeAll(() => {
       java = startJavaProgram(
@@ -91,7 +91,7 @@ describeWithPrerequisites(
       (await callJava('read', path, encodings)).toString();
     const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
     const expectLayerChips = (page: Page, chips: string): Promise<void> =>
-      eventually(async () =>
+      retryUntilPasses(async () =>
         expect(
           formatLayerChain(await page.getByRole('list', { name: 'Layers' }).getByRole('listitem').allTextContents()),
         ).toBe(chips),
@@ -186,7 +186,7 @@ describeWithPrerequisites(
         await page.getByRole('dialog').getByText('31', { exact: true }).first().waitFor();
         if (encodings.includes(',')) await captureScreenshotVariants(app, page, 'value-review');
         await page.getByRole('dialog').getByRole('button', { name: 'Save' }).click();
-        await eventually(async () => expect(await read(path, encodings)).toBe(text.replace('30', '31')));
+        await retryUntilPasses(async () => expect(await read(path, encodings)).toBe(text.replace('30', '31')));
       }
     }, 300_000);
 
@@ -211,7 +211,7 @@ describeWithPrerequisites(
       await getSaveButton(page, path).click();
       await page.getByRole('dialog').locator('.view-line', { hasText: '库存服务' }).first().waitFor();
       await button(page, 'Save mine over version 1').click();
-      await eventually(async () => expect(await read(path, 'gzip,GBK')).toBe('title=支付'));
+      await retryUntilPasses(async () => expect(await read(path, 'gzip,GBK')).toBe('title=支付'));
 
       await clickMenuItem(page, 'gzip', 'Store without gzip');
       await clickMenuItem(page, 'Store as…', 'zstd');
@@ -222,7 +222,7 @@ describeWithPrerequisites(
       await pressInEditor(page, large, 'a');
       await getEditedBadge(page, large).waitFor();
       await pressInEditor(page, large, 'b', 'c', 'ControlOrMeta+s');
-      await eventually(async () => expect((await read(large, 'gzip')).replace(lines, '…')).toBe('abc…'));
+      await retryUntilPasses(async () => expect((await read(large, 'gzip')).replace(lines, '…')).toBe('abc…'));
     });
 
     test('the UI decodes formats, shows tables, masks secrets, and remembers the selected format for similar paths', async () => {
@@ -320,7 +320,7 @@ describeWithPrerequisites(
       await captureScreenshotVariants(app, page, 'value-many');
       await page.getByRole('button', { name: 'Change 3 nodes' }).click();
       for (const encoding of encodings)
-        await eventually(async () =>
+        await retryUntilPasses(async () =>
           expect(await read(`/many/${encoding}`, encoding)).toBe(text.replace('db-7', 'db-8')),
         );
     });

@@ -5,9 +5,9 @@ import { beforeAll, expect, test } from 'vitest';
 import type { Api } from '../../src/app/view/api/api-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { captureScreenshot } from './support/browser.ts';
-import { useBrowserSuite } from './support/suite.ts';
+import { setUpBrowserSuite } from './support/suite.ts';
 import {
-  eventually,
+  retryUntilPasses,
   navigateToNode,
   getChildrenPlaceholderRow,
   getTreeRow,
@@ -48,7 +48,7 @@ async function listOperationsOn(api: Api, path: string): Promise<string[]> {
 }
 
 describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a znode with 100,000 children', () => {
-  const suite = useBrowserSuite();
+  const suite = setUpBrowserSuite();
 
   beforeAll(async () => {
     await suite.other.create(WIDE_PATH, '');
@@ -100,7 +100,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a znode w
 
     await page.keyboard.type('child-00050000');
     await getTreeRow(page, childPath(50_000)).waitFor();
-    await eventually(async () =>
+    await retryUntilPasses(async () =>
       expect(await readActiveRow(page)).toEqual({
         key: childPath(50_000),
         position: '50001',
@@ -153,7 +153,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a znode w
     await page.getByRole('button', { name: 'List them' }).click();
     const table = page.getByRole('listbox', { name: `Children of ${WIDE_PATH}` });
     const expectFirstRow = (n: number): Promise<void> =>
-      eventually(async () =>
+      retryUntilPasses(async () =>
         expect(`${WIDE_PATH}/${await table.locator('.name').first().getAttribute('title')}`).toBe(childPath(n)),
       );
     await expectFirstRow(0);
@@ -163,7 +163,7 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'a znode w
     await page.getByText('11 found').waitFor();
     await expectFirstRow(42_429);
     await table.press('Control+a');
-    await eventually(async () => expect(await table.getByRole('option', { selected: true }).count()).toBe(11));
+    await retryUntilPasses(async () => expect(await table.getByRole('option', { selected: true }).count()).toBe(11));
   });
 
   test('is not listed again automatically when a child is added', async () => {

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import type { ZooKeeper } from '../../src/core/client/api.ts';
 import { toCanonicalAclKey, type AclChangeMode } from '../../src/core/model/acl-change.ts';
 import { formatAcl, parseAcl, type Acl } from '../../src/core/model/acl.ts';
-import { buildAclPreview, buildSetAclJobSpec, countZnodes } from '../../src/app/view/stores/acl-preview.ts';
+import { buildAclPreview, buildSetAclJobSpec, sumZnodeCounts } from '../../src/app/view/stores/acl-preview.ts';
 import { installedApacheHasChange } from '../support/apache-releases.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
@@ -84,7 +84,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the ACL editor', () => {
     expect(preview.masked.paths).toEqual([`${path}/masked`]);
     expect(preview.unreadable.paths).toEqual([`${path}/unreadable`]);
     const included = preview.groups.filter(({ paths }) => !paths.includes(`${path}/excluded`));
-    expect(countZnodes(included)).toBe(changeCount);
+    expect(sumZnodeCounts(included)).toBe(changeCount);
 
     const work = buildSetAclJobSpec({ connectionId, path }, change, included);
     const job = await app.call('jobs.write', { connectionId, work, previewId: null, nodesPerSecondMax: null });

@@ -20,7 +20,7 @@ import { CLI_LAUNCHER_PATH, spawnCli } from '../e2e/cli-process.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { BASTION_KEY_PASSPHRASE, startBastion, type BastionServer } from '../support/bastion.ts';
 import { TestCertificateAuthority, type TestCertificate } from '../support/certificates.ts';
-import { freePort } from '../support/ports.ts';
+import { pickFreePort } from '../support/ports.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
@@ -53,7 +53,7 @@ describeWithPrerequisites(
         'jaas.conf',
         `Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_ann="${SASL_PASSWORD}"; };`,
       );
-      const port = await freePort();
+      const port = await pickFreePort();
       const config = {
         ...NETTY_FACTORY_CONFIG,
         ...createPemStoreConfig(ca, server),
@@ -91,7 +91,7 @@ describeWithPrerequisites(
     async function saveConnection(draft: Partial<ProfileDraft>): Promise<void> {
       const vault = openAppSecrets({ dataDirectory: home, logger: silentLogger });
       if (!existsSync(join(home, 'secrets')))
-        await vault.keeping.keep({ kind: 'passphrase', passphrase: VAULT_PASSPHRASE });
+        await vault.keeping.changeStorage({ kind: 'passphrase', passphrase: VAULT_PASSPHRASE });
       else await vault.keeping.unlock(VAULT_PASSPHRASE);
       const profiles = createProfilesService(
         createJsonFileStore(join(home, 'profiles.json')),
@@ -227,7 +227,7 @@ describeWithPrerequisites(
     }, 90_000);
 
     test('names an unreachable SSH host once while waiting for it', async () => {
-      bastion.addHost('down', { port: await freePort() });
+      bastion.addHost('down', { port: await pickFreePort() });
       const command = spawnCli(
         home,
         ['export', secureAddress, '/zookeeper', '-o', join(home, 'none.jsonl'), '--tls', '--ssh', 'down'],

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
-import { freePort } from '../support/ports.ts';
+import { pickFreePort } from '../support/ports.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
@@ -66,7 +66,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the client library', () => {
       join(folder, 'careless.mjs'),
       `
       import { connect, takeLock } from 'zooscope/client';
-      await connect('127.0.0.1:${await freePort()}', { signal: AbortSignal.timeout(500) }).catch((error) => console.log(error.code, error.message));
+      await connect('127.0.0.1:${await pickFreePort()}', { signal: AbortSignal.timeout(500) }).catch((error) => console.log(error.code, error.message));
       const zk = await connect('${servers.connectString}');
       const lock = await takeLock(zk, '/locks/careless');
       lock.onChange(() => { throw new Error('of the lock'); });

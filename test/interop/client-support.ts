@@ -11,12 +11,12 @@ import { ZooError } from '../../src/core/model/errors.ts';
 import { getWatchEventName } from '../../src/core/model/watch.ts';
 import { nodeClock } from '../../src/platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
-import { installNodeTextRoutines } from '../../src/platform/runtime/node-text.ts';
+import { installNodeUtf8Codec } from '../../src/platform/runtime/node-text.ts';
 import { createNodeTcpTransport } from '../../src/platform/network/node-transport.ts';
 import { getEmbeddedServerEntry, type ServerTopology } from '../support/embedded.ts';
 import { describeWithPrerequisites, arePrerequisitesMandatory } from '../support/requirements.ts';
 
-installNodeTextRoutines();
+installNodeUtf8Codec();
 
 export const testTransport = createNodeTcpTransport({ random: nodeRandom });
 export { nodeClock, nodeRandom };

@@ -16,7 +16,7 @@ import { MultiError } from '../../src/core/client/multi-error.ts';
 import type { MultiOp, RequestRecord, StateChange } from '../../src/core/client/api.ts';
 import { SERVER_TOPOLOGIES, type ServerGroupHandle } from '../support/embedded.ts';
 import { installedApacheHasChange } from '../support/apache-releases.ts';
-import { pickForSuite } from '../support/soak.ts';
+import { pickRegularOrSoak } from '../support/soak.ts';
 import {
   toUtf8Bytes,
   getErrorCode,
@@ -35,7 +35,7 @@ const toDigestId = (pair: string): string =>
  * The number of children and their name prefix for a very wide znode. In both suites the getChildren reply exceeds 2
  * MB, which is twice jute.maxbuffer.
  */
-const WIDE_NODE = pickForSuite({
+const WIDE_NODE = pickRegularOrSoak({
   regular: { count: 10_000, prefix: 'long-name-'.repeat(20) },
   soak: { count: 100_000, prefix: 'child-with-a-long-name-' },
 });

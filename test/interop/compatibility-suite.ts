@@ -6,7 +6,7 @@ import * as library from '../../src/hosts/library/client.ts';
 import { formatAcl, parseAcl } from '../../src/core/model/acl.ts';
 import { SERVER_FEATURES, type Feature } from '../../src/core/model/capabilities.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
-import { toBytes } from '../unit/app/service/service-harness.ts';
+import { toUtf8Bytes } from '../unit/app/service/service-harness.ts';
 import { createMemoryLogFolder } from '../unit/app/service/memory-logs.ts';
 import { openTestConsole } from './console-support.ts';
 import { startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
@@ -46,7 +46,7 @@ class AppUser {
   }
 
   create(path: string, value: string | null, kind: 'persistent' | 'ephemeralSequential' = 'persistent') {
-    const data = value === null ? null : toBytes(value);
+    const data = value === null ? null : toUtf8Bytes(value);
     return this.app.call('node.create', { ...this.at(path), kind, data, acl: null, ttlMs: null, parents: true });
   }
 
@@ -132,7 +132,7 @@ function defineEditingTests(context: SuiteContext): void {
     expect(created.stat).toEqual((await user.app.call('node.stat', user.at('/edit/a/b')))?.stat);
     await user.app.call('node.write', {
       ...user.at('/edit/a/b'),
-      data: toBytes('two'),
+      data: toUtf8Bytes('two'),
       version: 0,
       shown: created.stat,
     });
@@ -215,7 +215,7 @@ function defineReadingTests(context: SuiteContext): void {
     const lacksPersistent = target.lacks.includes('persistentWatches');
     const failure = { code: 'Unimplemented', message: expect.stringContaining('does not support persistent watches') };
     expect(recursive).toMatchObject(lacksPersistent ? { failure } : { ok: true });
-    await app.call('node.write', { ...user.at('/watched/a'), data: toBytes('two'), version: 0 });
+    await app.call('node.write', { ...user.at('/watched/a'), data: toUtf8Bytes('two'), version: 0 });
     await user.create('/watched/a/b', null);
     const watches = await app.call('watches.list', { connectionId });
     const counts = Object.fromEntries(watches.map(({ kind, events }) => [kind, events]));
@@ -327,7 +327,7 @@ function defineScriptingTests(context: SuiteContext): void {
       await lock.release();
       await (await second).release();
       const queue = library.openQueue(client, '/queue');
-      await queue.put(toBytes('job'));
+      await queue.put(toUtf8Bytes('job'));
       await (await queue.take()).done();
       expect([await library.count(client, '/runs', 2n), await library.count(client, '/runs', 3n)]).toEqual([2n, 5n]);
       await library.register(client, '/services', 'api', { address: '127.0.0.1', port: 80 });

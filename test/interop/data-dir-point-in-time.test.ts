@@ -25,13 +25,13 @@ import { getFastStartJvmOptions, startApacheEnsemble, startApacheStandalone } fr
 import { startEmbeddedStandalone } from '../support/embedded.ts';
 import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { pickForSuite } from '../support/soak.ts';
+import { pickRegularOrSoak } from '../support/soak.ts';
 import { toUtf8Bytes, connectTestClient, waitForCondition } from './client-support.ts';
 import { EXTENDED_TYPES_JVM_OPTIONS } from './disk-support.ts';
 
-const SAMPLED_ZXIDS = Number(process.env['ZOOSCOPE_MOMENTS'] ?? pickForSuite({ regular: 10, soak: 40 }));
+const SAMPLED_ZXIDS = Number(process.env['ZOOSCOPE_MOMENTS'] ?? pickRegularOrSoak({ regular: 10, soak: 40 }));
 const IS_LONG = SAMPLED_ZXIDS > 40;
-const WRITES_PER_RUN = IS_LONG ? 2_000 : pickForSuite({ regular: 1_000, soak: 2_000 });
+const WRITES_PER_RUN = IS_LONG ? 2_000 : pickRegularOrSoak({ regular: 1_000, soak: 2_000 });
 const taskOptions = { signal: new AbortController().signal };
 
 let state = Number(process.env['ZOOSCOPE_SEED'] ?? 1);

@@ -13,7 +13,7 @@ import { PastSessionResolver } from '../../src/features/data-dir/service/past-se
 import type { SessionHistory } from '../../src/features/sessions/service/session-history.ts';
 import { startApacheRelease } from '../support/apache-maven.ts';
 import { apacheLauncher, startApacheStandalone } from '../support/apache.ts';
-import { openTestDataDir, summarizeVerdict, NEVER_CANCELLED } from '../support/inspect-data-dir.ts';
+import { openTestDataDir, summarizeDataDirInspection, NEVER_CANCELLED_OPTIONS } from '../support/inspect-data-dir.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startServers } from '../support/server-group.ts';
@@ -28,7 +28,7 @@ function createHome(): string {
 }
 
 const inspect = async (home: string, path: string) =>
-  inspectDataDir(await openTestDataDir(home, path), NEVER_CANCELLED);
+  inspectDataDir(await openTestDataDir(home, path), NEVER_CANCELLED_OPTIONS);
 
 describeWithPrerequisites(['java', 'zookeeper'], 'a data directory of Apache', () => {
   test.each(['3.4.14', '3.9.7', '3.10.0'])('%s opens, and its ordinary server log names a client', async (release) => {
@@ -47,15 +47,15 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a data directory of Apache', (
     writeFileSync(join(server.dataDir, 'zookeeper.log'), server.log());
 
     const dir = await openTestDataDir(home, server.dataDir);
-    const { tree, precision } = await rebuildLatestTree(dir, NEVER_CANCELLED);
+    const { tree, precision } = await rebuildLatestTree(dir, NEVER_CANCELLED_OPTIONS);
     expect([precision, tree.children('/app')?.length, fromUtf8Bytes(tree.node('/app/49')?.data ?? null)]).toEqual([
       'exact',
       49,
       release,
     ]);
     expect([dir.logs.length > 1, dir.skipped]).toEqual([true, []]);
-    expect(summarizeVerdict(await inspectDataDir(dir, NEVER_CANCELLED))).toBe('starts confirmed');
-    const identity = await new PastSessionResolver(dir, {} as SessionHistory).identify(sessionId, NEVER_CANCELLED);
+    expect(summarizeDataDirInspection(await inspectDataDir(dir, NEVER_CANCELLED_OPTIONS))).toBe('starts confirmed');
+    const identity = await new PastSessionResolver(dir, {} as SessionHistory).identify(sessionId, NEVER_CANCELLED_OPTIONS);
     expect(identity.address).toMatch(/^127\.0\.0\.1:\d+$/);
   });
 
@@ -70,7 +70,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a data directory of Apache', (
     await group.server(1).stop();
 
     const inspection = await inspect(home, dataDir);
-    expect(summarizeVerdict(inspection)).toBe('fails inferred tooLarge > repairedCopy');
+    expect(summarizeDataDirInspection(inspection)).toBe('fails inferred tooLarge > repairedCopy');
     await expect(group.server(1).start()).rejects.toThrow();
     expect(group.server(1).log()).toContain(`Unreasonable length = ${inspection.problems[0]?.bytes}`);
     await using raised = await startApacheStandalone({

@@ -14,13 +14,13 @@ import { rebuildLatestTree } from '../../src/features/data-dir/core/point-in-tim
 import { createRepairedDataDirFiles } from '../../src/features/data-dir/core/new-data-dir.ts';
 import { resolveApacheClasspath } from '../support/apache-maven.ts';
 import { getFastStartJvmOptions } from '../support/apache.ts';
-import { DATA_DIR_CASES } from '../support/data-dir-cases.ts';
+import { DATA_DIR_DAMAGE_CASES } from '../support/data-dir-cases.ts';
 import { DataDirFixture } from '../support/data-dir-files.ts';
-import { openTestDataDir, NEVER_CANCELLED, writeZooCfg } from '../support/inspect-data-dir.ts';
-import { freePorts } from '../support/ports.ts';
-import { guardProcess, removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
+import { openTestDataDir, NEVER_CANCELLED_OPTIONS, writeZooCfg } from '../support/inspect-data-dir.ts';
+import { pickFreePorts } from '../support/ports.ts';
+import { killChildOnExit, removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
-import { pickForSuite } from '../support/soak.ts';
+import { pickRegularOrSoak } from '../support/soak.ts';
 
 const INSTALLED = 'the installed release';
 /** The servers to test. Each entry has the Apache release, whether its data files contain digests, and JVM options. */
@@ -37,10 +37,10 @@ async function startServers(release: string, jvm: readonly string[], dataDirs: r
   const classpath = release === INSTALLED ? zookeeper.classpath : await resolveApacheClasspath(release);
   // The configuration has two members, but only the first runs. It gets new client and election ports for each
   // directory, because a failed start leaves them bound.
-  const [quorumPort, ...absent] = await freePorts(3);
+  const [quorumPort, ...absent] = await pickFreePorts(3);
   const configs: string[] = [];
   for (const dataDir of dataDirs) {
-    const [clientPort, electionPort] = await freePorts(2);
+    const [clientPort, electionPort] = await pickFreePorts(2);
     const members = [`server.1=127.0.0.1:${quorumPort}:${electionPort}`, `server.2=127.0.0.1:${absent.join(':')}`];
     const settings = ['tickTime=500', 'initLimit=5', 'syncLimit=5', 'admin.enableServer=false'];
     configs.push(
@@ -50,7 +50,7 @@ async function startServers(release: string, jvm: readonly string[], dataDirs: r
   const program = fileURLToPath(new URL('../support/StartServers.java', import.meta.url));
   const args = [...getFastStartJvmOptions(), '-Dzookeeper.jmx.log4j.disable=true', ...jvm, '-cp', classpath, program];
   const run = promisify(execFile)(java.command, args, { maxBuffer: 256e6 });
-  guardProcess(run.child);
+  killChildOnExit(run.child);
   run.child.stdin?.end(`${configs.join('\n')}\n`);
   return [...(await run).stdout.matchAll(/^= (.*?)\r?$/gm)].map(([, result = '']) => result);
 }
@@ -66,11 +66,11 @@ interface Expectation {
 
 async function prepareDirectories(home: string, hasDigests: boolean): Promise<Expectation[]> {
   const expectations: Expectation[] = [];
-  for (const [index, { title, damage, varies }] of DATA_DIR_CASES.entries()) {
+  for (const [index, { title, damage, varies }] of DATA_DIR_DAMAGE_CASES.entries()) {
     const files = new DataDirFixture(join(home, String(index)), hasDigests);
     damage(files);
     const dir = await openTestDataDir(home, writeZooCfg(files.dataDir));
-    const { starts, confidence, remedies } = await inspectDataDir(dir, NEVER_CANCELLED);
+    const { starts, confidence, remedies } = await inspectDataDir(dir, NEVER_CANCELLED_OPTIONS);
     expectations.push({
       title,
       dataDir: files.dataDir,
@@ -78,7 +78,7 @@ async function prepareDirectories(home: string, hasDigests: boolean): Promise<Ex
       starts: varies === true && confidence !== 'confirmed' ? null : starts,
     });
     if (!remedies.includes('repairedCopy')) continue;
-    const past = await rebuildLatestTree(dir, NEVER_CANCELLED);
+    const past = await rebuildLatestTree(dir, NEVER_CANCELLED_OPTIONS);
     // A fuzzy snapshot may contain parts of later transactions, up to `horizon`. The repaired copy starts at that zxid
     // if it is later than the last replayed one.
     const zxid = past.horizon > past.zxid ? past.horizon : past.zxid;
@@ -93,7 +93,7 @@ async function prepareDirectories(home: string, hasDigests: boolean): Promise<Ex
 }
 
 describeWithPrerequisites(['java', 'zookeeper'], 'the verdicts of inspect', () => {
-  test.for(pickForSuite({ regular: SERVERS.slice(0, 1), soak: SERVERS }))(
+  test.for(pickRegularOrSoak({ regular: SERVERS.slice(0, 1), soak: SERVERS }))(
     'agree with %s (digests: %s)',
     { timeout: 600_000 },
     async ([release, hasDigests, ...jvm]) => {

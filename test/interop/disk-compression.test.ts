@@ -12,7 +12,7 @@ import { connectRaw } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerHandle } from '../support/server-process.ts';
 import { readMntrMetrics, recoverDataDir } from './disk-support.ts';
-import { requestBody } from './server-scenario.ts';
+import { requestBodyEncoders } from './server-scenario.ts';
 
 const NODES = 300;
 /** The data of each znode. All znodes together fill more than one 32 KiB snappy block. */
@@ -22,7 +22,7 @@ async function createNodes(server: ServerHandle, name: string): Promise<void> {
   const client = await connectRaw(server.host, server.clientPort);
   await client.connectSession({ timeoutMs: 10_000 });
   for (let i = 0; i < NODES; i++)
-    expect((await client.request(1, requestBody.create(`/${name}${i}`, `${VALUE}${i}`))).err).toBe(0);
+    expect((await client.request(1, requestBodyEncoders.create(`/${name}${i}`, `${VALUE}${i}`))).err).toBe(0);
   expect((await client.request(-11)).err).toBe(0);
   client.destroy();
 }

@@ -15,7 +15,7 @@ import { createTemporaryDirectory } from '../support/process-guard.ts';
 import { connectRaw } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { recoverDataDir } from './disk-support.ts';
-import { requestBody } from './server-scenario.ts';
+import { requestBodyEncoders } from './server-scenario.ts';
 
 /** The zxid at which a server starts on a directory, or `refused`. */
 type StartOutcome = string;
@@ -278,7 +278,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a damaged data directory', () 
       const client = await connectRaw(server.host, server.clientPort);
       await client.connectSession();
       for (let i = 0; i < CREATES_PER_LOG; i++)
-        expect((await client.request(1, requestBody.create('/n-', `data of node ${i}`, 2))).err).toBe(0);
+        expect((await client.request(1, requestBodyEncoders.create('/n-', `data of node ${i}`, 2))).err).toBe(0);
       lastZxid = /^Zxid: (\S+)/m.exec(await server.fourLetterWord('srvr'))?.[1] ?? '';
       client.destroy();
     }

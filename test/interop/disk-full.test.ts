@@ -12,7 +12,7 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startServers, type ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerLauncher, ServerHandle } from '../support/server-process.ts';
 import { recoverDataDir } from './disk-support.ts';
-import { requestBody } from './server-scenario.ts';
+import { requestBodyEncoders } from './server-scenario.ts';
 
 const MAX_FILE_KB = 200;
 const VALUE = 'v'.repeat(1000);
@@ -39,7 +39,7 @@ async function writeUntilDisconnected(server: ServerHandle): Promise<number> {
   const client = await connectRaw(server.host, server.clientPort);
   await client.connectSession({ timeoutMs: 30_000 });
   const send = (i: number): void =>
-    client.sendFrame(Buffer.concat([jute.int(i + 1), jute.int(1), requestBody.create(`/n${i}`, VALUE)]));
+    client.sendFrame(Buffer.concat([jute.int(i + 1), jute.int(1), requestBodyEncoders.create(`/n${i}`, VALUE)]));
   try {
     for (let i = 0; i < IN_FLIGHT; i++) send(i);
     for (let acknowledged = 0; ; acknowledged++) {
@@ -64,8 +64,8 @@ async function expectNodesExist(server: ServerHandle, acknowledged: number): Pro
   const client = await connectRaw(server.host, server.clientPort);
   await client.connectSession({ timeoutMs: 30_000 });
   for (let i = 0; i < acknowledged; i++)
-    expect((await client.request(3, requestBody.read(`/n${i}`))).err, `/n${i}`).toBe(0);
-  expect((await client.request(1, requestBody.create(`/more-`, VALUE, 2))).err).toBe(0);
+    expect((await client.request(3, requestBodyEncoders.read(`/n${i}`))).err, `/n${i}`).toBe(0);
+  expect((await client.request(1, requestBodyEncoders.create(`/more-`, VALUE, 2))).err).toBe(0);
   client.destroy();
 }
 
@@ -100,7 +100,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a full disk', () => {
     const server = limitedServers.server(1);
     const client = await connectRaw(server.host, server.clientPort);
     await client.connectSession({ timeoutMs: 30_000 });
-    for (let i = 0; i < WRITES; i++) expect((await client.request(1, requestBody.create(`/n${i}`, VALUE))).err).toBe(0);
+    for (let i = 0; i < WRITES; i++) expect((await client.request(1, requestBodyEncoders.create(`/n${i}`, VALUE))).err).toBe(0);
     const mntr = await server.fourLetterWord('mntr');
     expect(Number(/^zk_snapshot_error_count\t(\d+)/m.exec(mntr)?.[1])).toBeGreaterThan(0);
     expect(server.log()).toMatch(/a snapshot could not be written.*EFBIG/);

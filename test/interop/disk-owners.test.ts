@@ -15,7 +15,7 @@ import { connectRaw, type RawClient } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerHandle } from '../support/server-process.ts';
 import { EXTENDED_TYPES_JVM_OPTIONS, recoverDataDir } from './disk-support.ts';
-import { requestBody } from './server-scenario.ts';
+import { requestBodyEncoders } from './server-scenario.ts';
 
 const CREATE_TTL = 21;
 const PATHS = ['/plain', '/container', '/ttl'];
@@ -33,8 +33,8 @@ async function withClient<T>(server: ServerHandle, action: (client: RawClient) =
 
 async function createNodes(server: ServerHandle): Promise<void> {
   await withClient(server, async (client) => {
-    expect((await client.request(1, requestBody.create('/plain', ''))).err).toBe(0);
-    expect((await client.request(19, requestBody.create('/container', '', 4))).err).toBe(0);
+    expect((await client.request(1, requestBodyEncoders.create('/plain', ''))).err).toBe(0);
+    expect((await client.request(19, requestBodyEncoders.create('/container', '', 4))).err).toBe(0);
     const ttl = { path: '/ttl', data: null, acl: [...OPEN_ACL], flags: 5, ttl: 3_600_000n };
     expect((await client.request(CREATE_TTL, encodeJute(CreateTtlRequest, ttl))).err).toBe(0);
     expect((await client.request(-11)).err).toBe(0);
@@ -45,7 +45,7 @@ async function createNodes(server: ServerHandle): Promise<void> {
 const readExistsCodes = (server: ServerHandle): Promise<number[]> =>
   withClient(server, async (client) => {
     const codes: number[] = [];
-    for (const path of PATHS) codes.push((await client.request(3, requestBody.read(path))).err);
+    for (const path of PATHS) codes.push((await client.request(3, requestBodyEncoders.read(path))).err);
     return codes;
   });
 

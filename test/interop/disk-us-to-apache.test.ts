@@ -14,7 +14,7 @@ import { startApacheStandalone } from '../support/apache.ts';
 import { startKazoo } from '../support/kazoo.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { pickForSuite } from '../support/soak.ts';
+import { pickRegularOrSoak } from '../support/soak.ts';
 import { RandomTxnGenerator } from '../unit/server/tree/txn-generator.ts';
 import {
   EXTENDED_TYPES_JVM_OPTIONS,
@@ -33,8 +33,8 @@ const SUPER_USER_OPTION = '-Dzookeeper.DigestAuthenticationProvider.superDigest=
 const jvm = [...EXTENDED_TYPES_JVM_OPTIONS, SUPER_USER_OPTION, '-Dznode.container.checkIntervalMs=3600000'];
 
 /** Applies the next generated transaction, and logs it with the resulting digest. */
-function commit(database: ZkDatabase, log: TxnLog, maker: RandomTxnGenerator): void {
-  const txn = maker.next();
+function commit(database: ZkDatabase, log: TxnLog, generator: RandomTxnGenerator): void {
+  const txn = generator.next();
   database.apply(txn);
   const digest = txn.body.type === -1 ? null : database.tree.digest;
   log.append(encodeTransaction({ ...txn, digest }), txn.header.zxid);
@@ -47,9 +47,9 @@ async function writeDirectory(dataDir: string, seed: number, compression: Snapsh
   const database = createTestDatabase();
   await writeSnapshot(storage, database.snapshot(), () => Promise.resolve(), format);
   const log = new TxnLog(storage, { preallocateBytes: 64 * 1024 });
-  const maker = new RandomTxnGenerator(createSeededRandom(seed), database.tree, { nodesMax: 1500, dataBytesMax: 2000 });
+  const generator = new RandomTxnGenerator(createSeededRandom(seed), database.tree, { nodesMax: 1500, dataBytesMax: 2000 });
   for (let round = 0; round < 5; round++) {
-    for (let i = 0; i < 800; i++) commit(database, log, maker);
+    for (let i = 0; i < 800; i++) commit(database, log, generator);
     await log.sync();
     log.roll();
     // Commit 20 transactions after each chunk of the snapshot is written, to make the snapshot as fuzzy as possible.
@@ -57,21 +57,21 @@ async function writeDirectory(dataDir: string, seed: number, compression: Snapsh
       storage,
       database.snapshot(),
       async () => {
-        for (let i = 0; i < 20; i++) commit(database, log, maker);
+        for (let i = 0; i < 20; i++) commit(database, log, generator);
         await log.sync();
       },
       format,
     );
     await purgeOldDataFiles(storage, 3);
   }
-  for (let i = 0; i < 300; i++) commit(database, log, maker);
+  for (let i = 0; i < 300; i++) commit(database, log, generator);
   await log.close();
   return database;
 }
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'our data directory, served by Apache', () => {
   // The regular suite skips the compressed variants, because disk-compression.test.ts already covers them.
-  const variants = pickForSuite<[number, SnapshotCompression][]>({
+  const variants = pickRegularOrSoak<[number, SnapshotCompression][]>({
     regular: [[1, 'none']],
     soak: [
       [1, 'none'],

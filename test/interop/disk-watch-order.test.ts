@@ -6,13 +6,13 @@
 import { expect, test } from 'vitest';
 import { randomIntBelow, createSeededRandom, type Random } from '../../src/core/base/random.ts';
 import { filterLogFiles } from '../../src/server/log/file-names.ts';
-import { parseLogBytes } from '../../src/server/log/log-format.ts';
+import { parseInMemoryLog } from '../../src/server/log/log-format.ts';
 import { ServerWatchRegistry, type ServerWatchKind } from '../../src/server/watches/server-watches.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { connectRaw, jute, parseReply, type RawClient } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { pickForSuite } from '../support/soak.ts';
+import { pickRegularOrSoak } from '../support/soak.ts';
 import { createTestDatabase, openDataDirStorage } from './disk-support.ts';
 
 const paths = ['/w', '/w/a', '/w/a/x', '/w/a/y', '/w/b', '/w/b/x'];
@@ -79,7 +79,7 @@ function encodeMulti(path: string): Buffer {
 }
 
 describeWithPrerequisites(['java', 'zookeeper'], 'the order of watch events', () => {
-  test.each(pickForSuite({ regular: [1], soak: [1, 2, 3] }))("matches Apache's (seed %i)", async (seed) => {
+  test.each(pickRegularOrSoak({ regular: [1], soak: [1, 2, 3] }))("matches Apache's (seed %i)", async (seed) => {
     const random = createSeededRandom(seed);
     await using apache = await startApacheStandalone();
     const server = apache.server(1);
@@ -132,7 +132,7 @@ async function replayLog(dataDir: string, steps: readonly Step[], connections: n
   const storage = await openDataDirStorage(dataDir);
   const [log] = filterLogFiles(await storage.list());
   if (log === undefined) throw new Error('no log');
-  const txns = [...parseLogBytes(log.name, await storage.read(log.name))].map(({ txn }) => txn);
+  const txns = [...parseInMemoryLog(log.name, await storage.read(log.name))].map(({ txn }) => txn);
   const database = createTestDatabase();
   const watchManagers = new ServerWatchRegistry();
   const replayedEvents: string[][] = Array.from({ length: connections }, () => []);

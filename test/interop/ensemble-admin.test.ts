@@ -5,13 +5,13 @@
 
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { freePorts } from '../support/ports.ts';
+import { pickFreePorts } from '../support/ports.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
 import { EnsembleScenarioContext, type EnsembleScenarioRole } from './ensemble-scenario-context.ts';
 import { startEnsembleLedByServer3 } from './quorum-support.ts';
-import { requestBody } from './server-scenario.ts';
+import { requestBodyEncoders } from './server-scenario.ts';
 
 const ROLES: readonly EnsembleScenarioRole[] = ['leader', 'first', 'second', 'observer'];
 const SERVERS = 4;
@@ -89,7 +89,7 @@ class ComparedEnsemble {
   }
 
   static async start(kind: 'apache' | 'embedded'): Promise<ComparedEnsemble> {
-    const adminPorts = await freePorts(SERVERS);
+    const adminPorts = await pickFreePorts(SERVERS);
     const members = adminPorts.map((port, index) => ({
       kind,
       observer: index === SERVERS - 1,
@@ -121,8 +121,8 @@ class ComparedEnsemble {
     for (const { id, clientPort } of this.group.servers) this.#placeholders.set(String(clientPort), `CLIENT-${id}`);
     for (const role of ROLES) {
       const client = await this.context.openSession(role, role, { timeoutMs: SESSION_TIMEOUT_MS });
-      await client.request(CREATE, requestBody.create(`/of-${role}`, 'x', EPHEMERAL));
-      await client.request(GET_DATA, requestBody.read(`/of-${role}`, true));
+      await client.request(CREATE, requestBodyEncoders.create(`/of-${role}`, 'x', EPHEMERAL));
+      await client.request(GET_DATA, requestBodyEncoders.read(`/of-${role}`, true));
       const { sessionId } = client;
       this.#placeholders
         .set(BigInt(sessionId).toString(), `SESSION-${role}`)

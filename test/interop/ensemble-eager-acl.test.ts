@@ -3,12 +3,12 @@
 import { expect, test } from 'vitest';
 import { jute, connectRaw } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { pickForSuite } from '../support/soak.ts';
+import { pickRegularOrSoak } from '../support/soak.ts';
 import { EAGER_ACL_SCENARIOS } from './eager-acl-scenarios.ts';
 import { pollUntil, readLastZxid } from './ensemble-support.ts';
 import { ALL_MIXED_ENSEMBLES, defineEnsembleComparisonTests } from './ensemble-scenarios.ts';
 import { startEnsembleLedByServer3, type ServerImplementation } from './quorum-support.ts';
-import { requestBody, ENCODED_OPEN_ACL } from './server-scenario.ts';
+import { requestBodyEncoders, ENCODED_OPEN_ACL } from './server-scenario.ts';
 
 const READ_ONLY_ACL = jute.vector([jute.acl(1, 'world', 'anyone')]);
 const INVALID_ACL = jute.vector([jute.acl(31, 'nosuch', 'x')]);
@@ -17,7 +17,7 @@ defineEnsembleComparisonTests('members', {
   name: 'the eager check of ACLs',
   options: { jvm: ['-Dzookeeper.enableEagerACLCheck=true'], config: { extendedTypesEnabled: 'true' } },
   scenarios: EAGER_ACL_SCENARIOS,
-  mixedEnsembles: pickForSuite({ regular: [], soak: ALL_MIXED_ENSEMBLES }),
+  mixedEnsembles: pickRegularOrSoak({ regular: [], soak: ALL_MIXED_ENSEMBLES }),
 });
 
 describeWithPrerequisites(['java', 'zookeeper'], 'the eager ACL check', () => {
@@ -33,23 +33,23 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the eager ACL check', () => {
         const client = await connectRaw(server.host, server.clientPort);
         await client.connectSession();
         const lockedPath = `/locked-${server.id}`;
-        const created = await client.request(1, requestBody.create(lockedPath, 'x', 0, READ_ONLY_ACL));
+        const created = await client.request(1, requestBodyEncoders.create(lockedPath, 'x', 0, READ_ONLY_ACL));
         await pollUntil('it is here', async () => (await readLastZxid(server)) === created.zxid);
         const rejected = [
-          await client.request(5, requestBody.setData(lockedPath, 'y')),
-          await client.request(1, requestBody.create(`${lockedPath}/c`, 'y')),
-          await client.request(15, requestBody.create(`${lockedPath}/c`, 'y')),
-          await client.request(2, requestBody.delete(`${lockedPath}/c`)),
-          await client.request(7, requestBody.setAcl(lockedPath, ENCODED_OPEN_ACL)),
-          await client.request(1, requestBody.create('/nonsense', 'y', 0, INVALID_ACL)),
-          await client.request(7, requestBody.setAcl('/', INVALID_ACL)),
+          await client.request(5, requestBodyEncoders.setData(lockedPath, 'y')),
+          await client.request(1, requestBodyEncoders.create(`${lockedPath}/c`, 'y')),
+          await client.request(15, requestBodyEncoders.create(`${lockedPath}/c`, 'y')),
+          await client.request(2, requestBodyEncoders.delete(`${lockedPath}/c`)),
+          await client.request(7, requestBodyEncoders.setAcl(lockedPath, ENCODED_OPEN_ACL)),
+          await client.request(1, requestBodyEncoders.create('/nonsense', 'y', 0, INVALID_ACL)),
+          await client.request(7, requestBodyEncoders.setAcl('/', INVALID_ACL)),
         ];
         expect(await readLastZxid(server), `server ${server.id}`).toBe(created.zxid);
         const forwarded = [
           // The eager check cannot know the ACL of a missing znode, and it does not inspect the operations of a multi.
-          await client.request(5, requestBody.setData('/none', 'y')),
-          await client.request(14, requestBody.multi([5, requestBody.setData(lockedPath, 'y')])),
-          await client.request(5, requestBody.setData('/', 'y')),
+          await client.request(5, requestBodyEncoders.setData('/none', 'y')),
+          await client.request(14, requestBodyEncoders.multi([5, requestBodyEncoders.setData(lockedPath, 'y')])),
+          await client.request(5, requestBodyEncoders.setData('/', 'y')),
         ];
         expect(forwarded.map(({ zxid }) => zxid - created.zxid)).toEqual([1n, 2n, 3n]);
         errorCodes.push([...rejected, ...forwarded].map(({ err }) => err));

@@ -25,7 +25,7 @@ import type { ServerHandle } from '../support/server-process.ts';
 import { toUtf8Bytes, openTestClient, fromUtf8Bytes } from './client-support.ts';
 import { expectEqualTrees, readMntrMetric, pollUntil } from './ensemble-support.ts';
 
-export const FAULT_SEED = Number(process.env['ZOOSCOPE_SEED'] ?? 1);
+export const FAULT_TEST_SEED = Number(process.env['ZOOSCOPE_SEED'] ?? 1);
 /** Returns the number of fault rounds: ZOOSCOPE_KILLS if it is set, otherwise the default. */
 export const getFaultRounds = (defaultRounds: number): number => Number(process.env['ZOOSCOPE_KILLS'] ?? defaultRounds);
 
@@ -162,10 +162,10 @@ class WorkloadClient {
 
   async #write(zk: ZooKeeper, path: string): Promise<boolean> {
     const known = this.#knownVersions.get(path);
-    const expects = known === undefined || randomIntBelow(this.#random, 3) === 0 ? null : known;
+    const expectedVersion = known === undefined || randomIntBelow(this.#random, 3) === 0 ? null : known;
     const value = `${this.#name}.${++this.#count}`;
     const calledMs = now();
-    const result = await settleRequest(zk.setData(path, toUtf8Bytes(value), expects ?? -1));
+    const result = await settleRequest(zk.setData(path, toUtf8Bytes(value), expectedVersion ?? -1));
     if (result === null) return false;
     const answeredMs = 'unknown' in result ? Infinity : now();
     const outcome =
@@ -174,7 +174,7 @@ class WorkloadClient {
         : 'refused' in result
           ? ({ kind: 'badVersion' } as const)
           : ({ kind: 'written', version: result.value.stat.version } as const);
-    this.#recordOperation(path, calledMs, answeredMs, { kind: 'write', value, expects, outcome });
+    this.#recordOperation(path, calledMs, answeredMs, { kind: 'write', value, expects: expectedVersion, outcome });
     if ('value' in result) {
       this.#history.written++;
       this.#recordReply(path, calledMs, result.value.stat, result.value.reply.zxid, 'write');
@@ -257,8 +257,8 @@ async function syncAndRead(
     return null;
   const { data, stat, reply } = result.value;
   const answeredMs = now();
-  const saw = { version: stat.version, value: fromUtf8Bytes(data) ?? '' };
-  history.operations.get(path)?.push({ client, calledMs, answeredMs, action: { kind: 'read', saw } });
+  const observed = { version: stat.version, value: fromUtf8Bytes(data) ?? '' };
+  history.operations.get(path)?.push({ client, calledMs, answeredMs, action: { kind: 'read', saw: observed } });
   history.replies.push({
     client,
     calledMs,
@@ -303,7 +303,7 @@ export async function startContendedWorkload(servers: ServerGroupHandle): Promis
   ];
   function createClient(name: string, connectString: string, sessionTimeoutMs: number, seed: number): WorkloadClient {
     const connect = (): ZooKeeper => openTestClient(connectString, { sessionTimeoutMs, connectTimeoutMs: 1_000 });
-    return new WorkloadClient(name, connect, createSeededRandom(FAULT_SEED * 1000 + seed), history);
+    return new WorkloadClient(name, connect, createSeededRandom(FAULT_TEST_SEED * 1000 + seed), history);
   }
   const pendingReads: Promise<Stat | null>[] = [];
   return {
@@ -373,10 +373,10 @@ async function recordFinalRead(reader: ZooKeeper, path: string, history: Operati
   const calledMs = now();
   await reader.sync(path);
   const { data, stat } = await reader.getData(path);
-  const saw = { version: stat.version, value: fromUtf8Bytes(data) ?? '' };
+  const observed = { version: stat.version, value: fromUtf8Bytes(data) ?? '' };
   history.operations
     .get(path)
-    ?.push({ client: 'at the end', calledMs, answeredMs: now(), action: { kind: 'read', saw } });
+    ?.push({ client: 'at the end', calledMs, answeredMs: now(), action: { kind: 'read', saw: observed } });
 }
 
 /** Returns listings that do not overlap in time, because the order of overlapping listings is unknown. */

@@ -17,7 +17,7 @@ import {
   waitForOtherLeader,
   FAULT_TEST_CONFIG,
   getFaultRounds,
-  FAULT_SEED,
+  FAULT_TEST_SEED,
   startContendedWorkload,
 } from './ensemble-faults-support.ts';
 
@@ -91,7 +91,7 @@ describeWithPrerequisites(['kazoo'], 'three servers under contending clients', (
     async () => {
       await using servers = await startEnsemble();
       const workload = await startContendedWorkload(servers);
-      const random = createSeededRandom(FAULT_SEED);
+      const random = createSeededRandom(FAULT_TEST_SEED);
       for (let round = 0; round < kills; round++) {
         const leader = await servers.leader(LONG_MS);
         await workload.waitForProgress();
@@ -120,7 +120,7 @@ describeWithPrerequisites(['kazoo'], 'three servers under contending clients', (
         await workload.waitForProgress();
         const leader = await servers.leader(LONG_MS);
         const [follower] = (await servers.followers()) as [ServerHandle];
-        const which = (['the leader', 'a follower', 'both'] as const)[(round + FAULT_SEED - 1) % 3];
+        const which = (['the leader', 'a follower', 'both'] as const)[(round + FAULT_TEST_SEED - 1) % 3];
         const paused = which === 'the leader' ? [leader] : which === 'a follower' ? [follower] : [follower, leader];
         // These clients send reads while their server is paused. Any reply arrives after the server resumes.
         const pinnedClients = await Promise.all(
@@ -169,7 +169,7 @@ describeWithPrerequisites(['kazoo'], 'three servers under contending clients', (
         await workload.waitForProgress();
         const leader = await servers.leader(LONG_MS);
         const [follower] = (await servers.followers()) as [ServerHandle];
-        switch ((round + FAULT_SEED - 1) % 5) {
+        switch ((round + FAULT_TEST_SEED - 1) % 5) {
           case 0:
             await peerProxies.isolate(leader.id);
             await waitForOtherLeader(servers, [leader]);

@@ -13,10 +13,10 @@ import { startFaultProxy, type FaultProxy } from '../support/fault-proxy.ts';
 import { startKazoo } from '../support/kazoo.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startServers } from '../support/server-group.ts';
-import { pickForSuite } from '../support/soak.ts';
+import { pickRegularOrSoak } from '../support/soak.ts';
 import { expectEqualTrees, readMntrMetric, pollUntil } from './ensemble-support.ts';
 
-const NODES = pickForSuite({ regular: 90, soak: 110 });
+const NODES = pickRegularOrSoak({ regular: 90, soak: 110 });
 const NODE_BYTES = 1_000_000;
 /** The amount of snapshot data that the leader queues in one step. */
 const MAX_QUEUED_SNAPSHOT_BYTES = 64 * 1024 * 1024;

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
-import { pickForSuite } from '../support/soak.ts';
+import { pickRegularOrSoak } from '../support/soak.ts';
 import {
   readIdenticalTree,
   isProcessRunning,
@@ -27,7 +27,7 @@ type Round = readonly [engine: 'embedded' | 'apache', prefix: string];
  * The rounds of the test, each with a server engine and the path prefix to write under. A round ends with SIGKILL if
  * its prefix starts with `/killed`, and with a clean stop otherwise.
  */
-const ROUNDS = pickForSuite<readonly Round[]>({
+const ROUNDS = pickRegularOrSoak<readonly Round[]>({
   regular: [
     ['apache', '/from-apache'],
     ['embedded', '/killed-us'],

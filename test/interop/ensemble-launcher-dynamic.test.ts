@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { guardProcess, createTemporaryDirectory } from '../support/process-guard.ts';
+import { killChildOnExit, createTemporaryDirectory } from '../support/process-guard.ts';
 import { sendFourLetterCommand } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { CLI_PATH, readIdenticalTree, launchEnsemble, writeSampleZnodes } from './ensemble-launcher-support.ts';
@@ -51,7 +51,7 @@ describeWithPrerequisites(['kazoo'], 'a dynamic configuration file', () => {
     );
 
     const child = spawn(process.execPath, [CLI_PATH, 'server', third?.config ?? ''], { stdio: 'ignore' });
-    guardProcess(child);
+    killChildOnExit(child);
     const port = Number(third?.client.split(':')[1]);
     await pollUntil('it serves', async () =>
       /^Mode: (follower|leader)/m.test(await sendFourLetterCommand('127.0.0.1', port, 'srvr', 1_000).catch(() => '')),

@@ -14,11 +14,11 @@ import {
 import { createServer, type Server } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { freePorts } from '../support/ports.ts';
+import { pickFreePorts } from '../support/ports.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { connectRaw } from '../support/raw-client.ts';
-import { requestBody } from './server-scenario.ts';
+import { requestBodyEncoders } from './server-scenario.ts';
 import { pollUntil } from './ensemble-support.ts';
 import {
   readIdenticalTree,
@@ -67,7 +67,7 @@ function readDirectoryContents(directory: string): unknown {
 describe('creating an ensemble', () => {
   test('fails if a client port is in use', async () => {
     const dir = createTemporaryDirectory();
-    const [, , port = 0] = await freePorts(3);
+    const [, , port = 0] = await pickFreePorts(3);
     await occupyPort(port);
     // The occupied port is the client port of the third server.
     expectRefused(
@@ -242,7 +242,7 @@ describeWithPrerequisites(['kazoo'], 'a full disk', () => {
     try {
       for (let acknowledged = 0; ; acknowledged++) {
         const reply = await client
-          .request(1, requestBody.create(`/n${acknowledged}`, 'v'.repeat(1000)))
+          .request(1, requestBodyEncoders.create(`/n${acknowledged}`, 'v'.repeat(1000)))
           .catch(() => null);
         if (reply === null) return acknowledged;
         expect(reply.err).toBe(0);

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect } from 'vitest';
 import { getFastStartJvmOptions } from '../support/apache.ts';
-import { guardProcess } from '../support/process-guard.ts';
+import { killChildOnExit } from '../support/process-guard.ts';
 import { runKazooScript, startKazoo } from '../support/kazoo.ts';
 import { sendFourLetterCommand } from '../support/raw-client.ts';
 import { pollUntil } from './ensemble-support.ts';
@@ -65,7 +65,7 @@ export function launchEnsemble(
     env: { ...process.env, JVMFLAGS: getFastStartJvmOptions().join(' '), ...env },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
-  guardProcess(child);
+  killChildOnExit(child);
   let out = '';
   let err = '';
   let result: LauncherExitResult | null = null;

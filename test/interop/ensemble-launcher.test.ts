@@ -9,7 +9,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { startKazoo } from '../support/kazoo.ts';
-import { guardProcess, createTemporaryDirectory } from '../support/process-guard.ts';
+import { killChildOnExit, createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import {
   CLI_PATH,
@@ -113,7 +113,7 @@ describeWithPrerequisites(['kazoo'], 'zooscope ensemble', () => {
     const stubborn = spawn('/bin/sh', ['-c', 'trap "" TERM; echo deaf; while :; do sleep 1; done'], {
       stdio: ['ignore', 'pipe', 'ignore'],
     });
-    guardProcess(stubborn);
+    killChildOnExit(stubborn);
     await once(stubborn.stdout, 'data');
     const guard = spawn(
       process.execPath,
@@ -122,7 +122,7 @@ describeWithPrerequisites(['kazoo'], 'zooscope ensemble', () => {
         stdio: ['pipe', 'pipe', 'inherit'],
       },
     );
-    guardProcess(guard);
+    killChildOnExit(guard);
     const exited = once(stubborn, 'exit');
     expect(String(((await once(guard.stdout, 'data')) as unknown[])[0])).toBe('ready\n');
     guard.stdin.end();

@@ -3,7 +3,7 @@
  * on mixed ensembles.
  */
 
-import { pickForSuite } from '../support/soak.ts';
+import { pickRegularOrSoak } from '../support/soak.ts';
 import { ALL_MIXED_ENSEMBLES, defineEnsembleComparisonTests, SMALL_MIXED_ENSEMBLES } from './ensemble-scenarios.ts';
 import { LOCAL_SESSION_SCENARIOS, SESSION_UPGRADE_SCENARIOS } from './local-session-scenarios.ts';
 
@@ -11,12 +11,12 @@ defineEnsembleComparisonTests('local sessions', {
   name: 'with upgrades',
   options: { config: { localSessionsEnabled: 'true', localSessionsUpgradingEnabled: 'true' } },
   scenarios: [...LOCAL_SESSION_SCENARIOS, ...SESSION_UPGRADE_SCENARIOS],
-  mixedEnsembles: pickForSuite({ regular: SMALL_MIXED_ENSEMBLES, soak: ALL_MIXED_ENSEMBLES }),
+  mixedEnsembles: pickRegularOrSoak({ regular: SMALL_MIXED_ENSEMBLES, soak: ALL_MIXED_ENSEMBLES }),
 });
 
 defineEnsembleComparisonTests('local sessions', {
   name: 'without upgrades',
   options: { config: { localSessionsEnabled: 'true' } },
   scenarios: LOCAL_SESSION_SCENARIOS,
-  mixedEnsembles: pickForSuite({ regular: [], soak: ALL_MIXED_ENSEMBLES }),
+  mixedEnsembles: pickRegularOrSoak({ regular: [], soak: ALL_MIXED_ENSEMBLES }),
 });

@@ -14,7 +14,7 @@ import type { ServerHandle } from '../support/server-process.ts';
 import { EnsembleScenarioContext, type EnsembleScenarioRole } from './ensemble-scenario-context.ts';
 import { readMntrMetric, pollUntil } from './ensemble-support.ts';
 import { startEnsembleLedByServer3, createThreeVotersAndObserver } from './quorum-support.ts';
-import { requestBody } from './server-scenario.ts';
+import { requestBodyEncoders } from './server-scenario.ts';
 
 const ROLES: readonly EnsembleScenarioRole[] = ['leader', 'first', 'second', 'observer'];
 const SERVERS = 4;
@@ -202,8 +202,8 @@ const SCENARIOS: readonly (readonly [string, Scenario, CounterIncreases])[] = [
     async ({ context }) => {
       for (const role of ROLES) {
         const client = await context.openSession(role, role);
-        await client.request(CREATE, requestBody.create(`/of-${role}`, 'x'));
-        await client.request(SET, requestBody.setData('/nobody', 'x'));
+        await client.request(CREATE, requestBodyEncoders.create(`/of-${role}`, 'x'));
+        await client.request(SET, requestBodyEncoders.setData('/nobody', 'x'));
       }
     },
     {
@@ -218,17 +218,17 @@ const SCENARIOS: readonly (readonly [string, Scenario, CounterIncreases])[] = [
       const writer = await context.openSession('w', 'leader');
       const one = await context.openSession('a', 'first');
       const other = await context.openSession('b', 'first');
-      await writer.request(CREATE, requestBody.create('/watched', 'x'));
+      await writer.request(CREATE, requestBodyEncoders.create('/watched', 'x'));
       await context.waitForSync();
       for (const watcher of [one, other]) {
-        await watcher.request(GET, requestBody.read('/watched', true));
-        await watcher.request(CHILDREN, requestBody.read('/watched', true));
+        await watcher.request(GET, requestBodyEncoders.read('/watched', true));
+        await watcher.request(CHILDREN, requestBodyEncoders.read('/watched', true));
       }
-      await writer.request(SET, requestBody.setData('/watched', 'y'));
-      await writer.request(CREATE, requestBody.create('/watched/below', 'x'));
+      await writer.request(SET, requestBodyEncoders.setData('/watched', 'y'));
+      await writer.request(CREATE, requestBodyEncoders.create('/watched/below', 'x'));
       await context.waitForSync();
-      await one.request(GET, requestBody.read('/watched/below', true));
-      await writer.request(DELETE, requestBody.delete('/watched/below'));
+      await one.request(GET, requestBodyEncoders.read('/watched/below', true));
+      await writer.request(DELETE, requestBodyEncoders.delete('/watched/below'));
     },
     {
       first: {
@@ -376,7 +376,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'metrics of a standalone server
             new Map<EnsembleScenarioRole, ServerHandle>([['leader', server]]),
           );
           const client = await context.openSession('a', 'leader');
-          for (const name of ['a', 'b', 'c']) await client.request(CREATE, requestBody.create(`/${name}`, 'x'));
+          for (const name of ['a', 'b', 'c']) await client.request(CREATE, requestBodyEncoders.create(`/${name}`, 'x'));
           await context.endScenario();
           await server.restart();
           texts.push(await server.fourLetterWord('mntr'));

@@ -9,7 +9,7 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 import { EnsembleScenarioContext, type EnsembleScenarioRole } from './ensemble-scenario-context.ts';
 import { readMntrMetric, pollUntil } from './ensemble-support.ts';
 import { startEnsembleLedByServer3, createThreeVotersAndObserver } from './quorum-support.ts';
-import { requestBody } from './server-scenario.ts';
+import { requestBodyEncoders } from './server-scenario.ts';
 
 const LIMIT = 60;
 const REQUEST_COUNT = 150;
@@ -41,7 +41,7 @@ async function countAcceptedRequests(kind: 'apache' | 'embedded'): Promise<Reado
       try {
         for (let index = 0; index < REQUEST_COUNT; index++)
           raw.sendFrame(
-            Buffer.concat([jute.int(index + 1), jute.int(CREATE), requestBody.create(`/${role}-${index}`, 'x')]),
+            Buffer.concat([jute.int(index + 1), jute.int(CREATE), requestBodyEncoders.create(`/${role}-${index}`, 'x')]),
           );
         let before = -1;
         let now = 0;

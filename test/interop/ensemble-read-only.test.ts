@@ -7,19 +7,19 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { apacheLauncher } from '../support/apache.ts';
 import { embeddedLauncher } from '../support/embedded.ts';
 import { startKazoo } from '../support/kazoo.ts';
-import { freePorts } from '../support/ports.ts';
+import { pickFreePorts } from '../support/ports.ts';
 import { connectRaw, encodeConnectPayload } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startServers, type ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
 import { readMntrMetric, mergeExpiryBuckets, pollUntil } from './ensemble-support.ts';
 import {
-  sendEveryOperation,
+  sendEveryOperationInReadOnlySession,
   resumeReadOnlySession,
-  resumeAfterQuorumReturns,
+  resumeReadOnlySessionAfterQuorumReturns,
   tryReadOnlyHandshakes,
 } from './read-only-scenarios.ts';
-import { requestBody, ScenarioRecorder, type RecordingClient } from './server-scenario.ts';
+import { requestBodyEncoders, ScenarioRecorder, type RecordingClient } from './server-scenario.ts';
 import { runZkCliOnce } from './zkcli.ts';
 
 const READ_ONLY_JVM_OPTIONS = ['-Dreadonlymode.enabled=true'];
@@ -107,14 +107,14 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a minority in read-on
   };
 
   beforeAll(async () => {
-    adminPorts = await freePorts(2);
+    adminPorts = await pickFreePorts(2);
     servers = await startFiveServers(true, adminPorts);
     apache = servers.server(1);
     ours = servers.server(2);
     const recorder = new ScenarioRecorder(ours.host, ours.clientPort);
     writer = await recorder.openSession('writer');
-    for (const path of ['/r', '/r/a', '/r/b']) await writer.request(1, requestBody.create(path, path));
-    await writer.request(1, requestBody.create('/r-ephemeral', 'x', 1));
+    for (const path of ['/r', '/r/a', '/r/b']) await writer.request(1, requestBodyEncoders.create(path, path));
+    await writer.request(1, requestBodyEncoders.create('/r-ephemeral', 'x', 1));
     await pollUntil(
       'both have it',
       async () =>
@@ -128,7 +128,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a minority in read-on
   test('rejects clients that do not allow read-only mode or have seen a later zxid', () =>
     expectSameTranscript((recorder) => tryReadOnlyHandshakes(recorder, writer.lastZxid)));
 
-  test('answers every read and rejects every write', () => expectSameTranscript(sendEveryOperation));
+  test('answers every read and rejects every write', () => expectSameTranscript(sendEveryOperationInReadOnlySession));
 
   test('manages its own sessions', () => expectSameTranscript(resumeReadOnlySession));
 
@@ -232,7 +232,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a minority in read-on
     for (const [i, server] of [apache, ours].entries()) {
       expect(await server.fourLetterWord('isro')).toBe('rw');
       const recorder = new ScenarioRecorder(server.host, server.clientPort);
-      await resumeAfterQuorumReturns(recorder, readers[i] as RecordingClient);
+      await resumeReadOnlySessionAfterQuorumReturns(recorder, readers[i] as RecordingClient);
       transcripts.push(recorder.lines);
     }
     expect(transcripts[1]).toEqual(transcripts[0]);
@@ -259,7 +259,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a minority in read-only mode w
     client.destroy();
     const recorder = new ScenarioRecorder(ours.host, ours.clientPort);
     const reader = await recorder.openSession('reader', { readOnly: true });
-    await reader.request(4, requestBody.read('/'));
+    await reader.request(4, requestBodyEncoders.read('/'));
     expect(recorder.lines.at(-1)).toContain('err 0');
     await recorder.closeAll();
   });

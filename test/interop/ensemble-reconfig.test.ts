@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { KazooError, startKazoo } from '../support/kazoo.ts';
-import { PlainSession } from '../support/plain-session.ts';
+import { MinimalZooKeeperSession } from '../support/plain-session.ts';
 import {
   prepareReconfigurableEnsemble,
   reconfigureWithKazoo,
@@ -15,7 +15,7 @@ import { readMntrMetric, readServerTree, pollUntil, createZnodesOnServer } from 
 import { startInteropApp } from './services-app.ts';
 
 async function readConfig(server: ServerHandle): Promise<string> {
-  await using session = await PlainSession.open(server);
+  await using session = await MinimalZooKeeperSession.open(server);
   await session.sync();
   return (await session.getData('/zookeeper/config')).data.toString();
 }

@@ -6,7 +6,7 @@
 import { expect, test } from 'vitest';
 import { SERVER_ENGINES, startMixedEnsemble, type ServerGroupHandle, type ServerHandle } from '../support/embedded.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { pickForSuite } from '../support/soak.ts';
+import { pickRegularOrSoak } from '../support/soak.ts';
 import { startKazooWorkload, type KazooWorkload } from './ensemble-load.ts';
 import { expectNoDigestMismatch, hasLoggedDuplicateTxn } from './ensemble-support.ts';
 
@@ -23,7 +23,7 @@ type RollingCase = readonly [string, PickNextServer, Readonly<Record<string, str
 
 /** With reconfigEnabled, members move their membership into a dynamic configuration file that they write themselves. */
 const LEADER_FIRST: RollingCase = ['the leader first, each time', leaderFirst, { reconfigEnabled: 'true' }];
-const CASES = pickForSuite<readonly RollingCase[]>({
+const CASES = pickRegularOrSoak<readonly RollingCase[]>({
   regular: [LEADER_FIRST],
   soak: [['one after the other', byId, {}], LEADER_FIRST],
 });

@@ -6,7 +6,7 @@
 import { connectRaw, type RawConnectOptions } from '../support/raw-client.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { requestBody, RecordingClient } from './server-scenario.ts';
+import { requestBodyEncoders, RecordingClient } from './server-scenario.ts';
 import { readMntrMetric, pollUntil, waitForSameZxid } from './ensemble-support.ts';
 
 export type EnsembleScenarioRole = 'leader' | 'first' | 'second' | 'observer';
@@ -55,7 +55,7 @@ export class EnsembleScenarioContext {
     // Write once, because the servers report different zxids until the first transaction of an epoch.
     const raw = await connectRaw(leader.host, leader.clientPort);
     await raw.connectSession();
-    await raw.request(CREATE, requestBody.create('/begun', 'x'));
+    await raw.request(CREATE, requestBodyEncoders.create('/begun', 'x'));
     await raw.request(CLOSE);
     return new EnsembleScenarioContext(roles);
   }

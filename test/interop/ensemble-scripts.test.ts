@@ -5,7 +5,7 @@ import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { startKazoo } from '../support/kazoo.ts';
-import { guardProcess, createTemporaryDirectory } from '../support/process-guard.ts';
+import { killChildOnExit, createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import {
   CLI_PATH,
@@ -63,7 +63,7 @@ describeWithPrerequisites(['kazoo'], 'zooscope ensemble in a script', () => {
       const manualServer = spawn(process.execPath, [CLI_PATH, 'server', ready.servers[2]?.config ?? ''], {
         stdio: ['ignore', 'pipe', 'inherit'],
       });
-      guardProcess(manualServer);
+      killChildOnExit(manualServer);
       let output = '';
       manualServer.stdout.setEncoding('utf8').on('data', (text: string) => (output += text));
       await pollUntil('it serves', () => /^serving on /m.test(output));

@@ -1,6 +1,6 @@
 /** Compares sessions that move between servers with the same sessions on an Apache ensemble. */
 
-import { pickForSuite } from '../support/soak.ts';
+import { pickRegularOrSoak } from '../support/soak.ts';
 import { ALL_MIXED_ENSEMBLES, defineEnsembleComparisonTests, SMALL_MIXED_ENSEMBLES } from './ensemble-scenarios.ts';
 import { SESSION_MOVE_SCENARIOS } from './session-move-scenarios.ts';
 
@@ -8,5 +8,5 @@ defineEnsembleComparisonTests('members', {
   name: 'sessions that move',
   options: {},
   scenarios: SESSION_MOVE_SCENARIOS,
-  mixedEnsembles: pickForSuite({ regular: SMALL_MIXED_ENSEMBLES, soak: ALL_MIXED_ENSEMBLES }),
+  mixedEnsembles: pickRegularOrSoak({ regular: SMALL_MIXED_ENSEMBLES, soak: ALL_MIXED_ENSEMBLES }),
 });

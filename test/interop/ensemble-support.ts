@@ -3,11 +3,11 @@
 import { expect } from 'vitest';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { PlainSession, type ZnodeSummary } from '../support/plain-session.ts';
+import { MinimalZooKeeperSession, type ZnodeSummary } from '../support/plain-session.ts';
 
 /** Reads a server's whole tree. /zookeeper/config is excluded, because each member writes its own version of it. */
 export async function readServerTree(server: ServerHandle): Promise<Record<string, ZnodeSummary>> {
-  await using session = await PlainSession.open(server);
+  await using session = await MinimalZooKeeperSession.open(server);
   await session.sync();
   return await session.readTree();
 }
@@ -120,7 +120,7 @@ export async function pollUntil(
 
 /** Creates `count` znodes below the prefix through one server, with pipelined requests. */
 export async function createZnodesOnServer(server: ServerHandle, prefix: string, count: number): Promise<void> {
-  await using session = await PlainSession.open(server);
+  await using session = await MinimalZooKeeperSession.open(server);
   await session.ensurePath(prefix);
   await Promise.all(
     Array.from({ length: count }, (_, index) =>

@@ -3,11 +3,11 @@
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { PlainSession } from '../support/plain-session.ts';
+import { MinimalZooKeeperSession } from '../support/plain-session.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerHandle } from '../support/server-process.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { pickForSuite } from '../support/soak.ts';
+import { pickRegularOrSoak } from '../support/soak.ts';
 import { writeSnapshot } from '../../src/server/log/snapshot-writer.ts';
 import { snapshotCodecs, recoverDataDir, openDataDirStorage } from './disk-support.ts';
 import {
@@ -39,7 +39,7 @@ async function startEnsemble(kinds: ServerKinds): Promise<ServerGroupHandle> {
  */
 async function createUncommittedProposals(servers: ServerGroupHandle, leader: ServerHandle): Promise<void> {
   const others = servers.servers.filter((server) => server !== leader);
-  await using session = await PlainSession.open(leader);
+  await using session = await MinimalZooKeeperSession.open(leader);
   await session.create('/committed', 'x');
   await pollUntil('all servers have logged /committed', () =>
     servers.servers.every((server) => hasLogged(server, '/committed')),
@@ -101,10 +101,10 @@ type SyncCase = readonly [string, ServerKinds];
 const OURS: SyncCase = ['ours leads ours', ['embedded', 'embedded', 'embedded']];
 const OURS_LEADS: SyncCase = [
   'ours leads Apache’s',
-  [pickForSuite<ServerKinds[number]>({ regular: 'embedded', soak: 'apache' }), 'embedded', 'apache'],
+  [pickRegularOrSoak<ServerKinds[number]>({ regular: 'embedded', soak: 'apache' }), 'embedded', 'apache'],
 ];
 const APACHE_LEADS: SyncCase = ['Apache’s leads ours', ['embedded', 'apache', 'embedded']];
-const CASES = pickForSuite({ regular: [OURS_LEADS, APACHE_LEADS], soak: [OURS, OURS_LEADS, APACHE_LEADS] });
+const CASES = pickRegularOrSoak({ regular: [OURS_LEADS, APACHE_LEADS], soak: [OURS, OURS_LEADS, APACHE_LEADS] });
 
 const loggedSync = (kinds: ServerKinds, method: string): readonly string[] =>
   kinds.slice(1).includes('apache') ? [method] : [];
@@ -116,7 +116,7 @@ const loggedSync = (kinds: ServerKinds, method: string): readonly string[] =>
 const LARGE_BYTES = 1_000_000;
 
 async function createLargeNode(server: ServerHandle, bytes: number): Promise<void> {
-  await using session = await PlainSession.open(server);
+  await using session = await MinimalZooKeeperSession.open(server);
   await session.create('/large', 'x'.repeat(bytes));
 }
 
@@ -140,7 +140,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a returning member', () => {
 
       await learner.kill();
       // The leader keeps only 500 transactions in memory. With more, it must read the DIFF from its log.
-      await createZnodesOnServer(leader, '/many', pickForSuite({ regular: 600, soak: 1500 }));
+      await createZnodesOnServer(leader, '/many', pickRegularOrSoak({ regular: 600, soak: 1500 }));
       expect(await restartAndReadSyncMethods(servers)).toEqual(loggedSync(kinds, 'DIFF'));
 
       expect(await restartAndReadSyncMethods(servers)).toEqual(loggedSync(kinds, 'DIFF'));
@@ -152,7 +152,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a returning member', () => {
     ...CASES.map(([name, kinds]) => [`${name}: what only a lost leader had is cut off`, kinds, false] as const),
     // In these cases the leader must choose SNAP instead of TRUNC. The regular suite tests only our leader, because the
     // test above already covers our learner receiving a SNAP.
-    ...pickForSuite({ regular: [OURS_LEADS], soak: CASES }).map(
+    ...pickRegularOrSoak({ regular: [OURS_LEADS], soak: CASES }).map(
       ([name, kinds]) => [`${name}: what only a lost leader had gives way to what came after`, kinds, true] as const,
     ),
   ])('%s', async (_name, kinds, writeMeanwhile) => {
@@ -171,7 +171,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a returning member', () => {
     expect(await restartAndReadSyncMethods(servers)).toEqual(loggedSync(kinds, 'DIFF'));
   });
 
-  test.each(pickForSuite({ regular: [APACHE_LEADS], soak: [OURS, APACHE_LEADS] }))(
+  test.each(pickRegularOrSoak({ regular: [APACHE_LEADS], soak: [OURS, APACHE_LEADS] }))(
     '%s: requests a SNAP when all its snapshots contain transactions that must be truncated',
     async (_name, kinds) => {
       await using servers = await startEnsemble(kinds);

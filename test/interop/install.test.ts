@@ -15,7 +15,7 @@ import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/p
 import { logInToWebHost } from '../support/web-page.ts';
 import { restoreExtraCaCertificates } from '../support/registry.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { pickForSuite, isSoak } from '../support/soak.ts';
+import { pickRegularOrSoak, isSoak } from '../support/soak.ts';
 
 const REPOSITORY = fileURLToPath(new URL('../..', import.meta.url));
 const NODE_22 = '22.24.0';
@@ -123,7 +123,7 @@ describeWithPrerequisites(['registry'], 'installation with npm', () => {
     expect(run('git', ['status', '--porcelain', 'package.json'], checkout)).toBe('');
   });
 
-  test.each(pickForSuite({ regular: ['11'], soak: ['11', '12'] }))(
+  test.each(pickRegularOrSoak({ regular: ['11'], soak: ['11', '12'] }))(
     'after npm %s installs the tarball, serve, ensemble, export and import work',
     async (npm) => {
       const prefix = createEmptyDir(`packed-${npm}`);

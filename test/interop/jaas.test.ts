@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
-import { JAAS_PROPERTIES, JAAS_SAMPLES } from '../support/jaas-samples.ts';
+import { JAAS_SAMPLE_JVM_OPTION, JAAS_SAMPLES } from '../support/jaas-samples.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
 
@@ -20,7 +20,7 @@ describeWithPrerequisites(['java'], 'the JAAS samples', () => {
       return file;
     });
     const program = fileURLToPath(new URL('../support/JaasLogins.java', import.meta.url));
-    const args = ['-XX:TieredStopAtLevel=1', JAAS_PROPERTIES, program, ...files];
+    const args = ['-XX:TieredStopAtLevel=1', JAAS_SAMPLE_JVM_OPTION, program, ...files];
     const { stdout } = await promisify(execFile)(requirePrerequisites('java').java.command, args);
     const logins = stdout
       .trim()

@@ -9,7 +9,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { guardProcess, removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
+import { killChildOnExit, removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { requirePrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 
@@ -152,7 +152,7 @@ function runSuiteProcess(
   const { python } = requirePrerequisites('kazoo').kazoo;
   const env = { ...process.env, ZOOKEEPER_VERSION: '3.8.0', PYTHONDONTWRITEBYTECODE: '1' };
   const child = spawn(python, ['-u', SUITE_SCRIPT, ...args], { stdio: ['pipe', 'pipe', 'pipe'], env });
-  guardProcess(child);
+  killChildOnExit(child);
   let stderrTail = '';
   child.stderr.setEncoding('utf8').on('data', (text: string) => {
     stderrTail = (stderrTail + text).slice(-4_000);

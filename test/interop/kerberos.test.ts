@@ -14,7 +14,7 @@ import { createNodeTcpTransport } from '../../src/platform/network/node-transpor
 import { spawnCli } from '../e2e/cli-process.ts';
 import { startBastion } from '../support/bastion.ts';
 import { TestCertificateAuthority } from '../support/certificates.ts';
-import { freePort } from '../support/ports.ts';
+import { pickFreePort } from '../support/ports.ts';
 import {
   formatKrb5Conf,
   KERBEROS_REALM,
@@ -42,7 +42,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kerberos', 'openssl', 'sshd'], 
     realm.kinit();
     realm.kinit('short', '2s');
     ca = new TestCertificateAuthority();
-    securePort = await freePort();
+    securePort = await pickFreePort();
     const stores = createPemStoreConfig(ca, ca.issue({ subject: '/CN=server', names: 'DNS:localhost' }));
     [server, skewedServer] = await Promise.all([
       startKerberosServer(realm, {
@@ -78,7 +78,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kerberos', 'openssl', 'sshd'], 
   });
 
   test('logs in with a keytab and a separate krb5.conf, and leaves no ticket cache', async () => {
-    writeFileSync(realm.file('closed.conf'), formatKrb5Conf(await freePort()));
+    writeFileSync(realm.file('closed.conf'), formatKrb5Conf(await pickFreePort()));
     const env = { KRB5CCNAME: realm.file('untouched'), KRB5_CONFIG: realm.file('closed.conf') };
     expect(await tryRead(['--keytab', realm.file('anna.keytab'), '--krb5-conf', realm.env.KRB5_CONFIG], env)).toBe(
       'read',

@@ -17,8 +17,8 @@ import { spawnCli } from '../e2e/cli-process.ts';
 import { getFastStartJvmOptions } from '../support/apache.ts';
 import { createLocalEnsembleOptions } from '../support/local-ensemble-options.ts';
 import {
-  guardPid,
-  guardProcess,
+  killPidOnExit,
+  killChildOnExit,
   removeTemporaryDirectory,
   createTemporaryDirectory,
 } from '../support/process-guard.ts';
@@ -67,7 +67,7 @@ async function endApp(): Promise<void> {
 
 async function createEnsemble(api: Api, options: Partial<LocalEnsembleOptions>): Promise<LocalEnsembleInfo> {
   const ensemble = await api.call('localEnsemble.create', createLocalEnsembleOptions(options));
-  for (const pid of listPids(ensemble)) guardReleases.push(guardPid(pid));
+  for (const pid of listPids(ensemble)) guardReleases.push(killPidOnExit(pid));
   return ensemble;
 }
 
@@ -122,7 +122,7 @@ test.each([
     expect(killed.servers[0]).toMatchObject({ state: 'killed', pid: null });
     expect(await isAlive(first!)).toBe(false);
     const restarted = await after.call('localEnsemble.restartServer', { labId: stays.labId, serverId: 2 });
-    for (const pid of listPids(restarted)) guardReleases.push(guardPid(pid));
+    for (const pid of listPids(restarted)) guardReleases.push(killPidOnExit(pid));
     expect(restarted.servers[1]!.pid).not.toBe(second);
     const stopped = await after.call('localEnsemble.stop', { labId: stays.labId });
     expect(stopped).toMatchObject({ state: 'stopped', failure: null });
@@ -172,7 +172,7 @@ test('a server that died while the app was closed shows as stopped, and a proces
     ['-e', 'console.log("up"); setInterval(() => {}, 1e6)', '--', join(ensemble.dataDir, 'server-1', 'zoo.cfg')],
     { stdio: ['ignore', 'pipe', 'ignore'] },
   );
-  guardProcess(other);
+  killChildOnExit(other);
   await once(other.stdout, 'data');
   writeFileSync(file, JSON.stringify({ ...record, pid: other.pid }));
   const again = await launchApp();
@@ -181,7 +181,7 @@ test('a server that died while the app was closed shows as stopped, and a proces
     servers: [{ state: 'stopped', pid: null }],
   });
   const started = await again.call('localEnsemble.start', { labId: ensemble.labId });
-  for (const pid of listPids(started)) guardReleases.push(guardPid(pid));
+  for (const pid of listPids(started)) guardReleases.push(killPidOnExit(pid));
   await again.call('localEnsemble.stop', { labId: ensemble.labId });
   expect(await isAlive(other.pid ?? 0)).toBe(true);
   other.kill('SIGKILL');
@@ -226,7 +226,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'Apache ZooKeeper', () => {
       state: 'stopped',
     });
     const java = await api.call('localEnsemble.start', { labId });
-    for (const pid of listPids(java)) guardReleases.push(guardPid(pid));
+    for (const pid of listPids(java)) guardReleases.push(killPidOnExit(pid));
     expect(
       (await Promise.all(listPids(java).map((pid) => queryProcessInfo(pid)))).every((info) =>
         info?.command.includes('QuorumPeerMain'),
@@ -257,7 +257,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'Apache ZooKeeper', () => {
       engine: 'embedded',
     });
     const embedded = await last.call('localEnsemble.start', { labId });
-    for (const pid of listPids(embedded)) guardReleases.push(guardPid(pid));
+    for (const pid of listPids(embedded)) guardReleases.push(killPidOnExit(pid));
     const opened = await last.call('connections.open', { profileId });
     await waitForValue('connected', async () =>
       (await last.call('connections.list', {})).some((each) => each.state === 'connected'),

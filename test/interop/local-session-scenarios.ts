@@ -9,7 +9,7 @@ import {
 } from './ensemble-scenario-context.ts';
 import { mergeExpiryBuckets } from './ensemble-support.ts';
 import type { EnsembleScenario } from './ensemble-scenarios.ts';
-import { requestBody, ENCODED_OPEN_ACL, type RecordingClient } from './server-scenario.ts';
+import { requestBodyEncoders, ENCODED_OPEN_ACL, type RecordingClient } from './server-scenario.ts';
 
 const CREATE = 1;
 const DELETE = 2;
@@ -44,7 +44,7 @@ const expectSessionCounts = async (
  */
 async function catchUp(context: EnsembleScenarioContext, client: RecordingClient): Promise<void> {
   await context.waitForSync();
-  await client.request(SYNC, requestBody.path('/'));
+  await client.request(SYNC, requestBodyEncoders.path('/'));
 }
 
 async function createUseAndClose(
@@ -55,60 +55,60 @@ async function createUseAndClose(
   const client = await context.openSession('a', role);
   await expectSessionCounts(context, role, 1, 0);
   await expectSessionCounts(context, other, 0, 0);
-  await client.request(CREATE, requestBody.create('/p', 'x'));
-  await client.request(SET, requestBody.setData('/p', 'y'));
-  await client.request(GET, requestBody.read('/p', true));
-  await client.request(MULTI, requestBody.multi([2, requestBody.delete('/p')], [1, requestBody.create('/q', 'z')]));
-  await client.request(EPHEMERALS, requestBody.path('/'));
+  await client.request(CREATE, requestBodyEncoders.create('/p', 'x'));
+  await client.request(SET, requestBodyEncoders.setData('/p', 'y'));
+  await client.request(GET, requestBodyEncoders.read('/p', true));
+  await client.request(MULTI, requestBodyEncoders.multi([2, requestBodyEncoders.delete('/p')], [1, requestBodyEncoders.create('/q', 'z')]));
+  await client.request(EPHEMERALS, requestBodyEncoders.path('/'));
   await expectSessionCounts(context, role, 1, 0);
   await client.request(CLOSE);
   await client.waitForClose();
   await expectSessionCounts(context, role, 0, 0);
   const after = await context.openSession('b', other);
   await catchUp(context, after);
-  await after.request(DELETE, requestBody.delete('/q'));
+  await after.request(DELETE, requestBodyEncoders.delete('/q'));
 }
 
 const UNREADABLE_MULTI = 'multi with an unknown flag';
 
 /** Different requests for an ephemeral znode. Only some of them upgrade a local session to a global one. */
 const EPHEMERAL_REQUESTS: readonly (readonly [string, number, Uint8Array])[] = [
-  ['create', CREATE, requestBody.create('/e', 'x', EPHEMERAL)],
-  ['create2', CREATE2, requestBody.create('/e', 'x', EPHEMERAL)],
-  ['sequential', CREATE, requestBody.create('/e-', 'x', EPHEMERAL_SEQUENTIAL)],
-  ['below nothing', CREATE, requestBody.create('/none/e', 'x', EPHEMERAL)],
-  ['without an ACL', CREATE, requestBody.create('/e', 'x', EPHEMERAL, jute.vector([]))],
-  ['an unknown flag', CREATE, requestBody.create('/e', 'x', 99)],
+  ['create', CREATE, requestBodyEncoders.create('/e', 'x', EPHEMERAL)],
+  ['create2', CREATE2, requestBodyEncoders.create('/e', 'x', EPHEMERAL)],
+  ['sequential', CREATE, requestBodyEncoders.create('/e-', 'x', EPHEMERAL_SEQUENTIAL)],
+  ['below nothing', CREATE, requestBodyEncoders.create('/none/e', 'x', EPHEMERAL)],
+  ['without an ACL', CREATE, requestBodyEncoders.create('/e', 'x', EPHEMERAL, jute.vector([]))],
+  ['an unknown flag', CREATE, requestBodyEncoders.create('/e', 'x', 99)],
   // Skip the truncated request on later Apache releases. Their leader proposes the resulting error with a zxid that is
   // already in use, and the ensemble then stops replying to writes.
   ...(installedApacheHasChange('unreadableWithoutZxid')
     ? []
-    : [['cut off', CREATE, requestBody.create('/e', 'x', EPHEMERAL).subarray(0, 12)] as const]),
-  ['createTTL', CREATE_TTL, requestBody.createTtl('/e', 5n, EPHEMERAL)],
-  ['createContainer', CREATE_CONTAINER, requestBody.create('/e', 'x', EPHEMERAL)],
+    : [['cut off', CREATE, requestBodyEncoders.create('/e', 'x', EPHEMERAL).subarray(0, 12)] as const]),
+  ['createTTL', CREATE_TTL, requestBodyEncoders.createTtl('/e', 5n, EPHEMERAL)],
+  ['createContainer', CREATE_CONTAINER, requestBodyEncoders.create('/e', 'x', EPHEMERAL)],
   [
     'multi',
     MULTI,
-    requestBody.multi(
-      [1, requestBody.create('/m', 'x')],
-      [1, requestBody.create('/m/e', 'x', 0)],
-      [1, requestBody.create('/e', 'x', EPHEMERAL)],
-      [2, requestBody.delete('/m/e')],
-      [2, requestBody.delete('/m')],
+    requestBodyEncoders.multi(
+      [1, requestBodyEncoders.create('/m', 'x')],
+      [1, requestBodyEncoders.create('/m/e', 'x', 0)],
+      [1, requestBodyEncoders.create('/e', 'x', EPHEMERAL)],
+      [2, requestBodyEncoders.delete('/m/e')],
+      [2, requestBodyEncoders.delete('/m')],
     ),
   ],
-  ['multi of create2', MULTI, requestBody.multi([15, requestBody.create('/e', 'x', EPHEMERAL)])],
+  ['multi of create2', MULTI, requestBodyEncoders.multi([15, requestBodyEncoders.create('/e', 'x', EPHEMERAL)])],
   [
     'multi that fails before',
     MULTI,
-    requestBody.multi([2, requestBody.delete('/none')], [1, requestBody.create('/e', 'x', EPHEMERAL)]),
+    requestBodyEncoders.multi([2, requestBodyEncoders.delete('/none')], [1, requestBodyEncoders.create('/e', 'x', EPHEMERAL)]),
   ],
   [
     'multi that fails behind',
     MULTI,
-    requestBody.multi([1, requestBody.create('/e', 'x', EPHEMERAL)], [13, requestBody.delete('/none', 1)]),
+    requestBodyEncoders.multi([1, requestBodyEncoders.create('/e', 'x', EPHEMERAL)], [13, requestBodyEncoders.delete('/none', 1)]),
   ],
-  ['multi without one', MULTI, requestBody.multi([1, requestBody.create('/m', 'x')], [2, requestBody.delete('/m')])],
+  ['multi without one', MULTI, requestBodyEncoders.multi([1, requestBodyEncoders.create('/m', 'x')], [2, requestBodyEncoders.delete('/m')])],
   // Skip this request on older Apache releases. They fail only the operation that has the unknown flag, while later
   // releases fail the whole multi.
   ...(installedApacheHasChange('create2InMulti')
@@ -116,7 +116,7 @@ const EPHEMERAL_REQUESTS: readonly (readonly [string, number, Uint8Array])[] = [
         [
           UNREADABLE_MULTI,
           MULTI,
-          requestBody.multi([1, requestBody.create('/m', 'x', 99)], [1, requestBody.create('/e', 'x', EPHEMERAL)]),
+          requestBodyEncoders.multi([1, requestBodyEncoders.create('/m', 'x', 99)], [1, requestBodyEncoders.create('/e', 'x', EPHEMERAL)]),
         ] as const,
       ]
     : []),
@@ -130,11 +130,11 @@ const createEphemeralScenario = ([name, type, body]: (typeof EPHEMERAL_REQUESTS)
     if (name === UNREADABLE_MULTI && role === 'leader') return;
     const client = await context.openSession('a', role);
     await client.request(type, body);
-    await client.request(EPHEMERALS, requestBody.path('/'));
+    await client.request(EPHEMERALS, requestBodyEncoders.path('/'));
     await client.request(type, body);
     const reader = await context.openSession('b', other);
     await catchUp(context, reader);
-    await reader.request(EXISTS, requestBody.read('/e'));
+    await reader.request(EXISTS, requestBodyEncoders.read('/e'));
     const global = /zk_global_sessions (\d)/;
     context.record(
       `${role}: ${global.exec((await context.getServer(role).fourLetterWord('mntr')).replaceAll('\t', ' '))?.[0]}`,
@@ -142,7 +142,7 @@ const createEphemeralScenario = ([name, type, body]: (typeof EPHEMERAL_REQUESTS)
     await client.request(CLOSE);
     await client.waitForClose();
     await catchUp(context, reader);
-    await reader.request(EXISTS, requestBody.read('/e'));
+    await reader.request(EXISTS, requestBodyEncoders.read('/e'));
   },
 });
 
@@ -154,11 +154,11 @@ async function pipelineAfterUpgrade(context: EnsembleScenarioContext, role: Ense
   const client = await context.openSession('a', role);
   const types = [CREATE, CREATE, GET, CREATE, EXISTS, CLOSE];
   const bodies = [
-    requestBody.create('/p', 'x'),
-    requestBody.create('/p/e', 'x', EPHEMERAL),
-    requestBody.read('/p/e'),
-    requestBody.create('/p/f', 'x', EPHEMERAL),
-    requestBody.read('/p'),
+    requestBodyEncoders.create('/p', 'x'),
+    requestBodyEncoders.create('/p/e', 'x', EPHEMERAL),
+    requestBodyEncoders.read('/p/e'),
+    requestBodyEncoders.create('/p/f', 'x', EPHEMERAL),
+    requestBodyEncoders.read('/p'),
     Buffer.alloc(0),
   ];
   types.forEach((type, index) => client.send(type, bodies[index]));
@@ -166,8 +166,8 @@ async function pipelineAfterUpgrade(context: EnsembleScenarioContext, role: Ense
   await client.waitForClose();
   await expectSessionCounts(context, role, 0, 0);
   const after = await context.openSession('b', role);
-  await after.request(EXISTS, requestBody.read('/p/e'));
-  await after.request(DELETE, requestBody.delete('/p'));
+  await after.request(EXISTS, requestBodyEncoders.read('/p/e'));
+  await after.request(DELETE, requestBodyEncoders.delete('/p'));
 }
 
 /** Shows that a local session can be resumed only on the server that created it. */
@@ -180,13 +180,13 @@ async function resumeLocalSession(
   first.raw.destroy();
   await first.raw.closed;
   const again = await context.resumeSession(first, role);
-  await again.request(EXISTS, requestBody.read('/'));
+  await again.request(EXISTS, requestBodyEncoders.read('/'));
   const elsewhere = await context.resumeSession(first, other);
   await elsewhere.waitForClose();
-  await again.request(EXISTS, requestBody.read('/'));
+  await again.request(EXISTS, requestBodyEncoders.read('/'));
   const takeover = await context.resumeSession(first, role);
   await again.waitForClose();
-  await takeover.request(EXISTS, requestBody.read('/'));
+  await takeover.request(EXISTS, requestBodyEncoders.read('/'));
 }
 
 /** Shows that a session can move to another server once it has been upgraded from local to global. */
@@ -196,18 +196,18 @@ async function moveUpgradedSession(
   other: EnsembleScenarioRole,
 ): Promise<void> {
   const first = await context.openSession('a', role);
-  await first.request(CREATE, requestBody.create('/e', 'x', EPHEMERAL));
+  await first.request(CREATE, requestBodyEncoders.create('/e', 'x', EPHEMERAL));
   await context.waitForSync();
   const moved = await context.resumeSession(first, other);
-  await moved.request(EPHEMERALS, requestBody.path('/'));
-  first.send(SET, requestBody.setData('/e', 'from the old place'));
+  await moved.request(EPHEMERALS, requestBodyEncoders.path('/'));
+  first.send(SET, requestBodyEncoders.setData('/e', 'from the old place'));
   await first.waitForClose();
-  await moved.request(SET, requestBody.setData('/e', 'from the new one'));
+  await moved.request(SET, requestBodyEncoders.setData('/e', 'from the new one'));
   const back = await context.resumeSession(first, role);
-  moved.send(CREATE2, requestBody.create('/f', 'x', EPHEMERAL));
+  moved.send(CREATE2, requestBodyEncoders.create('/f', 'x', EPHEMERAL));
   await moved.waitForClose();
   await catchUp(context, back);
-  await back.request(GET, requestBody.read('/e'));
+  await back.request(GET, requestBodyEncoders.read('/e'));
   await back.request(CLOSE);
   await back.waitForClose();
   await context.waitForSync();
@@ -222,7 +222,7 @@ async function resumeWithWrongPassword(context: EnsembleScenarioContext, role: E
   await impostor.waitForClose();
   await client.waitForClose();
   const again = await context.resumeSession(client, role);
-  await again.request(EXISTS, requestBody.read('/'));
+  await again.request(EXISTS, requestBodyEncoders.read('/'));
 }
 
 /** Shows that a local session expires on its own server, without any transaction. */
@@ -233,7 +233,7 @@ async function expireLocalSession(
 ): Promise<void> {
   const lost = await context.openSession('lost', role);
   const survivor = await context.openSession('kept', role);
-  await survivor.request(GET, requestBody.read('/', true));
+  await survivor.request(GET, requestBodyEncoders.read('/', true));
   lost.raw.destroy();
   await expectSessionCounts(context, role, 2, 0);
   // The session gets its short timeout only now, so that it cannot expire before it has been counted.
@@ -242,7 +242,7 @@ async function expireLocalSession(
   await context.waitForSync();
   const back = await context.resumeSession(lost, role);
   await back.waitForClose();
-  await survivor.request(EXISTS, requestBody.read('/'));
+  await survivor.request(EXISTS, requestBodyEncoders.read('/'));
   await expectSessionCounts(context, other, 0, 0);
 }
 
@@ -253,13 +253,13 @@ async function expireUpgradedSession(
   other: EnsembleScenarioRole,
 ): Promise<void> {
   const lost = await context.openSession('lost', role, { timeoutMs: EXPIRING_SESSION_TIMEOUT_MS });
-  await lost.request(CREATE, requestBody.create('/e', 'x', EPHEMERAL));
+  await lost.request(CREATE, requestBodyEncoders.create('/e', 'x', EPHEMERAL));
   await expectSessionCounts(context, role, 0, 1);
   lost.raw.destroy();
   await expectSessionCounts(context, role, 0, 0);
   const reader = await context.openSession('b', other);
   await catchUp(context, reader);
-  await reader.request(EXISTS, requestBody.read('/e'));
+  await reader.request(EXISTS, requestBodyEncoders.read('/e'));
   await context.waitForSync();
   const back = await context.resumeSession(lost, role);
   await back.waitForClose();
@@ -269,7 +269,7 @@ async function expireUpgradedSession(
 async function recordDump(context: EnsembleScenarioContext, role: EnsembleScenarioRole): Promise<void> {
   const local = await context.openSession('a', role);
   const global = await context.openSession('b', role);
-  await global.request(CREATE, requestBody.create('/e', 'x', EPHEMERAL, ENCODED_OPEN_ACL));
+  await global.request(CREATE, requestBodyEncoders.create('/e', 'x', EPHEMERAL, ENCODED_OPEN_ACL));
   await context.waitForSync();
   const text = await context.getServer(role).fourLetterWord('dump');
   const names = new Map([

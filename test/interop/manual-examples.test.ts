@@ -11,7 +11,7 @@ import { createNodeLogFolder } from '../../src/platform/transfer/log-folder.ts';
 import { toAccessForm, formToAccessSettings } from '../../src/app/view/components/connection/access-form.ts';
 import { startEmbeddedEnsemble, startEmbeddedStandalone } from '../support/embedded.ts';
 import { createManualSandbox, type ManualSandbox } from '../support/manual/sandbox.ts';
-import { findExpectationKey, MANUAL_EXPECTATIONS } from '../support/manual/expected.ts';
+import { findManualCommandPrefix, MANUAL_COMMAND_EXPECTATIONS } from '../support/manual/expected.ts';
 import {
   findFirstCodeBlock,
   MANUAL_CODE_BLOCKS,
@@ -21,7 +21,7 @@ import {
   type ManualCodeBlock,
 } from '../support/manual/pages.ts';
 import { startManualFixtures, type ManualFixtures } from '../support/manual/fixtures.ts';
-import { freePort } from '../support/ports.ts';
+import { pickFreePort } from '../support/ports.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 
 /** Masks the parts of an output line that differ between runs: addresses, ids, times, folders and column widths. */
@@ -38,7 +38,7 @@ const normalizeLine = (line: string): string =>
 async function runCommands(sandbox: ManualSandbox, block: ManualCodeBlock): Promise<void> {
   expect(extractShellCommands(block)).not.toEqual([]);
   for (const { line, prints } of extractShellCommands(block)) {
-    const expected = MANUAL_EXPECTATIONS[findExpectationKey(line) ?? ''] ?? expect.unreachable(`no row for: ${line}`);
+    const expected = MANUAL_COMMAND_EXPECTATIONS[findManualCommandPrefix(line) ?? ''] ?? expect.unreachable(`no row for: ${line}`);
     if ('why' in expected) {
       sandbox.write('line.sh', line);
       await sandbox.run('bash -n line.sh');
@@ -53,7 +53,7 @@ async function runCommands(sandbox: ManualSandbox, block: ManualCodeBlock): Prom
 /** Writes a session record, as if the app had seen the client that docs/sessions.md looks up. */
 async function rememberSession({
   folder,
-  standIns: {
+  fixtures: {
     server: { connectString: server },
   },
 }: ManualSandbox): Promise<void> {
@@ -74,9 +74,9 @@ async function rememberSession({
  * Starts servers with these zoo.cfg lines, but with their own directory and ports, and checks that they accept a write.
  */
 async function runZooCfg(sandbox: ManualSandbox, text: string): Promise<void> {
-  const lines = sandbox.standIns
+  const lines = sandbox.fixtures
     .substitute(text)
-    .replace('=2281', `=${await freePort()}`)
+    .replace('=2281', `=${await pickFreePort()}`)
     .trim()
     .split('\n');
   const {
@@ -155,7 +155,7 @@ const RUNNERS: Readonly<Record<string, BlockRunner>> = {
   async rules(sandbox, { text }) {
     sandbox.write('a.rules', text);
     await sandbox.run('zooscope watch zk1 --rules a.rules --test');
-    expect(sandbox.standIns.posted).toContain('/hooks/abc');
+    expect(sandbox.fixtures.posted).toContain('/hooks/abc');
   },
   // These addresses point to other machines, so do not connect. Only parse them as the connection dialog does.
   addresses(_sandbox, { text }) {

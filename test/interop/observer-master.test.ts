@@ -6,11 +6,11 @@
 import { beforeAll, expect, test } from 'vitest';
 import { TestCertificateAuthority } from '../support/certificates.ts';
 import { startKazoo } from '../support/kazoo.ts';
-import { freePort } from '../support/ports.ts';
+import { pickFreePort } from '../support/ports.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { pickForSuite, isSoak } from '../support/soak.ts';
+import { pickRegularOrSoak, isSoak } from '../support/soak.ts';
 import {
   expectEqualTrees,
   readMntrMetric,
@@ -38,7 +38,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'openssl'], 'observers 
     observers: readonly ServerImplementation[],
     config: ZooCfgEntries = {},
   ): Promise<ServerGroupHandle> {
-    const port = await freePort();
+    const port = await pickFreePort();
     return startEnsembleLedByServer3(
       [...voters, ...observers].map((kind, index) => ({
         kind,
@@ -104,7 +104,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'openssl'], 'observers 
   ])('%s catches up after few and after many missed writes', async (_name, voters, kind) => {
     await using servers = await startEnsemble(voters, [kind]);
     const observer = servers.server(4);
-    for (const count of pickForSuite({ regular: [20, 600], soak: [20, 200, 2000] })) {
+    for (const count of pickRegularOrSoak({ regular: [20, 600], soak: [20, 200, 2000] })) {
       await observer.kill();
       await createZnodesOnServer(await servers.leader(), `/away-${count}`, count);
       await observer.start();

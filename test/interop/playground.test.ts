@@ -3,7 +3,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { PlaygroundClientInfo, PlaygroundClientId } from '../../src/features/playground/contract.ts';
 import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
-import { toBytes } from '../unit/app/service/service-harness.ts';
+import { toUtf8Bytes } from '../unit/app/service/service-harness.ts';
 import { startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
 
 describe('the playground', () => {
@@ -110,7 +110,7 @@ describe('the playground', () => {
       connectionId,
       path: '/words',
       kind: 'persistent',
-      data: toBytes('ten'),
+      data: toUtf8Bytes('ten'),
       acl: null,
       ttlMs: null,
       parents: false,

@@ -14,8 +14,8 @@ import { readLearnerPacket, type LearnerPacket } from '../../src/core/wire/quoru
 import { PEER_STATE } from '../../src/core/wire/quorum/notification.ts';
 import { QuorumPacketDecoder } from '../../src/core/wire/quorum/quorum-packet.ts';
 import { apacheLauncher } from '../support/apache.ts';
-import { startElectionHost } from '../support/election-host.ts';
-import { freePorts } from '../support/ports.ts';
+import { startElectionOnlyPeer } from '../support/election-host.ts';
+import { pickFreePorts } from '../support/ports.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { createServerProcess, type ServerHandle } from '../support/server-process.ts';
@@ -37,7 +37,7 @@ async function prepareFixture(
   ours: bigint,
   config: Readonly<Record<string, string>> = {},
 ): Promise<ElectionFixture> {
-  const ports = await freePorts(sids.length * 3);
+  const ports = await pickFreePorts(sids.length * 3);
   const membership = createMembership(
     sids.map((sid, i) => ({
       sid,
@@ -122,7 +122,7 @@ const stub = { lastZxid: 0n, currentEpoch: 0n };
 describeWithPrerequisites(['java', 'zookeeper'], 'our voter among Apache servers', () => {
   test('with the lowest id, votes for the highest id and reports the result to a late server', async () => {
     await using fixture = await prepareFixture([1n, 2n, 3n], 1n);
-    await using ours = await startElectionHost({ sid: 1n, membership: fixture.membership });
+    await using ours = await startElectionOnlyPeer({ sid: 1n, membership: fixture.membership });
     // These two voters form a quorum, so the result does not depend on how fast server 2 starts.
     await fixture.apache(3n).start({ waitServing: false });
     ours.startElection(stub);
@@ -147,7 +147,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'our voter among Apache servers
   test('joins an established leader when it starts late, and votes again when that leader is killed', async () => {
     await using fixture = await prepareFixture([1n, 2n, 3n], 1n);
     await Promise.all([2n, 3n].map((sid) => fixture.apache(sid).start()));
-    await using ours = await startElectionHost({ sid: 1n, membership: fixture.membership });
+    await using ours = await startElectionOnlyPeer({ sid: 1n, membership: fixture.membership });
     ours.startElection(stub);
     const first = await ours.waitForOutcome();
     expect([first.state, first.vote.leader, first.vote.peerEpoch]).toEqual([PEER_STATE.following, 3n, 1n]);
@@ -181,7 +181,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'our voter among Apache servers
       );
     }).listen(quorumPort, host);
     try {
-      await using machine = await startElectionHost({ sid: ours, membership: fixture.membership });
+      await using machine = await startElectionOnlyPeer({ sid: ours, membership: fixture.membership });
       await Promise.all([1n, 33n].map((sid) => fixture.apache(sid).start({ waitServing: false })));
       machine.startElection({ lastZxid: 0x3_0000_0007n, currentEpoch: 3n });
       const outcome = await machine.waitForOutcome();
@@ -208,7 +208,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'our voter among Apache servers
   test('completes an election with multiAddress enabled', async () => {
     await using fixture = await prepareFixture([1n, 2n, 3n], 3n, { 'multiAddress.enabled': 'true' });
     await Promise.all([1n, 2n].map((sid) => fixture.apache(sid).start()));
-    await using ours = await startElectionHost({ sid: 3n, membership: fixture.membership, multiAddress: true });
+    await using ours = await startElectionOnlyPeer({ sid: 3n, membership: fixture.membership, multiAddress: true });
     ours.startElection(stub);
     const outcome = await ours.waitForOutcome();
     expect([outcome.state, outcome.vote.leader]).toEqual([PEER_STATE.following, 2n]);

@@ -3,61 +3,61 @@
  * must produce the same transcripts.
  */
 
-import { requestBody, ENCODED_OPEN_ACL, type ScenarioRecorder, type RecordingClient } from './server-scenario.ts';
+import { requestBodyEncoders, ENCODED_OPEN_ACL, type ScenarioRecorder, type RecordingClient } from './server-scenario.ts';
 import { jute } from '../support/raw-client.ts';
 
 const WRITES: readonly (readonly [string, number, Uint8Array])[] = [
-  ['create', 1, requestBody.create('/new', 'x')],
-  ['create, ephemeral', 1, requestBody.create('/new', 'x', 1)],
+  ['create', 1, requestBodyEncoders.create('/new', 'x')],
+  ['create, ephemeral', 1, requestBodyEncoders.create('/new', 'x', 1)],
   ['create without a body', 1, Buffer.alloc(0)],
-  ['delete', 2, requestBody.delete('/r/a')],
-  ['setData', 5, requestBody.setData('/r/a', 'y')],
-  ['setACL', 7, requestBody.setAcl('/r/a', ENCODED_OPEN_ACL)],
-  ['sync', 9, requestBody.path('/r')],
-  ['check', 13, requestBody.pathInt('/r/a', 0)],
-  ['multi', 14, requestBody.multi([5, requestBody.setData('/r/a', 'y')])],
-  ['multi that only checks', 14, requestBody.multi([13, requestBody.pathInt('/r/a', 0)])],
-  ['create2', 15, requestBody.create('/new', 'x')],
+  ['delete', 2, requestBodyEncoders.delete('/r/a')],
+  ['setData', 5, requestBodyEncoders.setData('/r/a', 'y')],
+  ['setACL', 7, requestBodyEncoders.setAcl('/r/a', ENCODED_OPEN_ACL)],
+  ['sync', 9, requestBodyEncoders.path('/r')],
+  ['check', 13, requestBodyEncoders.pathInt('/r/a', 0)],
+  ['multi', 14, requestBodyEncoders.multi([5, requestBodyEncoders.setData('/r/a', 'y')])],
+  ['multi that only checks', 14, requestBodyEncoders.multi([13, requestBodyEncoders.pathInt('/r/a', 0)])],
+  ['create2', 15, requestBodyEncoders.create('/new', 'x')],
   ['reconfig', 16, Buffer.concat([jute.string(null), jute.string(null), jute.string(null), jute.long(-1n)])],
-  ['createContainer', 19, requestBody.create('/new', 'x', 4)],
-  ['deleteContainer', 20, requestBody.path('/r/a')],
-  ['createTTL', 21, requestBody.createTtl('/new', 1000n)],
+  ['createContainer', 19, requestBodyEncoders.create('/new', 'x', 4)],
+  ['deleteContainer', 20, requestBodyEncoders.path('/r/a')],
+  ['createTTL', 21, requestBodyEncoders.createTtl('/new', 1000n)],
 ];
 
 const READS: readonly (readonly [string, number, Uint8Array])[] = [
-  ['exists', 3, requestBody.read('/r/a', true)],
-  ['exists of nothing', 3, requestBody.read('/new', true)],
-  ['getData', 4, requestBody.read('/r/a', true)],
-  ['getData of nothing', 4, requestBody.read('/new')],
-  ['getACL', 6, requestBody.path('/r/a')],
-  ['getChildren', 8, requestBody.read('/r', true)],
-  ['getChildren2', 12, requestBody.read('/r', true)],
+  ['exists', 3, requestBodyEncoders.read('/r/a', true)],
+  ['exists of nothing', 3, requestBodyEncoders.read('/new', true)],
+  ['getData', 4, requestBodyEncoders.read('/r/a', true)],
+  ['getData of nothing', 4, requestBodyEncoders.read('/new')],
+  ['getACL', 6, requestBodyEncoders.path('/r/a')],
+  ['getChildren', 8, requestBodyEncoders.read('/r', true)],
+  ['getChildren2', 12, requestBodyEncoders.read('/r', true)],
   ['ping', 11, Buffer.alloc(0)],
-  ['checkWatches', 17, requestBody.pathInt('/r', 1)],
-  ['removeWatches', 18, requestBody.pathInt('/r', 1)],
-  ['removeWatches again', 18, requestBody.pathInt('/r', 1)],
+  ['checkWatches', 17, requestBodyEncoders.pathInt('/r', 1)],
+  ['removeWatches', 18, requestBodyEncoders.pathInt('/r', 1)],
+  ['removeWatches again', 18, requestBodyEncoders.pathInt('/r', 1)],
   [
     'multiRead',
     22,
-    requestBody.multi([4, requestBody.read('/r/a')], [8, requestBody.read('/r')], [4, requestBody.read('/none')]),
+    requestBodyEncoders.multi([4, requestBodyEncoders.read('/r/a')], [8, requestBodyEncoders.read('/r')], [4, requestBodyEncoders.read('/none')]),
   ],
-  ['setWatches', 101, requestBody.setWatches(0n, ['/r/a'], ['/r/a'], ['/none'])],
-  ['getEphemerals', 103, requestBody.path('/')],
-  ['getAllChildrenNumber', 104, requestBody.path('/r')],
-  ['setWatches2', 105, requestBody.setWatches(1n << 40n, ['/r/a'], [], [], ['/r'], ['/r/b'])],
-  ['addWatch', 106, requestBody.pathInt('/r', 0)],
+  ['setWatches', 101, requestBodyEncoders.setWatches(0n, ['/r/a'], ['/r/a'], ['/none'])],
+  ['getEphemerals', 103, requestBodyEncoders.path('/')],
+  ['getAllChildrenNumber', 104, requestBodyEncoders.path('/r')],
+  ['setWatches2', 105, requestBodyEncoders.setWatches(1n << 40n, ['/r/a'], [], [], ['/r'], ['/r/b'])],
+  ['addWatch', 106, requestBodyEncoders.pathInt('/r', 0)],
   ['whoAmI', 107, Buffer.alloc(0)],
 ];
 
 /** Sends every write and read operation in one read-only session. */
-export async function sendEveryOperation(recorder: ScenarioRecorder): Promise<void> {
+export async function sendEveryOperationInReadOnlySession(recorder: ScenarioRecorder): Promise<void> {
   const client = await recorder.openSession('reader', { readOnly: true });
   for (const [name, type, body] of [...WRITES, ...READS]) {
     client.record(name);
     await client.request(type, body, type === 11 ? -2 : undefined);
   }
   client.record('auth');
-  await client.request(100, requestBody.auth('digest', 'bob:bobsecret'), -4);
+  await client.request(100, requestBodyEncoders.auth('digest', 'bob:bobsecret'), -4);
   await client.request(107);
   client.record('close');
   await client.request(-11);
@@ -82,7 +82,7 @@ export async function resumeReadOnlySession(recorder: ScenarioRecorder): Promise
   const { sessionId, password } = first;
   const second = await recorder.openSession('second', { readOnly: true, sessionId, password });
   await first.waitForClose();
-  await second.request(4, requestBody.read('/r/a'));
+  await second.request(4, requestBodyEncoders.read('/r/a'));
   const impostor = await recorder.openSession('thief', { readOnly: true, sessionId, password: Buffer.alloc(16, 1) });
   await impostor.waitForClose();
   await second.waitForClose();
@@ -94,7 +94,7 @@ export async function resumeReadOnlySession(recorder: ScenarioRecorder): Promise
 }
 
 /** Tries to resume a read-only session after the quorum has returned. The ensemble does not know that session. */
-export async function resumeAfterQuorumReturns(
+export async function resumeReadOnlySessionAfterQuorumReturns(
   recorder: ScenarioRecorder,
   { sessionId, password }: RecordingClient,
 ): Promise<void> {

@@ -9,9 +9,9 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import * as library from '../../src/hosts/library/client.ts';
 import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
-import { freePort } from '../support/ports.ts';
+import { pickFreePort } from '../support/ports.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
-import { findMissingFacts, listJsonFacts } from '../support/released-interface/recording.ts';
+import { findMissingReleasedEntries, listJsonShapeEntries } from '../support/released-interface/recording.ts';
 
 const REPOSITORY = join(import.meta.dirname, '../..');
 
@@ -125,17 +125,17 @@ test('each command keeps its exit code, its JSON keys and their types', async ()
   writeFileSync(join(directory, 'wrong.lab'), 'unknown step\n');
   const addresses = new Map([
     ['ZK', servers.connectString],
-    ['CLOSED', `127.0.0.1:${await freePort()}`],
+    ['CLOSED', `127.0.0.1:${await pickFreePort()}`],
   ]);
 
   const facts: string[] = [];
   for (const [index, command] of COMMANDS.entries()) {
     const args = [...command.matchAll(/`([^`]*)`|\S+/g)].map(([arg, quoted]) => quoted ?? arg);
     const { exitCode, stdout } = await runCli(args.map((arg) => addresses.get(arg) ?? arg));
-    const keys = args.includes('--json') ? parseDocuments(stdout).flatMap((value) => listJsonFacts(value)) : [];
+    const keys = args.includes('--json') ? parseDocuments(stdout).flatMap((value) => listJsonShapeEntries(value)) : [];
     facts.push(`#${index} ${command} exits with ${exitCode}`, ...keys.map((key) => `#${index} ${args[0]} ${key}`));
   }
-  expect(findMissingFacts('commands', facts)).toEqual([]);
+  expect(findMissingReleasedEntries('commands', facts)).toEqual([]);
 });
 
 function listMembers(name: string, value: object): string[] {
@@ -163,5 +163,5 @@ test('the objects of zooscope/client keep their members', async () => {
   };
   const lock = await library.takeLock(zk, '/lock');
   const facts = Object.entries(objects).flatMap(([name, value]) => listMembers(name, value));
-  expect(findMissingFacts('objects', [...facts, ...listMembers('lock', lock)])).toEqual([]);
+  expect(findMissingReleasedEntries('objects', [...facts, ...listMembers('lock', lock)])).toEqual([]);
 });

@@ -4,17 +4,17 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { CommandParams } from '../../src/app/contract/contract.ts';
 import { CREATOR_ALL_ACL, OPEN_ACL, formatAcl } from '../../src/core/model/acl.ts';
 import { startApacheStandalone } from '../support/apache.ts';
-import { startCreateFaultProxy, type CreateFaultProxy } from '../support/create-fault-proxy.ts';
+import { startLostCreateRequestProxy, type LostCreateRequestProxy } from '../support/create-fault-proxy.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { toBytes } from '../unit/app/service/service-harness.ts';
+import { toUtf8Bytes } from '../unit/app/service/service-harness.ts';
 import { openTestConsole, type TestConsole } from './console-support.ts';
 import { startInteropApp } from './services-app.ts';
 
 describeWithPrerequisites(['java', 'zookeeper'], 'creating znodes', () => {
   const app = startInteropApp();
   let apache: ServerGroupHandle;
-  let proxy: CreateFaultProxy;
+  let proxy: LostCreateRequestProxy;
   /** The connection under test, logged in as bob. */
   let connectionId: string;
   let bob: TestConsole;
@@ -30,7 +30,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'creating znodes', () => {
       connectionId,
       path,
       kind: 'persistent',
-      data: toBytes('x'),
+      data: toUtf8Bytes('x'),
       acl: null,
       ttlMs: null,
       parents: true,
@@ -53,7 +53,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'creating znodes', () => {
 
   beforeAll(async () => {
     apache = await startApacheStandalone({ config: { maxClientCnxns: '0' } });
-    proxy = await startCreateFaultProxy(Number(apache.connectString.split(':')[1]));
+    proxy = await startLostCreateRequestProxy(Number(apache.connectString.split(':')[1]));
     connectionId = await app.open(proxy.connectString, { name: 'bob', sessionTimeoutMs: 30_000 });
     await app.call('connections.addAuth', { connectionId, scheme: 'digest', user: 'bob', secret: 'b' });
     bob = openTestConsole(app, connectionId);
@@ -92,7 +92,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'creating znodes', () => {
     test('a masked digest that can only be the session’s own is written with its real hash', async () => {
       await app.call('node.create', createParams('/limited/a/b'));
       const { data } = await app.call('node.read', { connectionId, path: '/limited/a/b', watch: false });
-      expect(data).toEqual(toBytes('x'));
+      expect(data).toEqual(toUtf8Bytes('x'));
     });
 
     test('the masked digest of another user is never written, and dropping it needs consent', async () => {

@@ -8,7 +8,7 @@ import { startApacheStandalone } from '../support/apache.ts';
 import { installedApacheHasChange } from '../support/apache-releases.ts';
 import { startEmbeddedStandalone } from '../support/embedded.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
-import { freePort } from '../support/ports.ts';
+import { pickFreePort } from '../support/ports.ts';
 import { describeWithPrerequisites, findPrerequisite } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 
@@ -95,7 +95,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the AdminServer compa
 
   beforeAll(async () => {
     for (const name of ['apache', 'embedded'] as const) {
-      const port = await freePort();
+      const port = await pickFreePort();
       const config = {
         'admin.enableServer': 'true',
         'admin.serverPort': String(port),
@@ -218,7 +218,7 @@ const NEWER_METRICS: ReadonlySet<string> = new Set([
 
 describeWithPrerequisites(['kazoo'], 'the metrics port', () => {
   test('serves each metric once with its type, and counts operations', async () => {
-    const port = await freePort();
+    const port = await pickFreePort();
     const servers = await startEmbeddedStandalone({
       config: {
         'metricsProvider.className': 'org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider',

@@ -5,7 +5,7 @@
 
 import { installedApacheHasChange } from '../support/apache-releases.ts';
 import { jute } from '../support/raw-client.ts';
-import { requestBody, type ServerScenario } from './server-scenario.ts';
+import { requestBodyEncoders, type ServerScenario } from './server-scenario.ts';
 
 export const VALID_QUOTA_VALUES = [
   '',
@@ -31,12 +31,12 @@ const replayedEvents: ServerScenario = {
   name: 'events replayed for znodes that the client cannot read',
   async run(recorder) {
     const a = await recorder.openSession('a');
-    await a.request(1, requestBody.create('/replay-open', ''));
-    await a.request(1, requestBody.create('/replay-secret', '', 0, jute.vector([jute.acl(30, 'world', 'anyone')])));
+    await a.request(1, requestBodyEncoders.create('/replay-open', ''));
+    await a.request(1, requestBodyEncoders.create('/replay-secret', '', 0, jute.vector([jute.acl(30, 'world', 'anyone')])));
     const paths = ['/replay-open', '/replay-secret', '/replay-missing'];
-    await a.request(101, requestBody.setWatches(0n, paths, paths, paths));
-    await a.request(2, requestBody.delete('/replay-open'));
-    await a.request(2, requestBody.delete('/replay-secret'));
+    await a.request(101, requestBodyEncoders.setWatches(0n, paths, paths, paths));
+    await a.request(2, requestBodyEncoders.delete('/replay-open'));
+    await a.request(2, requestBodyEncoders.delete('/replay-secret'));
   },
 };
 
@@ -44,19 +44,19 @@ const malformedQuotas: ServerScenario = {
   name: 'malformed quota znodes',
   async run(recorder) {
     const a = await recorder.openSession('a');
-    await a.request(1, requestBody.create('/zookeeper/quota/checked', 'x'));
+    await a.request(1, requestBodyEncoders.create('/zookeeper/quota/checked', 'x'));
     for (const name of ['zookeeper_limits', 'zookeeper_stats']) {
       const path = `/zookeeper/quota/checked/${name}`;
-      await a.request(1, requestBody.create(`/zookeeper/quota/${name}`, 'count=1'));
-      await a.request(1, requestBody.create(path, 'x'));
-      await a.request(14, requestBody.multi([1, requestBody.create(path, 'x')]));
-      await a.request(1, requestBody.create(path, 'count=1'));
-      await a.request(5, requestBody.setData(path, 'x', 99));
+      await a.request(1, requestBodyEncoders.create(`/zookeeper/quota/${name}`, 'count=1'));
+      await a.request(1, requestBodyEncoders.create(path, 'x'));
+      await a.request(14, requestBodyEncoders.multi([1, requestBodyEncoders.create(path, 'x')]));
+      await a.request(1, requestBodyEncoders.create(path, 'count=1'));
+      await a.request(5, requestBodyEncoders.setData(path, 'x', 99));
       for (const data of [...MALFORMED_QUOTA_VALUES, ...VALID_QUOTA_VALUES])
-        await a.request(5, requestBody.setData(path, data));
-      await a.request(2, requestBody.delete(path));
+        await a.request(5, requestBodyEncoders.setData(path, data));
+      await a.request(2, requestBodyEncoders.delete(path));
     }
-    await a.request(2, requestBody.delete('/zookeeper/quota/checked'));
+    await a.request(2, requestBodyEncoders.delete('/zookeeper/quota/checked'));
   },
 };
 
@@ -69,7 +69,7 @@ const largeMultiReads: ServerScenario = {
   async run(recorder) {
     const a = await recorder.openSession('a');
     const repeatRead = (path: string, count: number): Buffer =>
-      requestBody.multi(...Array.from({ length: count }, () => [4, requestBody.read(path)] as const));
+      requestBodyEncoders.multi(...Array.from({ length: count }, () => [4, requestBodyEncoders.read(path)] as const));
     await a.request(22, repeatRead('/missing', 1000));
     await a.request(22, repeatRead('/missing', 1001));
   },

@@ -9,7 +9,7 @@ import { startEmbeddedStandalone } from '../support/embedded.ts';
 import { jute } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { requestBody, ENCODED_OPEN_ACL, ScenarioRecorder } from './server-scenario.ts';
+import { requestBodyEncoders, ENCODED_OPEN_ACL, ScenarioRecorder } from './server-scenario.ts';
 
 const config = { 'audit.enable': 'true', tickTime: '2000' };
 const jvm = ['-Dzookeeper.DigestAuthenticationProvider.superDigest=super:xQJmxLMiHGwaqBvst5y6rkB6HQs='];
@@ -24,61 +24,61 @@ async function runOperations(servers: ServerGroupHandle): Promise<void> {
   const recorder = new ScenarioRecorder(host, clientPort);
   const a = await recorder.openSession('a');
   for (const [index, flags] of [0, 1, 2, 3, 4, 9].entries())
-    await a.request(1, requestBody.create(`/n${index}`, 'x', flags));
-  await a.request(15, requestBody.create('/two', 'x'));
-  await a.request(19, requestBody.create('/container', 'x', 4));
-  await a.request(1, requestBody.create('/n0', 'x'));
-  await a.request(1, requestBody.create('/no/parent', 'x'));
-  await a.request(1, requestBody.create('', 'x'));
-  await a.request(5, requestBody.setData('/n0', 'y'));
-  await a.request(5, requestBody.setData('/n0', 'y', 7));
-  await a.request(5, requestBody.setData('/missing', 'y'));
-  await a.request(2, requestBody.delete('/two', 3));
-  await a.request(2, requestBody.delete('/two'));
-  await a.request(2, requestBody.delete('/zookeeper'));
+    await a.request(1, requestBodyEncoders.create(`/n${index}`, 'x', flags));
+  await a.request(15, requestBodyEncoders.create('/two', 'x'));
+  await a.request(19, requestBodyEncoders.create('/container', 'x', 4));
+  await a.request(1, requestBodyEncoders.create('/n0', 'x'));
+  await a.request(1, requestBodyEncoders.create('/no/parent', 'x'));
+  await a.request(1, requestBodyEncoders.create('', 'x'));
+  await a.request(5, requestBodyEncoders.setData('/n0', 'y'));
+  await a.request(5, requestBodyEncoders.setData('/n0', 'y', 7));
+  await a.request(5, requestBodyEncoders.setData('/missing', 'y'));
+  await a.request(2, requestBodyEncoders.delete('/two', 3));
+  await a.request(2, requestBodyEncoders.delete('/two'));
+  await a.request(2, requestBodyEncoders.delete('/zookeeper'));
   await a.request(
     7,
-    requestBody.setAcl('/n0', jute.vector([jute.acl(5, 'world', 'anyone'), jute.acl(26, 'ip', '10.0.0.0/8')])),
+    requestBodyEncoders.setAcl('/n0', jute.vector([jute.acl(5, 'world', 'anyone'), jute.acl(26, 'ip', '10.0.0.0/8')])),
   );
-  await a.request(7, requestBody.setAcl('/n0', ENCODED_OPEN_ACL, 3));
+  await a.request(7, requestBodyEncoders.setAcl('/n0', ENCODED_OPEN_ACL, 3));
   await a.request(
     14,
-    requestBody.multi(
-      [1, requestBody.create('/m', 'x')],
-      [1, requestBody.create('/m/s', 'x', 2)],
-      [15, requestBody.create('/m/e', 'x', 1)],
-      [5, requestBody.setData('/m', 'z')],
-      [13, requestBody.pathInt('/m', 1)],
-      [2, requestBody.delete('/m/e')],
+    requestBodyEncoders.multi(
+      [1, requestBodyEncoders.create('/m', 'x')],
+      [1, requestBodyEncoders.create('/m/s', 'x', 2)],
+      [15, requestBodyEncoders.create('/m/e', 'x', 1)],
+      [5, requestBodyEncoders.setData('/m', 'z')],
+      [13, requestBodyEncoders.pathInt('/m', 1)],
+      [2, requestBodyEncoders.delete('/m/e')],
     ),
   );
   await a.request(
     14,
-    requestBody.multi(
-      [5, requestBody.setData('/m', 'z')],
-      [2, requestBody.delete('/missing')],
-      [5, requestBody.setData('/m', 'z')],
+    requestBodyEncoders.multi(
+      [5, requestBodyEncoders.setData('/m', 'z')],
+      [2, requestBodyEncoders.delete('/missing')],
+      [5, requestBodyEncoders.setData('/m', 'z')],
     ),
   );
-  await a.request(14, requestBody.multi());
+  await a.request(14, requestBodyEncoders.multi());
   await a.request(14, Buffer.from([0, 0, 0, 1]));
   await a.request(1, Buffer.from([0, 0, 0, 1]));
   for (const type of [1, 2, 5, 7]) await a.request(type, jute.string('/cut-off'));
-  await a.request(4, requestBody.read('/m'));
+  await a.request(4, requestBodyEncoders.read('/m'));
   await a.request(
     16,
     Buffer.concat([jute.string(null), jute.string(null), jute.string('server.1=x:1:2;3'), jute.long(-1n)]),
   );
   const b = await recorder.openSession('b');
-  await b.request(100, requestBody.auth('digest', 'bob:bobsecret'), -4);
-  await b.request(100, requestBody.auth('digest', 'super:admin'), -4);
-  await b.request(1, requestBody.create('/of-bob', 'x', 1, CREATOR_ACL));
-  await b.request(7, requestBody.setAcl('/of-bob', CREATOR_ACL));
+  await b.request(100, requestBodyEncoders.auth('digest', 'bob:bobsecret'), -4);
+  await b.request(100, requestBodyEncoders.auth('digest', 'super:admin'), -4);
+  await b.request(1, requestBodyEncoders.create('/of-bob', 'x', 1, CREATOR_ACL));
+  await b.request(7, requestBodyEncoders.setAcl('/of-bob', CREATOR_ACL));
   const c = await recorder.openSession('c');
-  await c.request(5, requestBody.setData('/of-bob', 'x'));
-  await c.request(1, requestBody.create('/of-c', 'x', 1));
+  await c.request(5, requestBodyEncoders.setData('/of-bob', 'x'));
+  await c.request(1, requestBodyEncoders.create('/of-c', 'x', 1));
   // One ephemeral is deleted explicitly, and another is deleted when its session closes.
-  await a.request(2, requestBody.delete('/n1'));
+  await a.request(2, requestBodyEncoders.delete('/n1'));
   await b.request(-11);
   await recorder.closeAll();
 }
@@ -136,7 +136,7 @@ describeWithPrerequisites([], 'the audit log', () => {
         const { host, clientPort } = servers.server(1);
         const recorder = new ScenarioRecorder(host, clientPort);
         const a = await recorder.openSession('a');
-        await a.request(1, requestBody.create('/x\nsession=0x0\tuser=root', 'x'));
+        await a.request(1, requestBodyEncoders.create('/x\nsession=0x0\tuser=root', 'x'));
         await recorder.closeAll();
         await servers.server(1).stop();
       }

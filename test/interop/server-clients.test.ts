@@ -12,7 +12,7 @@ import { startFaultProxy } from '../support/fault-proxy.ts';
 import { startKazoo } from '../support/kazoo.ts';
 import { connectRaw } from '../support/raw-client.ts';
 import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
-import { requestBody } from './server-scenario.ts';
+import { requestBodyEncoders } from './server-scenario.ts';
 
 const jvm = ['-Dzookeeper.extendedTypesEnabled=true'];
 /** The digest id of bob:bobsecret. */
@@ -236,16 +236,16 @@ describe('sessions', () => {
     await watcher.connectSession({ timeoutMs: 4_000 });
     const { timeoutMs } = await silent.connectSession({ timeoutMs: 600 });
     expect(timeoutMs).toBe(600);
-    expect((await silent.request(1, requestBody.create('/mine', '', 1))).err).toBe(0);
+    expect((await silent.request(1, requestBodyEncoders.create('/mine', '', 1))).err).toBe(0);
     const lastRequestMs = performance.now();
-    await watcher.request(3, requestBody.read('/mine', true));
+    await watcher.request(3, requestBodyEncoders.read('/mine', true));
     const event = await watcher.readFrame();
     const tookMs = performance.now() - lastRequestMs;
     expect(event.readInt32BE(16)).toBe(2);
     expect(tookMs).toBeGreaterThan(550);
     expect(tookMs).toBeLessThan(600 + 200 + 400);
     await silent.closed;
-    expect((await watcher.request(3, requestBody.read('/mine'))).err).toBe(-101);
+    expect((await watcher.request(3, requestBodyEncoders.read('/mine'))).err).toBe(-101);
     watcher.destroy();
   });
 
@@ -254,7 +254,7 @@ describe('sessions', () => {
     const server = group.server(1);
     const before = await connectRaw(server.host, server.clientPort);
     const session = await before.connectSession({ timeoutMs: 8_000 });
-    await before.request(1, requestBody.create('/mine', '', 1));
+    await before.request(1, requestBodyEncoders.create('/mine', '', 1));
     await server.kill();
     await server.start();
     const after = await connectRaw(server.host, server.clientPort);
@@ -264,11 +264,11 @@ describe('sessions', () => {
       password: session.password,
     });
     expect(again.sessionId).toBe(session.sessionId);
-    expect((await after.request(3, requestBody.read('/mine'))).err).toBe(0);
+    expect((await after.request(3, requestBodyEncoders.read('/mine'))).err).toBe(0);
     expect((await after.request(-11)).err).toBe(0);
     const other = await connectRaw(server.host, server.clientPort);
     await other.connectSession();
-    expect((await other.request(3, requestBody.read('/mine'))).err).toBe(-101);
+    expect((await other.request(3, requestBodyEncoders.read('/mine'))).err).toBe(-101);
     other.destroy();
   });
 });

@@ -18,7 +18,7 @@ import {
   openTlsRawSession,
   toTlsClientOptions,
   createPemStoreConfig,
-  sendAndSummarize,
+  sendRequestAndSummarizeReply,
   startTlsServerPair,
   describeSessionAttempt,
 } from './tls-support.ts';
@@ -38,35 +38,35 @@ const EXISTS_BODY = Buffer.concat([jute.string('/'), jute.bool(false)]);
 /** The requests of each scenario. Every scenario uses its own connection. */
 const SCENARIOS: Readonly<Record<string, (client: RawClient) => Promise<string[]>>> = {
   'a read': async (client) => [
-    await sendAndSummarize(client, EXISTS, EXISTS_BODY),
-    await sendAndSummarize(client, EXISTS, EXISTS_BODY),
+    await sendRequestAndSummarizeReply(client, EXISTS, EXISTS_BODY),
+    await sendRequestAndSummarizeReply(client, EXISTS, EXISTS_BODY),
   ],
-  'a write': async (client) => [await sendAndSummarize(client, CREATE, encodeCreateWithAcl('/x', 'world', 'anyone'))],
-  'a ping': async (client) => [await sendAndSummarize(client, PING, Buffer.alloc(0), -2)],
-  whoAmI: async (client) => [await sendAndSummarize(client, WHO_AM_I)],
-  'a goodbye': async (client) => [await sendAndSummarize(client, CLOSE)],
-  'an unknown operation': async (client) => [await sendAndSummarize(client, 77)],
+  'a write': async (client) => [await sendRequestAndSummarizeReply(client, CREATE, encodeCreateWithAcl('/x', 'world', 'anyone'))],
+  'a ping': async (client) => [await sendRequestAndSummarizeReply(client, PING, Buffer.alloc(0), -2)],
+  whoAmI: async (client) => [await sendRequestAndSummarizeReply(client, WHO_AM_I)],
+  'a goodbye': async (client) => [await sendRequestAndSummarizeReply(client, CLOSE)],
+  'an unknown operation': async (client) => [await sendRequestAndSummarizeReply(client, 77)],
   'a digest first': async (client) => [
-    await sendAndSummarize(client, AUTH, encodeAuth('digest', 'bob:secret'), -4),
-    await sendAndSummarize(client, EXISTS, EXISTS_BODY),
-    await sendAndSummarize(client, WHO_AM_I),
+    await sendRequestAndSummarizeReply(client, AUTH, encodeAuth('digest', 'bob:secret'), -4),
+    await sendRequestAndSummarizeReply(client, EXISTS, EXISTS_BODY),
+    await sendRequestAndSummarizeReply(client, WHO_AM_I),
   ],
   'a wrong scheme first': async (client) => [
-    await sendAndSummarize(client, AUTH, encodeAuth('nosuch', 'x'), -4),
-    await sendAndSummarize(client, EXISTS, EXISTS_BODY),
+    await sendRequestAndSummarizeReply(client, AUTH, encodeAuth('nosuch', 'x'), -4),
+    await sendRequestAndSummarizeReply(client, EXISTS, EXISTS_BODY),
   ],
   'an address first': async (client) => [
-    await sendAndSummarize(client, AUTH, encodeAuth('ip', ''), -4),
-    await sendAndSummarize(client, EXISTS, EXISTS_BODY),
+    await sendRequestAndSummarizeReply(client, AUTH, encodeAuth('ip', ''), -4),
+    await sendRequestAndSummarizeReply(client, EXISTS, EXISTS_BODY),
   ],
   'a bad SASL login first': async (client) => [
-    (await sendAndSummarize(client, SASL, jute.string(''))).replace(/\d+ bytes/, 'bytes'),
-    await sendAndSummarize(client, SASL, jute.string('nonsense')),
-    await sendAndSummarize(client, EXISTS, EXISTS_BODY),
+    (await sendRequestAndSummarizeReply(client, SASL, jute.string(''))).replace(/\d+ bytes/, 'bytes'),
+    await sendRequestAndSummarizeReply(client, SASL, jute.string('nonsense')),
+    await sendRequestAndSummarizeReply(client, EXISTS, EXISTS_BODY),
   ],
   'no SASL token first': async (client) => [
-    await sendAndSummarize(client, SASL, jute.string(null)),
-    await sendAndSummarize(client, EXISTS, EXISTS_BODY),
+    await sendRequestAndSummarizeReply(client, SASL, jute.string(null)),
+    await sendRequestAndSummarizeReply(client, EXISTS, EXISTS_BODY),
   ],
 };
 
@@ -140,10 +140,10 @@ describeWithPrerequisites(
           pair.map(async (server) => {
             const out = [await describeSessionAttempt(server, toTlsClientOptions(alice))];
             const anonymous = await openTlsRawSession(server, {});
-            out.push(await sendAndSummarize(anonymous, EXISTS, EXISTS_BODY));
+            out.push(await sendRequestAndSummarizeReply(anonymous, EXISTS, EXISTS_BODY));
             const plain = await connectRaw(server.host, server.plainPort);
             await plain.connectSession();
-            out.push(await sendAndSummarize(plain, EXISTS, EXISTS_BODY));
+            out.push(await sendRequestAndSummarizeReply(plain, EXISTS, EXISTS_BODY));
             anonymous.destroy();
             plain.destroy();
             return out;

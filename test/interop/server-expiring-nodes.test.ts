@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startEmbeddedStandalone } from '../support/embedded.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { requestBody, ScenarioRecorder, type RecordingClient } from './server-scenario.ts';
+import { requestBodyEncoders, ScenarioRecorder, type RecordingClient } from './server-scenario.ts';
 
 const jvm = ['-Dzookeeper.extendedTypesEnabled=true', '-Dznode.container.checkIntervalMs=100'];
 /**
@@ -25,41 +25,41 @@ async function readEvents(watcher: RecordingClient, count: number): Promise<void
 async function runScenario(recorder: ScenarioRecorder): Promise<void> {
   const a = await recorder.openSession('a', { timeoutMs: 240_000 });
   const b = await recorder.openSession('b', { timeoutMs: 240_000 });
-  await a.request(1, requestBody.create('/e', 'x'));
-  await b.request(106, requestBody.pathInt('/e', RECURSIVE));
-  await a.request(19, requestBody.create('/e/never-used', 'x', 4));
-  await a.request(19, requestBody.create('/e/k', 'x', 4));
-  await a.request(1, requestBody.create('/e/k/1', 'x'));
-  await a.request(1, requestBody.create('/e/k/2', 'x'));
-  await a.request(2, requestBody.delete('/e/k/1'));
+  await a.request(1, requestBodyEncoders.create('/e', 'x'));
+  await b.request(106, requestBodyEncoders.pathInt('/e', RECURSIVE));
+  await a.request(19, requestBodyEncoders.create('/e/never-used', 'x', 4));
+  await a.request(19, requestBodyEncoders.create('/e/k', 'x', 4));
+  await a.request(1, requestBodyEncoders.create('/e/k/1', 'x'));
+  await a.request(1, requestBodyEncoders.create('/e/k/2', 'x'));
+  await a.request(2, requestBodyEncoders.delete('/e/k/1'));
   await readEvents(b, 5);
-  await a.request(2, requestBody.delete('/e/k/2'));
+  await a.request(2, requestBodyEncoders.delete('/e/k/2'));
   // Expect two events: the deletion of the last child, and then of the container.
   await readEvents(b, 2);
-  await a.request(21, requestBody.createTtl('/e/t', 100n));
+  await a.request(21, requestBodyEncoders.createTtl('/e/t', 100n));
   await readEvents(b, 2);
   // Create the TTL znode and its child in one transaction, so that the TTL cannot run out before the child exists.
   await a.request(
     14,
-    requestBody.multi([21, requestBody.createTtl('/e/parent', 1000n)], [1, requestBody.create('/e/parent/c', 'x')]),
+    requestBodyEncoders.multi([21, requestBodyEncoders.createTtl('/e/parent', 1000n)], [1, requestBodyEncoders.create('/e/parent/c', 'x')]),
   );
   await readEvents(b, 2);
-  await a.request(21, requestBody.createTtl('/e/s-', 1n, 6));
+  await a.request(21, requestBodyEncoders.createTtl('/e/s-', 1n, 6));
   await readEvents(b, 2);
-  await a.request(2, requestBody.delete('/e/parent/c'));
+  await a.request(2, requestBodyEncoders.delete('/e/parent/c'));
   await readEvents(b, 2);
-  await a.request(12, requestBody.read('/e'));
+  await a.request(12, requestBodyEncoders.read('/e'));
   // When a client disappears, its session expires and its ephemeral is deleted. The container is then empty and is
   // deleted too.
   const c = await recorder.openSession('c');
-  await a.request(19, requestBody.create('/e/of-c', 'x', 4));
-  await c.request(1, requestBody.create('/e/of-c/e', 'x', 1));
+  await a.request(19, requestBodyEncoders.create('/e/of-c', 'x', 4));
+  await c.request(1, requestBodyEncoders.create('/e/of-c/e', 'x', 1));
   // The timeout is shortened only now, by reconnecting, so the session cannot expire before it owns the node.
   const lost = await recorder.openSession('c', { sessionId: c.sessionId, password: c.password, timeoutMs: 600 });
   c.raw.destroy();
   lost.raw.destroy();
   await readEvents(b, 4);
-  await a.request(12, requestBody.read('/e'));
+  await a.request(12, requestBodyEncoders.read('/e'));
 }
 
 /** Masks zxids, because they depend on when the server's periodic check runs. */

@@ -11,7 +11,7 @@ import { addFuzzedLengthPrefix, mutateFrame } from '../support/mutate.ts';
 import { connectRaw, encodeConnectPayload, type RawClient } from '../support/raw-client.ts';
 import { getFrameBytes, loadCapturedFrames } from '../unit/core/wire/vectors.ts';
 import { readMntrMetrics } from './disk-support.ts';
-import { requestBody } from './server-scenario.ts';
+import { requestBodyEncoders } from './server-scenario.ts';
 
 /**
  * The number of mutated frames that the server must receive. Frames that are sent after the server has closed the
@@ -62,7 +62,7 @@ class HealthyClient {
     while (!this.isStopped) {
       const reply =
         this.requestCount++ % 2 === 0
-          ? await client.request(3, requestBody.read('/'))
+          ? await client.request(3, requestBodyEncoders.read('/'))
           : await client.request(PING, undefined, -2);
       if (reply.err !== 0) throw new Error(`the other client got ${reply.err}`);
       await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));

@@ -14,7 +14,7 @@ import { startEmbeddedStandalone, type ServerHandle } from '../support/embedded.
 import { connectRaw, jute, parseReply, type RawClient } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { readMntrMetrics, recoverDataDir, readDatabaseTree } from './disk-support.ts';
-import { requestBody } from './server-scenario.ts';
+import { requestBodyEncoders } from './server-scenario.ts';
 
 const WRITERS = 6;
 const IN_FLIGHT = 40;
@@ -64,8 +64,8 @@ async function startWriter(server: ServerHandle, state: WriterState): Promise<{ 
     else state.sent = Math.max(state.sent, next);
     sent.push(isChild ? { child } : { value: next });
     const body = isChild
-      ? requestBody.create(`${state.path}/${child}`, child)
-      : requestBody.setData(state.path, String(next));
+      ? requestBodyEncoders.create(`${state.path}/${child}`, child)
+      : requestBodyEncoders.setData(state.path, String(next));
     client.sendFrame(Buffer.concat([jute.int(xid), jute.int(isChild ? 1 : 5), body]));
   };
   const run = async (): Promise<void> => {
@@ -99,12 +99,12 @@ async function withClient<T>(server: ServerHandle, action: (client: RawClient) =
 async function expectAcknowledgedWrites(server: ServerHandle, states: readonly WriterState[]): Promise<void> {
   await withClient(server, async (client) => {
     for (const state of states) {
-      const data = await client.request(4, requestBody.read(state.path));
+      const data = await client.request(4, requestBodyEncoders.read(state.path));
       expect(data.err, state.path).toBe(0);
       const value = Number(data.body.toString('utf8', 4, 4 + data.body.readInt32BE(0)));
       expect(value).toBeGreaterThanOrEqual(state.value);
       expect(value).toBeLessThanOrEqual(state.sent);
-      const children = await client.request(8, requestBody.read(state.path));
+      const children = await client.request(8, requestBodyEncoders.read(state.path));
       const names = parseChildNames(children.body);
       expect(
         [...state.children].filter((name) => !names.has(name)),
@@ -134,7 +134,7 @@ async function createWriterNodes(server: ServerHandle): Promise<WriterState[]> {
     const states: WriterState[] = [];
     for (let i = 0; i < WRITERS; i++) {
       const path = `/writer${i}`;
-      expect((await client.request(1, requestBody.create(path, '0'))).err).toBe(0);
+      expect((await client.request(1, requestBodyEncoders.create(path, '0'))).err).toBe(0);
       states.push({ path, value: 0, sent: 0, children: new Set(), requested: new Set() });
     }
     return states;

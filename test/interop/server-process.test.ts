@@ -8,9 +8,9 @@ import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { getEmbeddedServerEntry } from '../support/embedded.ts';
-import { freePort } from '../support/ports.ts';
+import { pickFreePort } from '../support/ports.ts';
 import { connectRaw, sendFourLetterCommand, jute } from '../support/raw-client.ts';
-import { requestBody } from './server-scenario.ts';
+import { requestBodyEncoders } from './server-scenario.ts';
 
 let directory = '';
 const children: ChildProcess[] = [];
@@ -71,7 +71,7 @@ async function expectRefused(server: ServerRun, message: RegExp): Promise<void> 
 
 describe('the command line', () => {
   test('prints its address, and exits cleanly on SIGTERM', async () => {
-    const port = await freePort();
+    const port = await pickFreePort();
     const server = runServer(writeConfig(port, { clientPortAddress: '127.0.0.1' }));
     await waitUntilServing(server);
     expect(server.out()).toBe(`serving on 127.0.0.1:${port}, data in ${join(directory, 'data', 'version-2')}\n`);
@@ -109,14 +109,14 @@ describe('the command line', () => {
     ['snapCount', 'x', /zookeeper\.snapCount=x/],
     ['standaloneEnabled', 'maybe', /standaloneEnabled=maybe/],
   ])('refuses %s=%s', async (key, value, message) => {
-    await expectRefused(runServer(writeConfig(await freePort(), { [key]: value })), message);
+    await expectRefused(runServer(writeConfig(await pickFreePort(), { [key]: value })), message);
   });
 
   test.each(['zoo.cfg', 'a dynamic file'])(
     "reads a single server's client port from its server line in %s, as the Docker image configures it",
     async (where) => {
-      const port = await freePort();
-      const spare = await freePort();
+      const port = await pickFreePort();
+      const spare = await pickFreePort();
       const line = `server.1=localhost:2888:3888;127.0.0.1:${port}\n`;
       const dynamic = join(directory, 'zoo.cfg.dynamic');
       writeFileSync(dynamic, line);
@@ -139,7 +139,7 @@ describe('the command line', () => {
   );
 
   test('accepts Java system properties', async () => {
-    const port = await freePort();
+    const port = await pickFreePort();
     // The digest of super:admin.
     const digest = 'zookeeper.DigestAuthenticationProvider.superDigest=super:xQJmxLMiHGwaqBvst5y6rkB6HQs=';
     const server = runServer('-D', digest, '-Dzookeeper.4lw.commands.whitelist=ruok', writeConfig(port));
@@ -151,10 +151,10 @@ describe('the command line', () => {
     const client = await connectRaw('127.0.0.1', port);
     await client.connectSession();
     const noAcl = jute.vector([jute.acl(0, 'world', 'anyone')]);
-    await client.request(1, requestBody.create('/locked', 'x', 0, noAcl));
-    expect((await client.request(4, requestBody.read('/locked'))).err).toBe(-102);
-    expect((await client.request(100, requestBody.auth('digest', 'super:admin'), -4)).err).toBe(0);
-    expect((await client.request(4, requestBody.read('/locked'))).err).toBe(0);
+    await client.request(1, requestBodyEncoders.create('/locked', 'x', 0, noAcl));
+    expect((await client.request(4, requestBodyEncoders.read('/locked'))).err).toBe(-102);
+    expect((await client.request(100, requestBodyEncoders.auth('digest', 'super:admin'), -4)).err).toBe(0);
+    expect((await client.request(4, requestBodyEncoders.read('/locked'))).err).toBe(0);
     client.destroy();
   });
 });
@@ -169,8 +169,8 @@ describe('directories and ports', () => {
   });
 
   test('refuses a directory that another server is using', async () => {
-    const first = await freePort();
-    const second = await freePort();
+    const first = await pickFreePort();
+    const second = await pickFreePort();
     const server = runServer(writeConfig(first));
     await waitUntilServing(server);
     await expectRefused(runServer(writeConfig(second)), /another server is using this directory/);
@@ -184,13 +184,13 @@ describe('directories and ports', () => {
   test('refuses a dataDir that cannot be created', async () => {
     writeFileSync(join(directory, 'file'), '');
     await expectRefused(
-      runServer(writeConfig(await freePort(), { dataDir: join(directory, 'file', 'below') })),
+      runServer(writeConfig(await pickFreePort(), { dataDir: join(directory, 'file', 'below') })),
       /dataDir=.*below/,
     );
   });
 
   test('refuses a damaged log', async () => {
-    const port = await freePort();
+    const port = await pickFreePort();
     const data = join(directory, 'data', 'version-2');
     mkdirSync(data, { recursive: true });
     writeFileSync(join(data, 'log.1'), Buffer.from('not a log at all'));
@@ -200,14 +200,14 @@ describe('directories and ports', () => {
 
   test('warns about a relative directory, unless it starts with ./', async () => {
     const dataDir = relative(process.cwd(), join(directory, '~', 'zk'));
-    const server = runServer(writeConfig(await freePort(), { dataDir, dataLogDir: `./${dataDir}-log` }));
+    const server = runServer(writeConfig(await pickFreePort(), { dataDir, dataLogDir: `./${dataDir}-log` }));
     await waitUntilServing(server);
     expect(server.err()).toMatch(/^zooscope: warn: dataDir is relative, .* leadsTo="[^"]*~[\\/]+zk"\n$/);
   });
 
   test('supports a separate dataLogDir', async () => {
     const server = runServer(
-      writeConfig(await freePort(), { dataLogDir: join(directory, 'logs').replaceAll('\\', '/') }),
+      writeConfig(await pickFreePort(), { dataLogDir: join(directory, 'logs').replaceAll('\\', '/') }),
     );
     await waitUntilServing(server);
     expect(readdirSync(join(directory, 'data', 'version-2'))).toEqual(['snapshot.0']);
@@ -217,7 +217,7 @@ describe('directories and ports', () => {
 
 describe('startup and shutdown', () => {
   test('answers soon after it starts', async () => {
-    const port = await freePort();
+    const port = await pickFreePort();
     const file = writeConfig(port);
     const times: number[] = [];
     const nodeStartTimes: number[] = [];
@@ -241,14 +241,14 @@ describe('startup and shutdown', () => {
   });
 
   test('a clean stop keeps every acknowledged write, and closes open connections', async () => {
-    const port = await freePort();
+    const port = await pickFreePort();
     const file = writeConfig(port);
     const first = runServer(file);
     await waitUntilServing(first);
     const client = await connectRaw('127.0.0.1', port);
     await client.connectSession();
     for (let i = 0; i < 200; i++)
-      client.sendFrame(Buffer.concat([jute.int(i + 1), jute.int(1), requestBody.create(`/n${i}`, '')]));
+      client.sendFrame(Buffer.concat([jute.int(i + 1), jute.int(1), requestBodyEncoders.create(`/n${i}`, '')]));
     let acknowledged = 0;
     const reading = (async () => {
       for (;;) {
@@ -264,12 +264,12 @@ describe('startup and shutdown', () => {
     await waitUntilServing(second);
     const after = await connectRaw('127.0.0.1', port);
     await after.connectSession();
-    for (let i = 0; i < acknowledged; i++) expect((await after.request(3, requestBody.read(`/n${i}`))).err).toBe(0);
+    for (let i = 0; i < acknowledged; i++) expect((await after.request(3, requestBodyEncoders.read(`/n${i}`))).err).toBe(0);
     after.destroy();
   });
 
   test('with --exit-with-parent, exits when its standard input closes', async () => {
-    const server = runServer('--exit-with-parent', writeConfig(await freePort()));
+    const server = runServer('--exit-with-parent', writeConfig(await pickFreePort()));
     await waitUntilServing(server);
     server.child.stdin?.end();
     expect(await server.ended).toBe(0);

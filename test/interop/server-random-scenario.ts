@@ -7,7 +7,7 @@ import { installedApacheHasChange } from '../support/apache-releases.ts';
 import { jute } from '../support/raw-client.ts';
 import { ScenarioRandom, type OpcodeAndBody } from './scenario-random.ts';
 import {
-  requestBody,
+  requestBodyEncoders,
   ENCODED_OPEN_ACL,
   type ServerScenario,
   type ScenarioRecorder,
@@ -57,7 +57,7 @@ class RandomRequestGenerator extends ScenarioRandom {
       case 1:
         return [
           1,
-          requestBody.create(
+          requestBodyEncoders.create(
             this.path(),
             this.data(),
             this.pick([0, 0, 0, 1, 2, 3, inMulti && !installedApacheHasChange('create2InMulti') ? 0 : 9]),
@@ -65,13 +65,13 @@ class RandomRequestGenerator extends ScenarioRandom {
           ),
         ];
       case 2:
-        return [15, requestBody.create(this.path(), this.data(), this.pick([0, 2]), ENCODED_OPEN_ACL)];
+        return [15, requestBodyEncoders.create(this.path(), this.data(), this.pick([0, 2]), ENCODED_OPEN_ACL)];
       case 3:
-        return [2, requestBody.delete(this.path(), this.version())];
+        return [2, requestBodyEncoders.delete(this.path(), this.version())];
       case 4:
-        return [13, requestBody.pathInt(this.path(), this.version())];
+        return [13, requestBodyEncoders.pathInt(this.path(), this.version())];
       default:
-        return [5, requestBody.setData(this.path(), this.data(), this.version())];
+        return [5, requestBodyEncoders.setData(this.path(), this.data(), this.version())];
     }
   }
 
@@ -85,30 +85,30 @@ class RandomRequestGenerator extends ScenarioRandom {
     const path = this.path();
     switch (this.below(12)) {
       case 0:
-        return [14, requestBody.multi(...Array.from({ length: this.below(4) }, () => this.write(true)))];
+        return [14, requestBodyEncoders.multi(...Array.from({ length: this.below(4) }, () => this.write(true)))];
       case 1:
-        return [7, requestBody.setAcl(path, this.pick(ACLS), this.version())];
+        return [7, requestBodyEncoders.setAcl(path, this.pick(ACLS), this.version())];
       case 2:
         return usesPersistentWatches
-          ? [106, requestBody.pathInt(path, 0)]
-          : [this.pick([3, 4, 8, 12]), requestBody.read(path, true)];
+          ? [106, requestBodyEncoders.pathInt(path, 0)]
+          : [this.pick([3, 4, 8, 12]), requestBodyEncoders.read(path, true)];
       case 3:
-        return [this.pick([3, 4, 8, 12]), requestBody.read(path)];
+        return [this.pick([3, 4, 8, 12]), requestBodyEncoders.read(path)];
       case 4:
         // Avoid checkWatches (17), because up to ZooKeeper 3.8 it also succeeds for the watches of other connections.
-        return [18, requestBody.pathInt(path.startsWith('/') ? path : '/', 3)];
+        return [18, requestBodyEncoders.pathInt(path.startsWith('/') ? path : '/', 3)];
       case 5:
-        return [this.pick([6, 9, 103]), requestBody.path(path)];
+        return [this.pick([6, 9, 103]), requestBodyEncoders.path(path)];
       case 6:
         // Avoid the empty path: it is an alias of the root, but reports one more descendant than '/'.
-        return [104, requestBody.path(path === '' ? '/' : path)];
+        return [104, requestBodyEncoders.path(path === '' ? '/' : path)];
       case 7:
-        return [22, requestBody.multi([4, requestBody.read(path)], [8, requestBody.read(this.path())])];
+        return [22, requestBodyEncoders.multi([4, requestBodyEncoders.read(path)], [8, requestBodyEncoders.read(this.path())])];
       default: {
         const write = this.write();
         // Replace a check operation (13) with createContainer (19). A check outside a multi corrupts the log of older
         // servers.
-        return write[0] === 13 ? [19, requestBody.create(path, 'c', 4)] : write;
+        return write[0] === 13 ? [19, requestBodyEncoders.create(path, 'c', 4)] : write;
       }
     }
   }
@@ -125,7 +125,7 @@ export function createRandomRequestScenario(seed: number, requests: number): Ser
     async run(recorder: ScenarioRecorder) {
       const generator = new RandomRequestGenerator(seed);
       const clients = [await recorder.openSession('a'), await recorder.openSession('b')];
-      await clients[1]?.request(100, requestBody.auth('digest', 'bob:bobsecret'), -4);
+      await clients[1]?.request(100, requestBodyEncoders.auth('digest', 'bob:bobsecret'), -4);
       for (let i = 0; i < requests; i++) {
         const clientIndex = generator.below(2);
         await clients[clientIndex]?.request(...generator.any(clientIndex === 0));

@@ -6,7 +6,7 @@
 import { jute } from '../support/raw-client.ts';
 import { ScenarioRandom, type OpcodeAndBody } from './scenario-random.ts';
 import {
-  requestBody,
+  requestBodyEncoders,
   ENCODED_OPEN_ACL,
   type ServerScenario,
   type ScenarioRecorder,
@@ -51,7 +51,7 @@ class RandomSessionDriver {
 
   async start(): Promise<void> {
     for (const name of ['a', 'b', 'c']) this.#clients.push(await this.#recorder.openSession(name));
-    for (const path of ['/a', '/b', '/c']) await this.#client(0).request(1, requestBody.create(path, 'x'));
+    for (const path of ['/a', '/b', '/c']) await this.#client(0).request(1, requestBodyEncoders.create(path, 'x'));
   }
 
   /** Performs one random action. Every client then sends a ping to record its watch events. */
@@ -87,7 +87,7 @@ class RandomSessionDriver {
 
   #login(): Uint8Array {
     const [scheme, credential] = this.#random.pick(LOGINS);
-    return requestBody.auth(scheme, credential);
+    return requestBodyEncoders.auth(scheme, credential);
   }
 
   #client(clientIndex: number): RecordingClient {
@@ -120,19 +120,19 @@ class RandomSessionDriver {
     const exist = PATHS.filter((path) => !data.includes(path) && random.below(4) === 0);
     const zxid = lastZxidSeen - BigInt(random.below(6));
     if (clientIndex !== PERSISTENT_WATCHER) {
-      await after.request(101, requestBody.setWatches(zxid, data, exist, child));
+      await after.request(101, requestBodyEncoders.setWatches(zxid, data, exist, child));
     } else {
       const watchedPaths = pickPaths();
       const [persistent, recursive] = [0, 1].map((mode) =>
         watchedPaths.filter((path) => getPersistentMode(path) === mode),
       );
-      await after.request(105, requestBody.setWatches(zxid, [], [], [], persistent ?? [], recursive ?? []));
+      await after.request(105, requestBodyEncoders.setWatches(zxid, [], [], [], persistent ?? [], recursive ?? []));
     }
   }
 
   async #failLogin(clientIndex: number): Promise<void> {
     const before = this.#client(clientIndex);
-    await before.request(100, requestBody.auth('nosuch', 'x'), -4);
+    await before.request(100, requestBodyEncoders.auth('nosuch', 'x'), -4);
     await before.waitForClose();
     await this.#reconnect(clientIndex, false);
   }
@@ -145,22 +145,22 @@ class RandomSessionDriver {
     switch (random.below(4)) {
       case 0:
       case 1: {
-        if (quotaPath === '/c/q') await client.request(1, requestBody.create('/zookeeper/quota/c', ''));
-        await client.request(1, requestBody.create(node, ''));
-        await client.request(1, requestBody.create(`${node}/zookeeper_limits`, random.pick(LIMITS)));
-        await client.request(1, requestBody.create(`${node}/zookeeper_stats`, 'count=0,bytes=0'));
+        if (quotaPath === '/c/q') await client.request(1, requestBodyEncoders.create('/zookeeper/quota/c', ''));
+        await client.request(1, requestBodyEncoders.create(node, ''));
+        await client.request(1, requestBodyEncoders.create(`${node}/zookeeper_limits`, random.pick(LIMITS)));
+        await client.request(1, requestBodyEncoders.create(`${node}/zookeeper_stats`, 'count=0,bytes=0'));
         break;
       }
       case 2:
-        await client.request(5, requestBody.setData(`${node}/zookeeper_limits`, random.pick(LIMITS)));
+        await client.request(5, requestBodyEncoders.setData(`${node}/zookeeper_limits`, random.pick(LIMITS)));
         break;
       default:
-        await client.request(2, requestBody.delete(`${node}/zookeeper_limits`));
-        await client.request(2, requestBody.delete(`${node}/zookeeper_stats`));
-        await client.request(2, requestBody.delete(node));
+        await client.request(2, requestBodyEncoders.delete(`${node}/zookeeper_limits`));
+        await client.request(2, requestBodyEncoders.delete(`${node}/zookeeper_stats`));
+        await client.request(2, requestBodyEncoders.delete(node));
     }
-    await client.request(4, requestBody.read(`${node}/zookeeper_limits`));
-    await client.request(4, requestBody.read(`${node}/zookeeper_stats`));
+    await client.request(4, requestBodyEncoders.read(`${node}/zookeeper_limits`));
+    await client.request(4, requestBodyEncoders.read(`${node}/zookeeper_stats`));
   }
 
   /** Sends several requests before reading the first reply. */
@@ -184,33 +184,33 @@ class RandomSessionDriver {
     switch (random.below(16)) {
       case 0:
       case 1:
-        return [14, requestBody.multi(...Array.from({ length: 1 + random.below(4) }, () => this.#multiOperation()))];
+        return [14, requestBodyEncoders.multi(...Array.from({ length: 1 + random.below(4) }, () => this.#multiOperation()))];
       case 2:
-        return [7, requestBody.setAcl(path, this.#acl(), random.version())];
+        return [7, requestBodyEncoders.setAcl(path, this.#acl(), random.version())];
       case 3:
       case 4:
         return clientIndex === PERSISTENT_WATCHER
-          ? [106, requestBody.pathInt(path, getPersistentMode(path))]
-          : [random.pick([3, 4, 8, 12]), requestBody.read(path, true)];
+          ? [106, requestBodyEncoders.pathInt(path, getPersistentMode(path))]
+          : [random.pick([3, 4, 8, 12]), requestBodyEncoders.read(path, true)];
       case 5:
-        return [random.pick([3, 4, 8, 12]), requestBody.read(path)];
+        return [random.pick([3, 4, 8, 12]), requestBodyEncoders.read(path)];
       case 6:
-        return [18, requestBody.pathInt(path, clientIndex === PERSISTENT_WATCHER ? 3 : random.pick([1, 2, 3]))];
+        return [18, requestBodyEncoders.pathInt(path, clientIndex === PERSISTENT_WATCHER ? 3 : random.pick([1, 2, 3]))];
       case 7:
-        return [random.pick([6, 9, 103, 104]), requestBody.path(path)];
+        return [random.pick([6, 9, 103, 104]), requestBodyEncoders.path(path)];
       case 8:
         return [
           22,
-          requestBody.multi(
-            [4, requestBody.read(path)],
-            [8, requestBody.read(this.#path())],
-            [4, requestBody.read('/none')],
+          requestBodyEncoders.multi(
+            [4, requestBodyEncoders.read(path)],
+            [8, requestBodyEncoders.read(this.#path())],
+            [4, requestBodyEncoders.read('/none')],
           ),
         ];
       case 9:
         return [107, Buffer.alloc(0)];
       case 10:
-        return [4, requestBody.read('/zookeeper/config', random.below(2) === 0)];
+        return [4, requestBodyEncoders.read('/zookeeper/config', random.below(2) === 0)];
       default:
         return this.#write();
     }
@@ -218,7 +218,7 @@ class RandomSessionDriver {
 
   #write(): OpcodeAndBody {
     const operation = this.#multiOperation();
-    return operation[0] === 13 ? [5, requestBody.setData(this.#path(), 'instead', this.#random.version())] : operation;
+    return operation[0] === 13 ? [5, requestBodyEncoders.setData(this.#path(), 'instead', this.#random.version())] : operation;
   }
 
   /** Returns a random operation that is also valid inside a multi. */
@@ -228,34 +228,34 @@ class RandomSessionDriver {
     switch (random.below(12)) {
       case 0:
       case 1:
-        return [random.pick([1, 15]), requestBody.create(path, random.data(), random.pick([0, 0, 1]), this.#acl())];
+        return [random.pick([1, 15]), requestBodyEncoders.create(path, random.data(), random.pick([0, 0, 1]), this.#acl())];
       case 2:
         return [
           random.pick([1, 15]),
-          requestBody.create(`${path}/s-`, random.data(), random.pick([2, 3]), this.#acl()),
+          requestBodyEncoders.create(`${path}/s-`, random.data(), random.pick([2, 3]), this.#acl()),
         ];
       case 3:
-        return [random.pick([1, 15]), requestBody.create(`${path}/e${random.below(4)}`, random.data(), 1, this.#acl())];
+        return [random.pick([1, 15]), requestBodyEncoders.create(`${path}/e${random.below(4)}`, random.data(), 1, this.#acl())];
       case 4:
-        return [19, requestBody.create(`${path}/k${random.below(2)}`, random.data(), 4, this.#acl())];
+        return [19, requestBodyEncoders.create(`${path}/k${random.below(2)}`, random.data(), 4, this.#acl())];
       case 5:
         return [
           21,
-          requestBody.createTtl(`${path}/t`, random.pick([100_000n, 0n, 900_000n]), random.pick([5, 6, 6, 0])),
+          requestBodyEncoders.createTtl(`${path}/t`, random.pick([100_000n, 0n, 900_000n]), random.pick([5, 6, 6, 0])),
         ];
       case 6:
       case 7:
         return [
           2,
-          requestBody.delete(
+          requestBodyEncoders.delete(
             random.pick([path, path, `${path}/e${random.below(4)}`, `${path}/k${random.below(2)}`]),
             random.version(),
           ),
         ];
       case 8:
-        return [13, requestBody.pathInt(path, random.version())];
+        return [13, requestBodyEncoders.pathInt(path, random.version())];
       default:
-        return [5, requestBody.setData(path, random.data(), random.version())];
+        return [5, requestBodyEncoders.setData(path, random.data(), random.version())];
     }
   }
 }

@@ -19,7 +19,7 @@ export const ENCODED_OPEN_ACL = jute.vector([jute.acl(31, 'world', 'anyone')]);
 const multiOpcodes = new WeakMap<Uint8Array, readonly number[]>();
 
 /** Functions that encode the body of a request, one for each kind of operation. */
-export const requestBody = {
+export const requestBodyEncoders = {
   create: (path: string | null, data: string | null, flags = 0, acl: Uint8Array = ENCODED_OPEN_ACL) =>
     Buffer.concat([jute.string(path), jute.string(data), acl, jute.int(flags)]),
   createTtl: (path: string, ttl: bigint, flags = 5) =>

@@ -8,7 +8,7 @@ import { expect, test } from 'vitest';
 import { startEmbeddedStandalone, type ServerHandle } from '../support/embedded.ts';
 import { connectRaw, jute, parseReply, type RawClient } from '../support/raw-client.ts';
 import { readMntrMetrics } from './disk-support.ts';
-import { requestBody } from './server-scenario.ts';
+import { requestBodyEncoders } from './server-scenario.ts';
 
 const MIB = 1024 * 1024;
 const VALUE_BYTES = 900_000;
@@ -58,18 +58,18 @@ test('the server stops producing replies for a client that does not read them', 
   await using group = await startEmbeddedStandalone({ config: { tickTime: '2000' } });
   const server = group.server(1);
   const other = await openSession(server);
-  expect((await other.request(1, requestBody.create('/large', 'x'.repeat(VALUE_BYTES)))).err).toBe(0);
-  expect((await other.request(4, requestBody.read('/large'))).err).toBe(0);
+  expect((await other.request(1, requestBodyEncoders.create('/large', 'x'.repeat(VALUE_BYTES)))).err).toBe(0);
+  expect((await other.request(4, requestBodyEncoders.read('/large'))).err).toBe(0);
   const before = residentBytes(server.pid);
   const slow = await Promise.all(Array.from({ length: SLOW_CLIENTS }, () => openSession(server)));
   for (const client of slow) {
     client.socket.pause();
     for (let xid = 1; xid <= REQUESTS; xid++)
-      client.sendFrame(Buffer.concat([jute.int(xid), jute.int(4), requestBody.read('/large')]));
+      client.sendFrame(Buffer.concat([jute.int(xid), jute.int(4), requestBodyEncoders.read('/large')]));
   }
   const repliesSent = await waitForStableValue(async () => {
     // Another client must still be served meanwhile.
-    expect((await other.request(5, requestBody.setData('/', 'busy'))).err).toBe(0);
+    expect((await other.request(5, requestBodyEncoders.setData('/', 'busy'))).err).toBe(0);
     expect((await other.request(PING, undefined, -2)).err).toBe(0);
     return countRepliesSent(server, slow);
   });
@@ -105,7 +105,7 @@ test('incomplete frames and silent connections use little memory and are closed'
   expect(Number((await readMntrMetrics(server)).get('num_alive_connections'))).toBeGreaterThan(IDLE_CLIENTS);
   expect(residentBytes(server.pid) - before).toBeLessThan(MAX_GROWTH_BYTES / 2);
   await Promise.all(idle.map(({ closed }) => closed));
-  expect((await other.request(3, requestBody.read('/'))).err).toBe(0);
+  expect((await other.request(3, requestBodyEncoders.read('/'))).err).toBe(0);
   expect(Number((await readMntrMetrics(server)).get('num_alive_connections'))).toBeLessThanOrEqual(2);
   other.destroy();
 });

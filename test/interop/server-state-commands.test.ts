@@ -10,7 +10,7 @@ import { expect, test } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startEmbeddedStandalone } from '../support/embedded.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
-import { freePort } from '../support/ports.ts';
+import { pickFreePort } from '../support/ports.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
@@ -25,7 +25,7 @@ interface AdminTestServer {
 }
 
 async function startServer(config: Record<string, string> = {}): Promise<AdminTestServer> {
-  const port = await freePort();
+  const port = await pickFreePort();
   const servers = await startEmbeddedStandalone({
     config: {
       'admin.enableServer': 'true',
@@ -261,7 +261,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'snapshots exchanged w
   test("Apache's server starts on our data directory after a restore", async () => {
     const dataDir = createTemporaryDirectory();
     const from = await startServer();
-    const port = await freePort();
+    const port = await pickFreePort();
     const to = await startEmbeddedStandalone({
       dataDir,
       config: {

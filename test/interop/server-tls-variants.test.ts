@@ -9,7 +9,7 @@ import { apacheLauncher } from '../support/apache.ts';
 import { TestCertificateAuthority, type TestCertificate } from '../support/certificates.ts';
 import { embeddedLauncher } from '../support/embedded.ts';
 import { runKazooScript } from '../support/kazoo.ts';
-import { freePorts } from '../support/ports.ts';
+import { pickFreePorts } from '../support/ports.ts';
 import { connectRaw, connectRawTls, sendFourLetterCommand, jute, type RawClient } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startServers } from '../support/server-group.ts';
@@ -18,9 +18,9 @@ import {
   encodeCreateWithAcl,
   toTlsClientOptions,
   NETTY_FACTORY_CONFIG,
-  runOnBothServers,
+  runOnApacheAndEmbedded,
   createPemStoreConfig,
-  sendAndSummarize,
+  sendRequestAndSummarizeReply,
   startTlsServerPair,
   describeSessionAttempt,
   type TlsServerPairOptions,
@@ -62,7 +62,7 @@ describeWithPrerequisites(
       await withPair(
         { config: { ...createPemStoreConfig(ca, serverCertificate), 'ssl.clientAuth': clientAuth } },
         async (pair) => {
-          const [apache, ours] = await runOnBothServers(pair, async (server) => {
+          const [apache, ours] = await runOnApacheAndEmbedded(pair, async (server) => {
             const out: string[] = [];
             for (const options of [toTlsClientOptions(alice), {}, toTlsClientOptions(untrusted), null])
               out.push(await describeSessionAttempt(server, options));
@@ -87,7 +87,7 @@ describeWithPrerequisites(
       await withPair(
         { config: { ...createPemStoreConfig(ca, serverCertificate), 'client.portUnification': 'true' } },
         async (pair) => {
-          const [apache, ours] = await runOnBothServers(pair, async (server) => {
+          const [apache, ours] = await runOnApacheAndEmbedded(pair, async (server) => {
             const out: string[] = [];
             for (const port of [server.plainPort, server.securePort]) {
               for (const options of [toTlsClientOptions(alice), {}, null])
@@ -126,7 +126,7 @@ describeWithPrerequisites(
         'trust password',
       ]);
       await withPair({ config }, async (pair) => {
-        const [apache, ours] = await runOnBothServers(pair, async (server) => {
+        const [apache, ours] = await runOnApacheAndEmbedded(pair, async (server) => {
           const out = [
             await describeSessionAttempt(server, toTlsClientOptions(alice)),
             await describeSessionAttempt(server, toTlsClientOptions(untrusted)),
@@ -156,7 +156,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS clients of a mi
     const alice = ca.issue({ subject: '/CN=alice' });
     const bob = ca.issue({ subject: '/CN=bob' });
     const kinds = ['apache', 'embedded', 'embedded'] as const;
-    const ports = await freePorts(kinds.length);
+    const ports = await pickFreePorts(kinds.length);
     const group = await startServers({
       name: 'mixed over TLS',
       quorum: true,
@@ -171,17 +171,17 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS clients of a mi
       const clients = await Promise.all(ports.map((port) => openTlsSession(port, alice)));
       const bobClients = await Promise.all(ports.map((port) => openTlsSession(port, bob)));
       for (const [index, client] of clients.entries()) {
-        expect(await sendAndSummarize(client, 1, encodeCreateWithAcl(`/own-${index}`, 'auth', ''))).toContain('err 0');
+        expect(await sendRequestAndSummarizeReply(client, 1, encodeCreateWithAcl(`/own-${index}`, 'auth', ''))).toContain('err 0');
       }
       const read = (index: number): Buffer => Buffer.concat([jute.string(`/own-${index}`), jute.bool(false)]);
       for (const [member, client] of clients.entries()) {
         await client.request(9, jute.string('/'));
         await bobClients[member]?.request(9, jute.string('/'));
         for (const index of ports.keys()) {
-          expect(await sendAndSummarize(client, 4, read(index)), `member ${member + 1}, node ${index}`).toContain(
+          expect(await sendRequestAndSummarizeReply(client, 4, read(index)), `member ${member + 1}, node ${index}`).toContain(
             'err 0',
           );
-          expect(await sendAndSummarize(bobClients[member] as RawClient, 4, read(index))).toContain('err -102');
+          expect(await sendRequestAndSummarizeReply(bobClients[member] as RawClient, 4, read(index))).toContain('err -102');
         }
       }
       for (const client of [...clients, ...bobClients]) client.destroy();
@@ -204,7 +204,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'openssl'], 'third-part
     const alice = ca.issue({ subject: '/O=Zoo/CN=alice' });
     const stores = createPemStoreConfig(ca, serverCertificate);
     await withPair({ config: stores }, async (pair) => {
-      const [apache, ours] = await runOnBothServers(pair, async ({ host, securePort }) => {
+      const [apache, ours] = await runOnApacheAndEmbedded(pair, async ({ host, securePort }) => {
         const kazoo = await runKazooScript(
           `
 zk = KazooClient(hosts=args["hosts"], use_ssl=True, certfile=args["cert"], keyfile=args["key"], ca=args["ca"], verify_certs=True)

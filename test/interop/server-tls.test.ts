@@ -10,16 +10,16 @@ import {
   type CertificateIssueOptions,
 } from '../support/certificates.ts';
 import { connectRaw, connectRawTls, sendFourLetterCommand, jute } from '../support/raw-client.ts';
-import { freePorts } from '../support/ports.ts';
+import { pickFreePorts } from '../support/ports.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import {
   encodeCreateWithAcl,
   readWhoAmIIdentities,
   openTlsRawSession,
   toTlsClientOptions,
-  runOnBothServers,
+  runOnApacheAndEmbedded,
   createPemStoreConfig,
-  sendAndSummarize,
+  sendRequestAndSummarizeReply,
   startTlsServerPair,
   describeSessionAttempt,
   type TlsTestServer,
@@ -63,7 +63,7 @@ describeWithPrerequisites(
     let adminPorts: number[] = [];
 
     beforeAll(async () => {
-      adminPorts = await freePorts(2);
+      adminPorts = await pickFreePorts(2);
       pair = await startTlsServerPair({
         configOf: (name) => ({
           'admin.enableServer': 'true',
@@ -86,7 +86,7 @@ describeWithPrerequisites(
 
     test.each(SUBJECTS)('both derive the same identity from the subject $subject $stringMask', async (options) => {
       const certificate = issue(options);
-      const [apache, ours] = await runOnBothServers(pair, async (server) => {
+      const [apache, ours] = await runOnApacheAndEmbedded(pair, async (server) => {
         const client = await openTlsRawSession(server, toTlsClientOptions(certificate));
         const clientIdentities = await readWhoAmIIdentities(client);
         await client.request(
@@ -103,7 +103,7 @@ describeWithPrerequisites(
     test('both grant the same access to x509 identities', async () => {
       const alice = issue({ subject: '/O=Zoo/CN=alice' });
       const bob = issue({ subject: '/O=Zoo/CN=bob' });
-      const [apache, ours] = await runOnBothServers(pair, async (server) => {
+      const [apache, ours] = await runOnApacheAndEmbedded(pair, async (server) => {
         const [a, b, superClient] = await Promise.all(
           [alice, bob, superUser].map((certificate) => openTlsRawSession(server, toTlsClientOptions(certificate))),
         );
@@ -111,26 +111,26 @@ describeWithPrerequisites(
         await plain.connectSession();
         if (a === undefined || b === undefined || superClient === undefined) throw new Error('not joined');
         const out = [await readWhoAmIIdentities(a), await readWhoAmIIdentities(superClient)].flat();
-        out.push(await sendAndSummarize(a, CREATE, encodeCreateWithAcl('/alice', 'auth', '')));
+        out.push(await sendRequestAndSummarizeReply(a, CREATE, encodeCreateWithAcl('/alice', 'auth', '')));
         out.push((await a.request(GET_ACL, jute.string('/alice'))).body.toString('latin1').slice(0, 40));
         out.push(
-          await sendAndSummarize(a, CREATE, encodeCreateWithAcl('/bob', 'x509', 'CN=bob,O=Zoo')),
-          await sendAndSummarize(a, CREATE, encodeCreateWithAcl('/spaced', 'x509', 'CN=alice, O=Zoo')),
+          await sendRequestAndSummarizeReply(a, CREATE, encodeCreateWithAcl('/bob', 'x509', 'CN=bob,O=Zoo')),
+          await sendRequestAndSummarizeReply(a, CREATE, encodeCreateWithAcl('/spaced', 'x509', 'CN=alice, O=Zoo')),
         );
         for (const path of ['/alice', '/bob', '/spaced']) {
           for (const client of [a, b, superClient, plain])
             out.push(
-              `${path} ${(await sendAndSummarize(client, GET_DATA, Buffer.concat([jute.string(path), jute.bool(false)]))).slice(0, 16)}`,
+              `${path} ${(await sendRequestAndSummarizeReply(client, GET_DATA, Buffer.concat([jute.string(path), jute.bool(false)]))).slice(0, 16)}`,
             );
         }
         out.push(
-          await sendAndSummarize(a, AUTH, Buffer.concat([jute.int(0), jute.string('x509'), jute.string('')]), -4),
+          await sendRequestAndSummarizeReply(a, AUTH, Buffer.concat([jute.int(0), jute.string('x509'), jute.string('')]), -4),
           ...(await readWhoAmIIdentities(a)),
         );
-        out.push(await sendAndSummarize(plain, CREATE, encodeCreateWithAcl('/plain', 'auth', '')));
+        out.push(await sendRequestAndSummarizeReply(plain, CREATE, encodeCreateWithAcl('/plain', 'auth', '')));
         out.push(
-          await sendAndSummarize(plain, AUTH, Buffer.concat([jute.int(0), jute.string('x509'), jute.string('')]), -4),
-          await sendAndSummarize(plain, GET_DATA),
+          await sendRequestAndSummarizeReply(plain, AUTH, Buffer.concat([jute.int(0), jute.string('x509'), jute.string('')]), -4),
+          await sendRequestAndSummarizeReply(plain, GET_DATA),
         );
         for (const client of [a, b, superClient, plain]) client.destroy();
         return out.map((line) => line.replaceAll('\0', ''));
@@ -168,12 +168,12 @@ describeWithPrerequisites(
         'CN=a<b',
         'CN=é',
       ];
-      const [apache, ours] = await runOnBothServers(pair, async (server) => {
+      const [apache, ours] = await runOnApacheAndEmbedded(pair, async (server) => {
         const client = await openTlsRawSession(server, toTlsClientOptions(superUser));
         const out: string[] = [];
         for (const [index, name] of names.entries())
           out.push(
-            `${name}: ${await sendAndSummarize(client, CREATE, encodeCreateWithAcl(`/name-${index}`, 'x509', name))}`,
+            `${name}: ${await sendRequestAndSummarizeReply(client, CREATE, encodeCreateWithAcl(`/name-${index}`, 'x509', name))}`,
           );
         client.destroy();
         return out;
@@ -194,7 +194,7 @@ describeWithPrerequisites(
         'made for clients': toTlsClientOptions(issue({ subject: '/CN=client', usage: 'clientAuth' })),
         'in the clear': null,
       };
-      const [apache, ours] = await runOnBothServers(pair, async (server) => {
+      const [apache, ours] = await runOnApacheAndEmbedded(pair, async (server) => {
         const out: string[] = [];
         for (const [name, options] of Object.entries(candidates))
           out.push(`${name}: ${await describeSessionAttempt(server, options)}`);
@@ -215,7 +215,7 @@ describeWithPrerequisites(
 
     test('a session that is resumed over TLS keeps its identity', async () => {
       const alice = issue({ subject: '/CN=again' });
-      const [apache, ours] = await runOnBothServers(pair, async (server) => {
+      const [apache, ours] = await runOnApacheAndEmbedded(pair, async (server) => {
         const tickets: Buffer[] = [];
         const first = await connectRawTls(server.host, server.securePort, {
           ...toTlsClientOptions(alice),
@@ -242,7 +242,7 @@ describeWithPrerequisites(
       const client = issue({ subject: '/CN=admin' });
       const own =
         /"(remote_socket_address|session_id|established|last_response_time|last_zxid|\w*latency|packets_\w+|last_cxid|last_operation)" : .*/g;
-      const [apache, ours] = await runOnBothServers(pair, async (server) => {
+      const [apache, ours] = await runOnApacheAndEmbedded(pair, async (server) => {
         const plain = await connectRaw(server.host, server.plainPort);
         await plain.connectSession();
         const secure = await openTlsRawSession(server, toTlsClientOptions(client));
@@ -265,7 +265,7 @@ describeWithPrerequisites(
           .replace(/:\d+\[[^\n]*/g, ':(a connection)')
           .replace(/\d+(\.\d+)?/g, '9')
           .replace(/(version: |built on ).*/g, '$1');
-      const [apache, ours] = await runOnBothServers(pair, async (server) => {
+      const [apache, ours] = await runOnApacheAndEmbedded(pair, async (server) => {
         const client = await openTlsRawSession(server, toTlsClientOptions(alice));
         const plain = await connectRaw(server.host, server.plainPort);
         await plain.connectSession();

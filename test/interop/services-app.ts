@@ -15,11 +15,11 @@ import type { Failure } from '../../src/app/contract/shapes.ts';
 import { silentLogger } from '../../src/core/base/logger.ts';
 import { CONFIG_NODE_PATH } from '../../src/core/model/znode-path.ts';
 import { createCallDispatcher, type CallDispatcher } from '../../src/app/node/dispatcher.ts';
-import { createNodeConsoleMachine } from '../../src/features/console/node/console-machine.ts';
+import { createNodeConsoleEnvironment } from '../../src/features/console/node/console-machine.ts';
 import { openExternalLockStore } from '../../src/features/comparisons/node/lock-stores.ts';
 import { nodeClock } from '../../src/platform/runtime/node-clock.ts';
 import { nodeMessageDigests } from '../../src/platform/runtime/node-digests.ts';
-import { nodeHash } from '../../src/platform/runtime/node-hash.ts';
+import { nodeSha1Hasher } from '../../src/platform/runtime/node-hash.ts';
 import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
 import { createNodeResolver } from '../../src/platform/network/node-resolver.ts';
 import { createNodeTcpTransport } from '../../src/platform/network/node-transport.ts';
@@ -32,14 +32,14 @@ import { createMemoryTransferPorts } from '../unit/app/service/memory-logs.ts';
 import {
   createFakeLocalServers,
   createMemorySecretStore,
-  createMemoryStore,
+  createMemoryDocumentStore,
 } from '../unit/app/service/service-harness.ts';
-import { createTestServices, type TestPorts } from '../support/features.ts';
+import { createTestServices, type TestBackendPorts } from '../support/features.ts';
 
 export interface InteropTestApp {
   readonly services: AppServices;
   readonly dispatcher: CallDispatcher;
-  readonly ports: TestPorts;
+  readonly ports: TestBackendPorts;
   call<N extends CommandName>(name: N, params: CommandParams<N>): Promise<CommandResult<N>>;
   callExpectingFailure<N extends CommandName>(name: N, params: CommandParams<N>): Promise<Failure>;
   getEvents<N extends EventName>(name: N): EventPayload<N>[];
@@ -79,26 +79,26 @@ export async function waitForValue<T>(
 export function startInteropApp(
   localServers: LocalServerManager = createFakeLocalServers(),
   transfer: TransferPorts = createMemoryTransferPorts(),
-  openStore?: TestPorts['openStore'],
-  openWay?: TestPorts['openRoute'],
-  monitoring?: TestPorts['monitoring'],
-  dataDisk?: TestPorts['dataDisk'],
+  openStore?: TestBackendPorts['openStore'],
+  openRoute?: TestBackendPorts['openRoute'],
+  monitoring?: TestBackendPorts['monitoring'],
+  dataDisk?: TestBackendPorts['dataDisk'],
 ): InteropTestApp {
   const stores: Record<string, DocumentStore> = {};
-  const ports: TestPorts = {
+  const ports: TestBackendPorts = {
     app: { version: '0.0.0', host: 'web', platform: process.platform, serversMayStay: true, zstd: true },
-    openStore: openStore ?? ((name) => (stores[name] ??= createMemoryStore())),
+    openStore: openStore ?? ((name) => (stores[name] ??= createMemoryDocumentStore())),
     secrets: createMemorySecretStore(),
     localServers,
     transport: createNodeTcpTransport({ random: nodeRandom }),
-    openRoute: openWay ?? createNodeRouteFactory({ random: nodeRandom }),
+    openRoute: openRoute ?? createNodeRouteFactory({ random: nodeRandom }),
     openLockStore: openExternalLockStore,
     consoleMachine: {
-      ...createNodeConsoleMachine({ dataDirectory: '.', folder: '.' }),
+      ...createNodeConsoleEnvironment({ dataDirectory: '.', folder: '.' }),
       histories: createMemoryTransferPorts().history,
     },
     resolver: createNodeResolver(),
-    hash: nodeHash,
+    hash: nodeSha1Hasher,
     digests: nodeMessageDigests,
     clock: nodeClock,
     random: nodeRandom,

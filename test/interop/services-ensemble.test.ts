@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startApacheEnsemble } from '../support/apache.ts';
 import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { toBytes } from '../unit/app/service/service-harness.ts';
+import { toUtf8Bytes } from '../unit/app/service/service-harness.ts';
 import { startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
 
 describeWithPrerequisites(['java', 'zookeeper'], 'services on three Apache servers', () => {
@@ -31,7 +31,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'services on three Apache serve
     await app.call('node.create', {
       ...target,
       kind: 'ephemeral',
-      data: toBytes('before'),
+      data: toUtf8Bytes('before'),
       acl: null,
       ttlMs: null,
       parents: false,
@@ -84,8 +84,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'services on three Apache serve
       return each?.state === 'connected' && each.server !== leader.connectString ? each : null;
     });
     expect(reconnected.sessionId).toBe(state?.sessionId);
-    expect((await app.call('node.read', { ...target, watch: false })).data).toEqual(toBytes('before'));
-    expect(await app.call('node.write', { ...target, data: toBytes('after'), version: 0 })).toMatchObject({
+    expect((await app.call('node.read', { ...target, watch: false })).data).toEqual(toUtf8Bytes('before'));
+    expect(await app.call('node.write', { ...target, data: toUtf8Bytes('after'), version: 0 })).toMatchObject({
       kind: 'written',
     });
     await waitForValue('the watch', async () =>

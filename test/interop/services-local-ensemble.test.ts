@@ -6,9 +6,9 @@
 import { existsSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { LocalEnsembleInfo, LocalServerInfo } from '../../src/features/local-ensemble/contract.ts';
-import { createBuiltLocalServers, createLocalEnsembleOptions } from '../support/local-ensemble-options.ts';
+import { createLocalServerManagerFromBuild, createLocalEnsembleOptions } from '../support/local-ensemble-options.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
-import { toBytes } from '../unit/app/service/service-harness.ts';
+import { toUtf8Bytes } from '../unit/app/service/service-harness.ts';
 import { launchEnsemble } from './ensemble-launcher-support.ts';
 import { startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
 
@@ -17,7 +17,7 @@ let app: InteropTestApp;
 
 beforeAll(() => {
   directory = createTemporaryDirectory();
-  app = startInteropApp(createBuiltLocalServers(directory));
+  app = startInteropApp(createLocalServerManagerFromBuild(directory));
 });
 afterAll(async () => {
   await app?.close();
@@ -75,7 +75,7 @@ test('a three-server ensemble keeps a session when its leader is killed, restart
   const written = await app.call('node.write', {
     connectionId,
     path: '/readme',
-    data: toBytes('after the election'),
+    data: toUtf8Bytes('after the election'),
     version: readme.stat.version,
   });
   expect(written.kind).toBe('written');
@@ -96,7 +96,7 @@ test('a three-server ensemble keeps a session when its leader is killed, restart
   expect(restarted.connectString).toBe(created.connectString);
   await waitForValue('connected after the pause', async () => (await readConnection()).state === 'connected');
   expect((await app.call('node.read', { connectionId, path: '/readme', watch: false })).data).toEqual(
-    toBytes('after the election'),
+    toUtf8Bytes('after the election'),
   );
 
   expect(await app.callExpectingFailure('localEnsemble.remove', { labId, typedName: 'other' })).toMatchObject({
@@ -149,7 +149,7 @@ test('the CLI launcher can run the same directory, but not at the same time as t
     connectionId,
     path: '/by-the-app',
     kind: 'persistent',
-    data: toBytes('kept'),
+    data: toUtf8Bytes('kept'),
     acl: null,
     ttlMs: null,
     parents: false,
@@ -165,7 +165,7 @@ test('the CLI launcher can run the same directory, but not at the same time as t
   const launcherConnectionId = await app.open(connectString!);
   expect(
     (await app.call('node.read', { connectionId: launcherConnectionId, path: '/by-the-app', watch: false })).data,
-  ).toEqual(toBytes('kept'));
+  ).toEqual(toUtf8Bytes('kept'));
   await app.call('connections.close', { connectionId: launcherConnectionId });
   expect((await launcher.stop()).code).toBe(0);
 

@@ -6,10 +6,10 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { createBuiltLocalServers, createLocalEnsembleOptions } from '../support/local-ensemble-options.ts';
-import { freePort } from '../support/ports.ts';
+import { createLocalServerManagerFromBuild, createLocalEnsembleOptions } from '../support/local-ensemble-options.ts';
+import { pickFreePort } from '../support/ports.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
-import { createMemoryStore, toBytes } from '../unit/app/service/service-harness.ts';
+import { createMemoryDocumentStore, toUtf8Bytes } from '../unit/app/service/service-harness.ts';
 import { startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
 
 let directory: string;
@@ -17,7 +17,7 @@ let app: InteropTestApp;
 
 beforeAll(() => {
   directory = createTemporaryDirectory();
-  app = startInteropApp(createBuiltLocalServers(directory));
+  app = startInteropApp(createLocalServerManagerFromBuild(directory));
 });
 afterAll(async () => {
   await app?.close();
@@ -54,7 +54,7 @@ test('a killed server with the sample tree is reported as failed, and restarts w
   const written = await app.call('node.write', {
     connectionId,
     path: '/readme',
-    data: toBytes('mine'),
+    data: toUtf8Bytes('mine'),
     version: readme.stat.version,
   });
   expect(written.kind).toBe('written');
@@ -74,7 +74,7 @@ test('a killed server with the sample tree is reported as failed, and restarts w
   const restarted = await app.call('localEnsemble.start', { labId });
   expect(restarted).toMatchObject({ state: 'running', connectString: server!.connectString });
   expect(restarted.servers[0]!.pid).not.toBe(pid);
-  expect((await app.call('node.read', { connectionId, path: '/readme', watch: false })).data).toEqual(toBytes('mine'));
+  expect((await app.call('node.read', { connectionId, path: '/readme', watch: false })).data).toEqual(toUtf8Bytes('mine'));
   expect((await app.call('connections.list', {}))[0]?.state).toBe('connected');
 
   const stopped = await app.call('localEnsemble.stop', { labId });
@@ -95,21 +95,21 @@ test('a killed server with the sample tree is reported as failed, and restarts w
 test('a server that an earlier release created without a server-1 subdirectory still opens', async () => {
   const dir = join(directory, 'servers', 'old');
   mkdirSync(join(dir, 'data'), { recursive: true });
-  const port = await freePort();
+  const port = await pickFreePort();
   writeFileSync(
     join(dir, 'zoo.cfg'),
     `tickTime=2000\ndataDir=${join(dir, 'data')}\nclientPort=${port}\nclientPortAddress=127.0.0.1\n4lw.commands.whitelist=*\nadmin.enableServer=false\n`,
   );
   const stores = {
-    profiles: createMemoryStore(),
-    settings: createMemoryStore(),
-    lab: createMemoryStore({
+    profiles: createMemoryDocumentStore(),
+    settings: createMemoryDocumentStore(),
+    lab: createMemoryDocumentStore({
       kind: 'document',
       value: { schema: 1, servers: [{ labId: 'old', name: 'of old', dir, profileId: '' }] },
     }),
   };
   await using laterApp = startInteropApp(
-    createBuiltLocalServers(directory),
+    createLocalServerManagerFromBuild(directory),
     undefined,
     (name) => stores[name as keyof typeof stores],
   );

@@ -8,11 +8,11 @@ import { createNodeRouteFactory } from '../../src/platform/routes/node-route.ts'
 import { apacheLauncher } from '../support/apache.ts';
 import { embeddedLauncher } from '../support/embedded.ts';
 import { TestCertificateAuthority } from '../support/certificates.ts';
-import { freePorts } from '../support/ports.ts';
+import { pickFreePorts } from '../support/ports.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { startServers } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { toBytes } from '../unit/app/service/service-harness.ts';
+import { toUtf8Bytes } from '../unit/app/service/service-harness.ts';
 import { startInteropApp, waitForValue } from './services-app.ts';
 import { NETTY_FACTORY_CONFIG, createPemStoreConfig } from './tls-support.ts';
 
@@ -46,7 +46,7 @@ async function createTlsSetup(): Promise<ConnectionSetup> {
     subject: '/CN=server',
     names: 'DNS:zk1.example,DNS:zk2.example,DNS:zk3.example',
   });
-  const ports = await freePorts(3);
+  const ports = await pickFreePorts(3);
   return {
     config: (id) => ({
       ...NETTY_FACTORY_CONFIG,
@@ -94,7 +94,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the app on an ensem
         connectionId: earlierId,
         ...createParams,
         kind: 'persistent',
-        data: toBytes('x'),
+        data: toUtf8Bytes('x'),
       });
       // Creating an ephemeral upgrades the local session to a global one.
       await app.call('node.create', {
@@ -120,12 +120,12 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the app on an ensem
       // A read-only server does not resume a global session, so the earlier connection keeps its session id and waits
       // for the quorum.
       expect(await readConnection(earlierId)).toMatchObject({ state: 'connecting', sessionId });
-      expect((await app.call('node.read', { ...target, watch: false })).data).toEqual(toBytes('x'));
+      expect((await app.call('node.read', { ...target, watch: false })).data).toEqual(toUtf8Bytes('x'));
       // A read with `newest` needs a sync, which fails without a leader.
       expect(await app.callExpectingFailure('node.read', { ...target, watch: false, newest: true })).toMatchObject({
         code: 'NotReadOnly',
       });
-      expect(await app.callExpectingFailure('node.write', { ...target, data: toBytes('y'), version: 0 })).toMatchObject(
+      expect(await app.callExpectingFailure('node.write', { ...target, data: toUtf8Bytes('y'), version: 0 })).toMatchObject(
         {
           layer: 'session',
           code: 'NotReadOnly',
@@ -147,11 +147,11 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the app on an ensem
         40_000,
       );
       expect((await readConnection(earlierId))?.sessionId).toBe(sessionId);
-      expect(await app.call('node.write', { ...target, data: toBytes('y'), version: 0 })).toMatchObject({
+      expect(await app.call('node.write', { ...target, data: toUtf8Bytes('y'), version: 0 })).toMatchObject({
         kind: 'written',
       });
       expect(await app.call('node.read', { ...target, watch: false, newest: true })).toMatchObject({
-        data: toBytes('y'),
+        data: toUtf8Bytes('y'),
         newest: true,
       });
       const requests = await app.call('requests.history', { connectionId, afterSeq: 0 });

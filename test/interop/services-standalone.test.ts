@@ -10,12 +10,12 @@ import { parseSampleTree, writeSampleTree } from '../../src/features/local-ensem
 import { installedApacheHasChange } from '../support/apache-releases.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startFaultProxy } from '../support/fault-proxy.ts';
-import { freePort } from '../support/ports.ts';
+import { pickFreePort } from '../support/ports.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { pickForSuite } from '../support/soak.ts';
-import { toBytes } from '../unit/app/service/service-harness.ts';
+import { pickRegularOrSoak } from '../support/soak.ts';
+import { toUtf8Bytes } from '../unit/app/service/service-harness.ts';
 import { createProfileDraft, startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache standalone', () => {
@@ -45,14 +45,14 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
     const connectionId = await app.open(apache.connectString);
     await other.create('/edit', 'one');
     const shown = await app.call('node.read', { connectionId, path: '/edit', watch: true });
-    expect(shown.data).toEqual(toBytes('one'));
+    expect(shown.data).toEqual(toUtf8Bytes('one'));
     await other.set('/edit', 'theirs');
     await waitForValue('stale', () =>
       app.getEvents('tree.stale').find(({ path, what }) => path === '/edit' && what === 'data'),
     );
-    const write = { connectionId, path: '/edit', data: toBytes('mine'), version: shown.stat.version };
+    const write = { connectionId, path: '/edit', data: toUtf8Bytes('mine'), version: shown.stat.version };
     const conflict = await app.call('node.write', write);
-    expect(conflict).toMatchObject({ kind: 'conflict', current: { data: toBytes('theirs'), stat: { version: 1 } } });
+    expect(conflict).toMatchObject({ kind: 'conflict', current: { data: toUtf8Bytes('theirs'), stat: { version: 1 } } });
     expect(await app.call('node.write', { ...write, version: 1 })).toMatchObject({
       kind: 'written',
       stat: { version: 2 },
@@ -80,7 +80,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
         connectionId,
         path,
         kind,
-        data: toBytes(kind),
+        data: toUtf8Bytes(kind),
         acl: null,
         ttlMs: kind.startsWith('ttl') ? 60_000n : null,
         parents: true,
@@ -105,8 +105,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
     const { id } = await app.call('acl.digest', { user: 'bob', password: 'bobsecret' });
     const acl = [{ perms: Perms.ALL, id: { scheme: 'digest', id } }];
     const plain = { connectionId, kind: 'persistent', ttlMs: null, parents: true } as const;
-    await app.call('node.create', { ...plain, path: '/auth/locked', data: toBytes('secret'), acl });
-    await app.call('node.create', { ...plain, path: '/auth/open', data: toBytes('open'), acl: null });
+    await app.call('node.create', { ...plain, path: '/auth/locked', data: toUtf8Bytes('secret'), acl });
+    await app.call('node.create', { ...plain, path: '/auth/open', data: toUtf8Bytes('open'), acl: null });
     const paths = ['/auth/locked', '/auth/open', '/auth/none'];
     const readStats = () => app.call('tree.stats', { connectionId, paths });
     const lockedRow = [true, installedApacheHasChange('existsNeedsRead') ? 'NoAuth' : null];
@@ -142,7 +142,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
     await app.call('connections.addAuth', { connectionId, scheme: 'digest', user: 'bob', secret: 'bobsecret' });
     expect((await readStats())[0]?.locked).toBe(false);
     expect((await app.call('node.read', { connectionId, path: '/auth/locked', watch: false })).data).toEqual(
-      toBytes('secret'),
+      toUtf8Bytes('secret'),
     );
     const value = await app.call('acl.read', { connectionId, path: '/auth/locked' });
     expect(value).toMatchObject({ acl, masked: false, rights: { read: true, admin: true } });
@@ -214,7 +214,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
     const failure = await app.callExpectingFailure('node.write', {
       connectionId,
       path: '/guarded',
-      data: toBytes('x'),
+      data: toUtf8Bytes('x'),
       version: 0,
     });
     expect(failure).toMatchObject({ kind: 'denied', code: 'ReadOnlyConnection' });
@@ -257,7 +257,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
       perms: Perms.ALL,
       id: { scheme: 'digest', id: (await app.call('acl.digest', { user: 'bob', password: 'b' })).id },
     };
-    const create = { kind: 'persistent', data: toBytes('x'), ttlMs: null, parents: true } as const;
+    const create = { kind: 'persistent', data: toUtf8Bytes('x'), ttlMs: null, parents: true } as const;
     await app.call('node.create', { ...create, connectionId: owner, path: '/hidden', acl: [...OPEN_ACL] });
     for (const path of ['/hidden/one', '/hidden/full'])
       await app.call('node.create', { ...create, connectionId: owner, path, acl: [bob] });
@@ -291,7 +291,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
 
   test('a wide znode is listed only on request, and 5,000 znodes are deleted with a bounded pipeline', async () => {
     // In both suites, the list of child names is longer than jute.maxbuffer.
-    const wide = pickForSuite({ regular: { count: 21_000, digits: 48 }, soak: { count: 100_000, digits: 8 } });
+    const wide = pickRegularOrSoak({ regular: { count: 21_000, digits: 48 }, soak: { count: 100_000, digits: 8 } });
     const { transport, clock } = app.ports;
     const writer = connectZooKeeper({
       connectString: apache.connectString,
@@ -355,8 +355,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
     await other.set('/watched', 'two');
     expect(await waitForFeedEntry('NodeDataChanged', '/watched')).toMatchObject({
       watchId,
-      before: toBytes('one'),
-      after: toBytes('two'),
+      before: toUtf8Bytes('one'),
+      after: toUtf8Bytes('two'),
     });
     await other.create('/watched/child', 'x');
     await other.create('/below/child', 'x');
@@ -431,11 +431,11 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
       auth: [{ id: null, scheme: 'digest', user: 'demo', secret: 'demo' }],
     });
     expect((await app.call('node.read', { connectionId, path: '/samples/protected', watch: false })).data).toEqual(
-      toBytes('only demo reads this'),
+      toUtf8Bytes('only demo reads this'),
     );
     expect((await app.call('node.read', { connectionId, path: '/samples/null', watch: false })).data).toBeNull();
     expect((await app.call('node.read', { connectionId, path: '/samples/empty', watch: false })).data).toEqual(
-      toBytes(''),
+      toUtf8Bytes(''),
     );
     await app.call('connections.close', { connectionId });
   });
@@ -466,7 +466,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
       'auth skipped',
       'root skipped',
     ]);
-    expect(await runConnectionTest(`127.0.0.1:${await freePort()}`)).toEqual([
+    expect(await runConnectionTest(`127.0.0.1:${await pickFreePort()}`)).toEqual([
       'name ok',
       'socket failed SocketFailed',
       'session skipped',

@@ -6,7 +6,7 @@ import {
   type EnsembleScenarioRole,
 } from './ensemble-scenario-context.ts';
 import type { EnsembleScenario } from './ensemble-scenarios.ts';
-import { requestBody, ENCODED_OPEN_ACL, type RecordingClient } from './server-scenario.ts';
+import { requestBodyEncoders, ENCODED_OPEN_ACL, type RecordingClient } from './server-scenario.ts';
 
 const CREATE = 1;
 const DELETE = 2;
@@ -34,7 +34,7 @@ const PING_DURATION_MS = EXPIRING_SESSION_TIMEOUT_MS + 1_000;
  */
 async function catchUp(context: EnsembleScenarioContext, client: RecordingClient): Promise<void> {
   await context.waitForSync();
-  await client.request(SYNC, requestBody.path('/'));
+  await client.request(SYNC, requestBodyEncoders.path('/'));
 }
 
 async function recordSessionEnded(
@@ -47,7 +47,7 @@ async function recordSessionEnded(
   await context.expectMetric(other, 'zk_global_sessions', 0);
   for (const serverRole of [role, other]) {
     const reader = await context.openSession('seer', serverRole);
-    await reader.request(EXISTS, requestBody.read(path));
+    await reader.request(EXISTS, requestBodyEncoders.read(path));
   }
 }
 
@@ -61,23 +61,23 @@ async function moveAndMoveBack(
   other: EnsembleScenarioRole,
 ): Promise<void> {
   const first = await context.openSession('a', role);
-  await first.request(CREATE, requestBody.create('/e', 'x', EPHEMERAL));
+  await first.request(CREATE, requestBodyEncoders.create('/e', 'x', EPHEMERAL));
   await context.waitForSync();
   const moved = await context.resumeSession(first, other);
-  await moved.request(GET, requestBody.read('/e'));
-  first.send(CREATE, requestBody.create('/never', 'x'));
+  await moved.request(GET, requestBodyEncoders.read('/e'));
+  first.send(CREATE, requestBodyEncoders.create('/never', 'x'));
   await first.waitForClose();
   await moved.request(
     MULTI,
-    requestBody.multi([1, requestBody.create('/f', 'x', EPHEMERAL)], [5, requestBody.setData('/e', 'y')]),
+    requestBodyEncoders.multi([1, requestBodyEncoders.create('/f', 'x', EPHEMERAL)], [5, requestBodyEncoders.setData('/e', 'y')]),
   );
   await context.waitForSync();
   const back = await context.resumeSession(first, role);
-  await back.request(EPHEMERALS, requestBody.path('/'));
-  moved.send(MULTI, requestBody.multi([1, requestBody.create('/never', 'x', EPHEMERAL)]));
+  await back.request(EPHEMERALS, requestBodyEncoders.path('/'));
+  moved.send(MULTI, requestBodyEncoders.multi([1, requestBodyEncoders.create('/never', 'x', EPHEMERAL)]));
   await moved.waitForClose();
   await catchUp(context, back);
-  await back.request(CHILDREN, requestBody.read('/'));
+  await back.request(CHILDREN, requestBodyEncoders.read('/'));
   await back.request(CLOSE);
   await back.waitForClose();
   await recordSessionEnded(context, role, other, '/f');
@@ -88,17 +88,17 @@ async function moveAndMoveBack(
  * there, because it does not know about the move.
  */
 const STALE_CONNECTION_REQUESTS: readonly (readonly [string, number, Uint8Array])[] = [
-  ['a read', EXISTS, requestBody.read('/')],
+  ['a read', EXISTS, requestBodyEncoders.read('/')],
   ['a ping', PING, Buffer.alloc(0)],
-  ['a sync', SYNC, requestBody.path('/')],
-  ['a watch that is set again', SET_WATCHES, requestBody.setWatches(0n, [], [], [])],
-  ['create', CREATE, requestBody.create('/never', 'x')],
-  ['an ephemeral node', CREATE2, requestBody.create('/never', 'x', EPHEMERAL)],
-  ['delete', DELETE, requestBody.delete('/none')],
-  ['setData', SET, requestBody.setData('/', 'x')],
-  ['setACL', 7, requestBody.setAcl('/', ENCODED_OPEN_ACL)],
-  ['multi', MULTI, requestBody.multi([1, requestBody.create('/never', 'x')], [13, requestBody.delete('/none', 3)])],
-  ['multi of nothing', MULTI, requestBody.multi()],
+  ['a sync', SYNC, requestBodyEncoders.path('/')],
+  ['a watch that is set again', SET_WATCHES, requestBodyEncoders.setWatches(0n, [], [], [])],
+  ['create', CREATE, requestBodyEncoders.create('/never', 'x')],
+  ['an ephemeral node', CREATE2, requestBodyEncoders.create('/never', 'x', EPHEMERAL)],
+  ['delete', DELETE, requestBodyEncoders.delete('/none')],
+  ['setData', SET, requestBodyEncoders.setData('/', 'x')],
+  ['setACL', 7, requestBodyEncoders.setAcl('/', ENCODED_OPEN_ACL)],
+  ['multi', MULTI, requestBodyEncoders.multi([1, requestBodyEncoders.create('/never', 'x')], [13, requestBodyEncoders.delete('/none', 3)])],
+  ['multi of nothing', MULTI, requestBodyEncoders.multi()],
   ['what cannot be read', CREATE, Buffer.of(0, 0)],
 ];
 
@@ -112,14 +112,14 @@ const createStaleConnectionScenario = ([
     const first = await context.openSession('a', role);
     await context.waitForSync();
     const moved = await context.resumeSession(first, other);
-    await moved.request(CREATE, requestBody.create('/e', 'x', EPHEMERAL));
+    await moved.request(CREATE, requestBodyEncoders.create('/e', 'x', EPHEMERAL));
     await context.waitForSync();
     first.send(type, body);
     await first.readReply(type);
     first.raw.destroy();
     await first.raw.closed;
     await catchUp(context, moved);
-    await moved.request(CHILDREN, requestBody.read('/'));
+    await moved.request(CHILDREN, requestBodyEncoders.read('/'));
   },
 });
 
@@ -132,7 +132,7 @@ async function closeOnNewConnection(
   const first = await context.openSession('a', role);
   await context.waitForSync();
   const moved = await context.resumeSession(first, other);
-  await moved.request(CREATE, requestBody.create('/e', 'x', EPHEMERAL));
+  await moved.request(CREATE, requestBodyEncoders.create('/e', 'x', EPHEMERAL));
   await moved.request(CLOSE);
   await moved.waitForClose();
   await first.waitForClose();
@@ -153,7 +153,7 @@ async function closeOnStaleConnection(
   const first = await context.openSession('a', role);
   await context.waitForSync();
   const moved = await context.resumeSession(first, other);
-  await moved.request(CREATE, requestBody.create('/e', 'x', EPHEMERAL));
+  await moved.request(CREATE, requestBodyEncoders.create('/e', 'x', EPHEMERAL));
   await first.request(CLOSE);
   await first.waitForClose();
   await moved.waitForClose();
@@ -172,7 +172,7 @@ async function resumeWithWrongPassword(
     password: Buffer.alloc(16, 7),
   });
   await impostor.waitForClose();
-  await first.request(CREATE, requestBody.create('/e', 'x', EPHEMERAL));
+  await first.request(CREATE, requestBodyEncoders.create('/e', 'x', EPHEMERAL));
   const unknownSession = await context.openSession('nobody', other, { sessionId: 0x1234n, password: Buffer.alloc(16) });
   await unknownSession.waitForClose();
 }
@@ -188,13 +188,13 @@ async function expireSilentSession(
 ): Promise<void> {
   const watcher = await context.openSession('watcher', other);
   const quiet = await context.openSession('quiet', role, { timeoutMs: EXPIRING_SESSION_TIMEOUT_MS });
-  await quiet.request(CREATE, requestBody.create('/e', 'x', EPHEMERAL));
-  await quiet.request(CREATE, requestBody.create('/f', 'x', EPHEMERAL));
+  await quiet.request(CREATE, requestBodyEncoders.create('/e', 'x', EPHEMERAL));
+  await quiet.request(CREATE, requestBodyEncoders.create('/f', 'x', EPHEMERAL));
   await catchUp(context, watcher);
-  await watcher.request(EXISTS, requestBody.read('/e', true));
+  await watcher.request(EXISTS, requestBodyEncoders.read('/e', true));
   await quiet.waitForClose();
   await watcher.readReply(-1);
-  await watcher.request(CHILDREN, requestBody.read('/'));
+  await watcher.request(CHILDREN, requestBodyEncoders.read('/'));
   await context.waitForSync();
   const back = await context.resumeSession(quiet, other);
   await back.waitForClose();
@@ -208,15 +208,15 @@ async function keepAliveWithPings(
 ): Promise<void> {
   const reader = await context.openSession('b', other);
   const client = await context.openSession('a', role, { timeoutMs: EXPIRING_SESSION_TIMEOUT_MS });
-  await client.request(CREATE, requestBody.create('/e', 'x', EPHEMERAL));
+  await client.request(CREATE, requestBodyEncoders.create('/e', 'x', EPHEMERAL));
   const from = Date.now();
   while (Date.now() - from < PING_DURATION_MS) {
     client.send(PING, Buffer.alloc(0), -2);
     await client.raw.readFrame();
     await new Promise((resolve) => setTimeout(resolve, PING_INTERVAL_MS));
   }
-  await reader.request(SYNC, requestBody.path('/'));
-  await reader.request(EXISTS, requestBody.read('/e'));
+  await reader.request(SYNC, requestBodyEncoders.path('/'));
+  await reader.request(EXISTS, requestBodyEncoders.read('/e'));
 }
 
 /**
@@ -230,24 +230,24 @@ async function resumeAfterServerKill(
 ): Promise<void> {
   if (role === 'leader') return;
   const first = await context.openSession('a', role, { timeoutMs: 2 * EXPIRING_SESSION_TIMEOUT_MS });
-  await first.request(CREATE, requestBody.create('/e', 'x', EPHEMERAL));
-  await first.request(GET, requestBody.read('/e', true));
+  await first.request(CREATE, requestBodyEncoders.create('/e', 'x', EPHEMERAL));
+  await first.request(GET, requestBodyEncoders.read('/e', true));
   const watcher = await context.openSession('watcher', other);
   await catchUp(context, watcher);
   await context.getServer(role).kill();
   await first.raw.closed;
   const back = await context.resumeSession(first, other, { timeoutMs: EXPIRING_SESSION_TIMEOUT_MS });
-  await back.request(SET_WATCHES, requestBody.setWatches(first.lastZxid, ['/e'], [], []));
-  await watcher.request(SET, requestBody.setData('/e', 'y'));
+  await back.request(SET_WATCHES, requestBodyEncoders.setWatches(first.lastZxid, ['/e'], [], []));
+  await watcher.request(SET, requestBodyEncoders.setData('/e', 'y'));
   await back.readReply(-1);
   await back.request(
     MULTI,
-    requestBody.multi([1, requestBody.create('/f', 'x', EPHEMERAL)], [2, requestBody.delete('/e')]),
+    requestBodyEncoders.multi([1, requestBodyEncoders.create('/f', 'x', EPHEMERAL)], [2, requestBodyEncoders.delete('/e')]),
   );
-  await watcher.request(EXISTS, requestBody.read('/f', true));
+  await watcher.request(EXISTS, requestBodyEncoders.read('/f', true));
   back.raw.destroy();
   await watcher.readReply(-1);
-  await watcher.request(CHILDREN, requestBody.read('/'));
+  await watcher.request(CHILDREN, requestBodyEncoders.read('/'));
   await context.getServer(role).start();
   await context.getServer(role).waitServing();
   await context.waitForSync();
@@ -264,9 +264,9 @@ async function renegotiateTimeout(
   const first = await context.openSession('a', role);
   await context.waitForSync();
   const moved = await context.resumeSession(first, other, { timeoutMs: 20_000 });
-  await moved.request(EXISTS, requestBody.read('/'));
+  await moved.request(EXISTS, requestBodyEncoders.read('/'));
   const longer = await context.resumeSession(moved, role, { timeoutMs: 1_000_000 });
-  await longer.request(EXISTS, requestBody.read('/'));
+  await longer.request(EXISTS, requestBodyEncoders.read('/'));
 }
 
 export const SESSION_MOVE_SCENARIOS: readonly EnsembleScenario[] = [

@@ -13,7 +13,7 @@ import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';
 import { CreateMode } from '../../src/core/model/create-mode.ts';
 import { formatHexId } from '../../src/core/model/zxid.ts';
 import { parseCliArguments } from '../../src/hosts/cli/command-line.ts';
-import { runEnsembleQueryCommand } from '../../src/features/sessions/cli/run-query.ts';
+import { runSessionsCommand } from '../../src/features/sessions/cli/run-query.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startEmbeddedStandalone } from '../support/embedded.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
@@ -23,7 +23,7 @@ import { nodeClock, nodeRandom, testTransport } from './client-support.ts';
 
 const terminal = {
   isTty: false,
-  ask: () => Promise.resolve(null),
+  prompt: () => Promise.resolve(null),
   askHidden: () => Promise.resolve(null),
   print: () => undefined,
 };
@@ -52,7 +52,7 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the sessions and who commands'
     const command = parseCliArguments(argv, '0');
     if (command.kind !== 'look') throw new TypeError(JSON.stringify(command));
     const printed = { out: '', err: '' };
-    const exitCode = await runEnsembleQueryCommand({
+    const exitCode = await runSessionsCommand({
       command,
       dataDirectory: home,
       env: {},

@@ -58,7 +58,7 @@ describe('stored by commit 55e0064', () => {
       logger: silentLogger,
     });
     const { link, host } = createMemoryLinkPair();
-    serveRenderer(host, app.openDoor, silentLogger);
+    serveRenderer(host, app.createDispatcher, silentLogger);
     api = createApi(link);
   });
   afterAll(async () => {

@@ -12,12 +12,12 @@ import { USES_BORINGSSL } from '../../src/platform/runtime/crypto-library.ts';
 import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
 import { createNodeRouteFactory } from '../../src/platform/routes/node-route.ts';
 import { startApacheStandalone } from '../support/apache.ts';
-import { TestCertificateAuthority, type TestCertificate, type KeyType } from '../support/certificates.ts';
-import { freePort } from '../support/ports.ts';
+import { TestCertificateAuthority, type TestCertificate, type CertificateKeyType } from '../support/certificates.ts';
+import { pickFreePort } from '../support/ports.ts';
 import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
 import {
   NETTY_FACTORY_CONFIG,
-  runOnBothServers,
+  runOnApacheAndEmbedded,
   createPemStoreConfig,
   waitForOpenPort,
   startTlsServerPair,
@@ -86,7 +86,7 @@ describeWithPrerequisites(['openssl'], 'the TLS client against OpenSSL’s serve
   });
 
   describe.each(['-tls1_2', '-tls1_3'])('with %s', (version) => {
-    test.each<KeyType>(['P-384', 'P-521', 'Ed25519', 'RSA'])('%s works for CA, server and client', async (keyType) => {
+    test.each<CertificateKeyType>(['P-384', 'P-521', 'Ed25519', 'RSA'])('%s works for CA, server and client', async (keyType) => {
       const ca = new TestCertificateAuthority('/CN=CA', undefined, keyType);
       const certificate = ca.issue({ ...SERVER, keyType });
       const verify = ['-Verify', '1', '-verify_return_error', '-CAfile', ca.own.certificateFile];
@@ -95,7 +95,7 @@ describeWithPrerequisites(['openssl'], 'the TLS client against OpenSSL’s serve
       expect(await sendRuok(port, ca)).toMatch(/^ClientCertificateNeeded/);
     });
 
-    test.each<KeyType>(['Ed448', 'RSA-PSS'])(
+    test.each<CertificateKeyType>(['Ed448', 'RSA-PSS'])(
       '%s works if the runtime offers it, and is explained if not',
       async (keyType) => {
         const port = await startOpenSsl(defaultCa.issue({ ...SERVER, keyType }), version);
@@ -137,7 +137,7 @@ describeWithPrerequisites(['openssl'], 'the TLS client against OpenSSL’s serve
     expect(await sendRuok(await startOpenSsl(ca.issue({ ...SERVER, signature: pss('digest') })), ca)).toBe(REVERSED);
   });
 
-  test.each<[string, KeyType, string[]]>([
+  test.each<[string, CertificateKeyType, string[]]>([
     ['Ed448', 'Ed448', []],
     ['RSA-PSS', 'RSA-PSS', []],
     ['RSA-PSS', 'RSA', pss('max')],
@@ -158,7 +158,7 @@ describeWithPrerequisites(
   ['java', 'zookeeper', 'openssl'],
   'the TLS client against Apache’s and the embedded server',
   () => {
-    test.each<KeyType>(['P-521', 'Ed25519'])('%s works for CA, server and client', async (keyType) => {
+    test.each<CertificateKeyType>(['P-521', 'Ed25519'])('%s works for CA, server and client', async (keyType) => {
       const ca = new TestCertificateAuthority('/CN=CA', undefined, keyType);
       const certificate = ca.issue({ ...SERVER, keyType });
       const pair = await startTlsServerPair({
@@ -169,9 +169,9 @@ describeWithPrerequisites(
           'ssl.keyStore.password': 'secret',
         },
       });
-      onTestFinished(async () => void (await runOnBothServers(pair, ({ group }) => group.stopAll())));
+      onTestFinished(async () => void (await runOnApacheAndEmbedded(pair, ({ group }) => group.stopAll())));
       const certificateFile = ca.issue({ subject: '/CN=alice', keyType }).pemFile;
-      expect(await runOnBothServers(pair, ({ securePort }) => sendRuok(securePort, ca, { certificateFile }))).toEqual([
+      expect(await runOnApacheAndEmbedded(pair, ({ securePort }) => sendRuok(securePort, ca, { certificateFile }))).toEqual([
         'imok',
         'imok',
       ]);
@@ -179,7 +179,7 @@ describeWithPrerequisites(
 
     test('Apache’s server with only a DHE suite works if the runtime offers DHE, and is explained if not', async () => {
       const ca = new TestCertificateAuthority();
-      const port = await freePort();
+      const port = await pickFreePort();
       const group = await startApacheStandalone({
         config: {
           ...NETTY_FACTORY_CONFIG,

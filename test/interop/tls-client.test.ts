@@ -6,7 +6,7 @@
 import { connect, createServer as createPlainServer, type Server, type Socket } from 'node:net';
 import { createServer, type TlsOptions } from 'node:tls';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { RouteFailure, RouteStep } from '../../src/core/client/transport.ts';
+import type { ConnectAttemptFailure, ConnectProgressStep } from '../../src/core/client/transport.ts';
 import { createDirectAccess, type AccessSettings, type TlsAccess } from '../../src/app/contract/access.ts';
 import type { TlsHandshakeReport } from '../../src/core/model/certificate.ts';
 import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
@@ -48,10 +48,10 @@ const startPlainServer = (onSocket: (socket: Socket) => void): Promise<number> =
 
 interface RuokOutcome {
   readonly text: string;
-  readonly steps: readonly RouteStep[];
+  readonly steps: readonly ConnectProgressStep[];
   readonly report: TlsHandshakeReport | undefined;
   readonly reason: string | null;
-  readonly failure: RouteFailure | undefined;
+  readonly failure: ConnectAttemptFailure | undefined;
   readonly code: string | undefined;
 }
 
@@ -91,7 +91,7 @@ describeWithPrerequisites(['openssl'], 'the TLS client', () => {
   ): Promise<RuokOutcome> {
     const { transport } = route(tls, access);
     return new Promise((resolve) => {
-      const steps: RouteStep[] = [];
+      const steps: ConnectProgressStep[] = [];
       let text = '';
       const connection = transport.connect(
         { host, port },

@@ -10,7 +10,7 @@ import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { USES_BORINGSSL } from '../../src/platform/runtime/crypto-library.ts';
 import { TestCertificateAuthority, type TestCertificate } from '../support/certificates.ts';
 import { getEmbeddedServerEntry, startEmbeddedStandalone, type ServerHandle } from '../support/embedded.ts';
-import { freePort } from '../support/ports.ts';
+import { pickFreePort } from '../support/ports.ts';
 import { connectRaw, jute } from '../support/raw-client.ts';
 import { describeWithPrerequisites, requirePrerequisites } from '../support/requirements.ts';
 import { encodeCreateWithAcl, waitForOpenPort } from './tls-support.ts';
@@ -79,7 +79,7 @@ describeWithPrerequisites(['openssl'], 'the algorithms of the embedded server', 
      * returns the agreed suite.
      */
     async function startWithSuites(suites: string) {
-      const port = await freePort();
+      const port = await pickFreePort();
       const server = await start(createConfig(port, suites));
       await waitForOpenPort(server.host, port);
       const negotiate = (...options: string[]): Promise<string | undefined> =>
@@ -123,14 +123,14 @@ describeWithPrerequisites(['openssl'], 'the algorithms of the embedded server', 
     });
 
     test('a list without a usable suite stops the server at startup', async () => {
-      const port = await freePort();
+      const port = await pickFreePort();
       expect(startRejected({ ...createConfig(port, ECDHE), 'ssl.enabledProtocols': 'TLSv1.3' })).toContain(
         '2 zooscope: ssl.ciphersuites: no listed suite belongs to TLSv1.3. Add a TLS 1.3 suite.',
       );
     });
 
     test.runIf(USES_BORINGSSL)('a list of only DHE suites stops the server at startup in Electron', async () => {
-      expect(startRejected(createConfig(await freePort(), DHE))).toContain(
+      expect(startRejected(createConfig(await pickFreePort(), DHE))).toContain(
         `2 zooscope: ssl.ciphersuites: the desktop app does not support ${DHE}. Add an ECDHE suite with GCM.`,
       );
     });

@@ -3,7 +3,7 @@
 import { startApacheStandalone } from '../support/apache.ts';
 import type { TestCertificateAuthority, TestCertificate } from '../support/certificates.ts';
 import { startEmbeddedStandalone } from '../support/embedded.ts';
-import { freePort } from '../support/ports.ts';
+import { pickFreePort } from '../support/ports.ts';
 import { connectRaw, connectRawTls, jute, type RawClient } from '../support/raw-client.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ConnectionOptions } from 'node:tls';
@@ -34,7 +34,7 @@ export interface TlsServerPairOptions {
 export function startTlsServerPair(options: TlsServerPairOptions): Promise<TlsTestServer[]> {
   return Promise.all(
     (['apache', 'embedded'] as const).map(async (name) => {
-      const securePort = await freePort();
+      const securePort = await pickFreePort();
       const config = {
         ...NETTY_FACTORY_CONFIG,
         ...(options.securePort === false ? {} : { secureClientPort: String(securePort) }),
@@ -64,7 +64,7 @@ export async function waitForOpenPort(host: string, port: number): Promise<void>
 }
 
 /** Runs the action on both servers concurrently, and returns the results with Apache's first. */
-export function runOnBothServers<T>(
+export function runOnApacheAndEmbedded<T>(
   pair: readonly TlsTestServer[],
   action: (server: TlsTestServer) => Promise<T>,
 ): Promise<T[]> {
@@ -133,7 +133,7 @@ export async function readWhoAmIIdentities(client: RawClient): Promise<string[]>
 }
 
 /** Sends a request. Returns a one-line summary with the error code, or `closed` if the connection closes. */
-export async function sendAndSummarize(
+export async function sendRequestAndSummarizeReply(
   client: RawClient,
   opcode: number,
   body: Uint8Array = Buffer.alloc(0),

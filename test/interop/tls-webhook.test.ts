@@ -7,14 +7,14 @@ import type { AddressInfo } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { TLS_ALGORITHM_OPTIONS } from '../../src/platform/runtime/crypto-library.ts';
-import { TestCertificateAuthority, type KeyType } from '../support/certificates.ts';
-import { freePort } from '../support/ports.ts';
+import { TestCertificateAuthority, type CertificateKeyType } from '../support/certificates.ts';
+import { pickFreePort } from '../support/ports.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 
 const CLI = fileURLToPath(new URL('../../out/main/cli.js', import.meta.url));
 
 /** Sends a test alert to a new HTTPS server. Returns the CLI's messages and the credentials of each request. */
-async function sendTestAlert(keyType: KeyType, { trusted = true, tls = {} as ServerOptions } = {}) {
+async function sendTestAlert(keyType: CertificateKeyType, { trusted = true, tls = {} as ServerOptions } = {}) {
   const ca = new TestCertificateAuthority();
   const { key, certificate: cert } = ca.issue({ subject: '/CN=hooks', names: 'IP:127.0.0.1', keyType });
   const credentials: (string | undefined)[] = [];
@@ -25,7 +25,7 @@ async function sendTestAlert(keyType: KeyType, { trusted = true, tls = {} as Ser
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => void server.close().closeAllConnections());
   const url = `https://bob:p%40ss@127.0.0.1:${(server.address() as AddressInfo).port}/hook`;
-  const args = [CLI, 'watch', `127.0.0.1:${await freePort()}`, '--webhook', url, '--test'];
+  const args = [CLI, 'watch', `127.0.0.1:${await pickFreePort()}`, '--webhook', url, '--test'];
   const env = {
     ...process.env,
     ZOOSCOPE_HOME: ca.file('home'),
@@ -38,7 +38,7 @@ async function sendTestAlert(keyType: KeyType, { trusted = true, tls = {} as Ser
 }
 
 describeWithPrerequisites(['openssl'], 'a webhook over HTTPS', () => {
-  test.each<KeyType>(['P-521', 'Ed25519'])('reaches a server with a %s certificate', async (keyType) => {
+  test.each<CertificateKeyType>(['P-521', 'Ed25519'])('reaches a server with a %s certificate', async (keyType) => {
     const { messages, credentials } = await sendTestAlert(keyType);
     expect(messages).toContain('the test reached 1 of 1');
     expect(credentials).toEqual([`Basic ${btoa('bob:p@ss')}`]);

@@ -10,7 +10,7 @@ import { startApacheStandalone } from '../support/apache.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { createFakeLocalServers, toBytes } from '../unit/app/service/service-harness.ts';
+import { createFakeLocalServers, toUtf8Bytes } from '../unit/app/service/service-harness.ts';
 import { createMemoryTransferPorts } from '../unit/app/service/memory-logs.ts';
 import { startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
 
@@ -40,7 +40,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the app\'s transfers 
 
   async function createTree(app: InteropTestApp, connectionId: string, root: string, children: number): Promise<void> {
     const plain = { connectionId, kind: 'persistent', acl: null, ttlMs: null, parents: true } as const;
-    await app.call('node.create', { ...plain, path: root, data: toBytes('top') });
+    await app.call('node.create', { ...plain, path: root, data: toUtf8Bytes('top') });
     // One transaction is much cheaper than a journaled call per znode, and creating the tree is not under test.
     await other.run(
       `
@@ -120,13 +120,13 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
     await using app = startInteropApp();
     const connectionId = await app.open(apache.connectString);
     await other.create('/save', 'one');
-    await app.call('node.write', { connectionId, path: '/save', data: toBytes('two'), version: 0 });
+    await app.call('node.write', { connectionId, path: '/save', data: toUtf8Bytes('two'), version: 0 });
     const [saved] = (
       await app.call('history.list', { profileId: null, path: '/save', below: false, from: 0, count: 10 })
     ).operations;
     expect(saved).toMatchObject({ kind: 'setData', nodes: 1, bytes: 3 });
     const operationId = saved!.operationId;
-    expect((await app.call('history.value', { operationId, index: 0 })).data).toEqual(toBytes('one'));
+    expect((await app.call('history.value', { operationId, index: 0 })).data).toEqual(toUtf8Bytes('one'));
 
     await other.set('/save', 'theirs');
     const undo = (conflicts: 'leave' | 'overwrite') =>
@@ -172,7 +172,7 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
 
     const { total } = await app.call('history.list', { profileId: null, path: null, below: false, from: 0, count: 10 });
     expect(
-      await app.call('node.write', { connectionId, path: '/rights', data: toBytes('x'), version: 7 }),
+      await app.call('node.write', { connectionId, path: '/rights', data: toUtf8Bytes('x'), version: 7 }),
     ).toMatchObject({
       kind: 'conflict',
     });
@@ -182,7 +182,7 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
 
     transfer.history.failFrom = transfer.history.appends;
     expect(
-      await app.callExpectingFailure('node.write', { connectionId, path: '/rights', data: toBytes('x'), version: 0 }),
+      await app.callExpectingFailure('node.write', { connectionId, path: '/rights', data: toUtf8Bytes('x'), version: 0 }),
     ).toMatchObject({
       code: 'FileFailed',
       hint: 'hint.checkDisk',
@@ -239,7 +239,7 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
       'remove new',
     ]);
     const difference = await app.call('jobs.difference', { jobId: comparison.jobId, path: 'n3/leaf-3' });
-    expect([difference.a?.data, difference.b?.data]).toEqual([toBytes('changed'), toBytes('value 3')]);
+    expect([difference.a?.data, difference.b?.data]).toEqual([toUtf8Bytes('changed'), toUtf8Bytes('value 3')]);
 
     const write: AnyTransferJobSpec = {
       kind: 'write',

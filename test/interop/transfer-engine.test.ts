@@ -20,10 +20,10 @@ import type { NodeKindResolver } from '../../src/core/transfer/source.ts';
 import { SINGLE_CREATES_BEFORE_BATCHING } from '../../src/core/transfer/write/create-batcher.ts';
 import { SERVER_TOPOLOGIES, type ServerGroupHandle } from '../support/embedded.ts';
 import { startFaultProxy } from '../support/fault-proxy.ts';
-import { pickForSuite } from '../support/soak.ts';
+import { pickRegularOrSoak } from '../support/soak.ts';
 import {
-  listOutcomesAt,
-  createLiveSide,
+  listJobOutcomesForPath,
+  createLiveSubtreeRef,
   MemoryAppendLog,
   runJob,
   startJob,
@@ -141,7 +141,7 @@ async function createEdgeCaseTree(client: ZooKeeper, root: string): Promise<void
   }
   let deep = `${root}/deep`;
   for (let i = 0; i < 60; i++, deep += '/d') creates.push(client.create(deep, encodeUtf8(String(i))));
-  for (let i = 0; i < pickForSuite({ regular: 1, soak: 3 }); i++)
+  for (let i = 0; i < pickRegularOrSoak({ regular: 1, soak: 3 }); i++)
     creates.push(client.create(`${root}/big-${i}`, new Uint8Array(1_048_000 - i).fill(i + 1)));
   await Promise.all(creates);
 }
@@ -153,7 +153,7 @@ const WRITE_OPTIONS = { policy: 'skip', removeExtra: false, only: null } as cons
  * The Apache topology to test. The regular suite uses a standalone server, because transfer-roundtrip.test.ts already
  * covers an ensemble.
  */
-const APACHE = pickForSuite({ regular: 'Apache standalone', soak: 'Apache 3 nodes' });
+const APACHE = pickRegularOrSoak({ regular: 'Apache standalone', soak: 'Apache 3 nodes' });
 
 for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'embedded' || name === APACHE)) {
   describeTopology(topology, () => {
@@ -182,10 +182,10 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
       client = await connect();
       const file = join(folder, 'ugly.jsonl.gz');
       const to = createFileExportOutput({ file, compression: 'gzip', overwrite: false });
-      const exported = await runJob({ kind: 'export', from: createLiveSide(createUserSource(), '/ugly'), to });
+      const exported = await runJob({ kind: 'export', from: createLiveSubtreeRef(createUserSource(), '/ugly'), to });
       expect(exported.end).toMatchObject({ state: 'done', changed: 0 });
       expect(exported.end.progress).toMatchObject({ nodes: before.size, nodesTotal: before.size });
-      const deleted = await runJob({ kind: 'delete', at: createLiveSide(createUserSource(), '/ugly') });
+      const deleted = await runJob({ kind: 'delete', at: createLiveSubtreeRef(createUserSource(), '/ugly') });
       expect(deleted.end.progress.counts).toMatchObject({ remove: before.size, fail: 0, leave: 0 });
       expect(deleted.images).toHaveLength(before.size);
       expect((await client.exists('/ugly')).stat).toBeNull();
@@ -193,7 +193,7 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
       const imported = await runJob({
         kind: 'write',
         from: { kind: 'file', input, below: '' },
-        to: createLiveSide(createUserSource(), '/ugly'),
+        to: createLiveSubtreeRef(createUserSource(), '/ugly'),
         ...WRITE_OPTIONS,
       });
       expect(imported.end.progress.counts).toMatchObject({ create: before.size, fail: 0, leave: 0 });
@@ -201,7 +201,7 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
       const compared = await runJob({
         kind: 'compare',
         a: { kind: 'file', input, below: '' },
-        b: createLiveSide(createUserSource(), '/ugly'),
+        b: createLiveSubtreeRef(createUserSource(), '/ugly'),
       });
       expect(compared.end.progress.counts).toEqual({
         create: 0,
@@ -220,13 +220,13 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
       const file = join(folder, 'closed.jsonl');
       await runJob({
         kind: 'export',
-        from: createLiveSide(createUserSource(), '/closed'),
+        from: createLiveSubtreeRef(createUserSource(), '/closed'),
         to: createFileExportOutput({ file, compression: 'none', overwrite: false }),
       });
       const work = {
         kind: 'write',
         from: { kind: 'file', input: createFileExportInput(file), below: '' },
-        to: createLiveSide(createEndpointSource(servers.connectString), '/closed2'),
+        to: createLiveSubtreeRef(createEndpointSource(servers.connectString), '/closed2'),
         ...WRITE_OPTIONS,
       } as const;
       const { end } = await runJob(work);
@@ -248,11 +248,11 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
           return path === '/kinds/ttl' ? { kind: 'ttl', ttlMs: 300n } : null;
         },
       };
-      const from = { ...createLiveSide(createUserSource(), '/kinds'), kinds: kindResolver };
+      const from = { ...createLiveSubtreeRef(createUserSource(), '/kinds'), kinds: kindResolver };
       const { end } = await runJob({
         kind: 'write',
         from,
-        to: createLiveSide(createUserSource(), '/kinds2'),
+        to: createLiveSubtreeRef(createUserSource(), '/kinds2'),
         ...WRITE_OPTIONS,
       });
       expect(end.progress.counts).toMatchObject({ create: 4, fail: 0 });
@@ -267,11 +267,11 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
       await client.create('/long/just', new Uint8Array(1_048_575 - 100));
       const { items, end } = await runJob({
         kind: 'write',
-        from: createLiveSide(createUserSource(), '/long'),
-        to: createLiveSide(createUserSource(), `/${'l'.repeat(200)}`),
+        from: createLiveSubtreeRef(createUserSource(), '/long'),
+        to: createLiveSubtreeRef(createUserSource(), `/${'l'.repeat(200)}`),
         ...WRITE_OPTIONS,
       });
-      expect(listOutcomesAt(items, 'just')).toEqual(['fail tooBig']);
+      expect(listJobOutcomesForPath(items, 'just')).toEqual(['fail tooBig']);
       expect(end).toMatchObject({ state: 'done', progress: { sessionsLost: 0 } });
     });
 
@@ -291,8 +291,8 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
         const copy = await runJob(
           {
             kind: 'write',
-            from: createLiveSide(proxiedSource(), '/ugly'),
-            to: createLiveSide(proxiedSource(), '/cut'),
+            from: createLiveSubtreeRef(proxiedSource(), '/ugly'),
+            to: createLiveSubtreeRef(proxiedSource(), '/cut'),
             ...WRITE_OPTIONS,
           },
           {},
@@ -301,7 +301,7 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
         expect(copy.end).toMatchObject({ state: 'done', progress: { counts: { create: before.size, fail: 0 } } });
         expect(await dumpSubtree(client, '/cut')).toEqual(before);
         cutsLeft = CUTS;
-        const deleted = await runJob({ kind: 'delete', at: createLiveSide(proxiedSource(), '/cut') });
+        const deleted = await runJob({ kind: 'delete', at: createLiveSubtreeRef(proxiedSource(), '/cut') });
         expect(deleted.end.progress.counts).toMatchObject({ remove: before.size, leave: 0, fail: 0 });
       } finally {
         clearInterval(cutting);
@@ -323,8 +323,8 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
       const { job } = startJob(
         {
           kind: 'write',
-          from: createLiveSide(watched, '/ugly'),
-          to: createLiveSide(watched, '/expired'),
+          from: createLiveSubtreeRef(watched, '/ugly'),
+          to: createLiveSubtreeRef(watched, '/expired'),
           ...WRITE_OPTIONS,
         },
         { nodesPerSecondMax: 100 },
@@ -352,8 +352,8 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
       const work = () =>
         ({
           kind: 'write',
-          from: createLiveSide(createUserSource(), '/ugly'),
-          to: createLiveSide(createUserSource(), '/twice'),
+          from: createLiveSubtreeRef(createUserSource(), '/ugly'),
+          to: createLiveSubtreeRef(createUserSource(), '/twice'),
           ...WRITE_OPTIONS,
         }) as const;
       const [one, two] = await Promise.all([runJob(work()), runJob(work())]);
@@ -362,8 +362,8 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
       expect(await dumpSubtree(client, '/twice')).toEqual(before);
       expect(one.end.progress.counts.fail + two.end.progress.counts.fail).toBe(0);
       const [a, b] = await Promise.all([
-        runJob({ kind: 'delete', at: createLiveSide(createUserSource(), '/twice') }),
-        runJob({ kind: 'delete', at: createLiveSide(createUserSource(), '/twice') }),
+        runJob({ kind: 'delete', at: createLiveSubtreeRef(createUserSource(), '/twice') }),
+        runJob({ kind: 'delete', at: createLiveSubtreeRef(createUserSource(), '/twice') }),
       ]);
       expect(a.end.progress.counts.fail + b.end.progress.counts.fail).toBe(0);
       expect((await client.exists('/twice')).stat).toBeNull();
@@ -386,11 +386,11 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
           void session.create(ops[1]!.request.path, encodeUtf8('in the way'));
           return multi(ops);
         });
-      const from = createLiveSide(createUserSource(), '/leaves');
+      const from = createLiveSubtreeRef(createUserSource(), '/leaves');
       const copied = await runJob({
         kind: 'write',
         from,
-        to: createLiveSide({ ...createUserSource(), open: () => Promise.resolve(session) }, '/grouped'),
+        to: createLiveSubtreeRef({ ...createUserSource(), open: () => Promise.resolve(session) }, '/grouped'),
         ...WRITE_OPTIONS,
       });
       expect(copied.end.progress.counts).toMatchObject({ create: leaves, leave: 1, fail: 0 });
@@ -410,8 +410,8 @@ for (const topology of SERVER_TOPOLOGIES.filter(({ name, kind }) => kind === 'em
       client = await connect();
       const { end } = await runJob({
         kind: 'move',
-        from: createLiveSide(createUserSource(), '/ugly'),
-        to: createLiveSide(createUserSource(), '/moved'),
+        from: createLiveSubtreeRef(createUserSource(), '/ugly'),
+        to: createLiveSubtreeRef(createUserSource(), '/moved'),
         policy: 'stop',
       });
       expect(end).toMatchObject({ state: 'done', failure: null });

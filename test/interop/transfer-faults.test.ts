@@ -17,25 +17,25 @@ import { sendFourLetterCommand } from '../support/raw-client.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import type { ServerHandle } from '../support/server-process.ts';
-import { pickForSuite } from '../support/soak.ts';
+import { pickRegularOrSoak } from '../support/soak.ts';
 import {
   runCliCommand,
   runCliExpectingSuccess,
   diffTreeDumps,
   parseFinalJsonReport,
-  FAULT_TREE_SHAPE,
+  FAULT_TEST_TREE_OPTIONS,
   NO_FSYNC_CONFIG,
   createEdgeCaseTreeOnServer,
   spawnCliCommand,
-  startEdgeCaseEnsemble,
-  startEdgeCaseStandalone,
-  getEdgeCaseJvmOptions,
+  startTransferTestEnsemble,
+  startTransferTestStandalone,
+  getTransferTestJvmOptions,
   dumpSubtreeWithKazoo,
   type CliProcessOptions,
   type CliExitResult,
 } from './transfer-support.ts';
 
-const NODES = pickForSuite({ regular: 1_000, soak: 3_000 });
+const NODES = pickRegularOrSoak({ regular: 1_000, soak: 3_000 });
 /**
  * The CLI options that slow a job down to five seconds. The job reports progress about once a second, so a fault
  * triggered in its first half arrives before it ends.
@@ -52,10 +52,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
   let proxy: FaultProxy;
 
   beforeAll(async () => {
-    servers = await startEdgeCaseStandalone();
+    servers = await startTransferTestStandalone();
     connect = servers.connectString;
     port = servers.servers[0]?.clientPort ?? 0;
-    await createEdgeCaseTreeOnServer(servers, { nodes: NODES, ...FAULT_TREE_SHAPE });
+    await createEdgeCaseTreeOnServer(servers, { nodes: NODES, ...FAULT_TEST_TREE_OPTIONS });
     before = await dumpSubtreeWithKazoo(connect, '/ugly');
   });
   afterAll(() => servers.stopAll());
@@ -118,7 +118,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
 
   test('an import continues with the new leader when the leader is killed', async () => {
     await writeExportFile();
-    await using ensemble = await startEdgeCaseEnsemble();
+    await using ensemble = await startTransferTestEnsemble();
     let killed: ServerHandle | null = null;
     const kill = async (): Promise<void> => {
       killed = await ensemble.leader();
@@ -164,7 +164,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
     beforeAll(() =>
       createEdgeCaseTreeOnServer(servers, {
         root: '/large',
-        nodes: pickForSuite({ regular: 100, soak: NODES }),
+        nodes: pickRegularOrSoak({ regular: 100, soak: NODES }),
         depth: 20,
         big: 3,
       }),
@@ -284,7 +284,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
     await writeExportFile();
     const dataDir = createTemporaryDirectory();
     const startServer = (password: string): Promise<ServerGroupHandle> =>
-      startApacheStandalone({ dataDir, jvm: getEdgeCaseJvmOptions(password), config: NO_FSYNC_CONFIG });
+      startApacheStandalone({ dataDir, jvm: getTransferTestJvmOptions(password), config: NO_FSYNC_CONFIG });
     let currentServer = await startServer('secret');
     const upstreamProxy = await startFaultProxy({ port: currentServer.servers[0]?.clientPort ?? 0 });
     try {
@@ -295,7 +295,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'transfers under fault
       };
       // Import over existing znodes. The password change would not affect new znodes, because the job keeps access to
       // those until it finishes.
-      await createEdgeCaseTreeOnServer(currentServer, { nodes: NODES, ...FAULT_TREE_SHAPE, seed: 2 });
+      await createEdgeCaseTreeOnServer(currentServer, { nodes: NODES, ...FAULT_TEST_TREE_OPTIONS, seed: 2 });
       const overwriteArgs = ['--policy', 'overwrite', '--remove-extra'];
       const partial = await runWithFaults(
         { home },

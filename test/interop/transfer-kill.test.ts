@@ -9,15 +9,15 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { pickForSuite } from '../support/soak.ts';
+import { pickRegularOrSoak } from '../support/soak.ts';
 import {
   runCliExpectingSuccess,
   diffTreeDumps,
   parseFinalJsonReport,
-  FAULT_TREE_SHAPE,
+  FAULT_TEST_TREE_OPTIONS,
   killCliAfterNodes,
   createEdgeCaseTreeOnServer,
-  startEdgeCaseStandalone,
+  startTransferTestStandalone,
   dumpSubtreeWithKazoo,
   type CliProcessOptions,
 } from './transfer-support.ts';
@@ -36,12 +36,12 @@ const SOAK: KillPlan = { nodes: 4_000, rate: 1_200, killPoints: [1, 1_500, 2_500
  * The kill plan for export and import. Its second kill hits a resumed run after 1,000 znodes. By then an export has
  * written its first checkpoint, and an import has started batching.
  */
-const LARGE = pickForSuite<KillPlan>({ regular: { nodes: 1_800, rate: 300, killPoints: [550, 1_100] }, soak: SOAK });
+const LARGE = pickRegularOrSoak<KillPlan>({ regular: { nodes: 1_800, rate: 300, killPoints: [550, 1_100] }, soak: SOAK });
 /**
  * The kill plan for the other commands. Its kill comes after 500 znodes, when a job that changes znodes has written its
  * first checkpoint.
  */
-const SMALL = pickForSuite<KillPlan>({ regular: { nodes: 800, rate: 100, killPoints: [530] }, soak: SOAK });
+const SMALL = pickRegularOrSoak<KillPlan>({ regular: { nodes: 800, rate: 100, killPoints: [530] }, soak: SOAK });
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a killed command gives the same result after --resume', () => {
   let servers: ServerGroupHandle;
@@ -53,10 +53,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a killed command give
   let referenceExport: string;
   beforeAll(async () => {
     folder = createTemporaryDirectory();
-    servers = await startEdgeCaseStandalone();
+    servers = await startTransferTestStandalone();
     connect = servers.connectString;
-    await createEdgeCaseTreeOnServer(servers, { nodes: LARGE.nodes, ...FAULT_TREE_SHAPE });
-    await createEdgeCaseTreeOnServer(servers, { nodes: SMALL.nodes, ...FAULT_TREE_SHAPE, root: '/small' });
+    await createEdgeCaseTreeOnServer(servers, { nodes: LARGE.nodes, ...FAULT_TEST_TREE_OPTIONS });
+    await createEdgeCaseTreeOnServer(servers, { nodes: SMALL.nodes, ...FAULT_TEST_TREE_OPTIONS, root: '/small' });
     before = await dumpSubtreeWithKazoo(connect, '/ugly');
     small = await dumpSubtreeWithKazoo(connect, '/small');
     referenceExport = join(folder, 'whole');
@@ -128,7 +128,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a killed command give
     const home = createHome();
     const file = join(home, 'file');
     await runCliExpectingSuccess({ home }, 'export', connect, '/small', '-o', file);
-    await createEdgeCaseTreeOnServer(servers, { nodes: SMALL.nodes, ...FAULT_TREE_SHAPE, root: '/mixed', seed: 2 });
+    await createEdgeCaseTreeOnServer(servers, { nodes: SMALL.nodes, ...FAULT_TEST_TREE_OPTIONS, root: '/mixed', seed: 2 });
     await killAndResume(SMALL, { home }, 'import', file, connect, '/mixed', '--policy', 'overwrite', '--remove-extra');
     expect(diffTreeDumps(small, await dumpSubtreeWithKazoo(connect, '/mixed'))).toStrictEqual([]);
   });

@@ -8,10 +8,10 @@ import { createHash } from 'node:crypto';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { startApacheEnsemble, startApacheStandalone } from '../support/apache.ts';
-import { guardProcess } from '../support/process-guard.ts';
+import { killChildOnExit } from '../support/process-guard.ts';
 import { requirePrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { pickForSuite } from '../support/soak.ts';
+import { pickRegularOrSoak } from '../support/soak.ts';
 
 const resolvePath = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 const CLI = process.env['ZOOSCOPE_CLI'] ?? resolvePath('../../bin/zooscope.js');
@@ -27,7 +27,7 @@ export const SUPER_USER_AUTH = 'digest:super:secret';
  *
  * @param password The password of the user `super`.
  */
-export const getEdgeCaseJvmOptions = (password = 'secret'): string[] => [
+export const getTransferTestJvmOptions = (password = 'secret'): string[] => [
   '-Dzookeeper.extendedTypesEnabled=true',
   `-Dzookeeper.DigestAuthenticationProvider.superDigest=super:${createHash('sha1').update(`super:${password}`).digest('base64')}`,
   '-Dzookeeper.authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider',
@@ -40,10 +40,10 @@ export const getEdgeCaseJvmOptions = (password = 'secret'): string[] => [
  */
 export const NO_FSYNC_CONFIG = { forceSync: 'no' };
 
-export const startEdgeCaseEnsemble = (servers = 3): Promise<ServerGroupHandle> =>
-  startApacheEnsemble({ servers, jvm: getEdgeCaseJvmOptions(), config: NO_FSYNC_CONFIG });
-export const startEdgeCaseStandalone = (): Promise<ServerGroupHandle> =>
-  startApacheStandalone({ jvm: getEdgeCaseJvmOptions(), config: NO_FSYNC_CONFIG });
+export const startTransferTestEnsemble = (servers = 3): Promise<ServerGroupHandle> =>
+  startApacheEnsemble({ servers, jvm: getTransferTestJvmOptions(), config: NO_FSYNC_CONFIG });
+export const startTransferTestStandalone = (): Promise<ServerGroupHandle> =>
+  startApacheStandalone({ jvm: getTransferTestJvmOptions(), config: NO_FSYNC_CONFIG });
 
 /** The exit status and output of a finished process. */
 export interface CliExitResult {
@@ -64,7 +64,7 @@ function spawnProcess(
   env: Readonly<Record<string, string>> = {},
 ): RunningCliProcess {
   const child = spawn(command, args, { env: { ...process.env, ...env }, stdio: ['ignore', 'pipe', 'pipe'] });
-  guardProcess(child);
+  killChildOnExit(child);
   let out = '';
   let err = '';
   child.stdout.setEncoding('utf8').on('data', (text: string) => (out += text));
@@ -154,7 +154,7 @@ export interface EdgeCaseTreeOptions {
  * the cost of a transfer, so the fault tests include them only in a soak run. transfer-roundtrip.test.ts always
  * includes them.
  */
-export const FAULT_TREE_SHAPE = pickForSuite({ regular: { depth: 20, big: 0 }, soak: { depth: 200, big: 2 } });
+export const FAULT_TEST_TREE_OPTIONS = pickRegularOrSoak({ regular: { depth: 20, big: 0 }, soak: { depth: 200, big: 2 } });
 
 /** Creates a tree of edge cases (unusual names, values, ACLs and znode kinds) through the first server. */
 export async function createEdgeCaseTreeOnServer(

@@ -7,18 +7,18 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { connectZooKeeper } from '../../src/core/client/connect-zookeeper.ts';
 import { sendFourLetterCommand } from '../../src/core/client/four-letter.ts';
 import { probeHandshake } from '../support/probe.ts';
-import type { RouteFailure, RouteStep } from '../../src/core/client/transport.ts';
+import type { ConnectAttemptFailure, ConnectProgressStep } from '../../src/core/client/transport.ts';
 import { createDirectAccess, type AccessSettings, type TlsAccess } from '../../src/app/contract/access.ts';
 import { nodeClock } from '../../src/platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../src/platform/runtime/node-random.ts';
 import { createNodeRouteFactory } from '../../src/platform/routes/node-route.ts';
-import { createSshTunnelOpener, type OpenSshTunnel } from '../../src/platform/routes/ssh/ssh-route.ts';
+import { createSshTunnelOpener, type SshTunnelOpener } from '../../src/platform/routes/ssh/ssh-route.ts';
 import type { AccessSecrets, ConnectionRoute } from '../../src/app/service/ports.ts';
 import { lookUpSessions } from '../../src/features/sessions/service/find-sessions.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startBastion, type BastionServer } from '../support/bastion.ts';
 import { TestCertificateAuthority, type TestCertificate } from '../support/certificates.ts';
-import { freePort } from '../support/ports.ts';
+import { pickFreePort } from '../support/ports.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import { createProfileDraft, startInteropApp } from './services-app.ts';
@@ -42,7 +42,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the TLS route to a 
     otherCa = new TestCertificateAuthority('/CN=Somebody else');
     alice = ca.issue({ subject: '/CN=alice', password: 'open sesame' });
     const server = ca.issue({ subject: '/CN=server', names: 'DNS:localhost,DNS:zk1.example,IP:127.0.0.1' });
-    securePort = await freePort();
+    securePort = await pickFreePort();
     group = await startApacheStandalone({
       config: { ...NETTY_FACTORY_CONFIG, secureClientPort: String(securePort), ...createPemStoreConfig(ca, server) },
     });
@@ -60,7 +60,7 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the TLS route to a 
     readonly host?: string;
     readonly port?: number;
     readonly access?: Partial<AccessSettings>;
-    readonly openTunnel?: OpenSshTunnel;
+    readonly openTunnel?: SshTunnelOpener;
   }
 
   function openRoute({
@@ -89,8 +89,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the TLS route to a 
   }
 
   interface ObservedConnection {
-    readonly steps: RouteStep[];
-    failure: RouteFailure | undefined;
+    readonly steps: ConnectProgressStep[];
+    failure: ConnectAttemptFailure | undefined;
     reason: string | null;
   }
 

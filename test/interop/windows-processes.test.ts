@@ -9,7 +9,7 @@ import { createWebSocketLink } from '../../src/app/view/api/websocket-link.ts';
 import { parsePrintedUrl } from '../e2e/cli-process.ts';
 import { closeAppPages, openAppPage, captureScreenshot } from '../e2e/support/browser.ts';
 import { createLocalEnsembleOptions } from '../support/local-ensemble-options.ts';
-import { freePort } from '../support/ports.ts';
+import { pickFreePort } from '../support/ports.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { logInToWebHost, createWebSocketLinkOptions } from '../support/web-page.ts';
 import {
@@ -31,7 +31,7 @@ describeWithPrerequisites(['wine'], 'child processes on Node for Windows', () =>
   afterAll(() => wine.stop());
 
   async function serve(): Promise<{ html: string; api: Api; kill: () => Promise<void> }> {
-    const args = ['serve', '--port', String(await freePort()), '--connect', `127.0.0.1:${await freePort()}`];
+    const args = ['serve', '--port', String(await pickFreePort()), '--connect', `127.0.0.1:${await pickFreePort()}`];
     const app = wine.start([WINDOWS_NODE_PATH, WINDOWS_LAUNCHER_PATH, ...args]);
     const url = await waitForValue('the app prints its address', () => parsePrintedUrl(app.stdout()), TIMEOUT_MS);
     const page = await logInToWebHost(url);
@@ -74,7 +74,7 @@ describeWithPrerequisites(['wine'], 'child processes on Node for Windows', () =>
 
   describeWithPrerequisites(['chromium'], 'in a browser', () => {
     test('the lab runs three servers, and offers Kill but not Pause', async () => {
-      const args = [WINDOWS_NODE_PATH, WINDOWS_LAUNCHER_PATH, 'serve', '--port', String(await freePort())];
+      const args = [WINDOWS_NODE_PATH, WINDOWS_LAUNCHER_PATH, 'serve', '--port', String(await pickFreePort())];
       const app = wine.start(args, { env: { ZOOSCOPE_HOME: `${WINDOWS_WORK_DIR}\\first start` } });
       onTestFinished(async () => {
         await closeAppPages();

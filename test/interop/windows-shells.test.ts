@@ -12,7 +12,7 @@ import {
   WINDOWS_NODE_PATH,
   WINDOWS_WORK_DIR,
   type WineEnvironment,
-  type WineResult,
+  type WineRunResult,
 } from '../support/wine.ts';
 
 const { raw } = String;
@@ -35,9 +35,9 @@ describeWithPrerequisites(['wine'], 'shells on Windows', () => {
   afterAll(() => Promise.all([wine.stop(), servers.stopAll()]));
 
   const workFile = (name: string): string => wine.hostPath(`${WINDOWS_WORK_DIR}\\${name}`);
-  const runScript = (...lines: string[]): Promise<WineResult> =>
+  const runScript = (...lines: string[]): Promise<WineRunResult> =>
     wine.zooscope(['sh', servers.connectString, '--yes'], { input: lines.join('\r\n') });
-  const runInPowerShell = (args: readonly string[], input = ''): Promise<WineResult> =>
+  const runInPowerShell = (args: readonly string[], input = ''): Promise<WineRunResult> =>
     wine.node(['-e', PIPE_SCRIPT, WINDOWS_LAUNCHER_PATH, ...args], {
       env: { PIPED_INPUT: input, PSModulePath: raw`C:\Users\me\Documents\WindowsPowerShell\Modules` },
     });

@@ -3,9 +3,9 @@
 import { appendFileSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { UNDO_ID_LENGTH } from '../../src/features/console/service/writing/undo-stack.ts';
-import { canListen } from '../support/ports.ts';
+import { canListenOnPort } from '../support/ports.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { startWine, WINDOWS_WORK_DIR, type WineEnvironment, type WineResult } from '../support/wine.ts';
+import { startWine, WINDOWS_WORK_DIR, type WineEnvironment, type WineRunResult } from '../support/wine.ts';
 import type { LauncherReadyInfo } from './ensemble-launcher-support.ts';
 
 const ENSEMBLE = `${WINDOWS_WORK_DIR}\\本地 Ensemble`;
@@ -14,7 +14,7 @@ describeWithPrerequisites(['wine'], 'the command line on Node for Windows', () =
   let wine: WineEnvironment;
   let ready: LauncherReadyInfo;
   const hostPath = (name: string): string => wine.hostPath(`${WINDOWS_WORK_DIR}\\${name}`);
-  const runConsole = (...lines: string[]): Promise<WineResult> =>
+  const runConsole = (...lines: string[]): Promise<WineRunResult> =>
     wine.zooscope(['sh', ready.connect], { input: lines.join('\n') });
 
   beforeAll(async () => {
@@ -85,6 +85,6 @@ describeWithPrerequisites(['wine'], 'the command line on Node for Windows', () =
     expect(ready.servers).toHaveLength(3);
     const directory = ENSEMBLE.toUpperCase().replaceAll('\\', '/');
     expect(await wine.zooscope(['ensemble', '--stop', '--dir', directory])).toMatchObject({ code: 0, stderr: '' });
-    for (const { client } of ready.servers) expect(await canListen(Number(client.split(':')[1]))).toBe(true);
+    for (const { client } of ready.servers) expect(await canListenOnPort(Number(client.split(':')[1]))).toBe(true);
   });
 });

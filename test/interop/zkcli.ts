@@ -7,7 +7,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { getFastStartJvmOptions, SILENT_LOGGING_JVM_OPTIONS } from '../support/apache.ts';
-import { guardProcess } from '../support/process-guard.ts';
+import { killChildOnExit } from '../support/process-guard.ts';
 import { requirePrerequisites } from '../support/requirements.ts';
 
 export interface ZkCliReport {
@@ -113,7 +113,7 @@ async function spawnZkCli(
   const child = spawn('/bin/sh', ['-c', 'exec "$0" "$@" 2>&1', java.command, ...args], {
     stdio: ['pipe', 'pipe', 'ignore'],
   });
-  guardProcess(child);
+  killChildOnExit(child);
   let output = '';
   child.stdout.setEncoding('utf8').on('data', (text: string) => {
     output += text;

@@ -4,10 +4,10 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
-import { RECORDINGS_FOLDER } from '../support/products/tree-fixture.ts';
+import { PRODUCT_RECORDINGS_FOLDER } from '../support/products/tree-fixture.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { Chdb, CHDB_VERSION } from './clickhouse/chdb.ts';
-import { ClickHouseCluster, CLICKHOUSE_REPLICAS, type ReplicaName } from './clickhouse/cluster.ts';
+import { ChdbProcess, CHDB_VERSION } from './clickhouse/chdb.ts';
+import { ClickHouseCluster, CLICKHOUSE_REPLICAS, type ClickHouseReplicaName } from './clickhouse/cluster.ts';
 import { listSuggestedCommands, waitForSuggestedCommand, waitForFinding, waitForNoFindings } from './support/advice.ts';
 import { waitFor } from './support/processes.ts';
 import { ProductRecorder } from './support/recorder.ts';
@@ -18,7 +18,7 @@ const LONG_WAIT_MS = 420_000;
 
 let servers: ServerGroupHandle;
 let cluster: ClickHouseCluster;
-let chdb: Chdb;
+let chdb: ChdbProcess;
 let recorder: ProductRecorder;
 
 const openRecorder = (product: string, root: string): Promise<ProductRecorder> =>
@@ -32,7 +32,7 @@ const openRecorder = (product: string, root: string): Promise<ProductRecorder> =
 beforeAll(async () => {
   servers = await startApacheStandalone({ config: { maxSessionTimeout: '60000', forceSync: 'no' } });
   cluster = await ClickHouseCluster.prepare(servers.connectString);
-  chdb = await Chdb.start(servers.connectString);
+  chdb = await ChdbProcess.start(servers.connectString);
   await Promise.all(CLICKHOUSE_REPLICAS.map((name) => cluster.start(name)));
   recorder = await openRecorder(`ClickHouse ${await cluster.sql('ch1', 'SELECT version()')}`, '/clickhouse');
 });
@@ -47,13 +47,13 @@ afterAll(async () => {
 const formatCreate = (table: string, { cluster: onCluster = '', replica = '{replica}', options = '', root = TABLES }) =>
   `CREATE TABLE default.${table} ${onCluster && `ON CLUSTER ${onCluster}`} (id UInt32) ` +
   `ENGINE = ReplicatedMergeTree('${root}/${table}', '${replica}') ORDER BY id ${options}`;
-const countRows = async (name: ReplicaName, table: string): Promise<number> =>
+const countRows = async (name: ClickHouseReplicaName, table: string): Promise<number> =>
   Number(await cluster.sql(name, `SELECT count() FROM ${table}`));
 const waitForEqualRows = (table: string): Promise<boolean> =>
   waitFor(`${table} to replicate`, async () => (await countRows('ch1', table)) === (await countRows('ch2', table)));
 
 let lastId = 0;
-async function insert(name: ReplicaName, table: string, count: number): Promise<void> {
+async function insert(name: ClickHouseReplicaName, table: string, count: number): Promise<void> {
   for (let index = 0; index < count; index++) await cluster.sql(name, `INSERT INTO ${table} VALUES (${++lastId})`);
 }
 
@@ -62,7 +62,7 @@ async function record(scenario: string, problems: readonly string[]): Promise<vo
   await delay(5_000);
   await recorder.record(scenario, problems, await cluster.listReplicas());
   // Remove this machine's host name from the recording. ClickHouse stores it with each ON CLUSTER query.
-  const file = `${RECORDINGS_FOLDER}/clickhouse-${scenario}.jsonl`;
+  const file = `${PRODUCT_RECORDINGS_FOLDER}/clickhouse-${scenario}.jsonl`;
   writeFileSync(file, readFileSync(file, 'utf8').replace(/initiator: [^:]*/g, 'initiator: localhost'));
 }
 

@@ -11,7 +11,7 @@ import { startInteropApp, type InteropTestApp } from '../interop/services-app.ts
 import { startApacheStandalone } from '../support/apache.ts';
 import { startKazoo } from '../support/kazoo.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { listFindings } from '../unit/features/coordination/service/finder-helpers.ts';
+import { formatFindingLines } from '../unit/features/coordination/service/finder-helpers.ts';
 import { CURATOR_VERSION, prepareCurator, type CuratorProcess } from './curator/launcher.ts';
 import { waitFor } from './support/processes.ts';
 import { ProductRecorder } from './support/recorder.ts';
@@ -68,7 +68,7 @@ async function join(path: string, steps: string, process = curator): Promise<voi
 
 /** Waits for exactly these findings below /SCENARIO, and records that subtree. */
 async function expectFailure(scenario: string, findings: readonly string[]): Promise<RecipeReport> {
-  await expect.poll(async () => listFindings(await find(`/${scenario}`)), POLL).toEqual(findings);
+  await expect.poll(async () => formatFindingLines(await find(`/${scenario}`)), POLL).toEqual(findings);
   const subtree = await openRecorder(`/${scenario}`);
   await subtree.record(scenario, [], findings).finally(() => subtree.close());
   return find(`/${scenario}`);
@@ -112,7 +112,7 @@ test('contention between shared sessions, and clean restarts of clients, cause n
   for (const client of ['f', 'g']) await curator.run('restart', client, '/busy/restarts');
   const seen = new Set<string>();
   for (let reading = 0; reading < 150; reading++) {
-    for (const finding of listFindings(await find('/busy'))) seen.add(finding);
+    for (const finding of formatFindingLines(await find('/busy'))) seen.add(finding);
     await delay(50);
   }
   const rounds = await curator.run('stop', '-', '-');

@@ -6,9 +6,9 @@ import { delimiter, join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
 import { resolveClasspath } from '../support/maven.ts';
-import { freePort } from '../support/ports.ts';
+import { pickFreePort } from '../support/ports.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
-import { startCommandJvm, type CommandJvm } from './support/command-jvm.ts';
+import { startCommandDrivenJvm, type CommandDrivenJvm } from './support/command-jvm.ts';
 import { compileJava } from './support/processes.ts';
 import { ProductRecorder } from './support/recorder.ts';
 
@@ -21,7 +21,7 @@ const ORDERS = '/dubbo/com.shop.OrderService';
 
 let zookeeper: Awaited<ReturnType<typeof startApacheStandalone>>;
 let classpath: string;
-let dubbo: CommandJvm;
+let dubbo: CommandDrivenJvm;
 let recorder: ProductRecorder;
 let groupOption = '';
 const running = new Set<string>();
@@ -29,7 +29,7 @@ const ports = new Map<string, number>();
 
 const run = (line: string, jvm = dubbo) => jvm.run(...line.split(' '));
 
-function startJvm(name: string): CommandJvm {
+function startJvm(name: string): CommandDrivenJvm {
   const home = createTemporaryDirectory();
   writeFileSync(join(home, 'hosts'), `127.0.0.1 localhost ${HOST} ${hostname()}\n`);
   const properties = [
@@ -42,7 +42,7 @@ function startJvm(name: string): CommandJvm {
     'dubbo.service.shutdown.wait=1000',
   ];
   const args = [...properties.map((each) => `-D${each}`), 'DubboLauncher', zookeeper.connectString];
-  return startCommandJvm(name, classpath, args);
+  return startCommandDrivenJvm(name, classpath, args);
 }
 
 async function useRegistry(group: string | null): Promise<void> {
@@ -58,7 +58,7 @@ async function useRegistry(group: string | null): Promise<void> {
 }
 
 async function provide(name: string, options = '', jvm = dubbo): Promise<void> {
-  ports.set(name, ports.get(name) ?? (await freePort()));
+  ports.set(name, ports.get(name) ?? (await pickFreePort()));
   await run(`provide ${name} port=${ports.get(name)} ${groupOption} ${options}`, jvm);
   if (jvm === dubbo) running.add(name);
 }

@@ -1,7 +1,7 @@
 /** HBase with two masters and three region servers. The tests build on each other, and must run in order. */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { listProblems } from '../support/products/problems.ts';
+import { listLensProblemCodes } from '../support/products/problems.ts';
 import { readFindingCodes, readSuggestedCommands } from './hadoop/launcher.ts';
 import { HBASE_CLIENT_RETRIES, prepareHBase, type HBaseCluster } from './hbase/cluster.ts';
 import { waitFor } from './support/processes.ts';
@@ -39,9 +39,9 @@ async function waitForCodes(...codes: string[]): Promise<void> {
   await expect.poll(read, { timeout: 180_000, interval: 500 }).toEqual(codes.sort());
 }
 
-async function record(scenario: string, findings: string[], says: unknown = null): Promise<void> {
+async function record(scenario: string, findings: string[], toolOutput: unknown = null): Promise<void> {
   await hbase.recorder.waitForProblems(findings);
-  await hbase.recorder.record(scenario, findings, says);
+  await hbase.recorder.record(scenario, findings, toolOutput);
 }
 
 /** Runs a command that the lens suggests for this finding. */
@@ -155,7 +155,7 @@ describe('HBase 2.6', () => {
     // The finding for hbase:meta depends on timing, because the master may already have started to move it off the last
     // server.
     const problems = await waitFor('the outage to be reported', async () => {
-      const codes = listProblems(await hbase.recorder.readLive());
+      const codes = listLensProblemCodes(await hbase.recorder.readLive());
       return /^meta(NotOpen|OnDeadServer),noRegionServers$/.test(codes.join()) ? codes : null;
     });
     if (problems.includes('metaNotOpen')) await record('no-region-servers', problems);

@@ -4,7 +4,7 @@ import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
-import { freePort } from '../support/ports.ts';
+import { pickFreePort } from '../support/ports.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
 import {
   HADOOP_VERSION,
@@ -26,7 +26,7 @@ let zooKeeper: Awaited<ReturnType<typeof startApacheStandalone>>;
 let hadoop: HadoopLauncher;
 let recorder: ProductRecorder;
 
-const createAddress = async (): Promise<string> => `127.0.0.1:${await freePort()}`;
+const createAddress = async (): Promise<string> => `127.0.0.1:${await pickFreePort()}`;
 
 /** The states of nn1 and nn2, as haadmin prints them. A NameNode that is down is `Failed`. */
 async function readStates(): Promise<string[]> {
@@ -72,7 +72,7 @@ beforeAll(async () => {
     await hadoop.configure({
       [`dfs.namenode.rpc-address.lake.${id}`]: await createAddress(),
       [`dfs.namenode.http-address.lake.${id}`]: await createAddress(),
-      [`dfs.ha.zkfc.port.lake.${id}`]: await freePort(),
+      [`dfs.ha.zkfc.port.lake.${id}`]: await pickFreePort(),
     });
   }
   await hadoop.run('start journalnode jn1');

@@ -4,8 +4,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
 import { resolveClasspath } from '../support/maven.ts';
-import { RECORDINGS_FOLDER } from '../support/products/tree-fixture.ts';
-import { compileLauncher, startCommandJvm, type CommandJvm } from './support/command-jvm.ts';
+import { PRODUCT_RECORDINGS_FOLDER } from '../support/products/tree-fixture.ts';
+import { compileJavaLauncher, startCommandDrivenJvm, type CommandDrivenJvm } from './support/command-jvm.ts';
 import { waitFor } from './support/processes.ts';
 import { ProductRecorder } from './support/recorder.ts';
 
@@ -15,7 +15,7 @@ const NODES = ['node1_7000', 'node2_7000', 'node3_7000'] as const;
 const [NODE1, NODE2, NODE3] = NODES;
 
 let zookeeper: Awaited<ReturnType<typeof startApacheStandalone>>;
-let helix: CommandJvm;
+let helix: CommandDrivenJvm;
 let recorder: ProductRecorder;
 
 const run = (line: string) => helix.run(...line.split(' '));
@@ -42,7 +42,7 @@ async function runSuggestedCommand(code: string): Promise<void> {
 async function record(scenario: string, problems: readonly string[]): Promise<void> {
   await recorder.record(scenario, problems, await readViews());
   // Remove this machine's host name from the recording. Helix writes it into its records.
-  const file = `${RECORDINGS_FOLDER}/helix-${scenario}.jsonl`;
+  const file = `${PRODUCT_RECORDINGS_FOLDER}/helix-${scenario}.jsonl`;
   writeFileSync(file, readFileSync(file, 'utf8').replace(/(?<=\d@|HOST=)[\w.-]+/g, 'localhost'));
 }
 
@@ -53,10 +53,10 @@ async function findMaster(partition: string): Promise<string> {
 
 beforeAll(async () => {
   const libraries = await resolveClasspath([`org.apache.helix:helix-core:${VERSION}`]);
-  const classpath = await compileLauncher(libraries, 'test/products/helix/HelixLauncher.java');
+  const classpath = await compileJavaLauncher(libraries, 'test/products/helix/HelixLauncher.java');
   zookeeper = await startApacheStandalone({ config: { maxSessionTimeout: '60000' } });
   const { connectString } = zookeeper;
-  helix = startCommandJvm('helix', classpath, ['HelixLauncher', connectString, CLUSTER]);
+  helix = startCommandDrivenJvm('helix', classpath, ['HelixLauncher', connectString, CLUSTER]);
   const lens = { id: 'helix', root: `/${CLUSTER}` };
   recorder = await ProductRecorder.open({ connectString, product: `Helix ${VERSION}`, name: 'helix', lens });
   await admin(`--addCluster ${CLUSTER}`);

@@ -5,11 +5,11 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { kafkaLens as lens } from '../../src/features/lenses/core/kafka/lens.ts';
 import { MINUTE_MS } from '../../src/features/lenses/core/kit/phrases.ts';
 import { startApacheStandalone } from '../support/apache.ts';
-import { listProblems } from '../support/products/problems.ts';
+import { listLensProblemCodes } from '../support/products/problems.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { BROKER_IDS, KRAFT_CONTROLLER_ID, KAFKA_VERSION, KafkaCluster, type KafkaProperties } from './kafka/cluster.ts';
+import { KAFKA_BROKER_IDS, KRAFT_CONTROLLER_ID, KAFKA_VERSION, KafkaCluster, type KafkaProperties } from './kafka/cluster.ts';
 import { waitFor } from './support/processes.ts';
-import { getFindingByCode, listCommandsOfFinding, readLens, type ReadLensOptions } from './support/read-lens.ts';
+import { getFindingByCode, listCommandsOfFinding, readLiveLensReport, type ReadLensOptions } from './support/read-lens.ts';
 import { ProductRecorder } from './support/recorder.ts';
 
 const ROOT = '/kafka';
@@ -20,11 +20,11 @@ let zookeeper: ServerGroupHandle;
 let recorder: ProductRecorder;
 let kafka: KafkaCluster;
 
-const read = (options?: ReadLensOptions) => readLens(recorder.client, lens, ROOT, options);
+const read = (options?: ReadLensOptions) => readLiveLensReport(recorder.client, lens, ROOT, options);
 const listCodes = async () => (await read())?.findings.map(({ code }) => code);
 const exists = async (path: string) => (await recorder.client.exists(`${ROOT}/${path}`)).stat !== null;
 const waitForLastingProblems = (codes: readonly string[]) =>
-  expect.poll(async () => listProblems(await read(LATER)), POLL).toEqual(codes.toSorted());
+  expect.poll(async () => listLensProblemCodes(await read(LATER)), POLL).toEqual(codes.toSorted());
 const waitUntilHealthy = () => waitForLastingProblems([]);
 const record = async (scenario: string, findings: readonly string[]) =>
   recorder.record(scenario, findings, await kafka.describePartitions());
@@ -43,9 +43,9 @@ async function expectQuietRollingRestart(
   configure: (id: number) => KafkaProperties,
   whileStopped?: (id: number) => unknown,
 ) {
-  await kafka.jvm.run('startLoad', BROKER_IDS.map((id) => kafka.address(id)).join(), 'orders');
+  await kafka.jvm.run('startLoad', KAFKA_BROKER_IDS.map((id) => kafka.address(id)).join(), 'orders');
   const { problems, readings } = await recorder.collectProblems(async () => {
-    for (const id of BROKER_IDS) {
+    for (const id of KAFKA_BROKER_IDS) {
       await kafka.stop(id);
       await whileStopped?.(id);
       await kafka.start(id, configure(id));
@@ -63,7 +63,7 @@ beforeAll(async () => {
   const product = `Kafka ${KAFKA_VERSION}`;
   recorder = await ProductRecorder.open({ connectString, product, name: 'kafka', lens: { id: 'kafka', root: ROOT } });
   kafka = await KafkaCluster.create(`${connectString}${ROOT}`);
-  for (const id of BROKER_IDS) await kafka.start(id);
+  for (const id of KAFKA_BROKER_IDS) await kafka.start(id);
   await kafka.createTopic('orders', '1:2:3,2:3:1,3:1:2', 2);
   await waitUntilWritable('orders');
 });
@@ -235,7 +235,7 @@ test('the session of a killed broker holds its id until it expires', async () =>
 test('a stopped cluster has no controller, and persistent copies of its registrations block the restart', async () => {
   const paths = [`${ROOT}/controller`, `${ROOT}/brokers/ids/3`];
   const copies = await Promise.all(paths.map(async (path) => ({ path, ...(await recorder.client.getData(path)) })));
-  for (const id of BROKER_IDS.toReversed()) await kafka.stop(id);
+  for (const id of KAFKA_BROKER_IDS.toReversed()) await kafka.stop(id);
   await recorder.record('stopped', ['brokerGone', 'noController', 'offline']);
 
   for (const { path, data } of copies) await recorder.client.create(path, data);

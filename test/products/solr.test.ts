@@ -5,11 +5,11 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { MINUTE_MS } from '../../src/features/lenses/core/kit/phrases.ts';
 import { solrLens as lens } from '../../src/features/lenses/core/solr/lens.ts';
 import { startApacheStandalone } from '../support/apache.ts';
-import { listProblems } from '../support/products/problems.ts';
+import { listLensProblemCodes } from '../support/products/problems.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import { SOLR_CONFIG_FOLDER, SOLR_VERSION, SolrCloud } from './solr/cloud.ts';
 import { waitFor } from './support/processes.ts';
-import { getFindingByCode, listCommandsOfFinding, readLens, type ReadLensOptions } from './support/read-lens.ts';
+import { getFindingByCode, listCommandsOfFinding, readLiveLensReport, type ReadLensOptions } from './support/read-lens.ts';
 import { ProductRecorder } from './support/recorder.ts';
 
 const ROOT = '/solr';
@@ -20,11 +20,11 @@ let zookeeper: ServerGroupHandle;
 let recorder: ProductRecorder;
 let solr: SolrCloud;
 
-const read = (options?: ReadLensOptions) => readLens(recorder.client, lens, ROOT, options);
+const read = (options?: ReadLensOptions) => readLiveLensReport(recorder.client, lens, ROOT, options);
 const listCodes = async () => (await read())?.findings.map(({ code }) => code);
 const readData = async (path: string) => Buffer.from((await recorder.client.getData(`${ROOT}/${path}`)).data ?? []);
 const waitForLastingProblems = (codes: readonly string[]) =>
-  expect.poll(async () => listProblems(await read(LATER)), POLL).toEqual(codes.toSorted());
+  expect.poll(async () => listLensProblemCodes(await read(LATER)), POLL).toEqual(codes.toSorted());
 const waitUntilHealthy = () => waitForLastingProblems([]);
 const record = async (scenario: string, findings: readonly string[]) =>
   recorder.record(scenario, findings, await solr.listReplicas());

@@ -3,10 +3,10 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { startApacheStandalone } from '../support/apache.ts';
 import { resolveClasspath } from '../support/maven.ts';
-import { freePorts } from '../support/ports.ts';
-import { loadRecording } from '../support/products/tree-fixture.ts';
-import { findRecipesInTree, sceneToMemoryTree } from '../unit/features/coordination/service/finder-helpers.ts';
-import { compileLauncher, startCommandJvm, type CommandJvm } from './support/command-jvm.ts';
+import { pickFreePorts } from '../support/ports.ts';
+import { loadProductRecording } from '../support/products/tree-fixture.ts';
+import { findRecipesInTree, createMemoryTreeFromFixture } from '../unit/features/coordination/service/finder-helpers.ts';
+import { compileJavaLauncher, startCommandDrivenJvm, type CommandDrivenJvm } from './support/command-jvm.ts';
 import { ProductRecorder } from './support/recorder.ts';
 
 const VERSION = '4.3.0';
@@ -14,13 +14,13 @@ const BOOT_VERSION = '3.5.0';
 
 let zookeeper: Awaited<ReturnType<typeof startApacheStandalone>>;
 let classpath: string;
-let spring: CommandJvm;
+let spring: CommandDrivenJvm;
 let recorder: ProductRecorder;
 let ports: number[];
 
 const run = (line: string, jvm = spring) => jvm.run(...line.split(' '));
-const startJvm = (name: string): CommandJvm =>
-  startCommandJvm(name, classpath, ['SpringLauncher', zookeeper.connectString]);
+const startJvm = (name: string): CommandDrivenJvm =>
+  startCommandDrivenJvm(name, classpath, ['SpringLauncher', zookeeper.connectString]);
 const startInstance = (index: number, jvm = spring) =>
   run(`start payment-${index} server.port=${ports[index]} spring.cloud.zookeeper.discovery.metadata.version=2.1`, jvm);
 
@@ -32,7 +32,7 @@ async function record(scenario: string, indexes: readonly number[]): Promise<str
   const expected = indexes.length === 0 ? ['none'] : indexes.map((index) => `127.0.0.1:${ports[index]}`);
   await expect.poll(async () => Object.keys(await choose()).sort(), { timeout: 30_000 }).toEqual(expected.sort());
   await recorder.record(scenario, [], await choose());
-  const { findings } = await findRecipesInTree(sceneToMemoryTree(loadRecording(`spring-cloud-${scenario}`).scene));
+  const { findings } = await findRecipesInTree(createMemoryTreeFromFixture(loadProductRecording(`spring-cloud-${scenario}`).scene));
   return findings.map(({ code, tone }) => `${code} ${tone}`);
 }
 
@@ -44,12 +44,12 @@ beforeAll(async () => {
     ],
     { boms: [`org.springframework.boot:spring-boot-dependencies:${BOOT_VERSION}`] },
   );
-  classpath = await compileLauncher(libraries, 'test/products/spring-cloud/SpringLauncher.java');
+  classpath = await compileJavaLauncher(libraries, 'test/products/spring-cloud/SpringLauncher.java');
   zookeeper = await startApacheStandalone({ config: { maxSessionTimeout: '60000' } });
   const { connectString } = zookeeper;
   const product = `Spring Cloud Zookeeper ${VERSION}`;
   recorder = await ProductRecorder.open({ connectString, product, name: 'spring-cloud', paths: ['/services'] });
-  ports = await freePorts(2);
+  ports = await pickFreePorts(2);
   spring = startJvm('spring-cloud');
   await run('start web spring.main.web-application-type=none spring.cloud.zookeeper.discovery.register=false');
   for (const index of [0, 1]) await startInstance(index);

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { OPEN_ACL } from '../../src/core/model/acl.ts';
 import { startApacheStandalone } from '../support/apache.ts';
-import { freePort } from '../support/ports.ts';
+import { pickFreePort } from '../support/ports.ts';
 import { createTemporaryDirectory } from '../support/process-guard.ts';
 import {
   HADOOP_VERSION,
@@ -78,7 +78,7 @@ beforeAll(async () => {
   for (const id of ['rm1', 'rm2']) {
     const settings: Record<string, string> = { [`yarn.resourcemanager.hostname.${id}`]: '127.0.0.1' };
     for (const kind of ADDRESSES)
-      settings[`yarn.resourcemanager.${kind}address.${id}`] = `127.0.0.1:${await freePort()}`;
+      settings[`yarn.resourcemanager.${kind}address.${id}`] = `127.0.0.1:${await pickFreePort()}`;
     await hadoop.configure(settings);
   }
   await start('rm1');

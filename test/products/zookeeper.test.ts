@@ -13,11 +13,11 @@ import { DEFAULT_ALERT_RULES } from '../../src/features/health/core/rules/rules.
 import { createApacheLauncher } from '../support/apache.ts';
 import { resolveApacheClasspath, startApacheRelease, startApacheReleaseEnsemble } from '../support/apache-maven.ts';
 import { resolveClasspath } from '../support/maven.ts';
-import { runLiveCheckup } from '../support/health/live-checkup.ts';
-import { freePorts } from '../support/ports.ts';
+import { runLiveHealthCheck } from '../support/health/live-checkup.ts';
+import { pickFreePorts } from '../support/ports.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../support/process-guard.ts';
 import { startServers, type ServerGroupHandle } from '../support/server-group.ts';
-import { JVM_OPTIONS } from './support/processes.ts';
+import { FAST_START_JVM_OPTIONS } from './support/processes.ts';
 import { ProductRecorder } from './support/recorder.ts';
 
 const TIMEOUT_MS = 900_000;
@@ -45,7 +45,7 @@ test.each([
   'the check-up of a healthy %s ensemble passes only what that release reports',
   async (version, memory, voters) => {
     await using group = await startApacheReleaseEnsemble(version, { servers: 3 });
-    const results = await runLiveCheckup(group.connectString);
+    const results = await runLiveHealthCheck(group.connectString);
     expect(results).toMatchObject({ leader: 'fine', down: 'fine', lag: 'fine', consistency: 'fine', memory, voters });
     for (const point of ['errors', 'fsync', 'sessions', 'snapshots'])
       expect(results[point]).toBe('unknown release 3.6');
@@ -103,7 +103,7 @@ test(
     const recorder = await openLens(group, '3.10.0');
     const leader = await group.leader();
     expect(await leader.fourLetterWord('envi')).not.toContain('os.memory');
-    expect(await runLiveCheckup(group.connectString)).toMatchObject({
+    expect(await runLiveHealthCheck(group.connectString)).toMatchObject({
       memory: 'fine',
       errors: 'fine',
       sessions: 'fine',
@@ -123,7 +123,7 @@ test(
   async () => {
     const provider = await resolveClasspath(['org.apache.zookeeper:zookeeper-prometheus-metrics:3.9.3']);
     const launcher = createApacheLauncher([await resolveApacheClasspath('3.9.3'), provider].join(delimiter));
-    const ports = await freePorts(2);
+    const ports = await pickFreePorts(2);
     await using group = await startServers({
       name: 'Apache 3.9.3 with Prometheus',
       quorum: true,
@@ -162,7 +162,7 @@ test(
       void execFileSync(
         'java',
         [
-          ...JVM_OPTIONS,
+          ...FAST_START_JVM_OPTIONS,
           '-cp',
           classpath,
           'org.apache.zookeeper.ZooKeeperMain',

@@ -4,7 +4,7 @@
  */
 
 import type { Page } from 'playwright-core';
-import { en } from '../support/messages.ts';
+import { englishMessages } from '../support/messages.ts';
 import {
   createAndOpenConnection,
   navigateToNode,
@@ -15,7 +15,7 @@ import {
 } from '../e2e/support/workbench.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 
-export interface ScreenContext {
+export interface ScreenNavigationContext {
   readonly page: Page;
   /** The data directory of one of the ensemble's servers. */
   readonly dataDir: string;
@@ -26,9 +26,9 @@ export interface ScreenContext {
   readonly bare: ServerGroupHandle;
 }
 
-type Step = (context: ScreenContext) => Promise<unknown>;
+type Step = (context: ScreenNavigationContext) => Promise<unknown>;
 
-const { command, view } = en;
+const { command, view } = englishMessages;
 const SAMPLE_NODE_PATH = '/config/app/features.json';
 
 const runCommand =
@@ -72,40 +72,40 @@ const openDialog = (name: string): Step[] => [
   ({ page }) => page.getByRole('dialog').getByRole('button').first().waitFor(),
 ];
 const search = (filter: string): Step[] => [
-  runCommand(en.search.view.search.show),
-  fill(en.search.field, filter),
+  runCommand(englishMessages.search.view.search.show),
+  fill(englishMessages.search.field, filter),
   pressKey('Enter'),
   waitForVisibleText(/^Went through/),
 ];
-const selectAll: Step = ({ page }) => page.getByRole('checkbox', { name: en.common.chooseAll }).check();
+const selectAll: Step = ({ page }) => page.getByRole('checkbox', { name: englishMessages.common.chooseAll }).check();
 
 /**
  * The steps for each screen, by group. Within a group, each screen starts where the previous one ended, after any
  * dialog has been closed.
  */
-export const SCREENS: Readonly<Record<string, Readonly<Record<string, readonly Step[]>>>> = {
+export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<string, readonly Step[]>>>> = {
   views: {
     overview: [runCommand(view.overview.show), waitForVisibleText('holds it')],
     health: [
-      runCommand(en.health.view.health.show),
-      clickButton(en.health.checkup.run),
+      runCommand(englishMessages.health.view.health.show),
+      clickButton(englishMessages.health.checkup.run),
       waitForVisibleText(/^Of \d+ points/),
     ],
-    rules: [clickButton(en.health.rules.open), waitForVisibleText(en.health.rules.about)],
-    sessions: [runCommand(en.sessions.view.sessions.show), clickFirstRow],
-    locks: [runCommand(en.coordination.view.locks.show), clickFirstRow],
-    services: [runCommand(en.coordination.view.services.show), clickFirstRow],
-    register: [clickButton(en.coordination.services.register.open)],
-    configuration: [runCommand(en.configuration.view.configuration.show), clickFirstRow],
-    space: [runCommand(en.search.view.space.show), waitForVisibleText(en.search.space.tables.subtrees)],
-    products: [runCommand(en.lenses.view.products.show), waitForVisibleText(en.lenses.own)],
-    product: [clickFirstRow, waitForVisibleText(en.lenses.whatToDo)],
+    rules: [clickButton(englishMessages.health.rules.open), waitForVisibleText(englishMessages.health.rules.about)],
+    sessions: [runCommand(englishMessages.sessions.view.sessions.show), clickFirstRow],
+    locks: [runCommand(englishMessages.coordination.view.locks.show), clickFirstRow],
+    services: [runCommand(englishMessages.coordination.view.services.show), clickFirstRow],
+    register: [clickButton(englishMessages.coordination.services.register.open)],
+    configuration: [runCommand(englishMessages.configuration.view.configuration.show), clickFirstRow],
+    space: [runCommand(englishMessages.search.view.space.show), waitForVisibleText(englishMessages.search.space.tables.subtrees)],
+    products: [runCommand(englishMessages.lenses.view.products.show), waitForVisibleText(englishMessages.lenses.own)],
+    product: [clickFirstRow, waitForVisibleText(englishMessages.lenses.whatToDo)],
   },
   search: {
-    start: [runCommand(en.search.view.search.show), waitForVisibleText(en.search.oftenAsked)],
+    start: [runCommand(englishMessages.search.view.search.show), waitForVisibleText(englishMessages.search.oftenAsked)],
     nothing: search('nowhere'),
     hits: [...search('value true'), selectAll],
-    change: [clickButton(en.bulkEdit.changeValues), fill(en.bulkEdit.replace.value, 'false')],
+    change: [clickButton(englishMessages.bulkEdit.changeValues), fill(englishMessages.bulkEdit.replace.value, 'false')],
   },
   node: {
     children: [openNode('/samples'), waitForVisibleText('binary')],
@@ -115,14 +115,14 @@ export const SCREENS: Readonly<Record<string, Readonly<Record<string, readonly S
     missing: [openNode('/nowhere')],
     data: [openNode(SAMPLE_NODE_PATH), ({ page }) => waitForEditorText(page, SAMPLE_NODE_PATH, '{')],
     stat: [openTab('Stat')],
-    acl: [openTab('ACL'), waitForVisibleText(en.node.acl.rights)],
+    acl: [openTab('ACL'), waitForVisibleText(englishMessages.node.acl.rights)],
     watch: [openTab('Watch')],
     history: [
       openTab('Data'),
       ({ page }) => pasteIntoEditor(page, SAMPLE_NODE_PATH, '{"cart": true}'),
       pressKey('ControlOrMeta+s'),
       openTab('History'),
-      waitForVisibleText(en.history.was),
+      waitForVisibleText(englishMessages.history.was),
     ],
     menu: [({ page }) => getTreeRow(page, SAMPLE_NODE_PATH).click({ button: 'right' })],
   },
@@ -132,20 +132,20 @@ export const SCREENS: Readonly<Record<string, Readonly<Record<string, readonly S
       ({ page }) => page.getByRole('checkbox', { name: 'Admin for entry 1' }).click(),
       waitForVisibleText(/^You lose ADMIN on/),
     ],
-    cancelled: [clickButton(en.common.cancel)],
+    cancelled: [clickButton(englishMessages.common.cancel)],
   },
   dialogs: {
     create: [openNode('/config/app'), ...openDialog(command.createChild)],
     rename: openDialog(command.renameNode),
     delete: [...openDialog(command.deleteNode), waitForVisibleText(/^Deletes/)],
-    quota: openDialog(en.quotas.command.editQuota),
-    export: openDialog(en.transfer.command.exportNode),
-    import: openDialog(en.transfer.command.importNode),
+    quota: openDialog(englishMessages.quotas.command.editQuota),
+    export: openDialog(englishMessages.transfer.command.exportNode),
+    import: openDialog(englishMessages.transfer.command.importNode),
     preview: [
-      ...openDialog(en.transfer.command.copyNode),
+      ...openDialog(englishMessages.transfer.command.copyNode),
       fill('Path', '/copied'),
       clickButton('Preview'),
-      waitForVisibleText(en.transfer.preview.undoable),
+      waitForVisibleText(englishMessages.transfer.preview.undoable),
     ],
     connection: openDialog(command.newConnection),
     sharing: openDialog(command.importConnections),
@@ -157,37 +157,37 @@ export const SCREENS: Readonly<Record<string, Readonly<Record<string, readonly S
     feed: [runCommand(view.feed.show)],
     cluster: [runCommand(view.cluster.show)],
     requests: [runCommand(view.requests.show)],
-    console: [runCommand(en.console.view.console.show), fill(en.console.input, 'ls /config/app'), pressKey('Enter')],
-    practice: [runCommand(en.playground.view.practice.show), clickButton(en.playground.begin.lock)],
+    console: [runCommand(englishMessages.console.view.console.show), fill(englishMessages.console.input, 'ls /config/app'), pressKey('Enter')],
+    practice: [runCommand(englishMessages.playground.view.practice.show), clickButton(englishMessages.playground.begin.lock)],
     closed: [runCommand(command.togglePanel)],
   },
   pages: {
     exported: [
       openNode('/services'),
-      ...openDialog(en.transfer.command.exportNode),
+      ...openDialog(englishMessages.transfer.command.exportNode),
       clickButton('Export'),
       waitForVisibleText(/Exported .* Left out/),
     ],
     jobs: [
       openNode('/config/app'),
-      ...openDialog(en.transfer.command.compareNode),
+      ...openDialog(englishMessages.transfer.command.compareNode),
       fill('Path', '/services'),
       clickButton('Compare'),
       waitForVisibleText('only in A'),
     ],
     history: [runCommand(command.showHistory)],
     start: [runCommand(command.startPage)],
-    ensemble: openDialog(en.localEnsemble.command.startLocalEnsemble),
+    ensemble: openDialog(englishMessages.localEnsemble.command.startLocalEnsemble),
   },
   files: {
     open: openDialog(command.openFile),
     overview: [
       ...openDialog(command.openFile),
-      (context) => fill(en.jobs.form.file, context.dataDir)(context),
+      (context) => fill(englishMessages.jobs.form.file, context.dataDir)(context),
       clickButton('Open'),
-      waitForVisibleText(en.dataDir.health.starts),
+      waitForVisibleText(englishMessages.dataDir.health.starts),
     ],
-    changes: [runCommand(en.dataDir.view.changes.show), clickFirstRow],
+    changes: [runCommand(englishMessages.dataDir.view.changes.show), clickFirstRow],
     life: [openNode(SAMPLE_NODE_PATH), openTab('Life')],
   },
   bare: {
@@ -195,28 +195,28 @@ export const SCREENS: Readonly<Record<string, Readonly<Record<string, readonly S
       runCommand(command.startPage),
       ({ page, bare }) =>
         createAndOpenConnection(page, { name: 'orders', connectString: bare.connectString, environment: 'Production' }),
-      waitForVisibleText(en.overview.livesNothing),
+      waitForVisibleText(englishMessages.overview.livesNothing),
     ],
-    health: [runCommand(en.health.view.health.show)],
-    sessions: [runCommand(en.sessions.view.sessions.show), waitForVisibleText(en.sessions.setting.title)],
-    locks: [runCommand(en.coordination.view.locks.show), waitForVisibleText(en.coordination.locks.title.noneUsual)],
+    health: [runCommand(englishMessages.health.view.health.show)],
+    sessions: [runCommand(englishMessages.sessions.view.sessions.show), waitForVisibleText(englishMessages.sessions.setting.title)],
+    locks: [runCommand(englishMessages.coordination.view.locks.show), waitForVisibleText(englishMessages.coordination.locks.title.noneUsual)],
     services: [
-      runCommand(en.coordination.view.services.show),
-      waitForVisibleText(en.coordination.services.title.noneUsual),
+      runCommand(englishMessages.coordination.view.services.show),
+      waitForVisibleText(englishMessages.coordination.services.title.noneUsual),
     ],
-    configuration: [runCommand(en.configuration.view.configuration.show)],
-    space: [runCommand(en.search.view.space.show)],
+    configuration: [runCommand(englishMessages.configuration.view.configuration.show)],
+    space: [runCommand(englishMessages.search.view.space.show)],
     lost: [
       ({ bare }) => bare.servers[0]!.kill(),
       runCommand(view.overview.show),
-      waitForVisibleText(en.status.verdict.singleDown),
+      waitForVisibleText(englishMessages.status.verdict.singleDown),
     ],
-    failing: [runCommand(en.lenses.view.products.show), ({ page }) => page.locator('.page .error-note').waitFor()],
+    failing: [runCommand(englishMessages.lenses.view.products.show), ({ page }) => page.locator('.page .error-note').waitFor()],
   },
   lab: {
-    protocols: [runCommand(en.comparisons.view.comparisons.show), waitForVisibleText(en.comparisons.names.paxos)],
-    locks: [selectRadio(en.comparisons.locks.name)],
-    closed: [runCommand(en.lab.view.lab.show)],
-    open: [clickButton(en.lab.open), waitForVisibleText('3 of 3 servers serve')],
+    protocols: [runCommand(englishMessages.comparisons.view.comparisons.show), waitForVisibleText(englishMessages.comparisons.names.paxos)],
+    locks: [selectRadio(englishMessages.comparisons.locks.name)],
+    closed: [runCommand(englishMessages.lab.view.lab.show)],
+    open: [clickButton(englishMessages.lab.open), waitForVisibleText('3 of 3 servers serve')],
   },
 };

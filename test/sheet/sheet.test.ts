@@ -17,9 +17,9 @@ import { waitUntilConnected } from '../e2e/support/workbench.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { startKazoo, type KazooClient } from '../support/kazoo.ts';
 import { createTreeOnServer } from '../support/products/tree-fixture.ts';
-import { BROKEN_TREES } from '../support/products/trees.ts';
+import { BROKEN_PRODUCT_TREES } from '../support/products/trees.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { SCREENS, type ScreenContext } from './screens.ts';
+import { SCREEN_NAVIGATION_STEPS, type ScreenNavigationContext } from './screens.ts';
 
 const FOLDER = join(import.meta.dirname, '../../out/sheet');
 const SIZES = [
@@ -57,7 +57,7 @@ let api: Api;
 let bare: ServerGroupHandle;
 let kazoo: KazooClient;
 let open: AppPage;
-let context: ScreenContext;
+let context: ScreenNavigationContext;
 
 async function applyVariant({ size, language, theme }: typeof DEFAULT_VARIANT): Promise<void> {
   await Promise.all([api.call('settings.set', { theme, language }), open.page.setViewportSize(size)]);
@@ -69,7 +69,7 @@ async function applyVariant({ size, language, theme }: typeof DEFAULT_VARIANT): 
  * runs.
  */
 function renderIndexPage(): string {
-  const rows = Object.entries(SCREENS).flatMap(([group, screens]) =>
+  const rows = Object.entries(SCREEN_NAVIGATION_STEPS).flatMap(([group, screens]) =>
     Object.keys(screens).map((screen) => {
       const files = VARIANTS.toReversed()
         .map(({ name }) => `${group}-${screen}.${name}.png`)
@@ -90,7 +90,7 @@ beforeAll(async () => {
   open.page.setDefaultTimeout(45_000);
   await waitUntilConnected(open.page);
   kazoo = await startKazoo((await api.call('profiles.list', {}))[0]!.connectString);
-  await createTreeOnServer(kazoo, BROKEN_TREES.kafka);
+  await createTreeOnServer(kazoo, BROKEN_PRODUCT_TREES.kafka);
   await kazoo.create('/samples/cut-short.gz', gzipSync('a value that was not written to its end').subarray(0, 30));
   await open.page.addInitScript(IDLE_CALLBACK_POLYFILL);
   await open.page.reload();
@@ -108,7 +108,7 @@ afterAll(async () => {
   await bare?.stopAll();
 });
 
-describe.each(Object.entries(SCREENS))('%s', (group, screens) => {
+describe.each(Object.entries(SCREEN_NAVIGATION_STEPS))('%s', (group, screens) => {
   beforeAll(() => open.page.getByRole('tablist', { name: 'Open connections' }).getByRole('tab').first().click());
 
   test.each(Object.entries(screens))('%s', async (screen, steps) => {

@@ -26,4 +26,4 @@ export async function findViolationsBySeed(
   return violations;
 }
 
-export const ANY_VIOLATION = /./;
+export const ANY_VIOLATION_PATTERN = /./;

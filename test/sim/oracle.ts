@@ -10,7 +10,7 @@ import type { Transaction } from '../../src/server/txn/transaction.ts';
 import type { TreeReader } from '../../src/server/tree/tree-reader.ts';
 import { formatHexId } from '../../src/core/model/zxid.ts';
 import { ReferenceDataTree } from '../unit/server/tree/reference-tree.ts';
-import { walkTree } from '../unit/server/tree/walk.ts';
+import { listComparableZnodes } from '../unit/server/tree/walk.ts';
 
 /** Thrown when the server violates a guarantee. Any other error indicates a bug in the simulation. */
 export class InvariantViolation extends Error {
@@ -81,7 +81,7 @@ export class DurabilityOracle {
     }
     try {
       expect(tree.digest).toBe(model.digest());
-      expect(walkTree(tree)).toEqual(model.walk());
+      expect(listComparableZnodes(tree)).toEqual(model.walk());
       expect(mismatches).toBe(0);
       expect([...sessions].sort()).toEqual([...open].sort());
       expect([...tree.sessionsWithEphemerals()].sort()).toEqual([...model.ephemerals.keys()].sort());

@@ -1,7 +1,7 @@
 /** Tests the simulation itself: it must detect each of these deliberately injected faults. */
 
 import { describe, expect, test } from 'vitest';
-import { ANY_VIOLATION, findViolationsBySeed } from './find-violations.ts';
+import { ANY_VIOLATION_PATTERN, findViolationsBySeed } from './find-violations.ts';
 import { runStandaloneSimulation } from './world.ts';
 
 describe('the simulation detects', () => {
@@ -11,11 +11,11 @@ describe('the simulation detects', () => {
   });
 
   test('a disk whose fsync does nothing', async () => {
-    expect((await findViolationsBySeed(30, { faults: { lyingSync: true } }, ANY_VIOLATION)).size).toBeGreaterThan(0);
+    expect((await findViolationsBySeed(30, { faults: { lyingSync: true } }, ANY_VIOLATION_PATTERN)).size).toBeGreaterThan(0);
   });
 
   test('a recovery that trusts the data that a failed fsync left in the page cache', async () => {
-    expect((await findViolationsBySeed(600, { faults: { forgetsDoubt: true } }, ANY_VIOLATION)).size).toBeGreaterThan(
+    expect((await findViolationsBySeed(600, { faults: { forgetsDoubt: true } }, ANY_VIOLATION_PATTERN)).size).toBeGreaterThan(
       0,
     );
   });

@@ -112,7 +112,7 @@ class SimTransport implements Transport {
 /**
  * The work of one simulated client, which runs in a loop. After a session is lost, the next iteration gets a new one.
  */
-export type RecipeActor = (parts: RecipeDeps, world: RecipesSimulation) => Promise<void>;
+export type RecipeActor = (deps: RecipeDeps, simulation: RecipesSimulation) => Promise<void>;
 
 export class RecipesSimulation {
   readonly random: Random;

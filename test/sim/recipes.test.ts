@@ -12,7 +12,7 @@ import type { Lock } from '../../src/core/recipes/client/lock-contender.ts';
 import { openQueue, type DistributedQueueEntry } from '../../src/core/recipes/client/queue.ts';
 import { registerService } from '../../src/core/recipes/client/registration.ts';
 import { retryOnConnectionLoss } from '../../src/core/recipes/client/retry.ts';
-import { pickForSuite } from '../support/soak.ts';
+import { pickRegularOrSoak } from '../support/soak.ts';
 import { RecipesSimulation, type RecipeActor } from './recipes-world.ts';
 
 // The run time depends on the number of seeds, so this timeout is only meant to stop a simulation that hangs.
@@ -22,7 +22,7 @@ const only = process.env['ZOOSCOPE_SEED'];
 const seeds =
   only === undefined
     ? Array.from(
-        { length: Number(process.env['ZOOSCOPE_SEEDS'] ?? pickForSuite({ regular: 4, soak: 40 })) },
+        { length: Number(process.env['ZOOSCOPE_SEEDS'] ?? pickRegularOrSoak({ regular: 4, soak: 40 })) },
         (_, at) => at + 1,
       )
     : [Number(only)];
@@ -54,26 +54,26 @@ test.each([
     let cuts = 0;
     let lost = 0;
     await forEachSeed(async (seed) => {
-      const world = new RecipesSimulation(seed);
+      const simulation = new RecipesSimulation(seed);
       const holders = new Map<Lock, bigint>();
       let fence = 0n;
-      const actor: RecipeActor = async (parts) => {
-        const held = await acquire(parts, '/locks/one', {});
+      const actor: RecipeActor = async (deps) => {
+        const lock = await acquire(deps, '/locks/one', {});
         for (const [other, session] of holders) {
-          if (other.hold !== 'released' && world.isSessionAlive(session))
-            throw new TypeError(`two have it: ${other.path} and ${held.path}`);
+          if (other.hold !== 'released' && simulation.isSessionAlive(session))
+            throw new TypeError(`two have it: ${other.path} and ${lock.path}`);
         }
-        if (held.fence <= fence) throw new TypeError('a fence that does not grow');
-        fence = held.fence;
-        holders.set(held, parts.client.sessionId);
+        if (lock.fence <= fence) throw new TypeError('a fence that does not grow');
+        fence = lock.fence;
+        holders.set(lock, deps.client.sessionId);
         taken++;
-        await world.pause(randomIntBelow(world.random, 400));
-        await held.release();
-        holders.delete(held);
+        await simulation.pause(randomIntBelow(simulation.random, 400));
+        await lock.release();
+        holders.delete(lock);
       };
-      await world.run(STEPS, [actor, actor, actor]);
-      cuts += world.cuts;
-      lost += world.sessionsLost;
+      await simulation.run(STEPS, [actor, actor, actor]);
+      cuts += simulation.cuts;
+      lost += simulation.sessionsLost;
     });
     if (only === undefined)
       expect(Math.min(taken / seeds.length / 10, cuts / seeds.length / 10, (lost / seeds.length) * 4)).toBeGreaterThan(
@@ -87,7 +87,7 @@ const nameOf = ({ data }: DistributedQueueEntry): string => decodeUtf8(data ?? n
 test('every queue entry is enqueued once and finished, even when replies and workers are lost', async () => {
   let sum = 0;
   await forEachSeed(async (seed) => {
-    const world = new RecipesSimulation(seed);
+    const simulation = new RecipesSimulation(seed);
     const put: string[] = [];
     const done = new Set<string>();
     /** The znode path of each queue entry, by the entry's name. Two paths for one name mean that `put` ran twice. */
@@ -97,16 +97,16 @@ test('every queue entry is enqueued once and finished, even when replies and wor
       paths.set(nameOf(entry), entry.path);
     };
     let nextName = 0;
-    const producer: RecipeActor = async (parts) => {
+    const producer: RecipeActor = async (deps) => {
       const name = `${nextName++}`;
-      await openQueue(parts, '/queue').put(encodeUtf8(name));
+      await openQueue(deps, '/queue').put(encodeUtf8(name));
       put.push(name);
-      await world.pause(50);
+      await simulation.pause(50);
     };
-    const worker: RecipeActor = async (parts) => {
+    const worker: RecipeActor = async (deps) => {
       const stop = new AbortController();
-      const timer = world.clock.after(2_000, () => stop.abort());
-      const entry = await openQueue(parts, '/queue')
+      const timer = simulation.clock.after(2_000, () => stop.abort());
+      const entry = await openQueue(deps, '/queue')
         .take({ signal: stop.signal })
         .catch((error: unknown) => {
           if (stop.signal.aborted) return null;
@@ -115,23 +115,23 @@ test('every queue entry is enqueued once and finished, even when replies and wor
       timer();
       if (entry === null) return;
       checkUnique(entry);
-      await world.pause(randomIntBelow(world.random, 100));
+      await simulation.pause(randomIntBelow(simulation.random, 100));
       // The entry now counts as processed, although another worker may still receive it again.
       done.add(nameOf(entry));
       await entry.done();
     };
     // A final client takes the remaining entries. Every entry whose `put` succeeded must be delivered. If the producer
     // lost its session during `put`, the entry may or may not exist.
-    const drain: RecipeActor = async (parts) => {
-      const queue = openQueue(parts, '/queue');
-      while ((await parts.client.getChildren('/queue/entries')).children.length > 0) {
+    const drain: RecipeActor = async (deps) => {
+      const queue = openQueue(deps, '/queue');
+      while ((await deps.client.getChildren('/queue/entries')).children.length > 0) {
         const entry = await queue.take();
         checkUnique(entry);
         await entry.done();
         done.add(nameOf(entry));
       }
     };
-    await world.run(STEPS, [producer, worker, worker], drain);
+    await simulation.run(STEPS, [producer, worker, worker], drain);
     expect(put.filter((name) => !done.has(name))).toEqual([]);
     sum += put.length;
   });
@@ -140,46 +140,46 @@ test('every queue entry is enqueued once and finished, even when replies and wor
 
 test('a deregistered service instance stays deleted, even if it was re-registering at that time', async () => {
   await forEachSeed(async (seed) => {
-    const world = new RecipesSimulation(seed);
+    const simulation = new RecipesSimulation(seed);
     let nextName = 0;
-    const actor: RecipeActor = async (parts) => {
-      const { client } = parts;
+    const actor: RecipeActor = async (deps) => {
+      const { client } = deps;
       const { path, close } = await registerService(
-        parts,
+        deps,
         '/services',
         'mail',
         { id: `${nextName++}`, address: 'h', port: 1 },
         0,
       );
       await client.delete(path, -1).catch(() => undefined);
-      await world.pause(randomIntBelow(world.random, 200));
-      if (randomIntBelow(world.random, 2) === 0) client.reconnect();
+      await simulation.pause(randomIntBelow(simulation.random, 200));
+      if (randomIntBelow(simulation.random, 2) === 0) client.reconnect();
       await close();
-      await world.pause(200);
-      if ((await retryOnConnectionLoss(parts, undefined, () => client.exists(path))).stat !== null)
+      await simulation.pause(200);
+      if ((await retryOnConnectionLoss(deps, undefined, () => client.exists(path))).stat !== null)
         throw new TypeError(`${path} is still there`);
     };
-    await world.run(STEPS, [actor]);
+    await simulation.run(STEPS, [actor]);
   });
 });
 
 test('a counter applies each addition exactly once', async () => {
   await forEachSeed(async (seed) => {
-    const world = new RecipesSimulation(seed);
+    const simulation = new RecipesSimulation(seed);
     let confirmed = 0n;
     let lost = 0n;
-    const actor: RecipeActor = async (parts) => {
+    const actor: RecipeActor = async (deps) => {
       lost++;
-      await addToCounter(parts, '/counter', 1n);
+      await addToCounter(deps, '/counter', 1n);
       lost--;
       confirmed++;
-      await world.pause(20);
+      await simulation.pause(20);
     };
     let counted = 0n;
-    await world.run(
+    await simulation.run(
       STEPS,
       [actor, actor, actor],
-      async (parts) => void (counted = await addToCounter(parts, '/counter', 0n)),
+      async (deps) => void (counted = await addToCounter(deps, '/counter', 0n)),
     );
     // An addition whose session was lost may or may not have been applied.
     expect(

@@ -5,7 +5,7 @@
 
 import { randomIntBelow, type Random } from '../../src/core/base/random.ts';
 import type { ClientSocket, SocketHandler } from '../../src/server/clients/listener.ts';
-import { requestBody } from '../interop/server-scenario.ts';
+import { requestBodyEncoders } from '../interop/server-scenario.ts';
 import { encodeConnectPayload, jute, parseReply } from '../support/raw-client.ts';
 import { InvariantViolation, type DurabilityOracle } from './oracle.ts';
 
@@ -105,37 +105,37 @@ export class SimClient {
       case 0:
       case 1:
       case 2:
-        return [1, requestBody.create(path, this.#createPayload())];
+        return [1, requestBodyEncoders.create(path, this.#createPayload())];
       case 3:
-        return [1, requestBody.create(path, this.#createPayload(), 1)];
+        return [1, requestBodyEncoders.create(path, this.#createPayload(), 1)];
       case 4:
-        return [15, requestBody.create('/s-', this.#createPayload(), randomIntBelow(random, 2) === 0 ? 2 : 3)];
+        return [15, requestBodyEncoders.create('/s-', this.#createPayload(), randomIntBelow(random, 2) === 0 ? 2 : 3)];
       case 5:
       case 6:
-        return [2, requestBody.delete(path, version)];
+        return [2, requestBodyEncoders.delete(path, version)];
       case 7:
         return [
           14,
-          requestBody.multi(
-            [1, requestBody.create(path, this.#createPayload())],
-            [5, requestBody.setData('/a', this.#createPayload())],
-            [2, requestBody.delete(`${path}/x`)],
+          requestBodyEncoders.multi(
+            [1, requestBodyEncoders.create(path, this.#createPayload())],
+            [5, requestBodyEncoders.setData('/a', this.#createPayload())],
+            [2, requestBodyEncoders.delete(`${path}/x`)],
           ),
         ];
       case 8:
         return [
           14,
-          requestBody.multi(
-            [1, requestBody.create(`/m${randomIntBelow(random, 5)}`, 'm')],
-            [5, requestBody.setData('/', this.#createPayload())],
+          requestBodyEncoders.multi(
+            [1, requestBodyEncoders.create(`/m${randomIntBelow(random, 5)}`, 'm')],
+            [5, requestBodyEncoders.setData('/', this.#createPayload())],
           ),
         ];
       case 9:
-        return [4, requestBody.read(path)];
+        return [4, requestBodyEncoders.read(path)];
       case 10:
-        return randomIntBelow(random, 6) === 0 ? [-11, Buffer.alloc(0)] : [3, requestBody.read(path)];
+        return randomIntBelow(random, 6) === 0 ? [-11, Buffer.alloc(0)] : [3, requestBodyEncoders.read(path)];
       default:
-        return [5, requestBody.setData(path, this.#createPayload(), version)];
+        return [5, requestBodyEncoders.setData(path, this.#createPayload(), version)];
     }
   }
 

@@ -3,97 +3,97 @@
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../../src/core/base/utf8.ts';
 import { CreateMode } from '../../src/core/model/create-mode.ts';
-import { toBytes } from '../unit/app/service/service-harness.ts';
-import { ALICE_DIGEST_ID, BOB_DIGEST_ID, OPEN_ACL_TEXT, toAcl } from './undo/choices.ts';
+import { toUtf8Bytes } from '../unit/app/service/service-harness.ts';
+import { ALICE_DIGEST_ID, BOB_DIGEST_ID, OPEN_ACL_TEXT, parseAclList } from './undo/choices.ts';
 import { UndoSimulation } from './undo/world.ts';
 
 type Conflicts = 'leave' | 'overwrite';
 
 async function setUp(znodes: Readonly<Record<string, string>>) {
-  const world = await UndoSimulation.start();
-  const { other, connectionId } = world;
+  const simulation = await UndoSimulation.start();
+  const { other, connectionId } = simulation;
   const create = (path: string, acl = OPEN_ACL_TEXT, mode: CreateMode = CreateMode.PERSISTENT, data = `old ${path}`) =>
-    world.run(other.create(path, encodeUtf8(data), { acl: toAcl(acl), mode }));
+    simulation.run(other.create(path, encodeUtf8(data), { acl: parseAclList(acl), mode }));
   for (const [path, acl] of Object.entries(znodes)) await create(path, acl);
   const newest = async (): Promise<string> => {
     const query = { profileId: null, path: null, below: true, from: 0, count: 1 };
-    return (await world.call('history.list', query)).operations[0]?.operationId ?? '';
+    return (await simulation.call('history.list', query)).operations[0]?.operationId ?? '';
   };
   const undo = async (operationId: string, indexes: number[] | null = null, conflicts: Conflicts = 'leave') => {
-    const job = await world.call('history.undo', { connectionId, operationId, indexes, conflicts });
-    const { jobId } = await world.awaitJob(job);
-    const { items } = await world.call('jobs.items', { jobId, actions: ['leave', 'fail'], from: 0, count: 100 });
+    const job = await simulation.call('history.undo', { connectionId, operationId, indexes, conflicts });
+    const { jobId } = await simulation.awaitJob(job);
+    const { items } = await simulation.call('jobs.items', { jobId, actions: ['leave', 'fail'], from: 0, count: 100 });
     return items.map(({ path, reason }) => `${path} ${reason}`.trim());
   };
-  return { world, create, newest, undo, paths: () => [...world.tree.keys()].filter((path) => path.startsWith('/t')) };
+  return { world: simulation, create, newest, undo, paths: () => [...simulation.tree.keys()].filter((path) => path.startsWith('/t')) };
 }
 
 test('the console warns before deleting an ephemeral znode, and its undo fails and names the znode', async () => {
-  const { world, create } = await setUp({ '/t': OPEN_ACL_TEXT });
+  const { world: simulation, create } = await setUp({ '/t': OPEN_ACL_TEXT });
   await create('/t/e', OPEN_ACL_TEXT, CreateMode.EPHEMERAL);
-  expect((await world.runConsole('delete /t/e')).output).toMatch(/cannot be undone\.[^]*\[y\/N\] y$/);
-  const { failed, output } = await world.runConsole('undo');
+  expect((await simulation.runConsole('delete /t/e')).output).toMatch(/cannot be undone\.[^]*\[y\/N\] y$/);
+  const { failed, output } = await simulation.runConsole('undo');
   expect(failed).toBe(true);
   expect(output).toContain('Not undone: /t/e (it was ephemeral)');
 });
 
 test('a znode whose ACL was masked is not recreated, and neither is a parent for its children', async () => {
-  const { world, newest, undo, paths } = await setUp({
+  const { world: simulation, newest, undo, paths } = await setUp({
     '/t': `world:anyone:cdrw,${BOB_DIGEST_ID}:a`,
     '/t/a': OPEN_ACL_TEXT,
   });
-  await world.runConsole('deleteall /t');
+  await simulation.runConsole('deleteall /t');
   const operationId = await newest();
-  const { entries } = await world.call('history.entries', { operationId, from: 0, count: 10 });
+  const { entries } = await simulation.call('history.entries', { operationId, from: 0, count: 10 });
   expect(entries.map(({ obstacle }) => obstacle)).toEqual(['aclMasked', undefined]);
   expect(await undo(operationId)).toEqual(['aclMasked', 'a parentMissing']);
   expect(paths()).toEqual([]);
 });
 
 test('a save is refused if the znode has become unreadable', async () => {
-  const { world } = await setUp({ '/t': `world:anyone:w,${BOB_DIGEST_ID}:cdrwa` });
-  const params = { connectionId: world.connectionId, path: '/t', data: toBytes('new'), version: 0 };
-  await expect(world.call('node.write', params)).rejects.toThrow('NotUndoable');
-  expect(world.tree.get('/t')?.data).toBe('old /t');
+  const { world: simulation } = await setUp({ '/t': `world:anyone:w,${BOB_DIGEST_ID}:cdrwa` });
+  const params = { connectionId: simulation.connectionId, path: '/t', data: toUtf8Bytes('new'), version: 0 };
+  await expect(simulation.call('node.write', params)).rejects.toThrow('NotUndoable');
+  expect(simulation.tree.get('/t')?.data).toBe('old /t');
 });
 
 test('a value that was damaged on disk is reported, and the other entries keep their numbers', async () => {
-  const { world, newest, undo, paths } = await setUp({
+  const { world: simulation, newest, undo, paths } = await setUp({
     '/t': OPEN_ACL_TEXT,
     '/t/a': OPEN_ACL_TEXT,
     '/t/b': OPEN_ACL_TEXT,
   });
-  await world.runConsole('deleteall /t');
+  await simulation.runConsole('deleteall /t');
   const operationId = await newest();
-  const lines = world.transfer.history.files.get(`${operationId}.log`) as string[];
+  const lines = simulation.transfer.history.files.get(`${operationId}.log`) as string[];
   lines[1] = (lines[1] as string).replace('"data":"b', '"data":"c');
-  const page = await world.call('history.entries', { operationId, from: 0, count: 10 });
+  const page = await simulation.call('history.entries', { operationId, from: 0, count: 10 });
   expect(page).toMatchObject({ damaged: 1, entries: [{ index: 0 }, { index: 2 }] });
   expect(await undo(operationId)).toEqual(['HistoryDamaged']);
   expect(paths()).toEqual(['/t', '/t/b']);
 });
 
 test('a second undo does not repeat the entries that the first one restored', async () => {
-  const { world, newest, undo, paths } = await setUp({
+  const { world: simulation, newest, undo, paths } = await setUp({
     '/t': OPEN_ACL_TEXT,
     '/t/a': OPEN_ACL_TEXT,
     '/t/b': OPEN_ACL_TEXT,
   });
-  await world.runConsole('deleteall /t');
+  await simulation.runConsole('deleteall /t');
   const operationId = await newest();
   await undo(operationId, [0, 1]);
-  await world.run(world.other.delete('/t/a', -1));
+  await simulation.run(simulation.other.delete('/t/a', -1));
   expect(await undo(operationId)).toEqual([]);
   expect(paths()).toEqual(['/t', '/t/b']);
 });
 
 test('overwriting an open znode restricts its ACL before it restores the secret', async () => {
-  const { world, create, newest, undo } = await setUp({ '/t': `${ALICE_DIGEST_ID}:cdrwa` });
-  await world.runConsole('delete /t');
+  const { world: simulation, create, newest, undo } = await setUp({ '/t': `${ALICE_DIGEST_ID}:cdrwa` });
+  await simulation.runConsole('delete /t');
   await create('/t', OPEN_ACL_TEXT, CreateMode.PERSISTENT, 'theirs');
-  const start = world.changes.length;
+  const start = simulation.changes.length;
   expect(await undo(await newest(), null, 'overwrite')).toEqual([]);
-  const states = world.changes.slice(start).map(({ after }) => [after?.data, after?.acl]);
+  const states = simulation.changes.slice(start).map(({ after }) => [after?.data, after?.acl]);
   expect(states).toEqual([
     ['theirs', `${ALICE_DIGEST_ID}:cdrwa`],
     ['old /t', `${ALICE_DIGEST_ID}:cdrwa`],
@@ -101,11 +101,11 @@ test('overwriting an open znode restricts its ACL before it restores the secret'
 });
 
 test('undoing a copy restores a wider ACL only after it has removed the copied secret', async () => {
-  const { world, newest, undo } = await setUp({ '/secret': `${ALICE_DIGEST_ID}:cdrwa`, '/t': OPEN_ACL_TEXT });
-  await world.runConsole('cp -f /secret /t');
-  const start = world.changes.length;
+  const { world: simulation, newest, undo } = await setUp({ '/secret': `${ALICE_DIGEST_ID}:cdrwa`, '/t': OPEN_ACL_TEXT });
+  await simulation.runConsole('cp -f /secret /t');
+  const start = simulation.changes.length;
   expect(await undo(await newest())).toEqual([]);
-  const states = world.changes.slice(start).map(({ after }) => [after?.data, after?.acl]);
+  const states = simulation.changes.slice(start).map(({ after }) => [after?.data, after?.acl]);
   expect(states).toEqual([
     ['old /t', `${ALICE_DIGEST_ID}:cdrwa`],
     ['old /t', OPEN_ACL_TEXT],
@@ -113,66 +113,66 @@ test('undoing a copy restores a wider ACL only after it has removed the copied s
 });
 
 test('an overwriting undo whose reply is lost does not overwrite a later write', async () => {
-  const { world, newest, undo } = await setUp({ '/t': OPEN_ACL_TEXT });
-  await world.runConsole('set /t new');
+  const { world: simulation, newest, undo } = await setUp({ '/t': OPEN_ACL_TEXT });
+  await simulation.runConsole('set /t new');
   const operationId = await newest();
-  world.beforeWrite = () => {
-    world.beforeWrite = () => 'none';
-    queueMicrotask(() => void world.other.setData('/t', encodeUtf8('theirs'), -1));
+  simulation.beforeWrite = () => {
+    simulation.beforeWrite = () => 'none';
+    queueMicrotask(() => void simulation.other.setData('/t', encodeUtf8('theirs'), -1));
     return 'loseReply';
   };
   expect(await undo(operationId, null, 'overwrite')).toEqual(['changed']);
-  expect(world.tree.get('/t')?.data).toBe('theirs');
+  expect(simulation.tree.get('/t')?.data).toBe('theirs');
 });
 
 test('undoing a rename deletes the copy only if the original is restored', async () => {
-  const { world, create, newest, undo, paths } = await setUp({ '/t': OPEN_ACL_TEXT, '/t/a': OPEN_ACL_TEXT });
-  await world.call('node.rename', { connectionId: world.connectionId, path: '/t/a', to: '/t/b' });
+  const { world: simulation, create, newest, undo, paths } = await setUp({ '/t': OPEN_ACL_TEXT, '/t/a': OPEN_ACL_TEXT });
+  await simulation.call('node.rename', { connectionId: simulation.connectionId, path: '/t/a', to: '/t/b' });
   const operationId = await newest();
   await create('/t/a', OPEN_ACL_TEXT, CreateMode.PERSISTENT, 'theirs');
   expect(await undo(operationId)).toEqual(['a exists', 'b sourceNotRestored']);
-  await world.run(world.other.delete('/t/a', -1));
+  await simulation.run(simulation.other.delete('/t/a', -1));
   expect(await undo(operationId)).toEqual([]);
   expect(paths()).toEqual(['/t', '/t/a']);
 });
 
 test('a created container is deleted by undo, and is a container again when that undo is undone', async () => {
-  const { world, newest, undo, paths } = await setUp({});
-  await world.runConsole('create -c /t');
+  const { world: simulation, newest, undo, paths } = await setUp({});
+  await simulation.runConsole('create -c /t');
   await undo(await newest());
   expect(paths()).toEqual([]);
   const operationId = await newest();
-  expect(await world.call('history.value', { operationId, index: 0 })).toMatchObject({ kind: 'container' });
+  expect(await simulation.call('history.value', { operationId, index: 0 })).toMatchObject({ kind: 'container' });
   await undo(operationId);
   expect(paths()).toEqual(['/t']);
 });
 
 test('a set without a version succeeds with a warning on a znode that changes constantly', async () => {
-  const { world } = await setUp({ '/t': OPEN_ACL_TEXT });
-  world.beforeWrite = async () => {
-    await world.run(world.other.setData('/t', encodeUtf8('theirs'), -1), 'other');
+  const { world: simulation } = await setUp({ '/t': OPEN_ACL_TEXT });
+  simulation.beforeWrite = async () => {
+    await simulation.run(simulation.other.setData('/t', encodeUtf8('theirs'), -1), 'other');
     return 'none' as const;
   };
-  const { failed, output } = await world.runConsole('set /t new');
+  const { failed, output } = await simulation.runConsole('set /t new');
   expect(failed).toBe(false);
   expect(output).toContain('changes faster than History can record');
-  expect(world.tree.get('/t')?.data).toBe('new');
+  expect(simulation.tree.get('/t')?.data).toBe('new');
 });
 
 test('a txn that sets a znode and uses its path as a sequential prefix is undone completely', async () => {
-  const { world, newest, undo, paths } = await setUp({ '/t': OPEN_ACL_TEXT });
-  await world.runConsole('txn "create -s /t x" "set /t new"');
+  const { world: simulation, newest, undo, paths } = await setUp({ '/t': OPEN_ACL_TEXT });
+  await simulation.runConsole('txn "create -s /t x" "set /t new"');
   expect(await undo(await newest())).toEqual([]);
   expect(paths()).toEqual(['/t']);
-  expect(world.tree.get('/t')?.data).toBe('old /t');
+  expect(simulation.tree.get('/t')?.data).toBe('old /t');
 });
 
 test('an undo whose create is lost does not claim an identical znode that was already there', async () => {
-  const { world, create, newest, undo } = await setUp({ '/t': OPEN_ACL_TEXT });
-  await world.runConsole('delete /t');
+  const { world: simulation, create, newest, undo } = await setUp({ '/t': OPEN_ACL_TEXT });
+  await simulation.runConsole('delete /t');
   const operationId = await newest();
   await create('/t');
-  world.beforeWrite = () => 'loseReply';
+  simulation.beforeWrite = () => 'loseReply';
   expect(await undo(operationId)).toEqual([]);
   // The undo wrote nothing, so it must not add an operation to History. Undoing such an operation would delete the
   // other client's znode.

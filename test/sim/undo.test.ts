@@ -4,12 +4,12 @@
  */
 
 import { expect, test } from 'vitest';
-import { pickForSuite } from '../support/soak.ts';
-import { WRITE_OPERATIONS } from './undo/operations.ts';
+import { pickRegularOrSoak } from '../support/soak.ts';
+import { WRITE_OPERATION_FACTORIES } from './undo/operations.ts';
 import { runUndoScenario } from './undo/scenario.ts';
 
 const only = process.env['ZOOSCOPE_SEED'];
-const count = Number(process.env['ZOOSCOPE_SEEDS'] ?? pickForSuite({ regular: 40, soak: 600 }));
+const count = Number(process.env['ZOOSCOPE_SEEDS'] ?? pickRegularOrSoak({ regular: 40, soak: 600 }));
 const seeds = only === undefined ? Array.from({ length: count }, (_, index) => index + 1) : [Number(only)];
 
 test(
@@ -18,7 +18,7 @@ test(
     const counts = new Map<string, number>();
     for (const seed of seeds) await runUndoScenario(seed, counts);
     if (seeds.length < 40) return;
-    const expected = [...Object.keys(WRITE_OPERATIONS), 'loseReply', 'loseRequest', 'changed', 'exists', 'hasChildren'];
+    const expected = [...Object.keys(WRITE_OPERATION_FACTORIES), 'loseReply', 'loseRequest', 'changed', 'exists', 'hasChildren'];
     expect(expected.filter((name) => !counts.has(name))).toEqual([]);
   },
   Math.max(120_000, seeds.length * 2_000),

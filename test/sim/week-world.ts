@@ -21,7 +21,7 @@ import { createServiceHarness } from '../unit/app/service/service-harness.ts';
 import { createMemoryLogFolder, type MemoryLogFolder } from '../unit/app/service/memory-logs.ts';
 import type { SocketAcceptor } from './sim-client.ts';
 import { SimDisk } from './sim-disk.ts';
-import { createTestServices, type TestPorts } from '../support/features.ts';
+import { createTestServices, type TestBackendPorts } from '../support/features.ts';
 
 const ZOO_CFG = [
   'tickTime=2000',
@@ -61,7 +61,7 @@ export class LongRunSimulation {
   #serial = 0;
 
   constructor() {
-    const fakes: { -readonly [Name in keyof TestPorts]: TestPorts[Name] } = { ...createServiceHarness().ports };
+    const fakes: { -readonly [Name in keyof TestBackendPorts]: TestBackendPorts[Name] } = { ...createServiceHarness().ports };
     delete fakes.openClient;
     delete fakes.askServer;
     delete fakes.askAdmin;

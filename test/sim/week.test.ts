@@ -10,11 +10,11 @@ import { setMaxListeners } from 'node:events';
 import { expect, test } from 'vitest';
 import type { TransferJob } from '../../src/app/contract/jobs.ts';
 import { MS_PER_DAY, MS_PER_MINUTE, MS_PER_SECOND } from '../../src/features/health/core/units.ts';
-import { createProfileDraft, toBytes } from '../unit/app/service/service-harness.ts';
+import { createProfileDraft, toUtf8Bytes } from '../unit/app/service/service-harness.ts';
 import { LongRunSimulation, type SimulatedWindow } from './week-world.ts';
 
 const AWAKE_MS = Number(process.env['ZOOSCOPE_AWAKE_MINUTES'] ?? 0) * MS_PER_MINUTE;
-const VISITS_PER_DAY = 12;
+const CYCLES_PER_DAY = 12;
 /**
  * The heap growth that does not count as a leak. Compiled code grows, and the event feed and request log are not full
  * yet. The files of downsampled metrics are also on the heap in this test.
@@ -23,30 +23,30 @@ const MAX_HEAP_GROWTH_BYTES = 4_000_000;
 const CREATE_OPTIONS = { kind: 'persistent', acl: null, ttlMs: null, parents: true } as const;
 const EXPORT_OPTIONS = { ephemerals: false, acl: true };
 
-const world = new LongRunSimulation();
+const simulation = new LongRunSimulation();
 
 async function expectJobDone(window: SimulatedWindow, { jobId }: TransferJob): Promise<void> {
-  await world.advance(3 * MS_PER_SECOND);
+  await simulation.advance(3 * MS_PER_SECOND);
   expect((await window.call('jobs.list', {})).find((job) => job.jobId === jobId)?.state).toBe('done');
 }
 
 async function expectConnected(window: SimulatedWindow, connectionId: string): Promise<void> {
-  await world.advance(15 * MS_PER_SECOND);
+  await simulation.advance(15 * MS_PER_SECOND);
   const state = async () =>
     (await window.call('connections.list', {})).find((each) => each.connectionId === connectionId)?.state;
   if ((await state()) === 'expired') await window.call('connections.reopen', { connectionId });
-  await world.advance(MS_PER_SECOND);
+  await simulation.advance(MS_PER_SECOND);
   expect(await state()).toBe('connected');
 }
 
 async function useReadFeatures(window: SimulatedWindow, connectionId: string, path: string): Promise<void> {
-  const walk = { connectionId, walkId: path, nodesPerSecondMax: null };
+  const scan = { connectionId, walkId: path, nodesPerSecondMax: null };
   await window.call('cluster.watch', { connectionId, on: true, seldom: true });
   await window.call('tree.children', { connectionId, path, wideAbove: null, watch: true });
-  expect((await window.call('search.run', { ...walk, filter: `below ${path} value two`, zoneMinutes: 0 })).found).toBe(
+  expect((await window.call('search.run', { ...scan, filter: `below ${path} value two`, zoneMinutes: 0 })).found).toBe(
     1,
   );
-  await window.call('search.measure', { ...walk, path, sample: false });
+  await window.call('search.measure', { ...scan, path, sample: false });
   await window.call('sessions.list', { connectionId, anew: true });
   await window.call('coordination.find', { connectionId, path });
   await window.call('lenses.find', { connectionId, below: null });
@@ -58,7 +58,7 @@ async function useWriteFeatures(window: SimulatedWindow, connectionId: string, p
   const top = { connectionId, path };
   const leaf = { connectionId, path: `${path}/a` };
   const { watchId } = await window.call('watches.add', { ...top, kind: 'recursive' });
-  await window.call('node.create', { ...leaf, ...CREATE_OPTIONS, data: toBytes('one') });
+  await window.call('node.create', { ...leaf, ...CREATE_OPTIONS, data: toUtf8Bytes('one') });
   await window.call('node.read', { ...leaf, watch: true });
   await window.call('console.run', {
     connectionId,
@@ -66,7 +66,7 @@ async function useWriteFeatures(window: SimulatedWindow, connectionId: string, p
     text: `create -e ${path}/e x; get -w ${path}/e; set ${path}/e y`,
     language: 'en',
   });
-  await window.call('node.write', { ...leaf, data: toBytes('two'), version: 0 });
+  await window.call('node.write', { ...leaf, data: toUtf8Bytes('two'), version: 0 });
   await useReadFeatures(window, connectionId, path);
 
   const {
@@ -97,28 +97,28 @@ async function useWriteFeatures(window: SimulatedWindow, connectionId: string, p
   await window.call('watches.remove', { connectionId, watchId });
 }
 
-async function simulateVisit(visit: number, monitoredConnectionId: string, profileId: string): Promise<void> {
-  const beginMs = world.clock.nowMs;
-  const window = world.openWindow();
+async function simulateUsageCycle(cycle: number, monitoredConnectionId: string, profileId: string): Promise<void> {
+  const beginMs = simulation.clock.nowMs;
+  const window = simulation.openWindow();
   const { connectionId } = await window.call('connections.open', { profileId });
   await expectConnected(window, monitoredConnectionId);
-  await useWriteFeatures(window, monitoredConnectionId, `/standing-${visit}`);
-  await useWriteFeatures(window, connectionId, `/passing-${visit}`);
+  await useWriteFeatures(window, monitoredConnectionId, `/standing-${cycle}`);
+  await useWriteFeatures(window, connectionId, `/passing-${cycle}`);
   // Alternate between an outage that is shorter than the session timeout and one that is longer.
-  await world.simulateOutage(visit % 2 === 0 ? 3 * MS_PER_SECOND : 40 * MS_PER_SECOND);
-  if (visit % 3 !== 0) await expectConnected(window, connectionId);
+  await simulation.simulateOutage(cycle % 2 === 0 ? 3 * MS_PER_SECOND : 40 * MS_PER_SECOND);
+  if (cycle % 3 !== 0) await expectConnected(window, connectionId);
   await window.call('connections.close', { connectionId });
   await expectConnected(window, monitoredConnectionId);
   window.close();
-  await world.advance(beginMs + AWAKE_MS - world.clock.nowMs);
-  world.clock.freeze(beginMs + MS_PER_DAY / VISITS_PER_DAY - world.clock.nowMs);
+  await simulation.advance(beginMs + AWAKE_MS - simulation.clock.nowMs);
+  simulation.clock.freeze(beginMs + MS_PER_DAY / CYCLES_PER_DAY - simulation.clock.nowMs);
 }
 
 test('a week of use does not increase the number of timers, connections or files, or the memory', async () => {
   // Raise the limit on event listeners, as the real app does.
   setMaxListeners(1_000);
-  const server = await world.startServer();
-  const window = world.openWindow();
+  const server = await simulation.startServer();
+  const window = simulation.openWindow();
   const save = async (name: string) =>
     (await window.call('profiles.save', createProfileDraft({ name, connectString: '127.0.0.1:2181' }))).id;
   const { connectionId } = await window.call('connections.open', { profileId: await save('standing') });
@@ -127,13 +127,13 @@ test('a week of use does not increase the number of timers, connections or files
   await window.call('health.saveRules', { connectionId, rules: 'probe on' });
 
   const simulateDays = async (from: number, to: number) => {
-    for (let visit = from * VISITS_PER_DAY; visit < to * VISITS_PER_DAY; visit++)
-      await simulateVisit(visit, connectionId, temporaryProfileId);
+    for (let cycle = from * CYCLES_PER_DAY; cycle < to * CYCLES_PER_DAY; cycle++)
+      await simulateUsageCycle(cycle, connectionId, temporaryProfileId);
     await expectConnected(window, connectionId);
     // Clear History, because it is meant to grow. A week does not reach its limits, which the journal's own tests
     // cover.
     await window.call('history.forget', { operationIds: null });
-    return { handles: world.countHandles(), heap: world.measureHeap(), files: await world.listFiles() };
+    return { handles: simulation.countHandles(), heap: simulation.measureHeap(), files: await simulation.listFiles() };
   };
   // After three days, the job list has reached its maximum length.
   const early = await simulateDays(0, 3);
@@ -153,8 +153,8 @@ test('a week of use does not increase the number of timers, connections or files
   expect(late.heap.promises - early.heap.promises).toBeLessThan(4);
   expect(late.heap.bytes - early.heap.bytes).toBeLessThan(MAX_HEAP_GROWTH_BYTES);
 
-  await world.runUntilSettled(world.services.close());
-  await world.runUntilSettled(server.stop());
-  expect(world.errors).toEqual([]);
-  expect(world.countHandles()).toMatchObject({ timers: 0, connections: 0 });
+  await simulation.runUntilSettled(simulation.services.close());
+  await simulation.runUntilSettled(server.stop());
+  expect(simulation.errors).toEqual([]);
+  expect(simulation.countHandles()).toMatchObject({ timers: 0, connections: 0 });
 });

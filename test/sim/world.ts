@@ -192,11 +192,11 @@ class StandaloneSimulation {
     }
   }
 
-  #crash(power: boolean): void {
+  #crash(isPowerCut: boolean): void {
     if (this.#process !== null) this.#process.over = true;
     this.#process = null;
     this.#clock.timers = [];
-    if (power) this.disk.powerCut();
+    if (isPowerCut) this.disk.powerCut();
     else this.disk.onProcessKilled();
     for (const client of this.#clients) client.resetConnection();
     this.#crashes++;

@@ -1,9 +1,9 @@
 /** Starts any Apache ZooKeeper release from Maven Central, with the libraries that its binary distribution contains. */
 
 import {
-  toCommonGroupSpec,
+  toServerGroupSettings,
   createApacheLauncher,
-  createMemberSpecs,
+  createEnsembleMemberSpecs,
   type TestEnsembleOptions,
   type TestStandaloneOptions,
 } from './apache.ts';
@@ -56,13 +56,13 @@ export async function startApacheRelease(
 ): Promise<ServerGroupHandle> {
   const { dataDir } = options;
   const member = { ...(await resolveApacheEngine(version)), ...(dataDir === undefined ? {} : { dataDir }) };
-  return startServers({ ...toCommonGroupSpec(options), name: `Apache ${version}`, quorum: false, members: [member] });
+  return startServers({ ...toServerGroupSettings(options), name: `Apache ${version}`, quorum: false, members: [member] });
 }
 
 export async function startApacheReleaseEnsemble(
   version: string,
   options: TestEnsembleOptions,
 ): Promise<ServerGroupHandle> {
-  const members = createMemberSpecs(await resolveApacheEngine(version), options);
-  return startServers({ ...toCommonGroupSpec(options), name: `Apache ${version} ensemble`, quorum: true, members });
+  const members = createEnsembleMemberSpecs(await resolveApacheEngine(version), options);
+  return startServers({ ...toServerGroupSettings(options), name: `Apache ${version} ensemble`, quorum: true, members });
 }

@@ -83,7 +83,7 @@ export function createApacheLauncher(classpath: string): ServerLauncher {
 /** Starts a standalone Apache ZooKeeper server. */
 export function startApacheStandalone(options: TestStandaloneOptions = {}): Promise<ServerGroupHandle> {
   return startServers({
-    ...toCommonGroupSpec(options),
+    ...toServerGroupSettings(options),
     name: 'Apache standalone',
     quorum: false,
     members: [
@@ -99,15 +99,15 @@ export function startApacheStandalone(options: TestStandaloneOptions = {}): Prom
 /** Starts an Apache ZooKeeper ensemble and waits until every server serves clients. */
 export function startApacheEnsemble(options: TestEnsembleOptions): Promise<ServerGroupHandle> {
   return startServers({
-    ...toCommonGroupSpec(options),
+    ...toServerGroupSettings(options),
     name: `Apache, ${options.servers} servers`,
     quorum: true,
-    members: createMemberSpecs({ kind: 'apache', launcher: apacheLauncher }, options),
+    members: createEnsembleMemberSpecs({ kind: 'apache', launcher: apacheLauncher }, options),
   });
 }
 
 /** Returns one copy of `member` for each voter and then each observer, each with its own data directory. */
-export function createMemberSpecs(
+export function createEnsembleMemberSpecs(
   member: ServerGroupMemberSpec,
   options: TestEnsembleOptions,
 ): ServerGroupMemberSpec[] {
@@ -119,7 +119,7 @@ export function createMemberSpecs(
 }
 
 /** Returns the settings that all servers of a group share, with defaults for the options that are missing. */
-export function toCommonGroupSpec(options: TestStandaloneOptions | TestEnsembleOptions): {
+export function toServerGroupSettings(options: TestStandaloneOptions | TestEnsembleOptions): {
   config: Readonly<Record<string, string>>;
   jvm: readonly string[];
   waitServing: boolean;

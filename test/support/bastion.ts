@@ -8,7 +8,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { connect } from 'node:net';
 import { tmpdir, userInfo } from 'node:os';
 import { join } from 'node:path';
-import { freePort } from './ports.ts';
+import { pickFreePort } from './ports.ts';
 import { requirePrerequisites } from './requirements.ts';
 
 export const BASTION_KEY_PASSPHRASE = 'correct horse';
@@ -47,7 +47,7 @@ export interface BastionServer {
  *
  * @param extraLines Additional lines for sshd_config.
  */
-export async function startBastion(...more: readonly string[]): Promise<BastionServer> {
+export async function startBastion(...extraLines: readonly string[]): Promise<BastionServer> {
   const { sshd } = requirePrerequisites('sshd');
   const folder = mkdtempSync(join(tmpdir(), 'bastion-'));
   const keygen = (name: string, passphrase = ''): void =>
@@ -59,7 +59,7 @@ export async function startBastion(...more: readonly string[]): Promise<BastionS
     join(folder, 'authorized'),
     `${publicKey('plain')}\n${publicKey('locked')}\nrestrict ${publicKey('fenced')}\n`,
   );
-  const port = await freePort();
+  const port = await pickFreePort();
   writeFileSync(
     join(folder, 'sshd_config'),
     [
@@ -74,7 +74,7 @@ export async function startBastion(...more: readonly string[]): Promise<BastionS
       'KbdInteractiveAuthentication no',
       'LogLevel VERBOSE',
       'MaxStartups 100',
-      ...more,
+      ...extraLines,
     ].join('\n'),
   );
   // When run as root, sshd requires this directory. Debian's service normally creates it at startup.
@@ -99,11 +99,11 @@ export async function startBastion(...more: readonly string[]): Promise<BastionS
     log,
     fingerprint:
       execFileSync('ssh-keygen', ['-l', '-f', join(folder, 'host.pub')], { encoding: 'utf8' }).split(' ')[1] ?? '',
-    addHost(name, { key = 'plain', known = 'right', port: at = port, more = [] } = {}) {
+    addHost(name, { key = 'plain', known = 'right', port: at = port, more: extraLines = [] } = {}) {
       const knownKey = known === 'right' ? publicKey('host') : publicKey('other');
       writeFileSync(getKnownHostsFile(name), known === 'nothing' ? '' : `[127.0.0.1]:${at} ${knownKey}\n`);
       const lines = [
-        ...more,
+        ...extraLines,
         'HostName 127.0.0.1',
         `Port ${at}`,
         `IdentityFile ${folder}/${key}`,

@@ -30,7 +30,7 @@ const KEY_TYPES = {
   RSA: ['RSA'],
   'RSA-PSS': ['RSA-PSS'],
 };
-export type KeyType = keyof typeof KEY_TYPES;
+export type CertificateKeyType = keyof typeof KEY_TYPES;
 
 export interface CertificateIssueOptions {
   /** The subject in OpenSSL's format, such as `/O=Test/CN=alice`. A `+` joins the attributes of a multi-valued RDN. */
@@ -49,7 +49,7 @@ export interface CertificateIssueOptions {
   /** The password that encrypts the private key. */
   readonly password?: string;
   /** The algorithm or curve of the private key. The default is P-256. */
-  readonly keyType?: KeyType;
+  readonly keyType?: CertificateKeyType;
   /** Options of `openssl x509` for the signature. */
   readonly signature?: readonly string[];
   /** Whether the certificate is a CA certificate, which may sign others. */
@@ -74,7 +74,7 @@ export class TestCertificateAuthority {
   constructor(
     subject = '/O=Zooscope tests/CN=Authority',
     parent?: TestCertificateAuthority,
-    keyType: KeyType = 'P-256',
+    keyType: CertificateKeyType = 'P-256',
   ) {
     this.directory = createTemporaryDirectory('zooscope-tls-');
     this.own =
@@ -124,7 +124,7 @@ export class TestCertificateAuthority {
     certificate: TestCertificate,
     password: string,
     contents: 'key' | 'certificates',
-    more: readonly string[] = [],
+    extraArgs: readonly string[] = [],
   ): string {
     this.#count++;
     const file = this.file(`store-${this.#count}.p12`);
@@ -132,16 +132,16 @@ export class TestCertificateAuthority {
       contents === 'key'
         ? ['-inkey', certificate.keyFile, '-in', certificate.certificateFile]
         : ['-nokeys', '-in', certificate.certificateFile];
-    this.openssl(['pkcs12', '-export', ...source, '-out', file, '-passout', `pass:${password}`, ...more]);
+    this.openssl(['pkcs12', '-export', ...source, '-out', file, '-passout', `pass:${password}`, ...extraArgs]);
     return file;
   }
 
   #createCertificate(options: CertificateIssueOptions, signer: TestCertificate | null): TestCertificate {
     this.#count++;
-    const at = (end: string): string => this.file(`${this.#count}${end}`);
-    const keyFile = at('.key');
-    const certificateFile = at('.crt');
-    const pemFile = at('.pem');
+    const numberedFile = (end: string): string => this.file(`${this.#count}${end}`);
+    const keyFile = numberedFile('.key');
+    const certificateFile = numberedFile('.crt');
+    const pemFile = numberedFile('.pem');
     const cipher = options.password === undefined ? [] : ['-aes256', '-pass', `pass:${options.password}`];
     this.openssl(['genpkey', '-algorithm', ...KEY_TYPES[options.keyType ?? 'P-256'], '-out', keyFile, ...cipher]);
     const extensions = [
@@ -162,7 +162,7 @@ export class TestCertificateAuthority {
         '',
       ].join('\n'),
     );
-    const request = at('.csr');
+    const request = numberedFile('.csr');
     const passphraseArgs = options.password === undefined ? [] : ['-passin', `pass:${options.password}`];
     this.openssl([
       'req',

@@ -11,13 +11,13 @@ interface Fault {
   readonly meanwhile: (() => Promise<unknown>) | undefined;
 }
 
-export interface CreateFaultProxy {
+export interface LostCreateRequestProxy {
   readonly connectString: string;
   loseNext(lose: Fault['lose'], meanwhile?: Fault['meanwhile']): void;
   close(): void;
 }
 
-export async function startCreateFaultProxy(port: number): Promise<CreateFaultProxy> {
+export async function startLostCreateRequestProxy(port: number): Promise<LostCreateRequestProxy> {
   const sockets = new Set<Socket>();
   let fault: Fault | null = null;
 

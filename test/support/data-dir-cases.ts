@@ -6,15 +6,15 @@
 import { gzipSync } from 'node:zlib';
 import {
   buildCreateTxnBody,
-  encodeForeignLog,
+  encodeOtherEnsembleTxnLog,
   encodeTxnLog,
-  LOG_FILE_NAMES,
-  SNAPSHOT_FILE_NAMES,
+  FIXTURE_TXN_LOG_NAMES,
+  FIXTURE_SNAPSHOT_NAMES,
   toEpochOneZxid,
   type DataDirFixture,
 } from './data-dir-files.ts';
 
-export interface DataDirCase {
+export interface DataDirDamageCase {
   readonly title: string;
   readonly damage: (files: DataDirFixture) => void;
   /**
@@ -29,8 +29,8 @@ export interface DataDirCase {
   readonly varies?: true;
 }
 
-const [OLD_LOG, MIDDLE_LOG, LAST_LOG] = LOG_FILE_NAMES;
-const [, SNAPSHOT] = SNAPSHOT_FILE_NAMES;
+const [OLD_LOG, MIDDLE_LOG, LAST_LOG] = FIXTURE_TXN_LOG_NAMES;
+const [, SNAPSHOT] = FIXTURE_SNAPSHOT_NAMES;
 
 const dataEnd = (log: Buffer): number => log.findLastIndex((byte) => byte !== 0) + 1;
 const flipValue = (file: Buffer): Buffer =>
@@ -38,7 +38,7 @@ const flipValue = (file: Buffer): Buffer =>
 const closeSession = (bytes: number) => (files: DataDirFixture) =>
   files.append({ type: -11, paths: Array.from({ length: bytes / 1_000 }, (_, at) => `/${at}`.padEnd(996, 'e')) });
 
-const define = (title: string, expected: string, damage: DataDirCase['damage'], varies?: 'varies'): DataDirCase => ({
+const defineCase = (title: string, expected: string, damage: DataDirDamageCase['damage'], varies?: 'varies'): DataDirDamageCase => ({
   title,
   expected,
   damage,
@@ -46,14 +46,14 @@ const define = (title: string, expected: string, damage: DataDirCase['damage'], 
 });
 
 const SIZES = [
-  define('a closeSession of 2.4 MB', 'fails inferred tooLarge > repairedCopy', closeSession(2_400_000)),
-  define('a closeSession of 1 MB', 'starts confirmed', closeSession(1_000_000)),
-  define('a large closeSession that a snapshot and a new log have superseded', 'starts confirmed', (files) => {
+  defineCase('a closeSession of 2.4 MB', 'fails inferred tooLarge > repairedCopy', closeSession(2_400_000)),
+  defineCase('a closeSession of 1 MB', 'starts confirmed', closeSession(1_000_000)),
+  defineCase('a large closeSession that a snapshot and a new log have superseded', 'starts confirmed', (files) => {
     closeSession(2_400_000)(files);
     files.write('snapshot.100000031', files.encodeSnapshot());
     files.write('log.100000031', encodeTxnLog([]));
   }),
-  define(
+  defineCase(
     'a large closeSession in the last log before the snapshot',
     'fails inferred tooLarge > repairedCopy',
     (files) => {
@@ -61,7 +61,7 @@ const SIZES = [
       files.write('snapshot.100000031', files.encodeSnapshot());
     },
   ),
-  define(
+  defineCase(
     'a value of 3 MB, which proves a raised limit',
     'starts inferred mayBeTooLarge',
     (files) => files.append(buildCreateTxnBody('/app/large', 3_000_000)),
@@ -70,15 +70,15 @@ const SIZES = [
 ];
 
 const LOG_DAMAGE = [
-  define('a wrong checksum', 'fails confirmed logDamaged > resync repairedCopy', (files) =>
+  defineCase('a wrong checksum', 'fails confirmed logDamaged > resync repairedCopy', (files) =>
     files.change(LAST_LOG, flipValue),
   ),
-  define(
+  defineCase(
     'a wrong checksum before the snapshot, in the log that a server begins with',
     'fails confirmed logDamaged gapBeforeSnapshot > resync repairedCopy',
     (files) => files.change(OLD_LOG, flipValue),
   ),
-  define(
+  defineCase(
     'a wrong checksum in a log that a server does not read',
     'starts confirmed logDamaged gapBeforeSnapshot',
     (files) => {
@@ -86,19 +86,19 @@ const LOG_DAMAGE = [
       files.change(OLD_LOG, flipValue);
     },
   ),
-  define('zeros that end a log which the snapshot covers', 'starts confirmed logDamaged gapBeforeSnapshot', (files) =>
+  defineCase('zeros that end a log which the snapshot covers', 'starts confirmed logDamaged gapBeforeSnapshot', (files) =>
     files.change(OLD_LOG, (log) =>
       log.fill(0, encodeTxnLog(files.txns.slice(0, 4), 0).length, encodeTxnLog(files.txns.slice(0, 4), 12).length),
     ),
   ),
-  define('zeros that end the last log early', 'fails confirmed logDamaged > resync repairedCopy', (files) =>
+  defineCase('zeros that end the last log early', 'fails confirmed logDamaged > resync repairedCopy', (files) =>
     files.change(LAST_LOG, (log) => log.fill(0, 2_048, 4_096).fill(0, 16, 28)),
   ),
-  define('half a transaction at the end', 'starts confirmed logTorn', (files) => {
-    const next = encodeForeignLog(files.lastZxid + 1n, 1).subarray(16, 300);
+  defineCase('half a transaction at the end', 'starts confirmed logTorn', (files) => {
+    const next = encodeOtherEnsembleTxnLog(files.lastZxid + 1n, 1).subarray(16, 300);
     files.change(LAST_LOG, (log) => log.fill(next, dataEnd(log), dataEnd(log) + next.length));
   }),
-  define(
+  defineCase(
     'a lost sector within the last transaction',
     'fails confirmed logTornRejected > resync repairedCopy',
     (files) => {
@@ -106,46 +106,46 @@ const LOG_DAMAGE = [
       files.change(LAST_LOG, (log) => log.fill(0, dataEnd(log) - 2_000, dataEnd(log) - 900));
     },
   ),
-  define('a missing log', 'fails confirmed gap > resync repairedCopy', (files) => files.remove(MIDDLE_LOG)),
-  define('a purged log', 'starts confirmed', (files) => files.remove(OLD_LOG)),
-  define(
+  defineCase('a missing log', 'fails confirmed gap > resync repairedCopy', (files) => files.remove(MIDDLE_LOG)),
+  defineCase('a purged log', 'starts confirmed', (files) => files.remove(OLD_LOG)),
+  defineCase(
     'an empty last log',
     'fails inferred lastLogEmpty > repairedCopy',
     (files) => files.write('log.100000031', ''),
     'varies',
   ),
-  define('a last log with half a header', 'fails confirmed logEmpty > repairedCopy', (files) =>
+  defineCase('a last log with half a header', 'fails confirmed logEmpty > repairedCopy', (files) =>
     files.write('log.100000031', 'ZKLG'),
   ),
-  define('a last log of zeros', 'fails confirmed logEmpty > repairedCopy', (files) =>
+  defineCase('a last log of zeros', 'fails confirmed logEmpty > repairedCopy', (files) =>
     files.write('log.100000031', Buffer.alloc(4_096)),
   ),
-  define('a last log with only a header', 'starts confirmed', (files) =>
+  defineCase('a last log with only a header', 'starts confirmed', (files) =>
     files.write('log.100000031', encodeTxnLog([])),
   ),
-  define('a check outside a multi', 'fails confirmed checkEntry > resync repairedCopy', (files) =>
+  defineCase('a check outside a multi', 'fails confirmed checkEntry > resync repairedCopy', (files) =>
     files.append({ type: 13, path: '/app', version: 0 }),
   ),
-  define('another dbid', 'starts confirmed', (files) => files.change(LAST_LOG, (log) => log.fill(7, 8, 16))),
+  defineCase('another dbid', 'starts confirmed', (files) => files.change(LAST_LOG, (log) => log.fill(7, 8, 16))),
 ];
 
 const SNAPSHOT_DAMAGE = [
-  define(
+  defineCase(
     'no snapshot, but all logs',
     'fails inferred noSnapshotFullLog > repairedCopy',
-    (files) => files.remove(...SNAPSHOT_FILE_NAMES),
+    (files) => files.remove(...FIXTURE_SNAPSHOT_NAMES),
     'varies',
   ),
-  define('no snapshot, and purged logs', 'fails confirmed noSnapshot > resync restoreSnapshot', (files) =>
-    files.remove(...SNAPSHOT_FILE_NAMES, OLD_LOG),
+  defineCase('no snapshot, and purged logs', 'fails confirmed noSnapshot > resync restoreSnapshot', (files) =>
+    files.remove(...FIXTURE_SNAPSHOT_NAMES, OLD_LOG),
   ),
-  define('an unfinished snapshot', 'starts confirmed snapshotDamaged', (files) =>
+  defineCase('an unfinished snapshot', 'starts confirmed snapshotDamaged', (files) =>
     files.change(SNAPSHOT, (file) => file.subarray(0, 3_000)),
   ),
-  define('a snapshot with a wrong checksum', 'starts inferred snapshotDamaged', (files) =>
+  defineCase('a snapshot with a wrong checksum', 'starts inferred snapshotDamaged', (files) =>
     files.change(SNAPSHOT, flipValue),
   ),
-  define(
+  defineCase(
     'a damaged snapshot whose log is purged',
     'fails confirmed snapshotDamaged gap > resync repairedCopy',
     (files) => {
@@ -153,7 +153,7 @@ const SNAPSHOT_DAMAGE = [
       files.remove(OLD_LOG);
     },
   ),
-  define('a snapshot that is ahead of the logs', 'fails confirmed logsEndEarly > resync repairedCopy', (files) => {
+  defineCase('a snapshot that is ahead of the logs', 'fails confirmed logsEndEarly > resync repairedCopy', (files) => {
     files.append(buildCreateTxnBody('/app/late'));
     files.write('snapshot.100000030', files.encodeSnapshot());
     files.write(LAST_LOG, encodeTxnLog(files.txns.slice(32, -1)));
@@ -161,18 +161,18 @@ const SNAPSHOT_DAMAGE = [
 ];
 
 const MEMBER_FILES = [
-  define('an old currentEpoch', 'fails confirmed epoch > resync repairedCopy', (files) =>
+  defineCase('an old currentEpoch', 'fails confirmed epoch > resync repairedCopy', (files) =>
     files.write('currentEpoch', '0'),
   ),
-  define('an empty currentEpoch', 'fails confirmed epoch > resync repairedCopy', (files) =>
+  defineCase('an empty currentEpoch', 'fails confirmed epoch > resync repairedCopy', (files) =>
     files.write('currentEpoch', ''),
   ),
-  define('a space after an epoch', 'fails confirmed epoch > resync repairedCopy', (files) =>
+  defineCase('a space after an epoch', 'fails confirmed epoch > resync repairedCopy', (files) =>
     files.write('acceptedEpoch', '1 '),
   ),
-  define('CRLF after an epoch', 'starts confirmed', (files) => files.write('acceptedEpoch', '1\r\n')),
-  define('no epoch files', 'starts confirmed', (files) => files.remove('currentEpoch', 'acceptedEpoch')),
-  define(
+  defineCase('CRLF after an epoch', 'starts confirmed', (files) => files.write('acceptedEpoch', '1\r\n')),
+  defineCase('no epoch files', 'starts confirmed', (files) => files.remove('currentEpoch', 'acceptedEpoch')),
+  defineCase(
     'no acceptedEpoch, and a currentEpoch ahead of the data',
     'fails confirmed epoch > resync repairedCopy',
     (files) => {
@@ -180,7 +180,7 @@ const MEMBER_FILES = [
       files.remove('acceptedEpoch');
     },
   ),
-  define(
+  defineCase(
     'an interrupted update of currentEpoch',
     'starts inferred epochInterrupted',
     (files) => {
@@ -189,12 +189,12 @@ const MEMBER_FILES = [
     },
     'varies',
   ),
-  define('a space in myid', 'fails confirmed myid', (files) => files.write('../myid', '1 \n')),
+  defineCase('a space in myid', 'fails confirmed myid', (files) => files.write('../myid', '1 \n')),
 ];
 
 const NAMES = [
-  define('a renamed log', 'fails confirmed notRead > repairedCopy', (files) => files.rename(LAST_LOG, 'last.bin')),
-  define(
+  defineCase('a renamed log', 'fails confirmed notRead > repairedCopy', (files) => files.rename(LAST_LOG, 'last.bin')),
+  defineCase(
     'a gzipped log',
     'fails confirmed notALog',
     (files) => {
@@ -203,28 +203,28 @@ const NAMES = [
     },
     'varies',
   ),
-  define('a copy of a log', 'starts inferred duplicateRead', (files) =>
+  defineCase('a copy of a log', 'starts inferred duplicateRead', (files) =>
     files.write(`${LAST_LOG}.bak`, files.read(LAST_LOG)),
   ),
-  define('a gzipped snapshot without its suffix', 'fails confirmed notRead > repairedCopy', (files) => {
+  defineCase('a gzipped snapshot without its suffix', 'fails confirmed notRead > repairedCopy', (files) => {
     files.change(SNAPSHOT, (file) => gzipSync(file));
     files.remove(OLD_LOG);
   }),
-  define('a log of another ensemble', 'fails inferred conflictRead', (files) =>
-    files.write('log.100000015', encodeForeignLog(toEpochOneZxid(0x15), 100)),
+  defineCase('a log of another ensemble', 'fails inferred conflictRead', (files) =>
+    files.write('log.100000015', encodeOtherEnsembleTxnLog(toEpochOneZxid(0x15), 100)),
   ),
-  define('a log without transactions that hides an earlier one', 'fails confirmed shadowed > repairedCopy', (files) => {
+  defineCase('a log without transactions that hides an earlier one', 'fails confirmed shadowed > repairedCopy', (files) => {
     files.write(OLD_LOG, encodeTxnLog(files.txns));
     files.remove(MIDDLE_LOG, LAST_LOG);
     files.write('log.100000005', encodeTxnLog([]));
   }),
-  define('logs in dataDir although dataLogDir is set', 'fails confirmed misplaced', (files) =>
+  defineCase('logs in dataDir although dataLogDir is set', 'fails confirmed misplaced', (files) =>
     files.write('../logs/version-2/.keep', ''),
   ),
 ];
 
-export const DATA_DIR_CASES: readonly DataDirCase[] = [
-  define('no damage', 'starts confirmed', () => undefined),
+export const DATA_DIR_DAMAGE_CASES: readonly DataDirDamageCase[] = [
+  defineCase('no damage', 'starts confirmed', () => undefined),
   ...SIZES,
   ...LOG_DAMAGE,
   ...SNAPSHOT_DAMAGE,

@@ -11,8 +11,8 @@ import { OPEN_ACL } from '../../src/core/model/acl.ts';
 
 /** Returns the zxid with this counter in epoch 1. */
 export const toEpochOneZxid = (counter: number): bigint => 0x1_0000_0000n + BigInt(counter);
-export const LOG_FILE_NAMES = ['log.100000001', 'log.100000011', 'log.100000021'] as const;
-export const SNAPSHOT_FILE_NAMES = ['snapshot.0', 'snapshot.100000010'] as const;
+export const FIXTURE_TXN_LOG_NAMES = ['log.100000001', 'log.100000011', 'log.100000021'] as const;
+export const FIXTURE_SNAPSHOT_NAMES = ['snapshot.0', 'snapshot.100000010'] as const;
 const TXNS_PER_LOG = 16;
 const TYPE_OFFSET = 28;
 const START_MS = 1_700_000_000_000;
@@ -51,7 +51,7 @@ export const encodeTxnLog = (txns: readonly Transaction[], zeros = 200_000): Buf
   ]);
 
 /** Encodes a transaction log that belongs to another ensemble. */
-export const encodeForeignLog = (firstZxid: bigint, count: number, atMs = START_MS + 5): Buffer =>
+export const encodeOtherEnsembleTxnLog = (firstZxid: bigint, count: number, atMs = START_MS + 5): Buffer =>
   encodeTxnLog(
     Array.from({ length: count }, (_, index) => ({
       header: { sessionId: 99n, cxid: index, zxid: firstZxid + BigInt(index), timeMs: BigInt(atMs + index), type: 1 },
@@ -79,8 +79,8 @@ export class DataDirFixture {
     this.dataDir = dataDir;
     this.#hasDigests = hasDigests;
     this.#database = new ZkDatabase({ extendedTypes: false, digestEnabled: hasDigests });
-    for (const [index, log] of LOG_FILE_NAMES.entries()) {
-      const snapshot = SNAPSHOT_FILE_NAMES[index];
+    for (const [index, log] of FIXTURE_TXN_LOG_NAMES.entries()) {
+      const snapshot = FIXTURE_SNAPSHOT_NAMES[index];
       if (snapshot !== undefined) this.write(snapshot, this.encodeSnapshot());
       for (let count = 0; count < TXNS_PER_LOG; count++)
         this.#apply(buildCreateTxnBody(this.txns.length === 0 ? '/app' : `/app/${this.txns.length}`));
@@ -127,7 +127,7 @@ export class DataDirFixture {
   /** Adds a transaction to the last log. */
   append(body: TxnBody): void {
     this.#apply(body);
-    this.write(LOG_FILE_NAMES[2], encodeTxnLog(this.txns.slice(2 * TXNS_PER_LOG)));
+    this.write(FIXTURE_TXN_LOG_NAMES[2], encodeTxnLog(this.txns.slice(2 * TXNS_PER_LOG)));
   }
 
   /** Encodes a snapshot of the current state. */

@@ -16,14 +16,14 @@ import type { EnsembleMembership } from '../../src/server/replication/quorum/mem
 import { ElectionFrameDecoder } from '../../src/core/wire/quorum/election-frame.ts';
 import { decodeElectionNotification, type ElectionNotification } from '../../src/core/wire/quorum/notification.ts';
 
-export interface ElectionHostOptions {
+export interface ElectionOnlyPeerOptions {
   readonly sid: bigint;
   readonly membership: EnsembleMembership;
   readonly multiAddress?: boolean;
   readonly maxIntervalMs?: number;
 }
 
-export interface ElectionHost {
+export interface ElectionOnlyPeer {
   readonly peer: ElectionStateMachine;
   readonly outcomes: readonly ElectionOutcome[];
   readonly logged: readonly string[];
@@ -37,10 +37,10 @@ export interface ElectionHost {
 }
 
 /** Starts listening on the election port. Call `startElection` to take part in an election. */
-export async function startElectionHost(options: ElectionHostOptions): Promise<ElectionHost> {
+export async function startElectionOnlyPeer(options: ElectionOnlyPeerOptions): Promise<ElectionOnlyPeer> {
   const { sid, membership } = options;
-  const own = membership.members.get(sid)?.addresses[0];
-  if (own === undefined) throw new Error(`no server ${sid} in the membership`);
+  const ownAddress = membership.members.get(sid)?.addresses[0];
+  if (ownAddress === undefined) throw new Error(`no server ${sid} in the membership`);
   const outcomes: ElectionOutcome[] = [];
   const heard: ElectionNotification[] = [];
   const logged: string[] = [];
@@ -55,7 +55,7 @@ export async function startElectionHost(options: ElectionHostOptions): Promise<E
     finalizeWaitMs: 200,
     minIntervalMs: 200,
     maxIntervalMs: options.maxIntervalMs ?? 2_000,
-    ownAddresses: [{ host: own.host, port: own.electionPort }],
+    ownAddresses: [{ host: ownAddress.host, port: ownAddress.electionPort }],
     connectTimeoutMs: 5_000,
     greetingTimeoutMs: 5_000,
   });
@@ -75,7 +75,7 @@ export async function startElectionHost(options: ElectionHostOptions): Promise<E
       cancel = nodeClock.after(Math.max(0, deadlineMs - nodeClock.monotonicMs()), () => step({ kind: 'tick' }));
   };
   const network = new NodeElectionNetwork(step);
-  await network.listen(own.host, own.electionPort);
+  await network.listen(ownAddress.host, ownAddress.electionPort);
   const close = async (): Promise<void> => {
     closed = true;
     cancel();

@@ -9,8 +9,8 @@ import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import {
   apacheLauncher,
-  toCommonGroupSpec,
-  createMemberSpecs,
+  toServerGroupSettings,
+  createEnsembleMemberSpecs,
   startApacheEnsemble,
   startApacheStandalone,
   type TestEnsembleOptions,
@@ -41,7 +41,7 @@ export const embeddedLauncher: ServerLauncher = (configFile, jvm) => {
 /** Starts a standalone embedded server. */
 export function startEmbeddedStandalone(options: TestStandaloneOptions = {}): Promise<ServerGroupHandle> {
   return startServers({
-    ...toCommonGroupSpec(options),
+    ...toServerGroupSettings(options),
     name: 'embedded standalone',
     quorum: false,
     members: [
@@ -57,10 +57,10 @@ export function startEmbeddedStandalone(options: TestStandaloneOptions = {}): Pr
 /** Starts an ensemble of embedded servers and waits until every server serves clients. */
 export function startEmbeddedEnsemble(options: TestEnsembleOptions): Promise<ServerGroupHandle> {
   return startServers({
-    ...toCommonGroupSpec(options),
+    ...toServerGroupSettings(options),
     name: `embedded, ${options.servers} servers`,
     quorum: true,
-    members: createMemberSpecs({ kind: 'embedded', launcher: embeddedLauncher }, options),
+    members: createEnsembleMemberSpecs({ kind: 'embedded', launcher: embeddedLauncher }, options),
   });
 }
 
@@ -76,7 +76,7 @@ export function startMixedEnsemble(
   options: Omit<TestEnsembleOptions, 'servers' | 'observers'> = {},
 ): Promise<ServerGroupHandle> {
   return startServers({
-    ...toCommonGroupSpec({ ...options, servers: kinds.length }),
+    ...toServerGroupSettings({ ...options, servers: kinds.length }),
     name: `mixed: ${kinds.join(', ')}`,
     quorum: true,
     members: kinds.map((kind, index) => {
@@ -93,7 +93,7 @@ export function startEnsembleWithObserver(
   options: Pick<TestEnsembleOptions, 'config' | 'jvm'> = {},
 ): Promise<ServerGroupHandle> {
   return startServers({
-    ...toCommonGroupSpec({ ...options, servers: voters.length }),
+    ...toServerGroupSettings({ ...options, servers: voters.length }),
     name: `${voters.join(', ')}, observed by ${observer}`,
     quorum: true,
     members: [...voters.map((kind) => SERVER_ENGINES[kind]), { ...SERVER_ENGINES[observer], observer: true }],

@@ -7,12 +7,12 @@ const transferOptions = { ephemerals: false, acl: true };
 /** Returns a transfer job that is in progress. */
 export function createFakeTransferJob(
   jobId: string,
-  work: AnyTransferJobSpec,
+  jobSpec: AnyTransferJobSpec,
   overrides: Partial<TransferJob> = {},
 ): TransferJob {
   return {
     jobId,
-    work,
+    work: jobSpec,
     dryRun: false,
     fromName: 'orders-prod',
     toName: null,
@@ -55,7 +55,7 @@ const ended = {
 
 /** Returns a typical job list, with a running, an interrupted and two finished jobs. */
 export function createFakeTransferJobs(): TransferJob[] {
-  const exportWork: AnyTransferJobSpec = {
+  const exportSpec: AnyTransferJobSpec = {
     kind: 'export',
     connectionId: 'c1',
     path: '/services',
@@ -64,7 +64,7 @@ export function createFakeTransferJobs(): TransferJob[] {
     compression: 'gzip',
     overwriteFile: false,
   };
-  const copyWork: AnyTransferJobSpec = {
+  const copySpec: AnyTransferJobSpec = {
     kind: 'write',
     from: { kind: 'live', connectionId: 'c1', path: '/config' },
     connectionId: 'c2',
@@ -74,13 +74,13 @@ export function createFakeTransferJobs(): TransferJob[] {
     removeExtra: false,
     only: null,
   };
-  const compareWork: AnyTransferJobSpec = {
+  const compareSpec: AnyTransferJobSpec = {
     kind: 'compare',
     a: { kind: 'live', connectionId: 'c1', path: '/config' },
     b: { kind: 'live', connectionId: 'c2', path: '/config' },
     ...transferOptions,
   };
-  const importWork: AnyTransferJobSpec = {
+  const importSpec: AnyTransferJobSpec = {
     kind: 'write',
     from: { kind: 'file', file: '/home/ann/zooscope-exports/orders-services-2026-11-18.jsonl.gz', below: '' },
     connectionId: 'c2',
@@ -91,8 +91,8 @@ export function createFakeTransferJobs(): TransferJob[] {
     only: null,
   };
   return [
-    createFakeTransferJob('j1', exportWork),
-    createFakeTransferJob('j0', importWork, {
+    createFakeTransferJob('j1', exportSpec),
+    createFakeTransferJob('j0', importSpec, {
       state: 'interrupted',
       resumable: true,
       startedAtMs: Date.now() - 50_000_000,
@@ -106,7 +106,7 @@ export function createFakeTransferJobs(): TransferJob[] {
       counts: { create: 29_600, change: 500, remove: 0, same: 12, leave: 0, fail: 0 },
       operationId: 'o1',
     }),
-    createFakeTransferJob('j2', copyWork, {
+    createFakeTransferJob('j2', copySpec, {
       ...ended,
       toName: 'orders-staging',
       nodes: 1_204,
@@ -119,7 +119,7 @@ export function createFakeTransferJobs(): TransferJob[] {
       operationId: 'o1',
       sessionsLost: 1,
     }),
-    createFakeTransferJob('j3', compareWork, {
+    createFakeTransferJob('j3', compareSpec, {
       ...ended,
       toName: 'orders-staging',
       nodes: 640,

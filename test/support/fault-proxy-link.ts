@@ -4,9 +4,9 @@
  */
 
 import { connect, type Socket } from 'node:net';
-import type { FaultDirection } from './fault-proxy.ts';
+import type { ProxyTrafficDirection } from './fault-proxy.ts';
 
-export interface ProxyLinkSettings {
+export interface ProxiedConnectionSettings {
   latencyMs: { readonly toServer: number; readonly toClient: number };
   chunking: { readonly bytes: number; readonly pauseMs?: number } | undefined;
 }
@@ -14,7 +14,7 @@ export interface ProxyLinkSettings {
 const MAX_QUEUED_BYTES = 8 * 1024 * 1024;
 
 /** One client connection and, after `connectUpstream`, the matching connection to the server. */
-export class ProxyLink {
+export class ProxiedConnection {
   readonly #client: Socket;
   readonly #lanes: { readonly toServer: OneWayQueue; readonly toClient: OneWayQueue };
   readonly #onClosed: () => void;
@@ -23,7 +23,7 @@ export class ProxyLink {
 
   constructor(
     client: Socket,
-    settings: ProxyLinkSettings,
+    settings: ProxiedConnectionSettings,
     byteCounts: { toServer: number; toClient: number },
     onClosed: () => void,
   ) {
@@ -49,7 +49,7 @@ export class ProxyLink {
   }
 
   /** Queues all data in this direction instead of forwarding it. */
-  hold(direction: FaultDirection): void {
+  hold(direction: ProxyTrafficDirection): void {
     this.#lanes[direction].hold();
   }
 
@@ -61,7 +61,7 @@ export class ProxyLink {
   }
 
   /** Writes the bytes immediately, bypassing the queue. */
-  inject(bytes: Uint8Array, direction: FaultDirection): void {
+  inject(bytes: Uint8Array, direction: ProxyTrafficDirection): void {
     this.#lanes[direction].inject(bytes);
   }
 
@@ -98,8 +98,8 @@ interface QueuedChunk {
 }
 
 class OneWayQueue {
-  readonly #settings: ProxyLinkSettings;
-  readonly #direction: FaultDirection;
+  readonly #settings: ProxiedConnectionSettings;
+  readonly #direction: ProxyTrafficDirection;
   readonly #byteCounts: { toServer: number; toClient: number };
   readonly #queue: QueuedChunk[] = [];
   #queuedBytes = 0;
@@ -111,8 +111,8 @@ class OneWayQueue {
   held = false;
 
   constructor(
-    settings: ProxyLinkSettings,
-    direction: FaultDirection,
+    settings: ProxiedConnectionSettings,
+    direction: ProxyTrafficDirection,
     byteCounts: { toServer: number; toClient: number },
   ) {
     this.#settings = settings;

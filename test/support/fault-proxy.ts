@@ -7,15 +7,15 @@
  */
 
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
-import { ProxyLink, type ProxyLinkSettings } from './fault-proxy-link.ts';
+import { ProxiedConnection, type ProxiedConnectionSettings } from './fault-proxy-link.ts';
 
-export type FaultDirection = 'toServer' | 'toClient';
+export type ProxyTrafficDirection = 'toServer' | 'toClient';
 
 /**
  * How the proxy treats a new connection. `forward` is normal operation, and the other modes are described at the
  * FaultProxy methods of the same name.
  */
-export type ProxyAdmissionMode = 'forward' | 'refuse' | 'reset' | 'halfOpen';
+export type ProxyAcceptMode = 'forward' | 'refuse' | 'reset' | 'halfOpen';
 
 export interface FaultProxyCounters {
   /** The number of connections accepted since the start, in any mode. */
@@ -49,7 +49,7 @@ export interface FaultProxy {
   /** Accepts new connections, but neither forwards their data nor closes them. */
   halfOpen(): Promise<void>;
   /** Holds back the data of existing connections, in one or both directions, without closing them. */
-  blackhole(direction?: FaultDirection | 'both'): void;
+  blackhole(direction?: ProxyTrafficDirection | 'both'): void;
   /**
    * Restores normal forwarding. Held bytes are delivered, half-open connections are connected, and latency and chunking
    * are disabled.
@@ -58,7 +58,7 @@ export interface FaultProxy {
   /**
    * Writes the bytes to every open connection immediately, ahead of any held data. Returns the number of connections.
    */
-  inject(bytes: Uint8Array, direction?: FaultDirection): number;
+  inject(bytes: Uint8Array, direction?: ProxyTrafficDirection): number;
   counters(): FaultProxyCounters;
   /** Resolves when the number of connections accepted since the start reaches `count`. */
   whenAccepted(count: number, timeoutMs?: number): Promise<void>;
@@ -67,7 +67,7 @@ export interface FaultProxy {
 }
 
 interface ProxyState {
-  mode: ProxyAdmissionMode;
+  mode: ProxyAcceptMode;
   accepted: number;
   upstream: { host: string; port: number };
   closed: boolean;
@@ -86,9 +86,9 @@ export async function startFaultProxy(upstream: {
     upstream: { host: upstream.host ?? host, port: upstream.port },
     closed: false,
   };
-  const settings: ProxyLinkSettings = { latencyMs: { toServer: 0, toClient: 0 }, chunking: undefined };
+  const settings: ProxiedConnectionSettings = { latencyMs: { toServer: 0, toClient: 0 }, chunking: undefined };
   const byteCounts = { toServer: 0, toClient: 0 };
-  const links = new Set<ProxyLink>();
+  const links = new Set<ProxiedConnection>();
   const acceptWaiters = new Set<() => void>();
 
   const onConnection = (client: Socket): void => {
@@ -97,7 +97,7 @@ export async function startFaultProxy(upstream: {
       client.on('error', () => {});
       client.resetAndDestroy();
     } else {
-      const link = new ProxyLink(client, settings, byteCounts, () => links.delete(link));
+      const link = new ProxiedConnection(client, settings, byteCounts, () => links.delete(link));
       links.add(link);
       if (state.mode === 'forward') link.connectUpstream(state.upstream);
     }
@@ -106,7 +106,7 @@ export async function startFaultProxy(upstream: {
   let server: Server | undefined = await listen(0, onConnection);
   const { port } = server.address() as AddressInfo;
 
-  const setMode = async (mode: ProxyAdmissionMode): Promise<void> => {
+  const setMode = async (mode: ProxyAcceptMode): Promise<void> => {
     if (state.closed) throw new Error('the fault proxy is closed');
     state.mode = mode;
     if (mode === 'refuse') {

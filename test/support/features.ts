@@ -20,22 +20,22 @@ import { createPlaygroundFeature } from '../../src/features/playground/service/r
 import { createQuotasFeature } from '../../src/features/quotas/service/register.ts';
 import { createSearchFeature } from '../../src/features/search/service/register.ts';
 import { createSessionsFeature } from '../../src/features/sessions/service/register.ts';
-import type { LockStoreFactory } from '../../src/features/comparisons/service/lock-store.ts';
+import type { DatabaseLockStoreFactory } from '../../src/features/comparisons/service/lock-store.ts';
 import type { ConsoleEnvironment } from '../../src/features/console/service/ports.ts';
 import type { DataDirFileSystem } from '../../src/features/data-dir/core/ports.ts';
-import type { MonitoringPorts } from '../../src/features/health/service/ports.ts';
-import type { LocalEnsemblePorts } from '../../src/features/local-ensemble/service/ports.ts';
+import type { HealthPorts } from '../../src/features/health/service/ports.ts';
+import type { LocalEnsemblePlatformDeps } from '../../src/features/local-ensemble/service/ports.ts';
 
 /** The platform interfaces that the app and its features depend on. */
-export interface TestPorts extends PlatformPorts, LocalEnsemblePorts {
+export interface TestBackendPorts extends PlatformPorts, LocalEnsemblePlatformDeps {
   readonly consoleMachine: ConsoleEnvironment;
   readonly sessionsFolder: LogFolder;
   readonly dataDisk?: DataDirFileSystem;
-  readonly monitoring?: MonitoringPorts;
-  readonly openLockStore?: LockStoreFactory;
+  readonly monitoring?: HealthPorts;
+  readonly openLockStore?: DatabaseLockStoreFactory;
 }
 
-export function createTestServices(ports: TestPorts): AppServices {
+export function createTestServices(ports: TestBackendPorts): AppServices {
   return createServices(ports, [
     createSessionsFeature(ports.sessionsFolder),
     createQuotasFeature(),

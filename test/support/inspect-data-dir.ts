@@ -6,7 +6,7 @@ import type { DataDirInspection } from '../../src/features/data-dir/contract.ts'
 import { createAppDataDirFileSystem } from '../../src/features/data-dir/node/app-data-dir-file-system.ts';
 import { DataDir } from '../../src/features/data-dir/core/data-dir.ts';
 
-export const NEVER_CANCELLED = { signal: new AbortController().signal };
+export const NEVER_CANCELLED_OPTIONS = { signal: new AbortController().signal };
 
 /**
  * Opens a data directory for reading.
@@ -15,8 +15,8 @@ export const NEVER_CANCELLED = { signal: new AbortController().signal };
  */
 export async function openTestDataDir(home: string, path: string): Promise<DataDir> {
   return DataDir.open(
-    await createAppDataDirFileSystem(home).open(path, NEVER_CANCELLED.signal),
-    NEVER_CANCELLED.signal,
+    await createAppDataDirFileSystem(home).open(path, NEVER_CANCELLED_OPTIONS.signal),
+    NEVER_CANCELLED_OPTIONS.signal,
   );
 }
 
@@ -24,16 +24,16 @@ export async function openTestDataDir(home: string, path: string): Promise<DataD
  * Writes a zoo.cfg into a data directory, and returns the path of the file. If a subfolder `logs` exists, it becomes
  * the dataLogDir.
  */
-export function writeZooCfg(dataDir: string, ...more: readonly string[]): string {
+export function writeZooCfg(dataDir: string, ...extraLines: readonly string[]): string {
   const logs = join(dataDir, 'logs');
-  const lines = [`dataDir=${dataDir}`, ...(existsSync(logs) ? [`dataLogDir=${logs}`] : []), ...more];
+  const lines = [`dataDir=${dataDir}`, ...(existsSync(logs) ? [`dataLogDir=${logs}`] : []), ...extraLines];
   const file = join(dataDir, 'zoo.cfg');
   writeFileSync(file, lines.join('\n').replaceAll('\\', '/'));
   return file;
 }
 
 /** Formats the result of an inspection as one line, such as `fails confirmed gap > resync`. */
-export function summarizeVerdict({ starts, confidence, problems, remedies }: DataDirInspection): string {
+export function summarizeDataDirInspection({ starts, confidence, problems, remedies }: DataDirInspection): string {
   const words = [starts ? 'starts' : 'fails', confidence, ...problems.map(({ reason }) => reason)];
   return [...words, ...(remedies.length === 0 ? [] : ['>', ...remedies])].join(' ');
 }

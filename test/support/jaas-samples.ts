@@ -6,7 +6,7 @@ const OLD = `Client { ${DIGEST} username="old" password="old"; };`;
 const LIVE = client('username="bob" password="pw";');
 
 /** The system properties that the samples use. */
-export const JAAS_PROPERTIES = '-Dapp.user=bob';
+export const JAAS_SAMPLE_JVM_OPTION = '-Dapp.user=bob';
 
 export const JAAS_SAMPLES: readonly (readonly [title: string, text: string, user: string, password: string])[] = [
   ['options behind //', client('// username="old" password="old";\n username="bob" password="pw";'), 'bob', 'pw'],

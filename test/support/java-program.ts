@@ -7,7 +7,7 @@ import { spawn } from 'node:child_process';
 import { delimiter } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { guardProcess } from './process-guard.ts';
+import { killChildOnExit } from './process-guard.ts';
 import { requirePrerequisites } from './requirements.ts';
 
 export interface JavaProgram {
@@ -34,7 +34,7 @@ export function startJavaProgram(file: string, connectString: string, ...jars: s
     source,
     connectString,
   ]);
-  guardProcess(child);
+  killChildOnExit(child);
   let log = '';
   child.stderr.on('data', (chunk: Buffer) => (log = (log + chunk.toString()).slice(-4_000)));
   child.stdin.on('error', (error) => (log += error.message));

@@ -9,7 +9,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { guardProcess } from './process-guard.ts';
+import { killChildOnExit } from './process-guard.ts';
 import { requirePrerequisites } from './requirements.ts';
 
 const driverFile = fileURLToPath(new URL('kazoo_driver.py', import.meta.url));
@@ -186,7 +186,7 @@ interface PendingCall {
 function startDriver(): KazooDriver {
   const { python } = requirePrerequisites('kazoo').kazoo;
   const child = spawn(python, ['-u', driverFile], { stdio: ['pipe', 'pipe', 'pipe'] });
-  guardProcess(child);
+  killChildOnExit(child);
   const pending = new Map<number, PendingCall>();
   const events: KazooEvent[] = [];
   let nextId = 1;

@@ -9,11 +9,11 @@ import { encodeFrame, FrameDecoder, framePart } from '../../src/core/wire/framin
 import { decodeJute } from '../../src/core/wire/jute/encode.ts';
 import { getOperationName } from '../../src/core/wire/operations.ts';
 import { ConnectRequest, ConnectResponse, SESSION_PASSWORD_BYTES } from '../../src/core/wire/records/connect.ts';
-import { answerFourLetterCommand, DEFAULT_KEEPER_COMMANDS, type KeeperMemberState } from './keeper/four-letter.ts';
+import { buildKeeperFourLetterReply, DEFAULT_KEEPER_COMMANDS, type KeeperMemberState } from './keeper/four-letter.ts';
 import { KEEPER_RELEASES, type KeeperRelease, type KeeperReleaseName } from './keeper/releases.ts';
 import { FakeKeeperSession } from './keeper/session.ts';
 import { FakeKeeperStorage, type KeeperTreeEvent } from './keeper/storage.ts';
-import { freePorts } from './ports.ts';
+import { pickFreePorts } from './ports.ts';
 
 export type { KeeperReleaseName };
 
@@ -123,7 +123,7 @@ export class FakeKeeperCluster {
       const command = session === null ? /^[a-z]{4}/.exec(chunk.toString('latin1', 0, 4))?.[0] : undefined;
       if (command !== undefined) {
         this.receivedCommands.push(command);
-        socket.end(this.#commands.includes(command) ? answerFourLetterCommand(command, this.#describe(member)) : '');
+        socket.end(this.#commands.includes(command) ? buildKeeperFourLetterReply(command, this.#describe(member)) : '');
         return;
       }
       decoder.push(chunk, (payload) => {
@@ -178,7 +178,7 @@ export async function startFakeKeeper(
   options: FakeKeeperOptions = {},
 ): Promise<FakeKeeperCluster> {
   const { servers = 1, commands = DEFAULT_KEEPER_COMMANDS } = options;
-  const cluster = new FakeKeeperCluster(KEEPER_RELEASES[release], await freePorts(servers), commands);
+  const cluster = new FakeKeeperCluster(KEEPER_RELEASES[release], await pickFreePorts(servers), commands);
   await Promise.all(cluster.members.map((member) => member.start()));
   return cluster;
 }

@@ -10,8 +10,8 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
-import { servePortForward } from './kube-forwarding.ts';
-import { freePort } from './ports.ts';
+import { serveKubectlPortForward } from './kube-forwarding.ts';
+import { pickFreePort } from './ports.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from './process-guard.ts';
 import { requirePrerequisites } from './requirements.ts';
 
@@ -107,14 +107,14 @@ export async function startFakeKubeApi(ports: readonly number[]): Promise<FakeKu
     const pod = url.split('/')[6] ?? '';
     const port = pods.get(pod);
     forwards.set(socket, pod);
-    servePortForward(socket, typeof port === 'number' ? port : null);
+    serveKubectlPortForward(socket, typeof port === 'number' ? port : null);
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const clusters = Object.entries({
     shop: address,
     expired: `${address}/expired`,
-    down: `http://127.0.0.1:${await freePort()}`,
+    down: `http://127.0.0.1:${await pickFreePort()}`,
   });
   const folder = createTemporaryDirectory('zooscope-kube-');
   writeFileSync(

@@ -24,7 +24,7 @@ const REFUSED = 'error forwarding port 2181 to pod: dial tcp4 127.0.0.1:2181: co
  *
  * @param port The target port on 127.0.0.1, or null to simulate a pod in which nothing listens.
  */
-export function servePortForward(socket: Duplex, port: number | null): void {
+export function serveKubectlPortForward(socket: Duplex, port: number | null): void {
   const streams = new Map<number, Socket>();
   let start = ZLIB_START;
   const send = (frameId: number, flags: number, body: Buffer = Buffer.alloc(0)): void => {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { LocalEnsembleOptions } from '../../src/features/local-ensemble/contract.ts';
 import { locateAppFiles } from '../../src/app/node/app-files.ts';
 import { createGuardCommand } from '../../src/features/local-ensemble/node/guard-command.ts';
-import { createLocalServers } from '../../src/features/local-ensemble/node/local-servers.ts';
+import { createLocalServerManager } from '../../src/features/local-ensemble/node/local-servers.ts';
 import type { LocalServerManager } from '../../src/features/local-ensemble/service/ports.ts';
 import { getEmbeddedServerEntry } from './embedded.ts';
 
@@ -31,10 +31,10 @@ export function createLocalEnsembleOptions(options: Partial<LocalEnsembleOptions
  *
  * @param directory The directory that holds all files of the servers.
  */
-export function createBuiltLocalServers(directory: string): LocalServerManager {
+export function createLocalServerManagerFromBuild(directory: string): LocalServerManager {
   const files = locateAppFiles(import.meta.dirname);
   const guard = createGuardCommand(files.cliEntry);
-  return createLocalServers({
+  return createLocalServerManager({
     directory: join(directory, 'servers'),
     command: process.execPath,
     entry: getEmbeddedServerEntry(),

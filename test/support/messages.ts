@@ -2,7 +2,7 @@
 
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { catalogs, type Messages } from '../../src/app/view/i18n/messages.ts';
+import { messageCatalogs, type Messages } from '../../src/app/view/i18n/messages.ts';
 import type { TranslationOf } from '../../src/app/view/i18n/message-types.ts';
 // This import adds the types of the message namespaces that the features declare.
 import type {} from '../../src/hosts/renderer/features.ts';
@@ -14,5 +14,5 @@ for (const feature of readdirSync(FEATURES)) {
     await import(`../../src/features/${feature}/view/messages.ts`);
 }
 
-export const en = catalogs.en as Messages;
-export const zhCn = catalogs['zh-CN'] as TranslationOf<Messages>;
+export const englishMessages = messageCatalogs.en as Messages;
+export const chineseMessages = messageCatalogs['zh-CN'] as TranslationOf<Messages>;

@@ -25,17 +25,17 @@ export async function startPasswordBastion(
   password: string,
   code: string | null,
 ): Promise<PasswordBastion> {
-  const given: string[] = [];
+  const submitted: string[] = [];
   const authenticate = (context: AuthContext, verified: { password: boolean }): void => {
     if (context.method === 'password') {
-      given.push(context.password);
+      submitted.push(context.password);
       verified.password = context.password === password;
       if (verified.password && code === null) context.accept();
       // A correct password is reported as a partial success, because the code is still required.
       else context.reject(verified.password ? ['keyboard-interactive'] : ['password'], verified.password);
     } else if (context.method === 'keyboard-interactive' && verified.password) {
       context.prompt([{ prompt: 'Verification code: ', echo: false }], ([answer = '']) => {
-        given.push(answer);
+        submitted.push(answer);
         if (answer === code) context.accept();
         else context.reject(['keyboard-interactive']);
       });
@@ -63,7 +63,7 @@ export async function startPasswordBastion(
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   return {
     port: (server.address() as AddressInfo).port,
-    given,
+    given: submitted,
     stop() {
       for (const client of clients) client.end();
       server.close();

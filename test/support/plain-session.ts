@@ -28,7 +28,7 @@ export interface ZnodeSummary {
 }
 
 /** One session on one server. Requests may be pipelined. They fail if the connection is lost. */
-export class PlainSession implements AsyncDisposable {
+export class MinimalZooKeeperSession implements AsyncDisposable {
   readonly #raw: RawClient;
   #xid = 0;
 
@@ -37,14 +37,14 @@ export class PlainSession implements AsyncDisposable {
   }
 
   /** Opens a session. It retries while the server is starting or in an election. */
-  static async open(server: ServerHandle): Promise<PlainSession> {
+  static async open(server: ServerHandle): Promise<MinimalZooKeeperSession> {
     const deadline = Date.now() + TIMEOUT_MS;
     for (;;) {
       let raw: RawClient | undefined;
       try {
         raw = await connectRaw(server.host, server.clientPort);
         await raw.connectSession({ timeoutMs: TIMEOUT_MS });
-        return new PlainSession(raw);
+        return new MinimalZooKeeperSession(raw);
       } catch (cause) {
         raw?.destroy();
         if (Date.now() > deadline) throw new Error(`${server.kind} server ${server.id} grants no session`, { cause });

@@ -22,18 +22,18 @@ const BLOCK_COUNT = (END_PORT - FIRST_PORT) / BLOCK_SIZE;
 const reservedPorts: number[] = [];
 
 /** Returns `count` different free ports. */
-export async function freePorts(count: number): Promise<number[]> {
+export async function pickFreePorts(count: number): Promise<number[]> {
   const ports: number[] = [];
-  while (ports.length < count) ports.push(await freePort());
+  while (ports.length < count) ports.push(await pickFreePort());
   return ports;
 }
 
 /** Returns a free port that no other test process will pick. */
-export async function freePort(): Promise<number> {
+export async function pickFreePort(): Promise<number> {
   for (;;) {
     const port = reservedPorts.shift();
     if (port === undefined) await reserveBlock();
-    else if (await canListen(port)) return port;
+    else if (await canListenOnPort(port)) return port;
   }
 }
 
@@ -63,7 +63,7 @@ function tryLock(port: number): Promise<boolean> {
   });
 }
 
-export function canListen(port: number): Promise<boolean> {
+export function canListenOnPort(port: number): Promise<boolean> {
   return new Promise((resolve) => {
     // Listen on all addresses, because Apache's quorum ports may do the same.
     const server = createServer();

@@ -12,7 +12,7 @@ import { RequestHeader } from '../../src/core/wire/records/headers.ts';
 import { formatServer } from '../../src/core/client/connect-string.ts';
 import { readHandshake } from '../../src/core/client/handshake.ts';
 import { MAX_HANDSHAKE_FRAME_BYTES, describeNonZooKeeperPeer } from '../../src/core/client/framed-connection.ts';
-import { runOneShotRequest, type OneShotOptions } from '../../src/core/client/one-shot.ts';
+import { runOneShotRequest, type OneShotRequestOptions } from '../../src/core/client/one-shot.ts';
 import type { ServerAddress, Transport } from '../../src/core/client/transport.ts';
 
 /**
@@ -25,7 +25,7 @@ export function probeSocket(
   transport: Transport,
   clock: Clock,
   address: ServerAddress,
-  options: OneShotOptions,
+  options: OneShotRequestOptions,
 ): Promise<{ readonly tookMs: number }> {
   const startMs = clock.monotonicMs();
   return runOneShotRequest(transport, clock, address, options, ({ succeed }) => ({
@@ -42,7 +42,7 @@ export interface HandshakeProbeResult {
   readonly readOnly: boolean;
 }
 
-export interface HandshakeProbeOptions extends OneShotOptions {
+export interface HandshakeProbeOptions extends OneShotRequestOptions {
   readonly sessionTimeoutMs: number;
   readonly canBeReadOnly?: boolean;
 }

@@ -56,7 +56,7 @@ export function removeTemporaryDirectory(directory: string): void {
 }
 
 /** Ensures that the child process is killed when this process exits. */
-export function guardProcess(child: ChildProcess): void {
+export function killChildOnExit(child: ChildProcess): void {
   const pid = child.pid;
   if (pid === undefined) return;
   pids.add(pid);
@@ -72,7 +72,7 @@ export function guardProcess(child: ChildProcess): void {
  *
  * @returns A function that unregisters the process. Call it after the process has exited.
  */
-export function guardPid(pid: number): () => void {
+export function killPidOnExit(pid: number): () => void {
   pids.add(pid);
   notifyGuard('add', 'pid', pid);
   return () => {

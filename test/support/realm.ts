@@ -8,8 +8,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { waitForOpenPort } from '../interop/tls-support.ts';
 import { apacheLauncher } from './apache.ts';
-import { freePort } from './ports.ts';
-import { guardProcess, removeTemporaryDirectory, createTemporaryDirectory } from './process-guard.ts';
+import { pickFreePort } from './ports.ts';
+import { killChildOnExit, removeTemporaryDirectory, createTemporaryDirectory } from './process-guard.ts';
 import { requirePrerequisites } from './requirements.ts';
 import { startServers, type ServerGroupHandle } from './server-group.ts';
 
@@ -54,7 +54,7 @@ ${KERBEROS_REALM} = {
 export async function startKerberosRealm(): Promise<KerberosRealm> {
   const folder = createTemporaryDirectory('zooscope-realm-');
   const file = (name: string): string => join(folder, name);
-  const port = await freePort();
+  const port = await pickFreePort();
   writeFileSync(file('krb5.conf'), formatKrb5Conf(port));
   writeFileSync(
     file('kdc.conf'),
@@ -88,7 +88,7 @@ export async function startKerberosRealm(): Promise<KerberosRealm> {
     admin(`ktadd -k ${file(keytab)} ${principal}`);
   }
   const kdc = spawn('/usr/sbin/krb5kdc', ['-n'], { ...options, stdio: 'ignore' });
-  guardProcess(kdc);
+  killChildOnExit(kdc);
   const exited = new Promise((resolve) => kdc.once('close', resolve));
   await waitForOpenPort('127.0.0.1', port);
   return {

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { apacheLauncher } from './apache.ts';
 import { embeddedLauncher } from './embedded.ts';
 import { startKazoo } from './kazoo.ts';
-import { freePorts } from './ports.ts';
+import { pickFreePorts } from './ports.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from './process-guard.ts';
 import { createServerProcess, type ServerEngine, type ServerHandle } from './server-process.ts';
 
@@ -49,7 +49,7 @@ export async function prepareReconfigurableEnsemble({
   config = {},
   jvm = [],
 }: ReconfigurableEnsembleSpec): Promise<ReconfigurableEnsemble> {
-  const ports = await freePorts(kinds.length * 3);
+  const ports = await pickFreePorts(kinds.length * 3);
   const directory = createTemporaryDirectory();
   const ids = kinds.map((_, index) => index + 1);
   const formatServerLine = (id: number, role: EnsembleMemberRole = 'participant'): string => {
@@ -64,7 +64,7 @@ export async function prepareReconfigurableEnsemble({
     const dataDir = join(home, 'data');
     mkdirSync(dataDir, { recursive: true });
     writeFileSync(join(dataDir, 'myid'), `${id}\n`);
-    const known = ids.filter((one) => one <= members || one === id);
+    const knownIds = ids.filter((one) => one <= members || one === id);
     const keys = {
       tickTime: '500',
       initLimit: '20',
@@ -80,7 +80,7 @@ export async function prepareReconfigurableEnsemble({
     const dynamic = join(home, 'zoo.cfg.dynamic');
     writeFileSync(
       dynamic,
-      `${known.map((one) => formatServerLine(one, one > members ? newcomer : 'participant')).join('\n')}\n`,
+      `${knownIds.map((one) => formatServerLine(one, one > members ? newcomer : 'participant')).join('\n')}\n`,
     );
     const configFile = join(home, 'zoo.cfg');
     writeFileSync(

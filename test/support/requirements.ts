@@ -146,13 +146,13 @@ const FINDERS: { readonly [Name in PrerequisiteName]: () => Prerequisites[Name] 
     spawnSync('npm', ['ping'], { stdio: 'ignore', shell: process.platform === 'win32' }).status === 0 ? {} : undefined,
 };
 
-const found = new Map<PrerequisiteName, Prerequisites[PrerequisiteName] | undefined>();
-const printed = new Set<PrerequisiteName>();
+const cachedPrerequisites = new Map<PrerequisiteName, Prerequisites[PrerequisiteName] | undefined>();
+const printedHints = new Set<PrerequisiteName>();
 
 /** Returns the location of a prerequisite, or undefined if it is missing. The result is cached for the process. */
 export function findPrerequisite<Name extends PrerequisiteName>(name: Name): Prerequisites[Name] | undefined {
-  if (!found.has(name)) found.set(name, FINDERS[name]());
-  return found.get(name) as Prerequisites[Name] | undefined;
+  if (!cachedPrerequisites.has(name)) cachedPrerequisites.set(name, FINDERS[name]());
+  return cachedPrerequisites.get(name) as Prerequisites[Name] | undefined;
 }
 
 /**
@@ -161,8 +161,8 @@ export function findPrerequisite<Name extends PrerequisiteName>(name: Name): Pre
 export function hasPrerequisites(...names: PrerequisiteName[]): boolean {
   const missing = names.filter((name) => findPrerequisite(name) === undefined);
   for (const name of missing) {
-    if (printed.has(name)) continue;
-    printed.add(name);
+    if (printedHints.has(name)) continue;
+    printedHints.add(name);
     process.stderr.write(`skipped: ${INSTALL_HINTS[name]}\n`);
   }
   return missing.length === 0;

@@ -6,7 +6,7 @@
 
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { freePorts } from './ports.ts';
+import { pickFreePorts } from './ports.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from './process-guard.ts';
 import { createServerProcess, type ServerLauncher, type ServerHandle } from './server-process.ts';
 
@@ -109,7 +109,7 @@ export async function startServers(spec: ServerGroupSpec): Promise<ServerGroupHa
 }
 
 async function withPorts(members: readonly ServerGroupMemberSpec[]): Promise<MemberWithPorts[]> {
-  const ports = await freePorts(members.length * 3);
+  const ports = await pickFreePorts(members.length * 3);
   return members.map((member, index) => {
     const [clientPort, quorumPort, electionPort] = ports.slice(index * 3, index * 3 + 3);
     if (clientPort === undefined || quorumPort === undefined || electionPort === undefined)
@@ -142,11 +142,11 @@ function serverLines(
 
 function prepareServer(
   spec: ServerGroupSpec,
-  member: MemberWithPorts,
+  assignment: MemberWithPorts,
   serverLines: readonly string[],
   directory: string,
 ): ServerHandle {
-  const { member, id, clientPort } = member;
+  const { member, id, clientPort } = assignment;
   const home = join(directory, `server-${id}`);
   const dataDir = member.dataDir ?? join(home, 'data');
   mkdirSync(home, { recursive: true });

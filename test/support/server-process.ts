@@ -8,13 +8,13 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { closeSync, openSync, readFileSync, existsSync } from 'node:fs';
 import { once } from 'node:events';
 import { pauseProcess } from './pause-process.ts';
-import { guardProcess } from './process-guard.ts';
+import { killChildOnExit } from './process-guard.ts';
 import { sendFourLetterCommand } from './raw-client.ts';
 
 /** Turns a configuration file and `-Dname=value` properties into a command line. */
-export type ServerLauncher = (configFile: string, jvm: readonly string[]) => LaunchCommand;
+export type ServerLauncher = (configFile: string, jvm: readonly string[]) => ServerLaunchCommand;
 
-export interface LaunchCommand {
+export interface ServerLaunchCommand {
   readonly command: string;
   readonly args: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
@@ -144,7 +144,7 @@ export function createServerProcess(spec: ServerProcessSpec): ServerHandle {
       if (isAlive()) throw failure('is already running');
       child = launch({ ...spec, ...engine });
       await once(child, 'spawn');
-      guardProcess(child);
+      killChildOnExit(child);
       if (options.waitServing !== false) await handle.waitServing(options.timeoutMs);
     },
     stop: () => end('SIGTERM'),

@@ -7,6 +7,6 @@
 export const isSoak = process.env['ZOOSCOPE_SOAK'] === '1';
 
 /** Returns `values.soak` in a soak run, and `values.regular` otherwise. */
-export function pickForSuite<T>(values: { readonly regular: T; readonly soak: T }): T {
+export function pickRegularOrSoak<T>(values: { readonly regular: T; readonly soak: T }): T {
   return isSoak ? values.soak : values.regular;
 }

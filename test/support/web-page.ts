@@ -10,7 +10,7 @@ import {
 import type { WebSocketLinkOptions } from '../../src/app/view/api/websocket-link.ts';
 
 /** The credentials that a browser holds after it has opened the URL that the web host printed. */
-export interface WebCredentials {
+export interface WebHostCredentials {
   /** The cookie in the form of a header value: `name=value`. */
   readonly cookie: string;
   /** The authentication key that the page keeps in browser storage. */
@@ -18,7 +18,7 @@ export interface WebCredentials {
 }
 
 /** Opens a URL that contains a login token, and returns the resulting cookie and authentication key. */
-export async function logInToWebHost(address: string): Promise<WebCredentials> {
+export async function logInToWebHost(address: string): Promise<WebHostCredentials> {
   const { origin } = new URL(address);
   const redirect = await fetch(address, { redirect: 'manual' });
   const cookie = (redirect.headers.get('set-cookie') ?? '').split(';')[0] ?? '';
@@ -37,7 +37,7 @@ export async function logInToWebHost(address: string): Promise<WebCredentials> {
  */
 export function createWebSocketLinkOptions(
   address: string,
-  page: () => WebCredentials,
+  page: () => WebHostCredentials,
   onOpen?: (socket: WebSocket) => void,
 ): WebSocketLinkOptions {
   const { origin } = new URL(address);

@@ -9,7 +9,7 @@ import { once } from 'node:events';
 import * as fs from 'node:fs';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import { guardProcess, removeTemporaryDirectory, createTemporaryDirectory } from './process-guard.ts';
+import { killChildOnExit, removeTemporaryDirectory, createTemporaryDirectory } from './process-guard.ts';
 import { requirePrerequisites } from './requirements.ts';
 
 const execute = promisify(execFile);
@@ -26,14 +26,14 @@ export const WINDOWS_LAUNCHER_PATH = `${WINDOWS_APP_DIR}\\bin\\zooscope.js`;
 /** The default working directory. The app's data folder is `home` inside it. */
 export const WINDOWS_WORK_DIR = 'C:\\我的 文件';
 
-export interface WineOptions {
+export interface WineRunOptions {
   readonly env?: Readonly<Record<string, string>>;
   readonly input?: string | Uint8Array;
   /** The working directory, as a Windows path. */
   readonly cwd?: string;
 }
 
-export interface WineResult {
+export interface WineRunResult {
   readonly code: number | null;
   readonly stdout: string;
   readonly stderr: string;
@@ -43,20 +43,20 @@ export interface WineProcess {
   /** Returns the standard output so far. */
   stdout(): string;
   stderr(): string;
-  readonly exited: Promise<WineResult>;
+  readonly exited: Promise<WineRunResult>;
   /** Ends the process as a crash would, and waits for it. */
-  kill(): Promise<WineResult>;
+  kill(): Promise<WineRunResult>;
 }
 
 export interface WineEnvironment {
   /** Converts a path on drive C: to the corresponding path on this machine. */
   hostPath(windowsPath: string): string;
   /** Starts a Windows program. */
-  start(command: readonly string[], options?: WineOptions): WineProcess;
+  start(command: readonly string[], options?: WineRunOptions): WineProcess;
   /** Runs `node ARGS` to completion. */
-  node(args: readonly string[], options?: WineOptions): Promise<WineResult>;
+  node(args: readonly string[], options?: WineRunOptions): Promise<WineRunResult>;
   /** Runs `zooscope ARGS` to completion. */
-  zooscope(args: readonly string[], options?: WineOptions): Promise<WineResult>;
+  zooscope(args: readonly string[], options?: WineRunOptions): Promise<WineRunResult>;
   /** Ends every process in the Wine prefix, and deletes the prefix. Call this in `afterAll`. */
   stop(): Promise<void>;
 }
@@ -122,7 +122,7 @@ function createEnvironment(prefix: string): NodeJS.ProcessEnv {
 async function startServer(prefix: string): Promise<() => Promise<void>> {
   const env = createEnvironment(prefix);
   const server = spawn('wineserver', ['--foreground', '--persistent'], { env, stdio: 'ignore' });
-  guardProcess(server);
+  killChildOnExit(server);
   const exited = once(server, 'exit');
   // Wait until the wineserver is ready, because a program that ran before then would start a second one. `--kill=0`
   // only checks whether it is running.
@@ -190,11 +190,11 @@ function startProgram(command: readonly string[], { input, streams, cwd, env }: 
   ];
   const child = spawn('wine', command, { cwd, env, stdio });
   for (const descriptor of stdio) fs.closeSync(descriptor);
-  guardProcess(child);
+  killChildOnExit(child);
   const stdout = (): string => fs.readFileSync(`${streams}.out`, 'utf8');
   const stderr = (): string => fs.readFileSync(`${streams}.err`, 'utf8');
   const exited = once(child, 'exit').then(() => ({ code: child.exitCode, stdout: stdout(), stderr: stderr() }));
-  const kill = (): Promise<WineResult> => {
+  const kill = (): Promise<WineRunResult> => {
     child.kill('SIGKILL');
     return exited;
   };

@@ -14,7 +14,7 @@ import { MAX_BROWSER_CLIENTS } from '../../src/hosts/web/web-host.ts';
 import { LENS_READ_BUDGETS, type LensReadBudget } from '../../src/features/lenses/core/kit/reader.ts';
 import { MAX_LENS_FILE_BYTES, MAX_LENS_FILES } from '../../src/features/lenses/node/lens-folder.ts';
 import { MAX_CONNECT_STRING_LENGTH } from '../../src/core/model/connect-string.ts';
-import { MAX_DELETION_RUNS } from '../../src/features/data-dir/core/log/deletion-runs.ts';
+import { MAX_DELETION_BURSTS } from '../../src/features/data-dir/core/log/deletion-runs.ts';
 import { MAX_SESSION_UNDO_NODES } from '../../src/features/data-dir/core/undo-session.ts';
 import { MAX_OPEN_CONNECTIONS } from '../../src/app/service/connections/connections-service.ts';
 import { MAX_CHILDREN_FOR_COMPLETION } from '../../src/features/console/service/completer.ts';
@@ -35,13 +35,13 @@ import { MAX_SPACE_SAMPLE_NODES } from '../../src/features/search/service/sample
 import { MAX_CONCURRENT_SCANS } from '../../src/features/search/service/scan-service.ts';
 import { MAX_FOUND_RECIPES } from '../../src/features/coordination/service/full-scan.ts';
 import { MAX_HISTORY_BYTES, MAX_HISTORY_OPERATIONS } from '../../src/app/service/history/journal.ts';
-import { MAX_EVENTS_FILE_BYTES } from '../../src/features/lab/core/timeline/events-file.ts';
+import { MAX_LAB_RECORDING_BYTES } from '../../src/features/lab/core/timeline/events-file.ts';
 import {
   MAX_RECENT_LAB_EVENTS,
   MAX_OLDER_ENSEMBLE_EVENTS,
 } from '../../src/features/lab/core/timeline/event-retention.ts';
 import { MAX_LAB_SCRIPT_CHARS } from '../../src/features/lab/core/script/parse.ts';
-import { MAX_LAB_ACTORS } from '../../src/features/lab/service/steps/actors.ts';
+import { MAX_LAB_CLIENTS_AND_PROGRAMS } from '../../src/features/lab/service/steps/actors.ts';
 import { MAX_LAB_MEMBERS } from '../../src/features/lab/service/steps/faults.ts';
 import { MAX_LOCAL_ENSEMBLES } from '../../src/features/local-ensemble/service/local-ensemble-service.ts';
 import { MAX_RENAME_NODES } from '../../src/app/service/nodes/rename.ts';
@@ -87,7 +87,7 @@ const LIMITS: Readonly<Record<string, string>> = {
   'paths listed for one group of an ACL preview': formatNumber(MAX_PATHS_PER_ACL_GROUP),
   'created znodes that History records': `${formatNumber(MAX_RECORDED_CREATES)} for a job, ${MAX_RECORDED_SCRIPT_CREATES} for a console script`,
   'opened files': formatNumber(MAX_OPEN_FILES),
-  'deletions listed of a data directory': formatNumber(MAX_DELETION_RUNS),
+  'deletions listed of a data directory': formatNumber(MAX_DELETION_BURSTS),
   'nodes of a session that the window puts back': formatNumber(MAX_SESSION_UNDO_NODES),
   'nodes of a file that is browsed': formatNumber(MAX_INDEXED_NODES),
   'windows of `serve`': formatNumber(MAX_BROWSER_CLIENTS),
@@ -125,9 +125,9 @@ const LIMITS: Readonly<Record<string, string>> = {
   'file of connections': `${formatMebibytes(MAX_CONNECTION_FILE_BYTES)}, ${formatNumber(MAX_CONNECTIONS_PER_FILE)} connections`,
   'local ensembles': formatNumber(MAX_LOCAL_ENSEMBLES),
   'servers in the lab': `${MAX_LAB_MEMBERS} that vote, ${MAX_LAB_MEMBERS} observers`,
-  'script of the lab': `${formatNumber(MAX_LAB_SCRIPT_CHARS)} characters, ${MAX_LAB_ACTORS} clients and programs`,
+  'script of the lab': `${formatNumber(MAX_LAB_SCRIPT_CHARS)} characters, ${MAX_LAB_CLIENTS_AND_PROGRAMS} clients and programs`,
   'events that the lab keeps': `${formatNumber(MAX_RECENT_LAB_EVENTS)}, and before them ${formatNumber(MAX_OLDER_ENSEMBLE_EVENTS)} of elections and faults`,
-  'file of events that the lab opens': formatMebibytes(MAX_EVENTS_FILE_BYTES),
+  'file of events that the lab opens': formatMebibytes(MAX_LAB_RECORDING_BYTES),
   'what a window sends the app at once, such as a value': formatMebibytes(MAX_RENDERER_FRAME_BYTES),
   'sessions that are listed': formatNumber(MAX_REPORTED_SESSIONS),
   History: `${formatMebibytes(MAX_HISTORY_BYTES)}, ${formatNumber(MAX_HISTORY_OPERATIONS)} operations`,

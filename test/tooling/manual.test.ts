@@ -8,8 +8,8 @@ import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { locateAppFiles } from '../../src/app/node/app-files.ts';
 import { parseCliArguments } from '../../src/hosts/cli/command-line.ts';
-import { en } from '../support/messages.ts';
-import { findExpectationKey, MANUAL_EXPECTATIONS } from '../support/manual/expected.ts';
+import { englishMessages } from '../support/messages.ts';
+import { findManualCommandPrefix, MANUAL_COMMAND_EXPECTATIONS } from '../support/manual/expected.ts';
 import {
   MANUAL_CODE_BLOCKS,
   extractShellCommands,
@@ -67,7 +67,7 @@ test('every code block has a language, every example command has an expectation,
   expect(MANUAL_CODE_BLOCKS.filter(({ language }) => language === '')).toEqual([]);
   expect(
     COMMANDS.filter(({ line, prints }) => {
-      const row = MANUAL_EXPECTATIONS[findExpectationKey(line) ?? ''];
+      const row = MANUAL_COMMAND_EXPECTATIONS[findManualCommandPrefix(line) ?? ''];
       if (row === undefined) return true;
       return 'why' in row
         ? !existsSync(join(REPOSITORY_ROOT, row.by ?? ''))
@@ -75,7 +75,7 @@ test('every code block has a language, every example command has an expectation,
     }),
   ).toEqual([]);
   expect(
-    Object.keys(MANUAL_EXPECTATIONS).filter((key) => !COMMANDS.some(({ line }) => findExpectationKey(line) === key)),
+    Object.keys(MANUAL_COMMAND_EXPECTATIONS).filter((key) => !COMMANDS.some(({ line }) => findManualCommandPrefix(line) === key)),
   ).toEqual([]);
 });
 
@@ -105,7 +105,7 @@ test('every option in an inline command or synopsis exists for that command', ()
 });
 
 test('the names of buttons and menu items that open a dialog match the UI', () => {
-  const texts = JSON.stringify(en).replace(/\{\w+\}/g, 'n');
+  const texts = JSON.stringify(englishMessages).replace(/\{\w+\}/g, 'n');
   const mentionedLabels = MANUAL_PAGES.flatMap((page) =>
     [...readMarkdownTokens(page, 'strong'), ...readMarkdownTokens(page, 'em')].map(({ text }) => ({ page, text })),
   ).filter(({ text }) => /\w…$/.test(text));

@@ -5,19 +5,19 @@
 
 import { expect, expectTypeOf, test } from 'vitest';
 import type * as client from '../../src/hosts/library/client.ts';
-import { listCliFacts, listConsoleFacts, listLibraryFacts } from '../support/released-interface/declared.ts';
-import { findMissingFacts } from '../support/released-interface/recording.ts';
+import { listCliInterfaceEntries, listConsoleInterfaceEntries, listLibraryExportEntries } from '../support/released-interface/declared.ts';
+import { findMissingReleasedEntries } from '../support/released-interface/recording.ts';
 
 test('the command line accepts every released command, argument, flag and choice', () => {
-  expect(findMissingFacts('cli', listCliFacts())).toEqual([]);
+  expect(findMissingReleasedEntries('cli', listCliInterfaceEntries())).toEqual([]);
 });
 
 test('the console accepts every released command, argument and flag', () => {
-  expect(findMissingFacts('console', listConsoleFacts())).toEqual([]);
+  expect(findMissingReleasedEntries('console', listConsoleInterfaceEntries())).toEqual([]);
 });
 
 test('zooscope/client exports every released function, class and constant', () => {
-  expect(findMissingFacts('library', listLibraryFacts())).toEqual([]);
+  expect(findMissingReleasedEntries('library', listLibraryExportEntries())).toEqual([]);
 });
 
 /** The type checker enforces this test. */

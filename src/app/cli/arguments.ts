@@ -10,7 +10,7 @@ import { readPasswordFileLines } from '../node/password-file.ts';
 import { looksLikeDataDirPath } from './server-files/data-dir-arguments.ts';
 
 /** Replaces the `<connect>` argument when the command uses a saved connection. */
-export const SAVED = '(saved)';
+export const SAVED_CONNECTION_PLACEHOLDER = '(saved)';
 
 /** Credentials in the form that ZooKeeper's auth packet uses. */
 export interface AuthArgument {
@@ -40,7 +40,7 @@ export function parseConnectArgument(text: string): string {
  * @throws InvalidArgumentError if the connect string is invalid.
  */
 export function parseSourceArgument(text: string): string {
-  if (text === SAVED) return text;
+  if (text === SAVED_CONNECTION_PLACEHOLDER) return text;
   return looksLikeDataDirPath(text) ? resolve(text) : parseConnectArgument(text);
 }
 

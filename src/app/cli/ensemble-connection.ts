@@ -30,7 +30,7 @@ import { createPasswordProviders, type EnvironmentVariables } from './access/pas
 import { withPassphrasePrompt } from './access/passphrase-prompt.ts';
 import { startWaitReporter } from './access/wait-reporter.ts';
 import type { Terminal } from './terminal.ts';
-import { createEnsembleSource, type EnsembleSourceOptions } from './ensemble-source.ts';
+import { createCliSessionProvider, type CliSessionProviderOptions } from './ensemble-source.ts';
 import { createTerminalRoutePrompter } from './route-prompts.ts';
 import type { EnsembleTargetArguments } from './one-ensemble-options.ts';
 
@@ -50,10 +50,10 @@ export interface CliEnsembleConnection {
   readonly access?: AccessSettings;
   readonly client: ZooKeeper;
   /** Whether the session was established before the timeout. */
-  readonly stands: boolean;
+  readonly isSessionEstablished: boolean;
   /** Whether the servers require a login that the command did not provide. */
   readonly lacksLogin?: boolean;
-  readonly asking: ServerQueryContext;
+  readonly serverQueries: ServerQueryContext;
   /** The servers' jute.maxbuffer as configured in the saved connection, or the default. */
   readonly requestBytesMax: number;
   /** Returns one line that says why the ensemble is unreachable, or null if no reason is known. */
@@ -92,20 +92,20 @@ export function describeSessionFailure(ensemble: CliEnsembleConnection): string 
  */
 export async function openEnsemble(
   target: EnsembleTargetArguments,
-  parts: OpenEnsembleDeps,
+  deps: OpenEnsembleDeps,
 ): Promise<CliEnsembleConnection> {
-  const ensemble = await connectEnsemble(target, parts);
-  if (!ensemble.stands) return ensemble;
+  const ensemble = await connectEnsemble(target, deps);
+  if (!ensemble.isSessionEstablished) return ensemble;
   const lacksLogin = await withTimeout(
     nodeClock,
     LOGIN_PROBE_TIMEOUT_MS,
-    parts.signal,
+    deps.signal,
     (signal) => ensemble.client.exists('/', { signal }).then(() => false),
     false,
   ).catch((error: unknown) => isKeeperError(error, 'SessionClosedRequireSaslAuth'));
   if (!lacksLogin) return ensemble;
   ensemble.client.abandon();
-  return { ...ensemble, stands: false, lacksLogin, describeFailure: () => LOGIN_REQUIRED_MESSAGE };
+  return { ...ensemble, isSessionEstablished: false, lacksLogin, describeFailure: () => LOGIN_REQUIRED_MESSAGE };
 }
 
 /**
@@ -116,14 +116,14 @@ export async function openEnsemble(
  */
 export async function connectEnsemble(
   target: EnsembleTargetArguments,
-  parts: OpenEnsembleDeps,
+  deps: OpenEnsembleDeps,
 ): Promise<CliEnsembleConnection> {
-  const { logger, stderr, signal } = parts;
-  const { connect, profile, options } = await resolveTarget(target, parts);
+  const { logger, stderr, signal } = deps;
+  const { connect, profile, options } = await resolveTarget(target, deps);
   const { way, settings, requestBytesMax } = options;
-  const source = await createEnsembleSource({ ...options, connect }, logger);
+  const source = await createCliSessionProvider({ ...options, connect }, logger);
   const openSession = async (to: string): Promise<ZooKeeper> =>
-    (await createEnsembleSource({ ...options, connect: to }, logger)).open();
+    (await createCliSessionProvider({ ...options, connect: to }, logger)).open();
   const client = await source.open();
   const stopReporting = startWaitReporter(
     client,
@@ -152,7 +152,7 @@ export async function connectEnsemble(
       if (error instanceof ZooError && error.code !== 'Cancelled') return false;
       throw error;
     });
-    const refusal =
+    const loginFailure =
       client.state === 'authFailed'
         ? await explainLoginFailure({ transport: way.transport, clock: nodeClock, random: nodeRandom }, client, signal)
         : null;
@@ -161,11 +161,11 @@ export async function connectEnsemble(
       profile,
       access: settings.access,
       client,
-      stands: hasSession,
+      isSessionEstablished: hasSession,
       requestBytesMax,
-      asking: createServerQueryContext(way.transport, connect, client, hasSession),
+      serverQueries: createServerQueryContext(way.transport, connect, client, hasSession),
       describeFailure: () =>
-        source.getPermanentFailure() ?? refusal ?? client.failure?.message ?? withLikelyCause(source.describeFailure()),
+        source.getPermanentFailure() ?? loginFailure ?? client.failure?.message ?? withLikelyCause(source.describeFailure()),
       openSession,
       close,
     };
@@ -178,7 +178,7 @@ export async function connectEnsemble(
 interface ResolvedTarget {
   readonly connect: string;
   readonly profile: ConnectionProfile | undefined;
-  readonly options: Omit<EnsembleSourceOptions, 'connect'>;
+  readonly options: Omit<CliSessionProviderOptions, 'connect'>;
 }
 
 /** Combines the command's options with the saved connection, if any. The caller must close `options.way`. */
@@ -186,7 +186,7 @@ async function resolveTarget(
   target: EnsembleTargetArguments,
   { dataDirectory, env, terminal, logger }: OpenEnsembleDeps,
 ): Promise<ResolvedTarget> {
-  const side =
+  const resolvedAccess =
     target.access === null
       ? null
       : await resolveEnsembleAccess(target.access, target.connect, {
@@ -195,10 +195,10 @@ async function resolveTarget(
           passwords: createPasswordProviders(env, terminal)('FROM'),
           hasAuth: target.auth.length > 0,
         });
-  const connect = side?.profile?.connectString ?? target.connect;
+  const connect = resolvedAccess?.profile?.connectString ?? target.connect;
   const ask = createTerminalRoutePrompter(terminal);
   const settings = {
-    ...(side?.route ?? { name: connect, access: createDirectAccess(), secrets: {} }),
+    ...(resolvedAccess?.route ?? { name: connect, access: createDirectAccess(), secrets: {} }),
     ...(ask === undefined ? {} : { ask }),
   };
   const way = createNodeRouteFactory({
@@ -208,22 +208,22 @@ async function resolveTarget(
   const limits = {
     sessionTimeoutMs: SESSION_TIMEOUT_MS,
     waitMs: target.timeoutMs,
-    requestBytesMax: side?.profile?.juteMaxBuffer ?? DEFAULT_JUTE_MAX_BUFFER,
+    requestBytesMax: resolvedAccess?.profile?.juteMaxBuffer ?? DEFAULT_JUTE_MAX_BUFFER,
   };
   const options = {
-    auth: [...(side?.auth ?? []), ...target.auth],
+    auth: [...(resolvedAccess?.auth ?? []), ...target.auth],
     ...limits,
     way,
     settings,
-    typed: side?.profile == null,
+    isFromCommandLine: resolvedAccess?.profile == null,
   };
-  return { connect, profile: side?.profile ?? undefined, options };
+  return { connect, profile: resolvedAccess?.profile ?? undefined, options };
 }
 
-const withLikelyCause = (trouble: string | null): string | null =>
-  trouble !== null && CONNECTION_DROPPED_PATTERN.test(trouble)
-    ? `${trouble} (a server does so while it has no leader, and when this machine has used up maxClientCnxns)`
-    : trouble;
+const withLikelyCause = (failure: string | null): string | null =>
+  failure !== null && CONNECTION_DROPPED_PATTERN.test(failure)
+    ? `${failure} (a server does so while it has no leader, and when this machine has used up maxClientCnxns)`
+    : failure;
 
 function createServerQueryContext(
   transport: Parameters<typeof sendFourLetterCommand>[0],

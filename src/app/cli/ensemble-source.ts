@@ -11,7 +11,7 @@ import type { Id } from '../../core/model/acl.ts';
 import { UsageError } from '../../core/model/errors.ts';
 import { createNodeKerberos } from '../../platform/kerberos/node-kerberos.ts';
 import { nodeClock } from '../../platform/runtime/node-clock.ts';
-import { nodeHash } from '../../platform/runtime/node-hash.ts';
+import { nodeSha1Hasher } from '../../platform/runtime/node-hash.ts';
 import { nodeRandom } from '../../platform/runtime/node-random.ts';
 import { nodeMessageDigests } from '../../platform/runtime/node-digests.ts';
 import { computeDigestId } from '../service/acl/digest.ts';
@@ -28,7 +28,7 @@ const CHROOT_TIMEOUT_MS = 5_000;
 /** The client's limit on outstanding requests. It covers a transfer's pipelined requests plus a few additional ones. */
 const MAX_IN_FLIGHT = 512;
 
-export interface EnsembleSourceOptions {
+export interface CliSessionProviderOptions {
   /** The connect string, from the command line or from the saved connection. */
   readonly connect: string;
   readonly auth: readonly AuthArgument[];
@@ -40,10 +40,10 @@ export interface EnsembleSourceOptions {
   readonly way: ConnectionRoute;
   readonly settings: RouteSettings;
   /** Whether the settings come from command-line options, not from a saved connection. */
-  readonly typed: boolean;
+  readonly isFromCommandLine: boolean;
 }
 
-export interface EnsembleSource extends JobSessionProvider {
+export interface CliSessionProvider extends JobSessionProvider {
   /** Returns one line that says why the ensemble is currently unreachable, or null if no reason is known. */
   describeFailure(): string | null;
   /**
@@ -59,10 +59,10 @@ export interface EnsembleSource extends JobSessionProvider {
 }
 
 /** Creates the session factory that a job uses for its source or target ensemble. */
-export async function createEnsembleSource(options: EnsembleSourceOptions, logger: Logger): Promise<EnsembleSource> {
-  const { connect, auth, sessionTimeoutMs, requestBytesMax, way, settings, typed } = options;
+export async function createCliSessionProvider(options: CliSessionProviderOptions, logger: Logger): Promise<CliSessionProvider> {
+  const { connect, auth, sessionTimeoutMs, requestBytesMax, way, settings, isFromCommandLine } = options;
   const { servers } = parseConnectString(connect);
-  const diagnostics = createTransportDiagnostics(way.transport, new Set(servers.map(formatServer)).size, typed);
+  const diagnostics = createTransportDiagnostics(way.transport, new Set(servers.map(formatServer)).size, isFromCommandLine);
   const { transport } = diagnostics;
   let permanentFailure: string | null = null;
   const sasl = createSaslLogin(
@@ -77,7 +77,7 @@ export async function createEnsembleSource(options: EnsembleSourceOptions, logge
   const clientOptions = {
     connectString: connect,
     sessionTimeoutMs,
-    ...limitAttempts(servers, options.waitMs, sessionTimeoutMs),
+    ...getAttemptTimeoutOption(servers, options.waitMs, sessionTimeoutMs),
     auth: packets,
     sasl,
     transport,
@@ -115,7 +115,7 @@ export async function createEnsembleSource(options: EnsembleSourceOptions, logge
  * Returns the `connectTimeoutMs` option that divides the wait among the servers. With a single server, the client's
  * default applies.
  */
-function limitAttempts(
+function getAttemptTimeoutOption(
   servers: readonly unknown[],
   waitMs: number | undefined,
   sessionTimeoutMs: number,
@@ -131,7 +131,7 @@ function limitAttempts(
 async function findMissingChroot(options: Parameters<typeof connectZooKeeper>[0]): Promise<string | null> {
   const { chroot, servers } = parseConnectString(options.connectString);
   if (chroot === '') return null;
-  const client = connectZooKeeper({ ...options, ...limitAttempts(servers, CHROOT_TIMEOUT_MS, CHROOT_TIMEOUT_MS) });
+  const client = connectZooKeeper({ ...options, ...getAttemptTimeoutOption(servers, CHROOT_TIMEOUT_MS, CHROOT_TIMEOUT_MS) });
   const probe = withTimeout(
     nodeClock,
     CHROOT_TIMEOUT_MS,
@@ -152,7 +152,7 @@ export async function computeDigestIdentities(auth: readonly AuthArgument[]): Pr
   return Promise.all(
     digests.map(async ({ scheme, credentials }) => {
       const colon = credentials.indexOf(':');
-      return { scheme, id: await computeDigestId(nodeHash, credentials.slice(0, colon), credentials.slice(colon + 1)) };
+      return { scheme, id: await computeDigestId(nodeSha1Hasher, credentials.slice(0, colon), credentials.slice(colon + 1)) };
     }),
   );
 }

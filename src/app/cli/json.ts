@@ -2,6 +2,6 @@
 
 import { formatJsonLine } from '../../core/model/report-json.ts';
 
-export function jsonLine(fields: Readonly<Record<string, unknown>>): string {
+export function toJsonOutputLine(fields: Readonly<Record<string, unknown>>): string {
   return `${formatJsonLine(fields)}\n`;
 }

@@ -23,7 +23,7 @@ function listReplacements(argv: readonly string[]): (readonly [secret: string, m
 }
 
 /** Returns a function that masks, in any text, the passwords found in `argv`. */
-export function createArgumentMask(argv: readonly string[]): (text: string) => string {
+export function createPasswordMasker(argv: readonly string[]): (text: string) => string {
   const replacements = listReplacements(argv);
   return (text) => replacements.reduce((rest, [from, to]) => rest.replaceAll(from, to), text);
 }
@@ -40,10 +40,10 @@ export function maskUsageError(text: string, argv: readonly string[]): string {
 }
 
 /** Masks the passwords found in `argv` in all text that is written to the stream from now on. */
-export function maskArgumentsOn(stream: NodeJS.WritableStream, argv: readonly string[]): void {
+export function maskPasswordsInStream(stream: NodeJS.WritableStream, argv: readonly string[]): void {
   if (listReplacements(argv).length === 0) return;
   const write = stream.write.bind(stream) as (...args: unknown[]) => boolean;
-  const mask = createArgumentMask(argv);
+  const mask = createPasswordMasker(argv);
   stream.write = (chunk: unknown, ...rest: unknown[]) =>
     write(typeof chunk === 'string' ? mask(chunk) : chunk, ...rest);
 }

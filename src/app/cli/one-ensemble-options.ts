@@ -35,7 +35,7 @@ export interface EnsembleTargetArguments {
   readonly json: boolean;
 }
 
-export interface OneEnsembleOptions extends RawAccessOptions {
+export interface RawEnsembleTargetOptions extends RawAccessOptions {
   readonly auth?: readonly string[];
   readonly timeout?: number;
   readonly at?: PointInTimeArgument;
@@ -61,9 +61,9 @@ export const createEnsembleTargetOptions = (): Option[] => [
  *
  * @throws InvalidArgumentError if a value is invalid or the options conflict.
  */
-export function lookTextOf(
+export function parseEnsembleTarget(
   connect: string,
-  options: OneEnsembleOptions,
+  options: RawEnsembleTargetOptions,
   env: EnvironmentVariables,
 ): EnsembleTargetArguments {
   const source = parseSourceArgument(connect);

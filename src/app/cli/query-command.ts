@@ -3,18 +3,18 @@
 import { InvalidArgumentError, type Command, type Option } from 'commander';
 import { hasConnectionOption } from './access/access-options.ts';
 import type { EnvironmentVariables } from './access/passwords.ts';
-import { SAVED } from './arguments.ts';
+import { SAVED_CONNECTION_PLACEHOLDER } from './arguments.ts';
 import {
-  lookTextOf,
+  parseEnsembleTarget,
   createEnsembleTargetOptions,
   type EnsembleTargetArguments,
-  type OneEnsembleOptions,
+  type RawEnsembleTargetOptions,
 } from './one-ensemble-options.ts';
 import { looksLikeDataDirPath } from './server-files/data-dir-arguments.ts';
 
-const MORE = '\nNothing is changed. Exit codes: 0 told, 1 not known, 2 wrong use, 130 interrupted. More in docs/';
+const HELP_FOOTER = '\nNothing is changed. Exit codes: 0 told, 1 not known, 2 wrong use, 130 interrupted. More in docs/';
 
-export interface QueryDefinition<Options, Task> {
+export interface QueryCommandDefinition<Options, Task> {
   readonly name: string;
   /** The argument after `<connect>`, such as `[path]`. */
   readonly argument?: string;
@@ -38,29 +38,29 @@ export interface QueryDefinition<Options, Task> {
  *
  * @param argv All arguments. If they contain `--connection`, the command takes no `<connect>` argument.
  */
-export function addQueryCommand<Options extends OneEnsembleOptions, Task>(
+export function addQueryCommand<Options extends RawEnsembleTargetOptions, Task>(
   program: Command,
-  choose: (task: Task, at: EnsembleTargetArguments) => void,
+  onParsed: (task: Task, target: EnsembleTargetArguments) => void,
   argv: readonly string[],
   env: EnvironmentVariables,
-  query: QueryDefinition<Options, Task>,
+  query: QueryCommandDefinition<Options, Task>,
 ): void {
   const { name, argument = '', acceptsFiles = false } = query;
-  const saved = hasConnectionOption(argv);
+  const usesSavedConnection = hasConnectionOption(argv);
   const command = program
-    .command(`${name} ${saved ? '' : '<connect> '}${argument}`.trim())
+    .command(`${name} ${usesSavedConnection ? '' : '<connect> '}${argument}`.trim())
     .description(query.description)
     .allowExcessArguments(false)
-    .addHelpText('after', `${MORE}${query.page}.\n`);
+    .addHelpText('after', `${HELP_FOOTER}${query.page}.\n`);
   for (const option of [...query.options, ...createEnsembleTargetOptions()])
     if (acceptsFiles || option.long !== '--at') command.addOption(option);
   command.action(() => {
     const options = command.opts<Options>();
-    const [connect = '', word = ''] = saved ? [SAVED, ...command.args] : command.args;
+    const [connect = '', argumentText = ''] = usesSavedConnection ? [SAVED_CONNECTION_PLACEHOLDER, ...command.args] : command.args;
     try {
       if (!acceptsFiles && looksLikeDataDirPath(connect))
         throw new InvalidArgumentError(`${name} asks running servers; of files, zooscope log tells who did what.`);
-      choose(query.readTask(word, options), lookTextOf(connect, options, env));
+      onParsed(query.readTask(argumentText, options), parseEnsembleTarget(connect, options, env));
     } catch (error) {
       if (error instanceof InvalidArgumentError) command.error(`error: ${error.message}`);
       throw error;

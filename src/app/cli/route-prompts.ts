@@ -30,7 +30,7 @@ async function promptOnTerminal(
   const prompt = `${retryPrefix}SSH to ${through} asks:\n${text} `;
   const answer =
     kind === 'hostKey' || kind === 'confirm'
-      ? await terminal.ask(prompt, signal)
+      ? await terminal.prompt(prompt, signal)
       : await terminal.askHidden(prompt, signal);
   return answer === null ? null : { text: answer, keep: false };
 }

@@ -26,12 +26,12 @@ export interface RunContext {
   readonly env: EnvironmentVariables;
 }
 
-export const streams = {
+export const rawOutputWriters = {
   stdout: (text: string): void => void process.stdout.write(text),
   stderr: (text: string): void => void process.stderr.write(text),
 };
-export const stdout = createSafePrinter(streams.stdout);
-export const stderr = createSafePrinter(streams.stderr);
+export const stdout = createSafePrinter(rawOutputWriters.stdout);
+export const stderr = createSafePrinter(rawOutputWriters.stderr);
 
 export function createRunContext(files: AppFilePaths, env: EnvironmentVariables): RunContext {
   const deps: CommandDeps = {
@@ -43,7 +43,7 @@ export function createRunContext(files: AppFilePaths, env: EnvironmentVariables)
   return { deps, files, env };
 }
 
-interface ClientDeps extends CommandDeps {
+interface ClientCommandDeps extends CommandDeps {
   readonly env: EnvironmentVariables;
   readonly terminal: Terminal;
 }
@@ -52,7 +52,7 @@ interface ClientDeps extends CommandDeps {
  * Creates the dependencies of a command that connects to an ensemble. They include the environment and the terminal,
  * which supply passwords.
  */
-export const createClientDeps = ({ deps, env }: RunContext): ClientDeps => ({
+export const createClientCommandDeps = ({ deps, env }: RunContext): ClientCommandDeps => ({
   ...deps,
   env,
   terminal: createProcessTerminal(),
@@ -61,7 +61,7 @@ export const createClientDeps = ({ deps, env }: RunContext): ClientDeps => ({
 /**
  * Returns a signal that is aborted by the first SIGINT, SIGTERM or SIGHUP. A second one exits the process immediately.
  */
-export function endSignal(): AbortSignal {
+export function createTerminationSignal(): AbortSignal {
   const abort = new AbortController();
   for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
     process.on(name, () => {

@@ -2,8 +2,8 @@
 
 import { clearRunAsNodeEnv } from '../../platform/processes/run-as-node.ts';
 import { watchStandardOutput } from '../node/standard-output.ts';
-import { maskArgumentsOn } from './mask-arguments.ts';
-import { protectStandardOutput } from './windows-pipes.ts';
+import { maskPasswordsInStream } from './mask-arguments.ts';
+import { protectStdoutFromPowerShell } from './windows-pipes.ts';
 
 /**
  * @param run Receives the arguments and returns the exit code. If it throws, the process ends with an unhandled
@@ -13,8 +13,8 @@ export function runAsMainProcess(run: (argv: readonly string[]) => Promise<numbe
   clearRunAsNodeEnv();
   const argv = process.argv.slice(2);
   const finish = watchStandardOutput();
-  protectStandardOutput();
-  maskArgumentsOn(process.stderr, argv);
+  protectStdoutFromPowerShell();
+  maskPasswordsInStream(process.stderr, argv);
   // If the event loop drains before the command ends, the process must not report success.
   process.exitCode = 1;
   void run(argv).then(async (exitCode) => {

@@ -7,20 +7,20 @@ import { setMaxListeners } from 'node:events';
 import { znodeExists } from '../../core/client/znode-existence.ts';
 import { CancelledError, KeeperError, UsageError, ZooError } from '../../core/model/errors.ts';
 import { toSingleLine, escapeForDisplay } from '../../core/model/display-escape.ts';
-import { installNodeTextRoutines } from '../../platform/runtime/node-text.ts';
+import { installNodeUtf8Codec } from '../../platform/runtime/node-text.ts';
 import { EXIT_USAGE, signalExitCode } from '../node/exit-codes.ts';
 import type { CliEnsembleConnection, OpenEnsembleDeps } from './ensemble-connection.ts';
 
-export const EXIT_UNKNOWN = 1;
+export const EXIT_QUERY_FAILED = 1;
 /**
  * Each request in flight adds a listener to the abort signal, and by default Node warns about a leak above 10
  * listeners.
  */
 const MAX_SIGNAL_LISTENERS = 1_000;
 
-export type PrintMessage = (message: string) => void;
+export type MessagePrinter = (message: string) => void;
 
-export interface QueryDeps extends OpenEnsembleDeps {
+export interface QueryCommandDeps extends OpenEnsembleDeps {
   readonly stdout: (text: string) => void;
   readonly signal: AbortSignal;
 }
@@ -36,25 +36,25 @@ interface Query<Ensemble> {
    * @param printMessage Prints one line on standard error.
    * @returns The exit code.
    */
-  answer(ensemble: Ensemble, say: PrintMessage): Promise<number>;
+  answer(ensemble: Ensemble, printMessage: MessagePrinter): Promise<number>;
 }
 
 /** Opens the ensemble, runs the query and returns the exit code. */
-export async function runQuery<Ensemble extends CliEnsembleConnection>(
-  { stderr, signal }: QueryDeps,
+export async function runQueryCommand<Ensemble extends CliEnsembleConnection>(
+  { stderr, signal }: QueryCommandDeps,
   query: Query<Ensemble>,
 ): Promise<number> {
-  installNodeTextRoutines();
+  installNodeUtf8Codec();
   setMaxListeners(MAX_SIGNAL_LISTENERS, signal);
-  const say = (message: string): void => stderr(`zooscope: ${toSingleLine(message)}\n`);
+  const printMessage = (message: string): void => stderr(`zooscope: ${toSingleLine(message)}\n`);
   try {
     const ensemble = await query.open();
     try {
-      if (query.readsNodes && (await lacksChroot(ensemble, signal))) {
-        say(`the chroot ${escapeForDisplay(ensemble.client.chroot)} does not exist`);
-        return EXIT_UNKNOWN;
+      if (query.readsNodes && (await isChrootMissing(ensemble, signal))) {
+        printMessage(`the chroot ${escapeForDisplay(ensemble.client.chroot)} does not exist`);
+        return EXIT_QUERY_FAILED;
       }
-      const exitCode = await query.answer(ensemble, say);
+      const exitCode = await query.answer(ensemble, printMessage);
       return signal.aborted ? signalExitCode('SIGINT') : exitCode;
     } finally {
       await ensemble.close();
@@ -64,12 +64,12 @@ export async function runQuery<Ensemble extends CliEnsembleConnection>(
       return signalExitCode('SIGINT');
     if (!(error instanceof ZooError)) throw error;
     const { path } = query;
-    say(
+    printMessage(
       error instanceof KeeperError && error.code === 'NoNode' && path !== null
         ? `${escapeForDisplay(path)} does not exist`
         : error.message,
     );
-    return error instanceof UsageError ? EXIT_USAGE : EXIT_UNKNOWN;
+    return error instanceof UsageError ? EXIT_USAGE : EXIT_QUERY_FAILED;
   }
 }
 
@@ -77,6 +77,6 @@ export async function runQuery<Ensemble extends CliEnsembleConnection>(
  * Returns whether the connect string has a chroot that does not exist. Without this check, a query would report an
  * empty result as if it were valid.
  */
-async function lacksChroot({ client, stands }: CliEnsembleConnection, signal: AbortSignal): Promise<boolean> {
-  return stands && client.chroot !== '' && !(await znodeExists(client, '/', { signal }));
+async function isChrootMissing({ client, isSessionEstablished }: CliEnsembleConnection, signal: AbortSignal): Promise<boolean> {
+  return isSessionEstablished && client.chroot !== '' && !(await znodeExists(client, '/', { signal }));
 }

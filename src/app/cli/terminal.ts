@@ -13,7 +13,7 @@ export interface Terminal {
    *
    * @param signal Cancels the prompt.
    */
-  ask(question: string, signal?: CancelSignal): Promise<string | null>;
+  prompt(question: string, signal?: CancelSignal): Promise<string | null>;
   /** Prompts for one line like `ask`, but does not echo the input. Use this for passwords. */
   askHidden(question: string, signal?: CancelSignal): Promise<string | null>;
   print(text: string): void;
@@ -34,7 +34,7 @@ export const createSafePrinter =
 export function createProcessTerminal(): Terminal {
   return {
     isTty: process.stdin.isTTY && process.stderr.isTTY,
-    ask: (question, signal) => promptLine(escapeControlCharacters(question), false, signal),
+    prompt: (question, signal) => promptLine(escapeControlCharacters(question), false, signal),
     askHidden: (question, signal) => promptLine(escapeControlCharacters(question), true, signal),
     print: createSafePrinter((text) => void process.stderr.write(text)),
   };

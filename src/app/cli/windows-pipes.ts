@@ -11,7 +11,7 @@ import { escapeNonAscii } from '../../core/model/report-json.ts';
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /** The shell that is probably at the other end of a pipe on Windows. */
-export type WindowsPipePeer = 'powershell5' | 'powershell7' | 'unknown';
+export type WindowsPipeShell = 'powershell5' | 'powershell7' | 'unknown';
 
 const OVERRIDE_HINT = 'Set ZOOSCOPE_RAW_PIPES=1 if the pipe keeps bytes unchanged';
 const OUTPUT_WARNING =
@@ -24,7 +24,7 @@ const LOST_CHARACTERS = 'Windows PowerShell replaces non-ASCII characters in a p
  *
  * @returns null if pipes pass bytes through unchanged.
  */
-export function guessPipePeer(platform: string, env: Environment): WindowsPipePeer | null {
+export function guessWindowsPipeShell(platform: string, env: Environment): WindowsPipeShell | null {
   if (platform !== 'win32' || env['ZOOSCOPE_RAW_PIPES'] === '1') return null;
   const folders = (env['PSModulePath'] ?? '').split(';').filter((folder) => !/\\Program Files/i.test(folder));
   if (folders.some((folder) => /\\PowerShell\\Modules\\?$/i.test(folder))) return 'powershell7';
@@ -35,8 +35,8 @@ export function guessPipePeer(platform: string, env: Environment): WindowsPipePe
  * Returns the shell that is probably at the other end of the stream, or null if the stream is not a pipe on Windows.
  * Redirection with `<` and `>` in cmd does not create a pipe.
  */
-export function findPipePeer(stream: { readonly isTTY?: boolean }): WindowsPipePeer | null {
-  return stream.isTTY !== true && stream instanceof Socket ? guessPipePeer(process.platform, process.env) : null;
+export function detectWindowsPipeShell(stream: { readonly isTTY?: boolean }): WindowsPipeShell | null {
+  return stream.isTTY !== true && stream instanceof Socket ? guessWindowsPipeShell(process.platform, process.env) : null;
 }
 
 const printWarning = (text: string): void =>
@@ -54,8 +54,8 @@ function isJson(text: string): boolean {
  * Creates a filter for output that goes to a pipe on Windows. JSON is escaped to ASCII, which every code page
  * preserves. Other non-ASCII output cannot be escaped, so it causes one warning in PowerShell.
  */
-export function createOutputFilter(peer: WindowsPipePeer, warn = printWarning): <T>(chunk: T) => T | string {
-  let shouldWarn = peer !== 'unknown';
+export function createWindowsPipeFilter(shell: WindowsPipeShell, warn = printWarning): <T>(chunk: T) => T | string {
+  let shouldWarn = shell !== 'unknown';
   return (chunk) => {
     const isText = typeof chunk === 'string';
     if (isAscii(isText ? Buffer.from(chunk) : (chunk as Uint8Array))) return chunk;
@@ -67,11 +67,11 @@ export function createOutputFilter(peer: WindowsPipePeer, warn = printWarning): 
 }
 
 /** Applies `createWindowsPipeFilter` to standard output if that is a pipe on Windows. */
-export function protectStandardOutput(): void {
+export function protectStdoutFromPowerShell(): void {
   const { stdout } = process;
-  const peer = findPipePeer(stdout);
-  if (peer === null) return;
-  const filter = createOutputFilter(peer);
+  const shell = detectWindowsPipeShell(stdout);
+  if (shell === null) return;
+  const filter = createWindowsPipeFilter(shell);
   const write = stdout.write.bind(stdout) as (...args: unknown[]) => boolean;
   stdout.write = (chunk: string | Uint8Array, ...rest: unknown[]) => write(filter(chunk), ...rest);
 }
@@ -85,10 +85,10 @@ export function protectStandardOutput(): void {
 export async function* checkPipedInput(
   chunks: AsyncIterable<Buffer>,
   kind: 'text' | 'value',
-  peer = findPipePeer(process.stdin),
+  shell = detectWindowsPipeShell(process.stdin),
   warn = printWarning,
 ): AsyncGenerator<Buffer> {
-  let mayBeLossy = peer === 'powershell5';
+  let mayBeLossy = shell === 'powershell5';
   let shouldWarn = true;
   let last: Buffer | undefined;
   for await (const chunk of chunks) {
@@ -105,6 +105,6 @@ export async function* checkPipedInput(
     last = chunk;
     yield chunk;
   }
-  if (kind === 'value' && peer !== null && peer !== 'unknown' && last?.subarray(-2).toString() === '\r\n')
+  if (kind === 'value' && shell !== null && shell !== 'unknown' && last?.subarray(-2).toString() === '\r\n')
     warn('the value ends with CR LF, which PowerShell adds to piped text. Use @FILE to store exact bytes');
 }

@@ -10,7 +10,7 @@ import { connectionCommands, connectionEvents } from './connections.ts';
 import type { InferCommandParams, InferCommandResult } from './define.ts';
 import { historyCommands, historyEvents } from './history.ts';
 import { nodeCommands, nodeEvents } from './nodes.ts';
-import { questionCommands, questionEvents } from './questions.ts';
+import { routePromptCommands, routePromptEvents } from './questions.ts';
 import { secretCommands, secretEvents } from './secrets.ts';
 import { transferCommands, transferEvents } from './jobs.ts';
 import { watchCommands, watchEvents } from './watches.ts';
@@ -29,7 +29,7 @@ export const APP_COMMANDS = {
   ...clusterCommands,
   ...transferCommands,
   ...historyCommands,
-  ...questionCommands,
+  ...routePromptCommands,
   ...windowCommands,
 } as const;
 
@@ -42,7 +42,7 @@ export const APP_EVENTS = {
   ...clusterEvents,
   ...transferEvents,
   ...historyEvents,
-  ...questionEvents,
+  ...routePromptEvents,
   ...windowEvents,
 } as const;
 

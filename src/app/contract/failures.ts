@@ -9,4 +9,4 @@ export interface FailureAdvice {
 }
 
 /** Maps each error code to the layer in which it occurs and the hint to show. */
-export type FailureTable = Readonly<Record<string, FailureAdvice>>;
+export type FailureAdviceByCode = Readonly<Record<string, FailureAdvice>>;

@@ -41,7 +41,7 @@ export const TreeRowStat = v.object({
 export type TreeRowStat = v.InferOutput<typeof TreeRowStat>;
 
 /** A znode's Stat and a one-line preview of its value, for a row in a list. */
-export const NodeBrief = v.object({
+export const NodeRowSummary = v.object({
   ...TreeRowStat.entries,
   value: v.variant('kind', [
     /** The value as a single line of text, truncated if necessary. */
@@ -60,7 +60,7 @@ export const NodeBrief = v.object({
   /** The encodings that were removed to get the text, such as `base64 › gzip`. */
   layers: v.optional(v.string()),
 });
-export type NodeBrief = v.InferOutput<typeof NodeBrief>;
+export type NodeRowSummary = v.InferOutput<typeof NodeRowSummary>;
 
 export const NodeReadResult = v.object({
   path: NodePathSchema,
@@ -196,7 +196,7 @@ export const nodeCommands = {
   'node.briefs': defineCommand(
     'read',
     v.object({ connectionId: v.string(), paths: v.pipe(v.array(NodePathSchema), v.maxLength(100)) }),
-    v.array(NodeBrief),
+    v.array(NodeRowSummary),
   ),
   /**
    * Reads the data and Stat. `watch` also sets a data watch. A normal read may be stale. With `newest`, the server

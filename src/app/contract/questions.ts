@@ -36,7 +36,7 @@ export type RoutePrompt = v.InferOutput<typeof RoutePrompt>;
 
 const PromptRefSchema = v.object({ id: v.string() });
 
-export const questionCommands = {
+export const routePromptCommands = {
   'questions.list': defineCommand('read', v.object({}), v.array(RoutePrompt)),
   /** Claims a prompt for the calling UI. Returns false if another UI is showing it or it is no longer pending. */
   'questions.take': defineCommand('admin', PromptRefSchema, v.boolean()),
@@ -51,7 +51,7 @@ export const questionCommands = {
   ),
 };
 
-export const questionEvents = {
+export const routePromptEvents = {
   /**
    * Lists the pending prompts. Emitted when a prompt starts or ends, and when the UI that was showing one disconnects.
    */

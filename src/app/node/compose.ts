@@ -16,11 +16,11 @@ import { acquireInstanceLock } from '../../platform/files/instance-lock.ts';
 import { createNodeKerberos } from '../../platform/kerberos/node-kerberos.ts';
 import { nodeClock } from '../../platform/runtime/node-clock.ts';
 import { nodeMessageDigests } from '../../platform/runtime/node-digests.ts';
-import { nodeHash } from '../../platform/runtime/node-hash.ts';
+import { nodeSha1Hasher } from '../../platform/runtime/node-hash.ts';
 import { nodeRandom } from '../../platform/runtime/node-random.ts';
 import { createNodeResolver } from '../../platform/network/node-resolver.ts';
 import { createJsonFileStore } from '../../platform/files/json-file-store.ts';
-import { installNodeTextRoutines } from '../../platform/runtime/node-text.ts';
+import { installNodeUtf8Codec } from '../../platform/runtime/node-text.ts';
 import { createNodeTcpTransport } from '../../platform/network/node-transport.ts';
 import { kubectlDiscovery } from '../../platform/routes/kubernetes/lookups.ts';
 import { createNodeRouteFactory } from '../../platform/routes/node-route.ts';
@@ -28,7 +28,7 @@ import { createLocalSshEnvironment, createSshTunnelOpener } from '../../platform
 import { createNodeExportFiles } from '../../platform/transfer/export-files.ts';
 import { createNodeLogFolder } from '../../platform/transfer/log-folder.ts';
 import { isZstdSupported } from '../../platform/transfer/zstd-members.ts';
-import { nodeTransferTools } from '../../platform/transfer/tools.ts';
+import { nodeTransferPlatformUtils } from '../../platform/transfer/tools.ts';
 import type {
   AccessSecrets,
   AppRuntimeInfo,
@@ -42,12 +42,12 @@ import type { WindowBridge } from '../service/shell/window-bridge.ts';
 import { createServices, type AppServices } from '../service/services.ts';
 import type { AppFilePaths } from './app-files.ts';
 import { createCallDispatcher } from './dispatcher.ts';
-import type { NodeContext, NodeFeature } from './features.ts';
+import type { FeatureHostContext, BackendFeatureFactory } from './features.ts';
 import type { DispatcherFactory } from './renderer-session.ts';
 
 export interface ComposeAppOptions {
   readonly host: AppRuntimeInfo['host'];
-  readonly features: readonly NodeFeature[];
+  readonly features: readonly BackendFeatureFactory[];
   readonly files: AppFilePaths;
   readonly dataDirectory: string;
   readonly secrets: SecretStore;
@@ -78,7 +78,7 @@ export interface StartupOptions {
 }
 
 export interface ComposedApp {
-  readonly openDoor: DispatcherFactory;
+  readonly createDispatcher: DispatcherFactory;
   readonly window: WindowBridge;
   /** The default folder for exports. */
   readonly exportFolder: string;
@@ -114,18 +114,18 @@ export async function composeApp(options: ComposeAppOptions): Promise<ComposedAp
       `Zooscope is already running on ${dataDirectory} (ZOOSCOPE_HOME names another directory)`,
     );
   }
-  installNodeTextRoutines();
+  installNodeUtf8Codec();
   // One call can have hundreds of requests in flight that all listen to its signal. By default Node warns about a leak
   // above 10 listeners.
   setMaxListeners(MAX_SIGNAL_LISTENERS);
-  const context: NodeContext = { ...options, exportFolder: getExportFolder() };
+  const context: FeatureHostContext = { ...options, exportFolder: getExportFolder() };
   const services = createServices(
     createPorts(options),
     options.features.map((createFeature) => createFeature(context)),
   );
   let closing: Promise<void> | null = null;
   return {
-    openDoor: () => createCallDispatcher(services),
+    createDispatcher: () => createCallDispatcher(services),
     window: services.window,
     exportFolder: getExportFolder(),
     selectStartupTarget: (connect, startup = {}) => selectStartupTarget(services, connect, startup, logger),
@@ -174,13 +174,13 @@ function createPorts({
     kubernetes: kubectlDiscovery,
     home: nodeHomeFolder,
     resolver: createNodeResolver(),
-    hash: nodeHash,
+    hash: nodeSha1Hasher,
     digests: nodeMessageDigests,
     clock: nodeClock,
     random: nodeRandom,
     logger,
     transfer: {
-      tools: nodeTransferTools,
+      tools: nodeTransferPlatformUtils,
       files: createNodeExportFiles(getExportFolder(), chooseFile),
       jobs: createNodeLogFolder(join(dataDirectory, 'jobs')),
       history: createNodeLogFolder(join(dataDirectory, 'history')),

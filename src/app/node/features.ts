@@ -6,7 +6,7 @@ import type { AppRuntimeInfo } from '../service/ports.ts';
 import type { AppFilePaths } from './app-files.ts';
 
 /** The information about the host that a feature needs to create its Node.js adapters. */
-export interface NodeContext {
+export interface FeatureHostContext {
   readonly host: AppRuntimeInfo['host'];
   readonly files: AppFilePaths;
   readonly dataDirectory: string;
@@ -16,13 +16,13 @@ export interface NodeContext {
   readonly serverEnv?: Readonly<Record<string, string>>;
 }
 
-export type NodeFeature = (context: NodeContext) => BackendFeature;
+export type BackendFeatureFactory = (context: FeatureHostContext) => BackendFeature;
 
-const features: NodeFeature[] = [];
+const features: BackendFeatureFactory[] = [];
 
-export function registerNodeFeature(feature: NodeFeature): void {
+export function registerNodeFeature(feature: BackendFeatureFactory): void {
   features.push(feature);
 }
 
 /** Returns the features in the order of their registration. */
-export const listNodeFeatures = (): readonly NodeFeature[] => [...features];
+export const listNodeFeatures = (): readonly BackendFeatureFactory[] => [...features];

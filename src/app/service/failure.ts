@@ -4,21 +4,21 @@
  */
 
 import { errorMessage } from '../../core/base/error-info.ts';
-import type { FailureAdvice, FailureTable } from '../contract/failures.ts';
+import type { FailureAdvice, FailureAdviceByCode } from '../contract/failures.ts';
 import type { FailureHintKey } from '../contract/hints.ts';
 import type { Failure, FailureLayer } from '../contract/shapes.ts';
 import { UnsupportedError } from '../../core/model/capabilities.ts';
 import type { BuiltInFailureCode, FailureCode } from '../../core/model/failure-codes.ts';
 import { KeeperError, UsageError, ZooError, type TranslatableMessage } from '../../core/model/errors.ts';
 
-interface Row {
+interface BuiltInAdvice {
   readonly layer: FailureLayer;
   readonly hint: FailureHintKey | null;
 }
 
-const advice = (layer: FailureLayer, hint: FailureHintKey | null): Row => ({ layer, hint });
+const advice = (layer: FailureLayer, hint: FailureHintKey | null): BuiltInAdvice => ({ layer, hint });
 
-const ADVICE_BY_CODE: Readonly<Record<BuiltInFailureCode, Row>> = {
+const ADVICE_BY_CODE: Readonly<Record<BuiltInFailureCode, BuiltInAdvice>> = {
   // Server errors.
   NoNode: advice('node', 'hint.refresh'),
   NodeExists: advice('node', 'hint.chooseOtherName'),
@@ -181,7 +181,7 @@ const ADVICE_BY_CODE: Readonly<Record<BuiltInFailureCode, Row>> = {
 };
 
 /** The advice for failure reasons that need a more specific hint than their error code gives. */
-const ADVICE_BY_REASON: Readonly<Record<string, Row>> = {
+const ADVICE_BY_REASON: Readonly<Record<string, BuiltInAdvice>> = {
   'reason.file.missing': advice('request', 'hint.otherFile'),
   'reason.file.path': advice('request', 'hint.otherFile'),
   'reason.file.folder': advice('request', 'hint.otherFile'),
@@ -193,7 +193,7 @@ const ADVICE_BY_REASON: Readonly<Record<string, Row>> = {
 };
 
 /** The default advice for an error code that has no entry above, such as a code from a newer server. */
-const ADVICE_BY_KIND: Readonly<Record<ZooError['kind'], Row>> = {
+const ADVICE_BY_KIND: Readonly<Record<ZooError['kind'], BuiltInAdvice>> = {
   answer: advice('request', null),
   usage: advice('request', null),
   weather: advice('session', 'hint.retry'),
@@ -206,7 +206,7 @@ const adviceByCode = new Map<string, FailureAdvice>(Object.entries(ADVICE_BY_COD
  * Registers the error codes of a feature. Registering the same table again is allowed, because one process can create
  * several backends.
  */
-export function registerFailures(table: FailureTable): void {
+export function registerFailures(table: FailureAdviceByCode): void {
   for (const [code, advice] of Object.entries(table)) {
     if ((adviceByCode.get(code) ?? advice) !== advice) throw new Error(`The failure code ${code} is already in use.`);
     adviceByCode.set(code, advice);

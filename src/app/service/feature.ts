@@ -1,7 +1,7 @@
 /** Defines how a feature adds its calls, events and services to the backend. */
 
 import type { CommandName, Commands, Events } from '../contract/contract.ts';
-import type { FailureTable } from '../contract/failures.ts';
+import type { FailureAdviceByCode } from '../contract/failures.ts';
 import type { CommandHandlers, HandlersOf } from './context.ts';
 import type { ServiceGraph } from './service-graph.ts';
 
@@ -9,7 +9,7 @@ import type { ServiceGraph } from './service-graph.ts';
 export interface BackendFeature {
   readonly commands: Partial<Commands>;
   readonly events?: Partial<Events>;
-  readonly failures?: FailureTable;
+  readonly failures?: FailureAdviceByCode;
   readonly activate: (app: ServiceGraph) => Partial<CommandHandlers>;
 }
 
@@ -17,7 +17,7 @@ interface FeatureDefinition<N extends CommandName> {
   /** The calls from the feature's contract. The dispatcher validates parameters against these schemas. */
   readonly commands: Pick<Commands, N>;
   readonly events?: Partial<Events>;
-  readonly failures?: FailureTable;
+  readonly failures?: FailureAdviceByCode;
   /** Runs once at start-up. It creates the feature's services, adds its hooks and returns a handler for each call. */
   readonly activate: (app: ServiceGraph) => NoInfer<HandlersOf<N>>;
 }

@@ -72,7 +72,7 @@ export interface SecretStorageControl {
    *
    * @throws UsageError WrongPassphrase, SecretsLocked, KeychainFailed or StoreFailed.
    */
-  keep(request: SecretStorageRequest): Promise<SecretStorageState>;
+  changeStorage(request: SecretStorageRequest): Promise<SecretStorageState>;
 }
 
 export type DnsLookupResult =

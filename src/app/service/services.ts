@@ -83,9 +83,9 @@ export function createServices(ports: PlatformPorts, features: readonly BackendF
   const { window, sources, profiles, needs, logins, connections, cluster, transfers, hooks } = graph;
   const appHandlers = createAllHandlers({ ...graph, start: () => start });
   return {
-    commands: merge<Commands>([APP_COMMANDS, ...features.map((feature) => feature.commands)]),
-    eventSchemas: merge<Events>([APP_EVENTS, ...features.map((feature) => feature.events ?? {})]),
-    handlers: merge<CommandHandlers>([appHandlers, ...features.map((feature) => feature.activate(graph))]),
+    commands: mergeRegistrations<Commands>([APP_COMMANDS, ...features.map((feature) => feature.commands)]),
+    eventSchemas: mergeRegistrations<Events>([APP_EVENTS, ...features.map((feature) => feature.events ?? {})]),
+    handlers: mergeRegistrations<CommandHandlers>([appHandlers, ...features.map((feature) => feature.activate(graph))]),
     events,
     logger,
     window,
@@ -119,7 +119,7 @@ export function createServices(ports: PlatformPorts, features: readonly BackendF
  * Merges the tables of the app and its features, and throws if a name occurs twice. The result is typed as complete
  * even if a host omits a feature. The dispatcher then rejects that feature's calls as unknown.
  */
-function merge<T>(tables: readonly Partial<T>[]): T {
+function mergeRegistrations<T>(tables: readonly Partial<T>[]): T {
   const entries = tables.flatMap((table) => Object.entries(table));
   const merged = new Map<string, unknown>();
   for (const [name, value] of entries) {

@@ -41,7 +41,7 @@ const dialogs = useDialogsStore();
 const secrets = useSecretsStore();
 const workbench = useWorkbenchStore();
 const activity = useActivityStore();
-const questions = useRoutePromptsStore();
+const routePrompts = useRoutePromptsStore();
 const health = useEnsembleStatusStore();
 const { formatBrief } = useHealthText();
 const hasMultipleConnections = computed(() => connections.list.length > 1);
@@ -138,7 +138,7 @@ useCommandHandler('languageChinese', () => void app.updateSettings({ language: '
     </div>
     <AppDialogs />
     <NodeDialogs />
-    <RoutePromptDialog v-if="questions.shown" :key="questions.shown.id" :question="questions.shown" />
+    <RoutePromptDialog v-if="routePrompts.shown" :key="routePrompts.shown.id" :question="routePrompts.shown" />
     <HealthAnnouncer />
     <PasswordDialogs />
     <ToastArea v-if="activity.shown || !workbench.shown" floats />

@@ -2,7 +2,7 @@
 
 import { Activity, Gauge, Network, ScrollText } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
-import { hasServers, isDataDir, registerView } from './base/views.ts';
+import { hasLiveServers, isDataDirSource, registerView } from './base/views.ts';
 
 registerView('overview', {
   title: 'view.overview.name',
@@ -10,7 +10,7 @@ registerView('overview', {
   order: 10,
   icon: Gauge,
   place: 'tab',
-  isAvailable: (state) => hasServers(state) || isDataDir(state),
+  isAvailable: (state) => hasLiveServers(state) || isDataDirSource(state),
   component: defineAsyncComponent(() => import('./components/workbench/ConnectionHomeView.vue')),
 });
 
@@ -20,7 +20,7 @@ registerView('feed', {
   order: 130,
   icon: Activity,
   place: 'panel',
-  isAvailable: hasServers,
+  isAvailable: hasLiveServers,
   component: defineAsyncComponent(() => import('./components/panels/FeedPanel.vue')),
 });
 
@@ -30,7 +30,7 @@ registerView('cluster', {
   order: 140,
   icon: Network,
   place: 'panel',
-  isAvailable: hasServers,
+  isAvailable: hasLiveServers,
   component: defineAsyncComponent(() => import('./components/panels/ClusterPanel.vue')),
 });
 
@@ -40,6 +40,6 @@ registerView('requests', {
   order: 150,
   icon: ScrollText,
   place: 'panel',
-  isAvailable: hasServers,
+  isAvailable: hasLiveServers,
   component: defineAsyncComponent(() => import('./components/panels/RequestsPanel.vue')),
 });

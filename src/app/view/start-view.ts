@@ -5,7 +5,7 @@ import { createApp, watch, type App as VueApp } from 'vue';
 import { createApi, type HostLink } from './api/api-client.ts';
 import App from './App.vue';
 import { blockImeKeyEvents } from './base/composing-keys.ts';
-import { startHooks } from './base/start-hooks.ts';
+import { appStartHooks } from './base/start-hooks.ts';
 import { applyLanguage, i18n } from './i18n/i18n.ts';
 import { useText } from './i18n/use-text.ts';
 import { useAppStore } from './stores/app.ts';
@@ -47,7 +47,7 @@ export async function startUi(link: HostLink, element: Element): Promise<VueApp>
     useAppStore().start(),
     useProfilesStore().start(),
     useConnectionsStore().start(),
-    ...startHooks.items.map(async (hook) => hook()),
+    ...appStartHooks.items.map(async (hook) => hook()),
     useJobsStore().start(),
     useRoutePromptsStore().start(),
     usePasswordStorageStore().start(),

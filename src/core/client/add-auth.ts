@@ -5,7 +5,7 @@ import { CancelledError } from '../model/errors.ts';
 import { AuthPacket } from '../wire/records/headers.ts';
 import { AUTH_OPERATION as authOperation } from '../wire/operations/session.ts';
 import type { AuthInfo, CallOptions } from './api.ts';
-import type { CallWaiter } from './call.ts';
+import type { RequestPromiseCallbacks } from './call.ts';
 import { checkAuthArgument } from './argument-checks.ts';
 import type { ClientEngine } from './engine.ts';
 import { encodeRequestFrame } from './request-frame.ts';
@@ -23,7 +23,7 @@ export function addAuth(engine: ClientEngine, info: AuthInfo, options: CallOptio
     encodeRequestFrame(authOperation.code, AuthPacket, { type: 0, ...info }, engine.requestBytesMax);
     if (options.signal?.aborted === true) throw new CancelledError();
     let removeAbortListener = (): void => undefined;
-    const waiter: CallWaiter = {
+    const waiter: RequestPromiseCallbacks = {
       resolve: () => {
         removeAbortListener();
         resolve();

@@ -9,7 +9,7 @@ import { decodeUtf8, encodeUtf8 } from '../base/utf8.ts';
 import { ConnectionLostError, UsageError, WireError } from '../model/errors.ts';
 import { formatServer } from './connect-string.ts';
 import { DEFAULT_MAX_COMMAND_RESPONSE_BYTES } from './four-letter.ts';
-import { runOneShotRequest, type OneShotOptions } from './one-shot.ts';
+import { runOneShotRequest, type OneShotRequestOptions } from './one-shot.ts';
 import type { ServerAddress, Transport } from './transport.ts';
 
 /**
@@ -26,7 +26,7 @@ export function sendAdminServerCommand(
   clock: Clock,
   address: ServerAddress,
   command: string,
-  options: OneShotOptions,
+  options: OneShotRequestOptions,
 ): Promise<string> {
   if (!/^[a-z_]+$/.test(command))
     return Promise.reject(new UsageError('BadWord', `'${command}' is no command of an AdminServer`));

@@ -9,26 +9,26 @@ import { encodeFrame, framePart } from '../wire/framing.ts';
 import { AUTH_OPERATION as authOperation } from '../wire/operations/session.ts';
 import { AuthPacket, RequestHeader, ReservedXid } from '../wire/records/headers.ts';
 import type { AuthInfo } from './api.ts';
-import type { CallWaiter } from './call.ts';
+import type { RequestPromiseCallbacks } from './call.ts';
 import { FifoQueue } from './fifo.ts';
 
 export interface AuthEntry {
   readonly info: AuthInfo;
   readonly frame: Uint8Array;
-  readonly waiters: Set<CallWaiter>;
+  readonly waiters: Set<RequestPromiseCallbacks>;
   /** Whether the credential has been sent at least once. */
   sent: boolean;
 }
 
 /** A credential that has been sent and is waiting for the server's reply. */
-export interface SentAuth {
+export interface OutstandingAuthRequest {
   readonly entry: AuthEntry;
   readonly sentAtMs: number;
 }
 
-export class AuthList {
+export class SessionCredentialList {
   readonly #entries: AuthEntry[] = [];
-  readonly #sent = new FifoQueue<SentAuth>();
+  readonly #sent = new FifoQueue<OutstandingAuthRequest>();
 
   /** Stores a credential. Adding a duplicate returns the existing entry. */
   add(info: AuthInfo): AuthEntry {
@@ -62,7 +62,7 @@ export class AuthList {
    *
    * @throws WireError if no auth reply is expected.
    */
-  takeAcknowledged(): SentAuth {
+  takeAcknowledged(): OutstandingAuthRequest {
     const sent = this.#sent.shift();
     if (sent === undefined) throw new WireError('a reply to credentials that were not sent');
     return sent;

@@ -37,8 +37,8 @@ import {
 import { CLOSE_SESSION_OPERATION } from '../wire/operations/session.ts';
 import { StatRecord } from '../wire/records/shared.ts';
 import type { MultiResult, ReplyInfo, WithStat } from './api.ts';
-import type { ClientCall, CallKind } from './call.ts';
-import { resultsWithoutChroot, withoutChroot } from './chroot.ts';
+import type { ClientCall, RequestDefinition } from './call.ts';
+import { removeChrootFromResults, withoutChroot } from './chroot.ts';
 import { MultiError } from './multi-error.ts';
 
 type CreateResult = WithStat & { readonly path: string };
@@ -62,22 +62,22 @@ export const REQUIRED_FEATURE_BY_OPCODE: Readonly<Partial<Record<number, Feature
 };
 
 /** Defines a request whose reply body is decoded with the operation's response codec. */
-function defineCallKind<Req, Res, Out>(
+function defineRequest<Req, Res, Out>(
   operation: WireOperation<Req, Res>,
   finish: (response: Res, call: ClientCall, reply: ReplyInfo) => Out,
   recover?: (err: number, call: ClientCall, reply: ReplyInfo) => Out | undefined,
-): CallKind<Out, Req> {
+): RequestDefinition<Out, Req> {
   const { response } = operation;
   invariant(response !== null, `${operation.name} has no body to read`);
-  return defineRawCallKind(operation, (reader, call, reply) => finish(response.read(reader), call, reply), recover);
+  return defineRawRequest(operation, (reader, call, reply) => finish(response.read(reader), call, reply), recover);
 }
 
 /** Defines a request whose `finish` function decodes the reply body itself, or ignores the body. */
-function defineRawCallKind<Req, Out>(
+function defineRawRequest<Req, Out>(
   { name, code, request }: WireOperation<Req>,
-  finish: CallKind<Out>['finish'],
-  recover?: CallKind<Out>['recover'],
-): CallKind<Out, Req> {
+  finish: RequestDefinition<Out>['finish'],
+  recover?: RequestDefinition<Out>['recover'],
+): RequestDefinition<Out, Req> {
   const feature = REQUIRED_FEATURE_BY_OPCODE[code];
   const base = { name, code, request, finish, features: feature === undefined ? [] : [feature] };
   return recover === undefined ? base : { ...base, recover };
@@ -97,51 +97,51 @@ const toCreateResult = ({ path, stat }: Create2Response, call: ClientCall, reply
   stat,
   reply,
 });
-export const CREATE_CALL = defineCallKind(CREATE2_OPERATION, toCreateResult);
-export const CREATE_WITHOUT_STAT_CALL = defineCallKind(CREATE_OPERATION, ({ path }, call, reply) => ({
+export const CREATE_REQUEST_DEFINITION = defineRequest(CREATE2_OPERATION, toCreateResult);
+export const CREATE_WITHOUT_STAT_REQUEST_DEFINITION = defineRequest(CREATE_OPERATION, ({ path }, call, reply) => ({
   path: withoutChroot(call.chroot, path),
   stat: null,
   reply,
 }));
-export const CREATE_CONTAINER_CALL = defineCallKind(CREATE_CONTAINER_OPERATION, toCreateResult);
-export const CREATE_TTL_CALL = defineCallKind(CREATE_TTL_OPERATION, toCreateResult);
-export const DELETE_CALL = defineRawCallKind(DELETE_OPERATION, ignoreBody);
+export const CREATE_CONTAINER_REQUEST_DEFINITION = defineRequest(CREATE_CONTAINER_OPERATION, toCreateResult);
+export const CREATE_TTL_REQUEST_DEFINITION = defineRequest(CREATE_TTL_OPERATION, toCreateResult);
+export const DELETE_REQUEST_DEFINITION = defineRawRequest(DELETE_OPERATION, ignoreBody);
 
-export const EXISTS_CALL = defineCallKind(
+export const EXISTS_REQUEST_DEFINITION = defineRequest(
   EXISTS_OPERATION,
   ({ stat }, _call, reply): { readonly stat: Stat | null; readonly reply: ReplyInfo } => ({ stat, reply }),
   (err, _call, reply) => (err === ErrorCode.NoNode ? { stat: null, reply } : undefined),
 );
 
-export const GET_DATA_CALL = defineCallKind(GET_DATA_OPERATION, ({ data, stat }, _call, reply): DataResult => ({
+export const GET_DATA_REQUEST_DEFINITION = defineRequest(GET_DATA_OPERATION, ({ data, stat }, _call, reply): DataResult => ({
   data: copyBytes(data),
   stat,
   reply,
 }));
-export const RECONFIG_CALL = defineCallKind(RECONFIG_OPERATION, ({ data, stat }, _call, reply): DataResult => ({
+export const RECONFIG_REQUEST_DEFINITION = defineRequest(RECONFIG_OPERATION, ({ data, stat }, _call, reply): DataResult => ({
   data: copyBytes(data),
   stat,
   reply,
 }));
-export const SET_DATA_CALL = defineCallKind(SET_DATA_OPERATION, withStat);
-export const SET_ACL_CALL = defineCallKind(SET_ACL_OPERATION, withStat);
+export const SET_DATA_REQUEST_DEFINITION = defineRequest(SET_DATA_OPERATION, withStat);
+export const SET_ACL_REQUEST_DEFINITION = defineRequest(SET_ACL_OPERATION, withStat);
 /**
  * ClickHouse Keeper reports the open ACL as an empty list. No server accepts an empty ACL in a write, so it is replaced
  * with OPEN_ACL.
  */
-export const GET_ACL_CALL = defineCallKind(GET_ACL_OPERATION, ({ acl, stat }, _call, reply) => ({
+export const GET_ACL_REQUEST_DEFINITION = defineRequest(GET_ACL_OPERATION, ({ acl, stat }, _call, reply) => ({
   acl: acl.length === 0 ? OPEN_ACL : acl,
   stat,
   reply,
 }));
-export const GET_CHILDREN_CALL = defineCallKind(GET_CHILDREN2_OPERATION, ({ children, stat }, _call, reply) => ({
+export const GET_CHILDREN_REQUEST_DEFINITION = defineRequest(GET_CHILDREN2_OPERATION, ({ children, stat }, _call, reply) => ({
   children,
   stat,
   reply,
 }));
 
 /** Validates the lengths of the child names, but does not decode them or allocate strings. */
-export const GET_CHILDREN_RAW_CALL = defineRawCallKind(GET_CHILDREN2_OPERATION, (reader, _call, reply) => {
+export const GET_CHILDREN_RAW_REQUEST_DEFINITION = defineRawRequest(GET_CHILDREN2_OPERATION, (reader, _call, reply) => {
   const start = reader.offset;
   const count = reader.count(4) ?? 0;
   for (let i = 0; i < count; i++) {
@@ -154,35 +154,35 @@ export const GET_CHILDREN_RAW_CALL = defineRawCallKind(GET_CHILDREN2_OPERATION, 
   return { names, count, stat: StatRecord.read(reader), reply };
 });
 
-export const SYNC_CALL = defineCallKind(SYNC_OPERATION, (_path, _call, reply) => reply);
+export const SYNC_REQUEST_DEFINITION = defineRequest(SYNC_OPERATION, (_path, _call, reply) => reply);
 
-export const MULTI_CALL = defineCallKind(MULTI_OPERATION, (results, call, reply): MultiCallResult => {
+export const MULTI_REQUEST_DEFINITION = defineRequest(MULTI_OPERATION, (results, call, reply): MultiCallResult => {
   const failedIndex = results.findIndex((result) => result.type === OpCode.error && result.err !== ErrorCode.Ok);
   const failed = results[failedIndex];
   if (failed?.type === OpCode.error) {
     const path = call.partPaths?.[failedIndex] ?? null;
-    throw new MultiError(failed.err, path, resultsWithoutChroot(call.chroot, results), failedIndex);
+    throw new MultiError(failed.err, path, removeChrootFromResults(call.chroot, results), failedIndex);
   }
-  return { results: resultsWithoutChroot(call.chroot, results), reply };
+  return { results: removeChrootFromResults(call.chroot, results), reply };
 });
 
-export const MULTI_READ_CALL = defineCallKind(MULTI_READ_OPERATION, (results, _call, reply): MultiCallResult => ({
+export const MULTI_READ_REQUEST_DEFINITION = defineRequest(MULTI_READ_OPERATION, (results, _call, reply): MultiCallResult => ({
   results: results.map((each) => (each.type === OpCode.getData ? { ...each, data: copyBytes(each.data) } : each)),
   reply,
 }));
 
-export const ADD_WATCH_CALL = defineRawCallKind(ADD_WATCH_OPERATION, ignoreBody);
-export const CHECK_WATCHES_CALL = defineRawCallKind(CHECK_WATCHES_OPERATION, ignoreBody);
-export const REMOVE_WATCHES_CALL = defineRawCallKind(REMOVE_WATCHES_OPERATION, ignoreBody);
-export const SET_WATCHES_CALL = defineRawCallKind(SET_WATCHES_OPERATION, ignoreBody);
-export const SET_WATCHES2_CALL = defineRawCallKind(SET_WATCHES2_OPERATION, ignoreBody);
-export const CLOSE_SESSION_CALL = defineRawCallKind(CLOSE_SESSION_OPERATION, (_reader, _call, reply) => reply);
+export const ADD_WATCH_REQUEST_DEFINITION = defineRawRequest(ADD_WATCH_OPERATION, ignoreBody);
+export const CHECK_WATCHES_REQUEST_DEFINITION = defineRawRequest(CHECK_WATCHES_OPERATION, ignoreBody);
+export const REMOVE_WATCHES_REQUEST_DEFINITION = defineRawRequest(REMOVE_WATCHES_OPERATION, ignoreBody);
+export const SET_WATCHES_REQUEST_DEFINITION = defineRawRequest(SET_WATCHES_OPERATION, ignoreBody);
+export const SET_WATCHES2_REQUEST_DEFINITION = defineRawRequest(SET_WATCHES2_OPERATION, ignoreBody);
+export const CLOSE_SESSION_REQUEST_DEFINITION = defineRawRequest(CLOSE_SESSION_OPERATION, (_reader, _call, reply) => reply);
 
-export const GET_EPHEMERALS_CALL = defineCallKind(GET_EPHEMERALS_OPERATION, ({ ephemerals }, call) =>
+export const GET_EPHEMERALS_REQUEST_DEFINITION = defineRequest(GET_EPHEMERALS_OPERATION, ({ ephemerals }, call) =>
   ephemerals.map((path) => withoutChroot(call.chroot, path)),
 );
-export const GET_ALL_CHILDREN_NUMBER_CALL = defineCallKind(
+export const GET_ALL_CHILDREN_NUMBER_REQUEST_DEFINITION = defineRequest(
   GET_ALL_CHILDREN_NUMBER_OPERATION,
   ({ totalNumber }) => totalNumber,
 );
-export const WHO_AM_I_CALL = defineCallKind(WHO_AM_I_OPERATION, ({ clientInfo }) => clientInfo);
+export const WHO_AM_I_REQUEST_DEFINITION = defineRequest(WHO_AM_I_OPERATION, ({ clientInfo }) => clientInfo);

@@ -12,7 +12,7 @@ import type { WatchKind } from './zk-watch-manager.ts';
  * Describes an operation and how its reply is converted to a result. All calls of an operation share this object, so a
  * request allocates no closures.
  */
-export interface CallKind<Out, Req = unknown> extends Pick<WireOperation, 'name' | 'code'> {
+export interface RequestDefinition<Out, Req = unknown> extends Pick<WireOperation, 'name' | 'code'> {
   /** The encoder of the request body, or null if the request has no body. */
   readonly request: Pick<JuteCodec<Req>, 'write'> | null;
   /** The server features that the operation requires. It is absent if every server supports the operation. */
@@ -29,19 +29,19 @@ export interface CallKind<Out, Req = unknown> extends Pick<WireOperation, 'name'
 }
 
 /** The watch to register when the request succeeds. */
-export interface CallWatch {
+export interface PendingWatchRegistration {
   readonly kind: WatchKind;
   readonly watcher: Watcher;
 }
 
 /** The promise callbacks of the caller that waits for a request. */
-export interface CallWaiter {
+export interface RequestPromiseCallbacks {
   resolve(value: unknown): void;
   reject(error: ZooError): void;
 }
 
 export interface ClientCallInit {
-  readonly kind: CallKind<unknown>;
+  readonly kind: RequestDefinition<unknown>;
   /** The path as the caller passed it, for error messages and the command log. */
   readonly path: string | null;
   /** The path including the chroot. */
@@ -49,7 +49,7 @@ export interface ClientCallInit {
   readonly chroot: string;
   /** The complete request frame. Its xid is filled in when the request is sent. */
   readonly frame: Uint8Array;
-  readonly watch: CallWatch | null;
+  readonly watch: PendingWatchRegistration | null;
   /** The paths of the operations in a multi, as the caller passed them. */
   readonly partPaths?: readonly string[];
   /** The features that this request requires in addition to those of its operation. */
@@ -62,12 +62,12 @@ const OPCODE_OFFSET = 8;
 const NO_FEATURES: readonly Feature[] = [];
 
 export class ClientCall {
-  kind: CallKind<unknown>;
+  kind: RequestDefinition<unknown>;
   readonly features: readonly Feature[];
   readonly path: string | null;
   readonly serverPath: string;
   readonly chroot: string;
-  readonly watch: CallWatch | null;
+  readonly watch: PendingWatchRegistration | null;
   readonly partPaths: readonly string[] | null;
   frame: Uint8Array | null;
   readonly bytesOut: number;
@@ -75,11 +75,11 @@ export class ClientCall {
   xid = 0;
   sentAtMs = 0;
   /** The waiting caller, or null once the call is settled. */
-  waiter: CallWaiter | null;
+  waiter: RequestPromiseCallbacks | null;
   /** Removes the listener from the caller's abort signal. */
   removeAbortListener: (() => void) | null = null;
 
-  constructor(init: ClientCallInit, waiter: CallWaiter) {
+  constructor(init: ClientCallInit, waiter: RequestPromiseCallbacks) {
     this.kind = init.kind;
     const { features = NO_FEATURES } = init.kind;
     this.features = init.features === undefined ? features : [...features, ...init.features];
@@ -98,7 +98,7 @@ export class ClientCall {
   }
 
   /** Changes the operation of an unsent request. Both operations must use the same request record. */
-  replaceKind(kind: CallKind<unknown>): void {
+  replaceKind(kind: RequestDefinition<unknown>): void {
     const frame = this.frame as Uint8Array;
     new DataView(frame.buffer, frame.byteOffset).setInt32(OPCODE_OFFSET, kind.code);
     this.kind = kind;
@@ -125,7 +125,7 @@ export class ClientCall {
     this.#settle()?.reject(error);
   }
 
-  #settle(): CallWaiter | null {
+  #settle(): RequestPromiseCallbacks | null {
     const waiter = this.waiter;
     this.waiter = null;
     this.removeAbortListener?.();

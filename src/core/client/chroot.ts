@@ -23,13 +23,13 @@ export function withoutChroot(chroot: string, path: string): string {
 }
 
 /** Adds the chroot to the path of every operation in a multi. */
-export function opsWithChroot<Op extends MultiOp | MultiReadOp>(chroot: string, ops: readonly Op[]): readonly Op[] {
+export function addChrootToOps<Op extends MultiOp | MultiReadOp>(chroot: string, ops: readonly Op[]): readonly Op[] {
   if (chroot === '') return ops;
   return ops.map((op) => ({ ...op, request: { ...op.request, path: withChroot(chroot, op.request.path) } }));
 }
 
 /** Removes the chroot from the paths in the results of a multi. */
-export function resultsWithoutChroot(chroot: string, results: readonly MultiResult[]): readonly MultiResult[] {
+export function removeChrootFromResults(chroot: string, results: readonly MultiResult[]): readonly MultiResult[] {
   if (chroot === '') return results;
   return results.map((result) =>
     result.type === OpCode.create || result.type === OpCode.create2

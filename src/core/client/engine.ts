@@ -20,7 +20,7 @@ import { PING_OPERATION } from '../wire/operations/session.ts';
 import { ConnectRequest } from '../wire/records/connect.ts';
 import { RequestHeader, ReservedXid } from '../wire/records/headers.ts';
 import type { AuthInfo, CallOptions, ClientOptions } from './api.ts';
-import type { ClientCall, CallWaiter } from './call.ts';
+import type { ClientCall, RequestPromiseCallbacks } from './call.ts';
 import type { ParsedConnectString } from '../model/connect-string.ts';
 import { formatServer } from './connect-string.ts';
 import { EventDispatcher } from './event-dispatcher.ts';
@@ -64,16 +64,16 @@ export class ClientEngine {
   readonly requestBytesMax: number;
   readonly #clock: Clock;
   readonly #transport: ClientOptions['transport'];
-  readonly #search: WritableServerFinder;
+  readonly #writableFinder: WritableServerFinder;
   /** The callers that wait for a connection, and the callers that wait for the client to end. */
   readonly #ready = new WaiterSet();
   readonly #ended = new WaiterSet();
-  readonly #logins: SaslAuthenticator | null;
+  readonly #sasl: SaslAuthenticator | null;
   readonly #timer: SessionTimer;
   readonly #flusher: FlushScheduler;
   readonly #gate: FeatureGate;
   readonly #renewal: WatchRenewalDeps;
-  #link: FramedConnection | null = null;
+  #connection: FramedConnection | null = null;
   #closing = false;
   #failure: ZooError | null = null;
   #endReason = '';
@@ -84,7 +84,7 @@ export class ClientEngine {
     this.#transport = options.transport;
     this.deliveries = new EventDispatcher(logger);
     this.announcer = new ClientStatePublisher(this.#clock, logger, this.deliveries);
-    this.#logins =
+    this.#sasl =
       options.sasl === undefined
         ? null
         : new SaslAuthenticator(
@@ -101,7 +101,7 @@ export class ClientEngine {
         sessionTimeoutMs: options.sessionTimeoutMs ?? DEFAULT_SESSION_TIMEOUT_MS,
         connectTimeoutMs: options.connectTimeoutMs ?? null,
         canBeReadOnly: options.canBeReadOnly ?? false,
-        logsIn: this.#logins !== null,
+        logsIn: this.#sasl !== null,
         loginExtraMs: options.sasl?.extraMs ?? 0,
         resume: options.session ?? null,
         random: options.random,
@@ -127,7 +127,7 @@ export class ClientEngine {
     this.#gate = new FeatureGate(this.exchange, this.identifier, () => this.#flush());
     this.#timer = new SessionTimer(this.#clock, () => this.#step({ kind: 'tick' }));
     this.#flusher = new FlushScheduler(this.exchange.pending, this.#clock, () => this.#flush());
-    this.#search = new WritableServerFinder(this.#transport, this.#clock, (server) => {
+    this.#writableFinder = new WritableServerFinder(this.#transport, this.#clock, (server) => {
       if (this.session.phase === 'connectedReadOnly') this.#step({ kind: 'leaveReadOnly', to: server });
     });
     for (const info of options.auth ?? []) this.exchange.auth.add(info);
@@ -163,7 +163,7 @@ export class ClientEngine {
   }
 
   /** Sends a credential now and on every new connection. */
-  addAuth(info: AuthInfo, waiter: CallWaiter): void {
+  addAuth(info: AuthInfo, waiter: RequestPromiseCallbacks): void {
     if (this.#closing || isFinalPhase(this.session.phase)) {
       waiter.reject(this.#endError());
       return;
@@ -175,7 +175,7 @@ export class ClientEngine {
   }
 
   /** Cancels a caller's wait for addAuth. The credential is kept if it has been sent, and discarded otherwise. */
-  cancelAuth(waiter: CallWaiter): void {
+  cancelAuth(waiter: RequestPromiseCallbacks): void {
     const entry = this.exchange.auth.entries.find((each) => each.waiters.has(waiter));
     if (entry === undefined) return;
     entry.waiters.delete(waiter);
@@ -186,7 +186,7 @@ export class ClientEngine {
   /** Replaces the server list (ZooKeeper.updateServerList). */
   updateServers(servers: readonly ServerAddress[]): void {
     this.#step({ kind: 'servers', servers });
-    if (this.session.phase === 'connectedReadOnly') this.#search.start(this.session.servers);
+    if (this.session.phase === 'connectedReadOnly') this.#writableFinder.start(this.session.servers);
     this.#switchServerIfIdle();
   }
 
@@ -257,7 +257,7 @@ export class ClientEngine {
   }
 
   #connect(server: ServerAddress): void {
-    const link = new FramedConnection(this.#transport, server, {
+    const connection = new FramedConnection(this.#transport, server, {
       onOpen: () => this.#step({ kind: 'opened' }),
       onTunnelWait: (waits) => this.#step({ kind: 'wayWaits', waits }),
       onChunkStart: () => {
@@ -265,30 +265,30 @@ export class ClientEngine {
         this.session.markReceived(nowMs);
         this.exchange.markReceiveTime(nowMs);
       },
-      onFrame: (payload) => this.#onFrame(link, payload),
+      onFrame: (payload) => this.#onFrame(connection, payload),
       onChunkEnd: () => {
         this.#flusher.flushOrDelay();
         this.#switchServerIfIdle();
       },
       onClosed: (reason) => this.handleConnectionLoss(reason),
     });
-    this.#link = link;
+    this.#connection = connection;
   }
 
-  #onFrame(link: FramedConnection, payload: Uint8Array): void {
+  #onFrame(connection: FramedConnection, payload: Uint8Array): void {
     if (this.session.phase === 'greeting') {
       const handshake = readHandshake(payload);
       if (handshake.kind === 'refused') {
-        this.handleConnectionLoss(`${formatServer(link.server)}: ${handshake.reason}`);
+        this.handleConnectionLoss(`${formatServer(connection.server)}: ${handshake.reason}`);
         return;
       }
-      link.markHandshakeDone();
-      this.identifier.begin(link.server, handshake.product);
+      connection.markHandshakeDone();
+      this.identifier.begin(connection.server, handshake.product);
       this.#step({ kind: 'welcomed', response: handshake.response });
     } else if (this.session.phase === 'loggingIn') {
-      this.#logins?.receive(payload);
+      this.#sasl?.receive(payload);
     } else if (this.exchange.receive(payload) === 'authRefused') {
-      this.#step({ kind: 'authRefused', reason: `${formatServer(link.server)} refused the credentials` });
+      this.#step({ kind: 'authRefused', reason: `${formatServer(connection.server)} refused the credentials` });
     }
   }
 
@@ -296,7 +296,7 @@ export class ClientEngine {
     if (this.identifier.capabilities.features.sasl === 'no') {
       this.#step({ kind: 'authRefused', reason: 'ClickHouse Keeper does not support SASL authentication' });
     } else {
-      this.#logins?.begin((this.#link as FramedConnection).server, this.session.servers.length);
+      this.#sasl?.begin((this.#connection as FramedConnection).server, this.session.servers.length);
     }
   }
 
@@ -307,11 +307,11 @@ export class ClientEngine {
 
   /** Restores the session: credentials first (watches need them), then watches, so events precede replies. */
   #attach(): void {
-    const link = this.#link as FramedConnection;
-    this.exchange.attach(link.server, (bytes) => link.write(bytes));
+    const connection = this.#connection as FramedConnection;
+    this.exchange.attach(connection.server, (bytes) => connection.write(bytes));
     for (const entry of this.exchange.auth.entries) this.exchange.sendAuth(entry);
     for (const call of renewWatches(this.#renewal, this.identifier.hasOldPeer)) this.submit(call, undefined);
-    if (this.session.phase === 'connectedReadOnly') this.#search.start(this.session.servers);
+    if (this.session.phase === 'connectedReadOnly') this.#writableFinder.start(this.session.servers);
     this.#ready.resolveAll();
     this.#flush();
   }
@@ -319,7 +319,7 @@ export class ClientEngine {
   /** Leaves a server that is no longer in the list, once no requests are pending. Apache's client does not wait. */
   #switchServerIfIdle(): void {
     const { inFlight, queued } = this.exchange.pending;
-    if (this.session.leaves && isConnectedPhase(this.session.phase) && inFlight + queued === 0)
+    if (this.session.mustSwitchServer && isConnectedPhase(this.session.phase) && inFlight + queued === 0)
       this.#step({ kind: 'idle' });
   }
 
@@ -333,13 +333,13 @@ export class ClientEngine {
   }
 
   #disconnect(): void {
-    this.#logins?.stop();
-    this.#search.stop();
+    this.#sasl?.stop();
+    this.#writableFinder.stop();
     this.identifier.stop();
     this.#flusher.stop();
     this.exchange.detach();
-    this.#link?.close();
-    this.#link = null;
+    this.#connection?.close();
+    this.#connection = null;
   }
 
   #rejectPending(lost: { readonly reason: string; readonly unsent: boolean }): void {
@@ -373,7 +373,7 @@ export class ClientEngine {
   }
 
   #write(bytes: Uint8Array): void {
-    this.#link?.write(bytes);
+    this.#connection?.write(bytes);
     this.session.markSent(this.#clock.monotonicMs());
   }
 

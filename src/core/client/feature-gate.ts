@@ -6,7 +6,7 @@
 import { UnsupportedError } from '../model/capabilities.ts';
 import { KeeperError, ZooError } from '../model/errors.ts';
 import type { ClientCall } from './call.ts';
-import { CREATE_CALL, CREATE_WITHOUT_STAT_CALL } from './call-kinds.ts';
+import { CREATE_REQUEST_DEFINITION, CREATE_WITHOUT_STAT_REQUEST_DEFINITION } from './call-kinds.ts';
 import type { RequestPipeline } from './request-pipeline.ts';
 import type { ServerIdentifier } from './server-identifier.ts';
 
@@ -42,8 +42,8 @@ export class FeatureGate {
 
   readonly #admit = (call: ClientCall): boolean => {
     if (!call.features.every((feature) => this.#identifier.canDecide(feature))) return false;
-    if (call.kind === CREATE_CALL && this.#identifier.capabilities.features.create2 !== 'yes') {
-      call.replaceKind(CREATE_WITHOUT_STAT_CALL);
+    if (call.kind === CREATE_REQUEST_DEFINITION && this.#identifier.capabilities.features.create2 !== 'yes') {
+      call.replaceKind(CREATE_WITHOUT_STAT_REQUEST_DEFINITION);
     }
     return this.#findMissing(call) === undefined;
   };
@@ -54,7 +54,7 @@ export class FeatureGate {
    */
   #findMissing(call: ClientCall) {
     const { features } = this.#identifier.capabilities;
-    const hasFallback = call.kind === CREATE_CALL || call.kind === CREATE_WITHOUT_STAT_CALL;
+    const hasFallback = call.kind === CREATE_REQUEST_DEFINITION || call.kind === CREATE_WITHOUT_STAT_REQUEST_DEFINITION;
     return call.features.find((feature) => features[feature] === 'no' && !(hasFallback && feature === 'create2'));
   }
 

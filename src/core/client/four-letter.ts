@@ -5,7 +5,7 @@ import type { Clock } from '../base/clock.ts';
 import { decodeUtf8, encodeUtf8 } from '../base/utf8.ts';
 import { ConnectionLostError, UsageError, WireError } from '../model/errors.ts';
 import { formatServer } from './connect-string.ts';
-import { runOneShotRequest, type OneShotOptions } from './one-shot.ts';
+import { runOneShotRequest, type OneShotRequestOptions } from './one-shot.ts';
 import type { ServerAddress, Transport } from './transport.ts';
 
 const DEFAULT_TIMEOUT_MS = 3_000;
@@ -15,7 +15,7 @@ const DEFAULT_TIMEOUT_MS = 3_000;
  */
 export const DEFAULT_MAX_COMMAND_RESPONSE_BYTES = 8 * 1024 * 1024;
 
-export interface FourLetterOptions extends Partial<OneShotOptions> {
+export interface FourLetterOptions extends Partial<OneShotRequestOptions> {
   /** The maximum size of the response. A longer response is rejected. */
   readonly bytesMax?: number | undefined;
 }

@@ -4,8 +4,8 @@ import type { Logger } from '../base/logger.ts';
 import { isKeeperError } from '../model/errors.ts';
 import { KeeperState } from '../model/watch.ts';
 import type { SetWatches2Request } from '../wire/operations/watches.ts';
-import { ClientCall, type CallKind, type CallWaiter } from './call.ts';
-import { CLOSE_SESSION_CALL, GET_DATA_CALL, SET_WATCHES_CALL, SET_WATCHES2_CALL } from './call-kinds.ts';
+import { ClientCall, type RequestDefinition, type RequestPromiseCallbacks } from './call.ts';
+import { CLOSE_SESSION_REQUEST_DEFINITION, GET_DATA_REQUEST_DEFINITION, SET_WATCHES_REQUEST_DEFINITION, SET_WATCHES2_REQUEST_DEFINITION } from './call-kinds.ts';
 import type { RequestPipeline } from './request-pipeline.ts';
 import { encodeRequestFrame } from './request-frame.ts';
 import { MAX_SET_WATCHES_BYTES, buildWatchRenewalBatches } from './watch-renewal.ts';
@@ -22,17 +22,17 @@ export interface WatchRenewalDeps {
  * servers before 3.6 do not support it.
  */
 export function createWatchRenewalCalls(
-  { exchange, requestBytesMax, logger }: WatchRenewalDeps,
+  { exchange: pipeline, requestBytesMax, logger }: WatchRenewalDeps,
   watches: WatchedPaths,
 ): ClientCall[] {
   const maxBytes = Math.min(MAX_SET_WATCHES_BYTES, requestBytesMax - 64);
-  return buildWatchRenewalBatches(watches, exchange.lastZxid, maxBytes).map(({ persistent, request }) => {
-    const kind: CallKind<unknown, SetWatches2Request> = persistent ? SET_WATCHES2_CALL : SET_WATCHES_CALL;
+  return buildWatchRenewalBatches(watches, pipeline.lastZxid, maxBytes).map(({ persistent, request }) => {
+    const kind: RequestDefinition<unknown, SetWatches2Request> = persistent ? SET_WATCHES2_REQUEST_DEFINITION : SET_WATCHES_REQUEST_DEFINITION;
     return createInternalCall(kind, encodeRequestFrame(kind.code, kind.request, request, Infinity), {
       resolve: () => undefined,
       reject(error) {
         logger.log('warn', 'watches could not be registered again', { error: error.message });
-        if (isKeeperError(error, 'Unimplemented')) exchange.endPersistentWatches(KeeperState.SyncConnected);
+        if (isKeeperError(error, 'Unimplemented')) pipeline.endPersistentWatches(KeeperState.SyncConnected);
       },
     });
   });
@@ -57,11 +57,11 @@ export function renewWatches(deps: WatchRenewalDeps, mayBeOldServer: boolean): C
 }
 
 /** Reads a znode by its server path, ignoring the chroot. The request bypasses the queue. */
-export function readSystemZnode(exchange: RequestPipeline, path: string): Promise<Uint8Array | null> {
+export function readSystemZnode(pipeline: RequestPipeline, path: string): Promise<Uint8Array | null> {
   return new Promise((resolve, reject) => {
-    const frame = encodeRequestFrame(GET_DATA_CALL.code, GET_DATA_CALL.request, { path, watch: false }, Infinity);
+    const frame = encodeRequestFrame(GET_DATA_REQUEST_DEFINITION.code, GET_DATA_REQUEST_DEFINITION.request, { path, watch: false }, Infinity);
     const waiter = { resolve: (value: unknown) => resolve((value as { data: Uint8Array | null }).data), reject };
-    exchange.sendNow(createInternalCall(GET_DATA_CALL, frame, waiter, path));
+    pipeline.sendNow(createInternalCall(GET_DATA_REQUEST_DEFINITION, frame, waiter, path));
   });
 }
 
@@ -71,14 +71,14 @@ export function readSystemZnode(exchange: RequestPipeline, path: string): Promis
  * @param onClosed Called when the server confirms that the session is closed.
  */
 export function createCloseSessionCall(onClosed: () => void): ClientCall {
-  const frame = encodeRequestFrame(CLOSE_SESSION_CALL.code, null, null, Infinity);
-  return createInternalCall(CLOSE_SESSION_CALL, frame, { resolve: onClosed, reject: () => undefined });
+  const frame = encodeRequestFrame(CLOSE_SESSION_REQUEST_DEFINITION.code, null, null, Infinity);
+  return createInternalCall(CLOSE_SESSION_REQUEST_DEFINITION, frame, { resolve: onClosed, reject: () => undefined });
 }
 
 function createInternalCall(
-  kind: CallKind<unknown>,
+  kind: RequestDefinition<unknown>,
   frame: Uint8Array,
-  waiter: CallWaiter,
+  waiter: RequestPromiseCallbacks,
   path: string | null = null,
 ): ClientCall {
   return new ClientCall({ kind, path, serverPath: path ?? '', chroot: '', frame, watch: null }, waiter);

@@ -6,21 +6,21 @@ import { CancelledError, ConnectionLostError, type ZooError } from '../model/err
 import { formatServer } from './connect-string.ts';
 import type { Connection, ServerAddress, Transport } from './transport.ts';
 
-export interface OneShotOptions {
+export interface OneShotRequestOptions {
   /** The total timeout for connecting and receiving the response. Time spent waiting for a tunnel does not count. */
   readonly timeoutMs: number;
   readonly signal?: CancelSignal | undefined;
 }
 
 /** The event handlers of a one-shot request. The request ends with the first call to `succeed` or `fail`. */
-export interface OneShotHandlers {
+export interface OneShotRequestHandlers {
   opened?(): void;
   data?(chunk: Uint8Array): void;
   /** Called when the server closes the connection. If this handler is absent, the request fails at that point. */
   ended?(reason: string | null): void;
 }
 
-export interface OneShotControls<T> {
+export interface OneShotRequestControls<T> {
   readonly write: (bytes: Uint8Array) => void;
   readonly succeed: (value: T) => void;
   readonly fail: (error: ZooError) => void;
@@ -36,8 +36,8 @@ export function runOneShotRequest<T>(
   transport: Transport,
   clock: Clock,
   address: ServerAddress,
-  options: OneShotOptions,
-  createHandlers: (controls: OneShotControls<T>) => OneShotHandlers,
+  options: OneShotRequestOptions,
+  createHandlers: (controls: OneShotRequestControls<T>) => OneShotRequestHandlers,
 ): Promise<T> {
   const server = formatServer(address);
   return new Promise<T>((resolve, reject) => {

@@ -15,8 +15,8 @@ import { KeeperError } from '../model/errors.ts';
 import { EventType, WatcherType, type KeeperState } from '../model/watch.ts';
 import { KeeperState as State } from '../model/watch.ts';
 import type { CallOptions, WatchedEvent, Watcher } from './api.ts';
-import { ClientCall, type CallKind } from './call.ts';
-import { CHECK_WATCHES_CALL, REMOVE_WATCHES_CALL } from './call-kinds.ts';
+import { ClientCall, type RequestDefinition } from './call.ts';
+import { CHECK_WATCHES_REQUEST_DEFINITION, REMOVE_WATCHES_REQUEST_DEFINITION } from './call-kinds.ts';
 import { checkPath, createNoWatcherError } from './argument-checks.ts';
 import { withChroot } from './chroot.ts';
 import type { ClientEngine } from './engine.ts';
@@ -32,11 +32,11 @@ const REMOVAL_EVENT_TYPES: Readonly<Record<WatchKind, EventType>> = {
 };
 
 interface RemovalRequest {
-  readonly kind: CallKind<void, { readonly path: string; readonly type: WatcherType }>;
+  readonly kind: RequestDefinition<void, { readonly path: string; readonly type: WatcherType }>;
   readonly type: WatcherType;
 }
 
-const REMOVE_ALL: RemovalRequest = { kind: REMOVE_WATCHES_CALL, type: WatcherType.Any };
+const REMOVE_ALL: RemovalRequest = { kind: REMOVE_WATCHES_REQUEST_DEFINITION, type: WatcherType.Any };
 
 /**
  * Removes watchers in the client and on the server. Each removed watcher receives a removal event. With the `local`
@@ -115,8 +115,8 @@ function planRemovalRequests(
     ...(emptiedKinds.includes('persistent') ? [WatcherType.Persistent] : []),
     ...(emptiedKinds.includes('recursive') ? [WatcherType.PersistentRecursive] : []),
   ];
-  if (persistentTypes.length > 0) return persistentTypes.map((each) => ({ kind: REMOVE_WATCHES_CALL, type: each }));
-  return [{ kind: CHECK_WATCHES_CALL, type: type >= WatcherType.Persistent ? WatcherType.Any : type }];
+  if (persistentTypes.length > 0) return persistentTypes.map((each) => ({ kind: REMOVE_WATCHES_REQUEST_DEFINITION, type: each }));
+  return [{ kind: CHECK_WATCHES_REQUEST_DEFINITION, type: type >= WatcherType.Persistent ? WatcherType.Any : type }];
 }
 
 /**

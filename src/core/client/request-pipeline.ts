@@ -16,7 +16,7 @@ import { EventType, type KeeperState } from '../model/watch.ts';
 import { JuteReader } from '../wire/jute/jute-reader.ts';
 import { WatcherEvent, ReservedXid } from '../wire/records/headers.ts';
 import type { ReplyInfo, RequestRecord, WatchedEvent } from './api.ts';
-import { AuthList, type AuthEntry } from './auth-list.ts';
+import { SessionCredentialList, type AuthEntry } from './auth-list.ts';
 import type { ClientCall } from './call.ts';
 import { withoutChroot } from './chroot.ts';
 import type { EventDispatcher } from './event-dispatcher.ts';
@@ -37,13 +37,13 @@ export interface RequestPipelineOptions {
 }
 
 /** The effect of a received frame on the session. */
-export type FrameOutcome = 'nothing' | 'authRefused';
+export type ReceivedFrameOutcome = 'nothing' | 'authRefused';
 
 export class RequestPipeline {
   readonly requests = new Emitter<RequestRecord>();
   readonly watchEvents = new Emitter<WatchedEvent>();
   readonly watches = new ZkWatchManager();
-  readonly auth = new AuthList();
+  readonly auth = new SessionCredentialList();
   readonly pending: PendingCalls;
   readonly #options: RequestPipelineOptions;
   #send: ((bytes: Uint8Array) => void) | null = null;
@@ -132,7 +132,7 @@ export class RequestPipeline {
    *
    * @throws WireError if the frame is malformed or out of order.
    */
-  receive(payload: Uint8Array): FrameOutcome {
+  receive(payload: Uint8Array): ReceivedFrameOutcome {
     const reader = new JuteReader(payload);
     const xid = reader.int();
     const zxid = reader.long();
@@ -243,7 +243,7 @@ export class RequestPipeline {
     });
   }
 
-  #onAuthReply(err: number, bytes: number): FrameOutcome {
+  #onAuthReply(err: number, bytes: number): ReceivedFrameOutcome {
     const { entry, sentAtMs } = this.auth.takeAcknowledged();
     this.#recordAuth(entry, sentAtMs, bytes, err);
     const waiters = [...entry.waiters];

@@ -72,7 +72,7 @@ export interface ServerIdentifierDeps {
  * The probe results for one connection. Each connection has its own object, so a late result cannot affect the next
  * connection.
  */
-class Identification {
+class ConnectionProbeState {
   readonly server: ServerAddress | null;
   readonly running = new Map<Probe, Promise<void>>();
   readonly cancellers = new Set<() => void>();
@@ -96,7 +96,7 @@ class Identification {
 
 export class ServerIdentifier {
   readonly #deps: ServerIdentifierDeps;
-  #current: Identification;
+  #current: ConnectionProbeState;
   /**
    * The oldest version among the other ensemble members. It is cached across connections, so that an up-to-date
    * ensemble is queried only once.
@@ -105,7 +105,7 @@ export class ServerIdentifier {
 
   constructor(deps: ServerIdentifierDeps) {
     this.#deps = deps;
-    this.#current = new Identification(null, deps.knownServer ?? { product: 'zookeeper' });
+    this.#current = new ConnectionProbeState(null, deps.knownServer ?? { product: 'zookeeper' });
   }
 
   /** The capabilities of the connected server or, while disconnected, of the most recent server. */
@@ -126,7 +126,7 @@ export class ServerIdentifier {
   /** Discards the previous probe results, because a new connection may lead to a different or upgraded server. */
   begin(server: ServerAddress, product: ServerProduct): void {
     const peers = this.#peers === null || this.hasOldPeer ? {} : { oldestPeerVersion: this.#peers.oldestPeerVersion };
-    this.#current = new Identification(server, this.#deps.knownServer ?? { product, ...peers });
+    this.#current = new ConnectionProbeState(server, this.#deps.knownServer ?? { product, ...peers });
   }
 
   /** Cancels the running probes when the connection ends. */
@@ -169,7 +169,7 @@ export class ServerIdentifier {
     return this.capabilities;
   }
 
-  #run(target: Identification, probe: Probe): Promise<void> {
+  #run(target: ConnectionProbeState, probe: Probe): Promise<void> {
     if (target.ended) return Promise.resolve();
     const running =
       target.running.get(probe) ??
@@ -180,7 +180,7 @@ export class ServerIdentifier {
     return running;
   }
 
-  async #collect(target: Identification, probe: Probe): Promise<Partial<ServerProbeInfo>> {
+  async #collect(target: ConnectionProbeState, probe: Probe): Promise<Partial<ServerProbeInfo>> {
     if (probe === 'peers') return this.#queryPeers(target);
     if (probe === 'srvr') {
       const reply = await this.#querySrvr(target, target.server as ServerAddress, SRVR_TIMEOUT_MS);
@@ -198,7 +198,7 @@ export class ServerIdentifier {
     }
   }
 
-  async #queryPeers(target: Identification): Promise<Partial<ServerProbeInfo>> {
+  async #queryPeers(target: ConnectionProbeState): Promise<Partial<ServerProbeInfo>> {
     const own = formatServer(target.server as ServerAddress);
     const peers = this.#deps.listServers().filter((server) => formatServer(server) !== own);
     const replies = await Promise.all(
@@ -214,7 +214,7 @@ export class ServerIdentifier {
    * Returns the `srvr` output, or null if it did not arrive in time. The timeout includes any time spent waiting for a
    * tunnel.
    */
-  async #querySrvr(target: Identification, server: ServerAddress, timeoutMs: number): Promise<string | null> {
+  async #querySrvr(target: ConnectionProbeState, server: ServerAddress, timeoutMs: number): Promise<string | null> {
     const { transport, clock } = this.#deps;
     let cancel = (): void => undefined;
     const signal: CancelSignal = {

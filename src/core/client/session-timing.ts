@@ -47,7 +47,7 @@ export function getQueueTimeoutMs(timeoutMs: number): number {
  * Returns the time without contact after which a healthy ensemble has certainly expired the session. Servers round the
  * timeout up to a whole tick, and a tick is at most half of the timeout.
  */
-export function getCertainExpiryMs(timeoutMs: number): number {
+export function getGuaranteedSessionExpiryMs(timeoutMs: number): number {
   return timeoutMs * 2;
 }
 

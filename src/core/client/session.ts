@@ -22,7 +22,7 @@ import {
   getConnectTimeoutMs,
   getCloseTimeoutMs,
   getQueueTimeoutMs,
-  getCertainExpiryMs,
+  getGuaranteedSessionExpiryMs,
   STABLE_CONNECTION_MS,
   getPingIntervalMs,
   getReadTimeoutMs,
@@ -142,7 +142,7 @@ export class SessionStateMachine {
     return this.#hosts.servers;
   }
   /** Whether the session will switch to another server on the next `idle` input. */
-  get leaves(): boolean {
+  get mustSwitchServer(): boolean {
     return this.#mustSwitch;
   }
   get sessionId(): bigint {
@@ -188,7 +188,7 @@ export class SessionStateMachine {
         return this.#onHandshake(input.response, nowMs);
       case 'loggedIn':
         invariant(this.#phase === 'loggingIn', `a login ended while ${this.#phase}`);
-        return this.#serve(nowMs);
+        return this.#enterConnectedPhase(nowMs);
       case 'lost':
         return this.#onLoss(input.reason, nowMs, false);
       case 'leaveReadOnly':
@@ -265,20 +265,20 @@ export class SessionStateMachine {
       return this.#end('expired', 'the server has given another session in its place');
     if (this.#isProbing) {
       // This probe has renewed the session. Do not probe again until the session has had time to expire.
-      this.#nextProbeAtMs = nowMs + getCertainExpiryMs(this.#timeoutMs);
+      this.#nextProbeAtMs = nowMs + getGuaranteedSessionExpiryMs(this.#timeoutMs);
       return this.#onLoss('a server that has the session may be behind what this client has seen', nowMs, true);
     }
     this.#readOnly = response.readOnly === true;
     this.#sessionId = response.sessionId;
     this.#password = (response.password ?? new Uint8Array(SESSION_PASSWORD_BYTES)).slice();
     this.#timeoutMs = response.timeoutMs;
-    if (!this.#settings.logsIn) return this.#serve(nowMs);
+    if (!this.#settings.logsIn) return this.#enterConnectedPhase(nowMs);
     this.#setPhase('loggingIn');
     this.#phaseUntilMs = nowMs + this.#attemptMs() + (this.#settings.loginExtraMs ?? 0);
     return { login: true };
   }
 
-  #serve(nowMs: number): SessionEffects {
+  #enterConnectedPhase(nowMs: number): SessionEffects {
     // Confirm the session only after the login, because the server may close a session whose login has failed.
     this.#confirmed ||= !this.#readOnly;
     this.#connectedAtMs = nowMs;
@@ -296,7 +296,7 @@ export class SessionStateMachine {
     if (wasServing && nowMs - this.#connectedAtMs >= STABLE_CONNECTION_MS) this.#hosts.resetBackoff();
     if (wasServing) {
       this.#waitsSinceMs = nowMs;
-      this.#nextProbeAtMs = nowMs + getCertainExpiryMs(this.#timeoutMs);
+      this.#nextProbeAtMs = nowMs + getGuaranteedSessionExpiryMs(this.#timeoutMs);
     }
     this.#isProbing = !drop && this.#shouldProbe(nowMs);
     this.#mustSwitch = false;

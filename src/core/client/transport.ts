@@ -14,7 +14,7 @@ export interface Connection {
  * A progress report from establishing a connection. Layers report in the order listed here, and layers that the route
  * does not use are skipped.
  */
-export type RouteStep =
+export type ConnectProgressStep =
   /**
    * The tunnel (SSH or kubectl) has made progress. `waits` is set while it waits for a login or a user prompt, which
    * has its own timeout. The caller's timeout restarts at the next step.
@@ -27,15 +27,15 @@ export type RouteStep =
   | { readonly layer: 'tls'; readonly report: TlsHandshakeReport };
 
 /** Identifies the layer at which a connection attempt failed, for callers that need more than an error message. */
-export interface RouteFailure {
-  readonly layer: RouteStep['layer'];
+export interface ConnectAttemptFailure {
+  readonly layer: ConnectProgressStep['layer'];
   readonly code: FailureCode;
   readonly report?: TlsHandshakeReport;
 }
 
 export interface ConnectionEvents {
   /** Reports connection progress. A plain socket transport does not call it. */
-  onStep?(step: RouteStep): void;
+  onStep?(step: ConnectProgressStep): void;
   onOpen(): void;
   /** The transport may reuse the chunk's memory after this call returns. */
   onData(chunk: Uint8Array): void;
@@ -44,7 +44,7 @@ export interface ConnectionEvents {
    *
    * @param reason A short description of the failure, or null if the connection closed normally.
    */
-  onClose(reason: string | null, failure?: RouteFailure): void;
+  onClose(reason: string | null, failure?: ConnectAttemptFailure): void;
 }
 
 export interface Transport {

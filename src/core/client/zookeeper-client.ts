@@ -31,7 +31,7 @@ import type {
   ZooKeeper,
 } from './api.ts';
 import { addAuth } from './add-auth.ts';
-import { ClientCall, type ClientCallInit, type CallKind } from './call.ts';
+import { ClientCall, type ClientCallInit, type RequestDefinition } from './call.ts';
 import * as kinds from './call-kinds.ts';
 import {
   checkAclArgument,
@@ -44,7 +44,7 @@ import {
   checkVersionArgument,
   checkWatcherArgument,
 } from './argument-checks.ts';
-import { opsWithChroot, withChroot } from './chroot.ts';
+import { addChrootToOps, withChroot } from './chroot.ts';
 import { readCreationStat } from './create-stat.ts';
 import type { ClientEngine } from './engine.ts';
 import { encodeRequestFrame } from './request-frame.ts';
@@ -116,11 +116,11 @@ export class ZooKeeperClient implements ZooKeeper {
 
   create(path: string, data: Uint8Array | null, options: CreateOptions = NO_OPTIONS): Promise<CreateResult> {
     const mode = options.mode ?? CreateMode.PERSISTENT;
-    const kind: CallKind<CreateResult, CreateTtlRequest> = isTtlMode(mode)
-      ? kinds.CREATE_TTL_CALL
+    const kind: RequestDefinition<CreateResult, CreateTtlRequest> = isTtlMode(mode)
+      ? kinds.CREATE_TTL_REQUEST_DEFINITION
       : isContainerMode(mode)
-        ? kinds.CREATE_CONTAINER_CALL
-        : kinds.CREATE_CALL;
+        ? kinds.CREATE_CONTAINER_REQUEST_DEFINITION
+        : kinds.CREATE_REQUEST_DEFINITION;
     return new Promise((resolve, reject) => {
       checkOptionsArgument(options);
       checkCreatePath(path, mode);
@@ -144,7 +144,7 @@ export class ZooKeeperClient implements ZooKeeper {
   }
 
   delete(path: string, version: number, options: CallOptions = NO_OPTIONS): Promise<void> {
-    return this.#call(kinds.DELETE_CALL, path, options, (serverPath) => {
+    return this.#call(kinds.DELETE_REQUEST_DEFINITION, path, options, (serverPath) => {
       checkPath(path);
       checkVersionArgument(version);
       return { path: serverPath, version };
@@ -155,11 +155,11 @@ export class ZooKeeperClient implements ZooKeeper {
     path: string,
     options: ReadOptions = NO_OPTIONS,
   ): Promise<{ readonly stat: Stat | null; readonly reply: ReplyInfo }> {
-    return this.#callWithWatch(kinds.EXISTS_CALL, path, options, 'data');
+    return this.#callWithWatch(kinds.EXISTS_REQUEST_DEFINITION, path, options, 'data');
   }
 
   getData(path: string, options: ReadOptions = NO_OPTIONS): Promise<DataResult> {
-    return this.#callWithWatch(kinds.GET_DATA_CALL, path, options, 'data');
+    return this.#callWithWatch(kinds.GET_DATA_REQUEST_DEFINITION, path, options, 'data');
   }
 
   setData(
@@ -168,7 +168,7 @@ export class ZooKeeperClient implements ZooKeeper {
     version: number,
     options: CallOptions = NO_OPTIONS,
   ): Promise<WithStat> {
-    return this.#call(kinds.SET_DATA_CALL, path, options, (serverPath) => {
+    return this.#call(kinds.SET_DATA_REQUEST_DEFINITION, path, options, (serverPath) => {
       checkPath(path);
       checkDataArgument(data);
       checkVersionArgument(version);
@@ -177,7 +177,7 @@ export class ZooKeeperClient implements ZooKeeper {
   }
 
   getACL(path: string, options: CallOptions = NO_OPTIONS): Promise<WithStat & { readonly acl: readonly Acl[] }> {
-    return this.#callWithPath(kinds.GET_ACL_CALL, path, options);
+    return this.#callWithPath(kinds.GET_ACL_REQUEST_DEFINITION, path, options);
   }
 
   setACL(path: string, acl: readonly Acl[], aversion: number, options: CallOptions = NO_OPTIONS): Promise<WithStat> {
@@ -187,54 +187,54 @@ export class ZooKeeperClient implements ZooKeeper {
       checkVersionArgument(aversion);
       return { path: serverPath, acl: [...acl], version: aversion };
     };
-    return this.#call(kinds.SET_ACL_CALL, path, options, build, () => ({ features: listFeaturesRequiredByAcl(acl) }));
+    return this.#call(kinds.SET_ACL_REQUEST_DEFINITION, path, options, build, () => ({ features: listFeaturesRequiredByAcl(acl) }));
   }
 
   getChildren(
     path: string,
     options: ReadOptions = NO_OPTIONS,
   ): Promise<WithStat & { readonly children: readonly string[] }> {
-    return this.#callWithWatch(kinds.GET_CHILDREN_CALL, path, options, 'child');
+    return this.#callWithWatch(kinds.GET_CHILDREN_REQUEST_DEFINITION, path, options, 'child');
   }
 
   getChildrenRaw(
     path: string,
     options: ReadOptions = NO_OPTIONS,
   ): Promise<WithStat & { readonly names: Uint8Array; readonly count: number }> {
-    return this.#callWithWatch(kinds.GET_CHILDREN_RAW_CALL, path, options, 'child');
+    return this.#callWithWatch(kinds.GET_CHILDREN_RAW_REQUEST_DEFINITION, path, options, 'child');
   }
 
   sync(path: string, options: CallOptions = NO_OPTIONS): Promise<ReplyInfo> {
-    return this.#callWithPath(kinds.SYNC_CALL, path, options);
+    return this.#callWithPath(kinds.SYNC_REQUEST_DEFINITION, path, options);
   }
 
   multi(ops: readonly MultiOp[], options: CallOptions = NO_OPTIONS): Promise<MultiCallResult> {
     const paths = ops.map((op) => op.request.path);
     const build = () => {
       checkMultiOps(ops);
-      return opsWithChroot(this.chroot, ops);
+      return addChrootToOps(this.chroot, ops);
     };
-    return this.#call(kinds.MULTI_CALL, null, options, build, () => ({
+    return this.#call(kinds.MULTI_REQUEST_DEFINITION, null, options, build, () => ({
       partPaths: paths,
       features: [...new Set(ops.flatMap(listOpFeatures))],
     }));
   }
 
   multiRead(ops: readonly MultiReadOp[], options: CallOptions = NO_OPTIONS): Promise<MultiCallResult> {
-    return this.#call(kinds.MULTI_READ_CALL, null, options, () => {
+    return this.#call(kinds.MULTI_READ_REQUEST_DEFINITION, null, options, () => {
       for (const op of ops) checkPath(op.request.path);
       const unwatched = ops.map((op): MultiReadOp => ({
         type: op.type,
         request: { path: op.request.path, watch: false },
       }));
-      return opsWithChroot(this.chroot, unwatched);
+      return addChrootToOps(this.chroot, unwatched);
     });
   }
 
   addWatch(path: string, mode: AddWatchMode, watch: Watcher, options: CallOptions = NO_OPTIONS): Promise<void> {
     const kind: WatchKind = mode === AddWatchMode.PERSISTENT_RECURSIVE ? 'recursive' : 'persistent';
     return this.#call(
-      kinds.ADD_WATCH_CALL,
+      kinds.ADD_WATCH_REQUEST_DEFINITION,
       path,
       options,
       (serverPath) => {
@@ -256,20 +256,20 @@ export class ZooKeeperClient implements ZooKeeper {
   }
 
   getEphemerals(prefix: string, options: CallOptions = NO_OPTIONS): Promise<readonly string[]> {
-    return this.#call(kinds.GET_EPHEMERALS_CALL, prefix, options, (prefixPath) => {
+    return this.#call(kinds.GET_EPHEMERALS_REQUEST_DEFINITION, prefix, options, (prefixPath) => {
       checkPath(prefix);
       return { prefixPath };
     });
   }
 
   getAllChildrenNumber(path: string, options: CallOptions = NO_OPTIONS): Promise<number> {
-    return this.#callWithPath(kinds.GET_ALL_CHILDREN_NUMBER_CALL, path, options);
+    return this.#callWithPath(kinds.GET_ALL_CHILDREN_NUMBER_REQUEST_DEFINITION, path, options);
   }
 
   whoAmI(
     options: CallOptions = NO_OPTIONS,
   ): Promise<readonly { readonly authScheme: string; readonly user: string }[]> {
-    return this.#call(kinds.WHO_AM_I_CALL, null, options, () => null);
+    return this.#call(kinds.WHO_AM_I_REQUEST_DEFINITION, null, options, () => null);
   }
 
   updateServerList(servers: readonly ServerAddress[]): void {
@@ -279,12 +279,12 @@ export class ZooKeeperClient implements ZooKeeper {
 
   getConfig(options: ReadOptions = NO_OPTIONS): Promise<DataResult> {
     const { configPath } = this.capabilities;
-    return this.#callWithWatch(kinds.GET_DATA_CALL, configPath, options, 'data', configPath);
+    return this.#callWithWatch(kinds.GET_DATA_REQUEST_DEFINITION, configPath, options, 'data', configPath);
   }
 
   reconfigure(change: ReconfigChange, options: CallOptions = NO_OPTIONS): Promise<DataResult> {
     const { joiningServers = null, leavingServers = null, newMembers = null, fromConfig = -1n } = change;
-    return this.#call(kinds.RECONFIG_CALL, null, options, () => ({
+    return this.#call(kinds.RECONFIG_REQUEST_DEFINITION, null, options, () => ({
       joiningServers,
       leavingServers,
       newMembers,
@@ -308,7 +308,7 @@ export class ZooKeeperClient implements ZooKeeper {
     this.#engine.abandon();
   }
 
-  #callWithPath<Out>(kind: CallKind<Out, PathRecord>, path: string, options: CallOptions): Promise<Out> {
+  #callWithPath<Out>(kind: RequestDefinition<Out, PathRecord>, path: string, options: CallOptions): Promise<Out> {
     return this.#call(kind, path, options, (serverPath) => {
       checkPath(path);
       return { path: serverPath };
@@ -316,7 +316,7 @@ export class ZooKeeperClient implements ZooKeeper {
   }
 
   #callWithWatch<Out>(
-    kind: CallKind<Out, PathWatchRequest>,
+    kind: RequestDefinition<Out, PathWatchRequest>,
     path: string,
     options: ReadOptions,
     watchKind: WatchKind,
@@ -347,7 +347,7 @@ export class ZooKeeperClient implements ZooKeeper {
    * @param describe Returns extra call properties. It runs after `build` has validated the arguments.
    */
   #call<Out, Req>(
-    kind: CallKind<Out, Req>,
+    kind: RequestDefinition<Out, Req>,
     path: string | null,
     options: CallOptions,
     build: (serverPath: string) => NoInfer<Req>,

@@ -74,5 +74,5 @@ export function isNameOnlyFilter(filter: NodeFilter): boolean {
 }
 
 /** Whether evaluating the filter may require reading znode data. */
-export const filterNeedsValues = (filter: NodeFilter): boolean =>
+export const filterNeedsZnodeData = (filter: NodeFilter): boolean =>
   listFilterConditions(filter).some(({ on }) => on === 'value' || on === 'field');

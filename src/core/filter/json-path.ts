@@ -53,7 +53,7 @@ function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | n
 }
 
 /** Whether a path names a single field, which means that it has neither `*` nor `..`. */
-export const isDefinitePath = (path: JsonPath): boolean => path.every(({ key, deep }) => key !== null && !deep);
+export const isSingleFieldJsonPath = (path: JsonPath): boolean => path.every(({ key, deep }) => key !== null && !deep);
 
 /** Parses JSON into a syntax tree. Returns null unless the text is a single JSON object or array. */
 export function parseJsonTree(text: string): JsonNode | null {

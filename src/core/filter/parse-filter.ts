@@ -147,8 +147,8 @@ class Parser {
       const inner = this.#parseOr();
       return this.#take([')']) ? inner : this.#fail('bracket');
     }
-    const word = this.#takeKeyword(KEYWORDS);
-    return word === undefined ? this.#parseBareText() : this.#parseCondition(word);
+    const keyword = this.#takeKeyword(KEYWORDS);
+    return keyword === undefined ? this.#parseBareText() : this.#parseCondition(keyword);
   }
 
   /** Text without a keyword is matched against znode names, or against paths if it contains a slash. */
@@ -157,7 +157,7 @@ class Parser {
     if (token === undefined || token.kind === 'sign' || this.#peek(['or', 'and'])) this.#fail('condition');
     // Reject the `name:x` syntax of other tools, which would otherwise silently match nothing.
     const keywordWithColon =
-      token.kind === 'plain' ? KEYWORDS.find((word) => token.text.toLowerCase().startsWith(`${word}:`)) : undefined;
+      token.kind === 'plain' ? KEYWORDS.find((keyword) => token.text.toLowerCase().startsWith(`${keyword}:`)) : undefined;
     if (keywordWithColon !== undefined) this.#fail('condition');
     if (token.kind === 'plain' && UNSUPPORTED_OPERATOR.test(token.text)) this.#fail('joining');
     const on = token.text.includes('/') ? 'path' : 'name';
@@ -168,30 +168,30 @@ class Parser {
       : { on, pattern };
   }
 
-  #parseCondition(word: FilterKeyword): FilterCondition {
-    if (word === 'kind' || word === 'owner') this.#take(['=']);
-    switch (word) {
+  #parseCondition(keyword: FilterKeyword): FilterCondition {
+    if (keyword === 'kind' || keyword === 'owner') this.#take(['=']);
+    switch (keyword) {
       case 'name':
       case 'path':
-        return { on: word, pattern: this.#parsePattern(word) };
+        return { on: keyword, pattern: this.#parsePattern(keyword) };
       case 'value':
         return this.#next?.kind === 'plain' && /^\$[.[]/.test(this.#next.text)
           ? this.#parseField()
-          : { on: word, pattern: this.#parsePattern(word) };
+          : { on: keyword, pattern: this.#parsePattern(keyword) };
       case 'below':
-        return { on: word, path: this.#read('path', parsePathArgument) };
+        return { on: keyword, path: this.#read('path', parsePathArgument) };
       case 'kind':
-        return { on: word, kind: this.#take(FILTER_NODE_KINDS) ?? this.#fail('kind') };
+        return { on: keyword, kind: this.#take(FILTER_NODE_KINDS) ?? this.#fail('kind') };
       case 'size':
         return { on: 'dataLength', bound: this.#parseComparison('size', SIZE_UNITS) };
       case 'children':
         return { on: 'numChildren', bound: this.#parseComparison('number', COUNT_UNITS) };
       case 'version':
-        return { on: word, bound: this.#parseComparison('number', COUNT_UNITS) };
+        return { on: keyword, bound: this.#parseComparison('number', COUNT_UNITS) };
       case 'changed':
       case 'created':
         return {
-          on: word === 'changed' ? 'mtime' : 'ctime',
+          on: keyword === 'changed' ? 'mtime' : 'ctime',
           before: (this.#takeKeyword(FILTER_TIME_OPERATORS) ?? this.#fail('when')) === 'before',
           moment: this.#parseTimePoint(),
         };
@@ -222,20 +222,20 @@ class Parser {
   }
 
   #parsePattern(of: 'name' | 'path' | 'value'): TextPattern {
-    const how = this.#take(['=', '!=', '~']) ?? this.#takeKeyword(['like', 'contains']);
-    if (how === '~')
+    const operator = this.#take(['=', '!=', '~']) ?? this.#takeKeyword(['like', 'contains']);
+    if (operator === '~')
       return this.#read('expression', (text, { kind, end }) =>
         kind === 'plain' && this.#peek(['(']) && this.#next?.start === end ? null : createRegexPattern(text),
       );
-    if (how === undefined && this.#next?.kind === 'plain' && /^\/.*\\[dsw.].*\/$/.test(this.#next.text))
+    if (operator === undefined && this.#next?.kind === 'plain' && /^\/.*\\[dsw.].*\/$/.test(this.#next.text))
       this.#fail('expression');
     return this.#read('text', (typed, { kind }) => {
       const text = of === 'value' ? typed : unescapeDisplayText(typed);
-      if (how === '=' || how === '!=') return (how === '=' ? createEqualsPattern : createNotEqualsPattern)(text);
+      if (operator === '=' || operator === '!=') return (operator === '=' ? createEqualsPattern : createNotEqualsPattern)(text);
       const ignoreCase = kind === 'plain' && text === text.toLowerCase();
-      if (how === undefined && kind === 'plain' && of === 'value' && text.includes('*'))
+      if (operator === undefined && kind === 'plain' && of === 'value' && text.includes('*'))
         return createGlobPattern(`*${text}*`, ignoreCase, false);
-      const isGlob = how === 'like' || (how === undefined && kind === 'plain' && of !== 'value' && /[*?]/.test(text));
+      const isGlob = operator === 'like' || (operator === undefined && kind === 'plain' && of !== 'value' && /[*?]/.test(text));
       if (!isGlob) return createContainsPattern(text, ignoreCase);
       return createGlobPattern(of === 'value' ? typed : unescapeDisplayedGlob(typed), ignoreCase, of === 'path');
     });

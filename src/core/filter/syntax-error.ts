@@ -1,7 +1,7 @@
 /** Defines the error that describes a syntax error in a filter and its position. */
 
 /** Describes what the parser expected, for CLI messages. The UI has translations under the same keys. */
-export const FILTER_EXPECTATION_MESSAGES = {
+export const EXPECTED_FILTER_TOKEN_DESCRIPTIONS = {
   condition: 'a condition, such as name *.json',
   word: 'one of name, value, below, path, kind, size, children, changed, created, age, owner, acl, version',
   joining: 'the words and, or, not',
@@ -21,7 +21,7 @@ export const FILTER_EXPECTATION_MESSAGES = {
   right: 'read, write, create, delete or admin',
   shorter: 'at most 2,000 characters',
 } as const;
-export type ExpectedFilterToken = keyof typeof FILTER_EXPECTATION_MESSAGES;
+export type ExpectedFilterToken = keyof typeof EXPECTED_FILTER_TOKEN_DESCRIPTIONS;
 
 export class FilterProblem extends Error {
   override readonly name = 'FilterProblem';
@@ -31,7 +31,7 @@ export class FilterProblem extends Error {
   readonly end: number;
 
   constructor(expected: ExpectedFilterToken, { start, end }: { readonly start: number; readonly end: number }) {
-    super(`expected ${FILTER_EXPECTATION_MESSAGES[expected]}`);
+    super(`expected ${EXPECTED_FILTER_TOKEN_DESCRIPTIONS[expected]}`);
     this.expected = expected;
     this.start = start;
     this.end = end;

@@ -10,7 +10,7 @@ export type AclChangeMode = (typeof ACL_CHANGE_MODES)[number];
 /** Whether a change takes a permission away from the current session. */
 export type PermissionLoss = 'none' | 'possible' | 'certain';
 
-export interface AclAssessment extends AclComparison {
+export interface AclChangeAssessment extends AclComparison {
   readonly adminLoss: PermissionLoss;
   readonly readLoss: PermissionLoss;
 }
@@ -54,7 +54,7 @@ export function assessAclChange(
   before: readonly Acl[],
   after: readonly Acl[],
   identities: SessionIdentities,
-): AclAssessment {
+): AclChangeAssessment {
   const resolved = resolveAuthEntries(after, identities);
   const comparison = compareAcls(before, resolved);
   const rightsBefore = getEffectivePermissions(before, identities);
@@ -68,6 +68,6 @@ export function assessAclChange(
 }
 
 /** Whether the session loses, or may lose, ADMIN or READ. */
-export function risksLockout({ adminLoss, readLoss }: AclAssessment): boolean {
+export function risksLockout({ adminLoss, readLoss }: AclChangeAssessment): boolean {
   return adminLoss !== 'none' || readLoss !== 'none';
 }

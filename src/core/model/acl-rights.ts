@@ -15,7 +15,7 @@ export interface SessionIdentities {
 }
 
 /** The identities that a session certainly has. Reported digests are omitted, because whoAmI hides their hashes. */
-export function listCertainIdentities({ own, reported }: SessionIdentities): Id[] {
+export function listConfirmedSessionIdentities({ own, reported }: SessionIdentities): Id[] {
   return [...own, ...(reported ?? []).filter(({ scheme }) => scheme !== 'digest')];
 }
 
@@ -26,7 +26,7 @@ export function isAuthenticatedIdentity({ scheme }: Id): boolean {
 
 /** The identities that the session has proven with credentials. */
 export function listAuthenticatedIdentities(session: SessionIdentities): Id[] {
-  return listCertainIdentities(session).filter(isAuthenticatedIdentity);
+  return listConfirmedSessionIdentities(session).filter(isAuthenticatedIdentity);
 }
 
 export interface EffectivePermissions {
@@ -41,13 +41,13 @@ export interface EffectivePermissions {
 
 /** Returns the permissions that an ACL grants to a session with these identities. */
 export function getEffectivePermissions(acl: readonly Acl[], identities: SessionIdentities): EffectivePermissions {
-  const may = (perm: number): boolean | null => permits(acl, perm, identities);
+  const isPermitted = (perm: number): boolean | null => permits(acl, perm, identities);
   return {
-    read: may(Perms.READ),
-    write: may(Perms.WRITE),
-    create: may(Perms.CREATE),
-    delete: may(Perms.DELETE),
-    admin: may(Perms.ADMIN),
+    read: isPermitted(Perms.READ),
+    write: isPermitted(Perms.WRITE),
+    create: isPermitted(Perms.CREATE),
+    delete: isPermitted(Perms.DELETE),
+    admin: isPermitted(Perms.ADMIN),
   };
 }
 

@@ -26,8 +26,8 @@ const formatPathArgument = (path: string): string => quoteCommandArgument(escape
  * Formats a znode path or a file location such as `json://FILE`. Only a znode path is escaped, because the console does
  * not decode `\uXXXX` in file names.
  */
-const formatLocationArgument = (end: string): string =>
-  end.startsWith('/') ? formatPathArgument(end) : quoteCommandArgument(end);
+const formatLocationArgument = (location: string): string =>
+  location.startsWith('/') ? formatPathArgument(location) : quoteCommandArgument(location);
 
 /**
  * Formats an `@file` reference named after the znode. The names `-` and the empty name are replaced, because `@-` means

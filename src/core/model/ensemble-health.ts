@@ -122,7 +122,7 @@ function assessQuorum(poll: EnsemblePollResult, groups: ServerGroups): Assessmen
 
 function rateConfidence(
   poll: EnsemblePollResult,
-  { counted, gone }: ServerGroups,
+  { counted, gone: unresponsive }: ServerGroups,
   { verdict, up, all }: Assessment,
 ): Confidence {
   if (UNDETERMINED.includes(verdict)) return 'unknown';
@@ -131,7 +131,7 @@ function rateConfidence(
   if (up === all || verdict === 'seen' || verdict === 'atLeast') return 'confirmed';
   if (counted !== null) return counted > up ? 'inferred' : 'confirmed';
   // The leader reported no follower count. A server that times out may be up, but unreachable from this machine.
-  return gone.every(({ answer, isObserver }) => answer === 'refuses' || isObserver) ? 'confirmed' : 'inferred';
+  return unresponsive.every(({ answer, isObserver }) => answer === 'refuses' || isObserver) ? 'confirmed' : 'inferred';
 }
 
 interface ServerGroups {
@@ -158,31 +158,31 @@ interface ServerGroups {
 function groupServersByState({ servers, members }: EnsemblePollResult): ServerGroups {
   const serving = (...roles: readonly ServerProbeResult['role'][]): ServerProbeResult[] =>
     servers.filter(({ answer, role }) => answer === 'serves' && roles.includes(role));
-  const answered = (...answers: readonly ServerProbeOutcome[]): ServerProbeResult[] =>
+  const withOutcome = (...answers: readonly ServerProbeOutcome[]): ServerProbeResult[] =>
     servers.filter(({ answer }) => answers.includes(answer));
   const quorum = serving('leader', 'follower');
   const observers = serving('observer');
-  const alone = serving('standalone');
+  const standalone = serving('standalone');
   const readOnly = serving('read-only');
-  const outside = [...answered('leaderless'), ...readOnly];
+  const outside = [...withOutcome('leaderless'), ...readOnly];
   const mayVote = servers.filter(({ isObserver, role }) => !isObserver && role !== 'observer').length;
-  const gone = answered('hangs', 'closes', 'refuses', 'unreachable', 'unknown');
+  const unresponsive = withOutcome('hangs', 'closes', 'refuses', 'unreachable', 'unknown');
   const counts = quorum.flatMap(({ inSync }) => inSync ?? []);
   const counted = counts.length === 0 ? null : Math.max(...counts);
   // Without a member list, estimate the number of voters. If only followers and observers replied, add one for the
   // leader.
   const lacksLeader = serving('follower').length + observers.length === servers.length;
-  const assumed = Math.max(mayVote - (quorum.length > 0 ? alone.length : 0) + Number(lacksLeader), counted ?? 0);
+  const assumed = Math.max(mayVote - (quorum.length > 0 ? standalone.length : 0) + Number(lacksLeader), counted ?? 0);
   const all = members?.filter(({ votes }) => votes).length || assumed;
   return {
     quorum,
     observers,
-    alone,
+    alone: standalone,
     leaderless: outside.filter(({ isObserver }) => !isObserver),
-    outside: [...outside, ...alone],
+    outside: [...outside, ...standalone],
     // A server with an unrecognized role is treated like one that did not report its state.
-    mute: [...answered('mute'), ...serving(null)],
-    gone,
+    mute: [...withOutcome('mute'), ...serving(null)],
+    gone: unresponsive,
     counted,
     isEnsemble: quorum.length + observers.length + readOnly.length > 0,
     all,
@@ -190,17 +190,17 @@ function groupServersByState({ servers, members }: EnsemblePollResult): ServerGr
   };
 }
 
-function assessStandalone({ servers }: EnsemblePollResult, { alone, gone }: ServerGroups): Assessment {
+function assessStandalone({ servers }: EnsemblePollResult, { alone: standalone, gone: unresponsive }: ServerGroups): Assessment {
   const withVerdict = (verdict: EnsembleHealthVerdict, tone: EnsembleHealth['tone']): Assessment => ({
     ...UNKNOWN,
     verdict,
     tone,
-    up: alone.length,
+    up: standalone.length,
     all: servers.length,
-    notes: buildFailureNotes(gone),
+    notes: buildFailureNotes(unresponsive),
   });
-  if (alone.length > 1) return withVerdict('apart', 'bad');
-  if (alone.length === 1) return withVerdict('single', servers.length === 1 ? 'good' : 'warning');
+  if (standalone.length > 1) return withVerdict('apart', 'bad');
+  if (standalone.length === 1) return withVerdict('single', servers.length === 1 ? 'good' : 'warning');
   switch (servers[0]?.answer) {
     case 'leaderless':
       return withVerdict('singleLeaderless', 'bad');
@@ -218,7 +218,7 @@ function assessStandalone({ servers }: EnsemblePollResult, { alone, gone }: Serv
 /** Assesses an ensemble in which no server reports having a leader. */
 function assessLeaderless(
   poll: EnsemblePollResult,
-  { leaderless, mute, gone, all, unasked, alone }: ServerGroups,
+  { leaderless, mute, gone: unresponsive, all, unasked, alone: standalone }: ServerGroups,
 ): Assessment {
   const up = leaderless.length + mute.length;
   const withVerdict = (verdict: EnsembleHealthVerdict, tone: EnsembleHealth['tone']): Assessment => ({
@@ -228,9 +228,9 @@ function assessLeaderless(
     up,
     all,
     weighed: poll.grouping !== null,
-    notes: [...buildFailureNotes(gone), ...toNotes('outside', alone)],
+    notes: [...buildFailureNotes(unresponsive), ...toNotes('outside', standalone)],
   });
-  if (up === 0) return withVerdict(alone.length > 0 ? 'stopped' : 'none', 'bad');
+  if (up === 0) return withVerdict(standalone.length > 0 ? 'stopped' : 'none', 'bad');
   if (mute.length > 0) return withVerdict('mute', up < all ? 'warning' : 'unknown');
   const verifier = createVerifier(poll, all);
   const ids = up === all ? verifier.voters : findServerIds(poll, leaderless);
@@ -241,10 +241,10 @@ function assessLeaderless(
 
 /** Assesses an ensemble in which at least one server has a leader. */
 function assessServing(poll: EnsemblePollResult, groups: ServerGroups): Assessment {
-  const { quorum, mute, leaderless, outside, gone, counted, all, unasked } = groups;
+  const { quorum, mute, leaderless, outside, gone: unresponsive, counted, all, unasked } = groups;
   // The leader's in-sync count can be too high: it includes a follower that is not serving yet, and a hung one until
   // syncLimit.
-  const hung = gone.filter(({ answer, isObserver }) => answer === 'hangs' && !isObserver);
+  const hung = unresponsive.filter(({ answer, isObserver }) => answer === 'hangs' && !isObserver);
   const up = Math.min(all, Math.max(quorum.length, Math.min(counted ?? 0, all - leaderless.length - hung.length)));
   const notes = [...buildMissingServerNotes(poll, groups, up), ...toNotes('outside', outside)];
   const base = { up, all, more: 0, weighed: poll.grouping !== null, notes };
@@ -286,22 +286,22 @@ function assessServing(poll: EnsemblePollResult, groups: ServerGroups): Assessme
  */
 function buildMissingServerNotes(
   { members }: EnsemblePollResult,
-  { quorum, gone, all }: ServerGroups,
+  { quorum, gone: unresponsive, all }: ServerGroups,
   up: number,
 ): EnsembleHealthNote[] {
   const allVotersSeen = members !== null && quorum.length === all;
-  const observers = gone.filter(({ isObserver }) => allVotersSeen || isObserver);
-  const voters = gone.filter((probe) => !observers.includes(probe));
+  const observers = unresponsive.filter(({ isObserver }) => allVotersSeen || isObserver);
+  const voters = unresponsive.filter((probe) => !observers.includes(probe));
   return [...toNotes('observers', observers), ...(up === all ? toNotes('unseen', voters) : buildFailureNotes(voters))];
 }
 
-function buildFailureNotes(gone: readonly ServerProbeResult[]): EnsembleHealthNote[] {
-  const answered = (...answers: readonly ServerProbeOutcome[]): ServerProbeResult[] =>
-    gone.filter(({ answer }) => answers.includes(answer));
+function buildFailureNotes(unresponsive: readonly ServerProbeResult[]): EnsembleHealthNote[] {
+  const withOutcome = (...answers: readonly ServerProbeOutcome[]): ServerProbeResult[] =>
+    unresponsive.filter(({ answer }) => answers.includes(answer));
   return [
-    ...toNotes('hangs', answered('hangs')),
-    ...toNotes('closes', answered('closes')),
-    ...toNotes('unreachable', answered('refuses', 'unreachable')),
+    ...toNotes('hangs', withOutcome('hangs')),
+    ...toNotes('closes', withOutcome('closes')),
+    ...toNotes('unreachable', withOutcome('refuses', 'unreachable')),
   ];
 }
 
@@ -333,10 +333,10 @@ const takeVoterIds = ({ voters }: QuorumVerifier, count: number): ReadonlySet<bi
 
 /** Returns how many of these servers can fail together, in any combination, without losing the quorum. */
 function countToleratedFailures(verifier: QuorumVerifier, ids: ReadonlySet<bigint>): number {
-  const alwaysKeepsQuorum = (remaining: readonly bigint[], gone: number, from: number): boolean => {
-    if (gone === 0) return verifier.hasQuorum(new Set(remaining));
+  const alwaysKeepsQuorum = (remaining: readonly bigint[], unresponsive: number, from: number): boolean => {
+    if (unresponsive === 0) return verifier.hasQuorum(new Set(remaining));
     return remaining.every(
-      (_, index) => index < from || alwaysKeepsQuorum(remaining.toSpliced(index, 1), gone - 1, index),
+      (_, index) => index < from || alwaysKeepsQuorum(remaining.toSpliced(index, 1), unresponsive - 1, index),
     );
   };
   const all = [...ids];

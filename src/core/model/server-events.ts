@@ -107,4 +107,4 @@ export type LabEvent = (ServerEvent | LabObservedEvent) & {
   readonly seq: number;
 };
 
-export type LabEventOf<K extends LabEvent['kind']> = Extract<LabEvent, { readonly kind: K }>;
+export type LabEventOfKind<K extends LabEvent['kind']> = Extract<LabEvent, { readonly kind: K }>;

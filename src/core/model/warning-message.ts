@@ -21,7 +21,7 @@ export function getJobWarningMessageParams({ kind, path, others = [], more }: Jo
 }
 
 /** The English warning messages, which the console and the CLI share. */
-export const CAUTION_ENGLISH = {
+export const ENGLISH_JOB_WARNING_MESSAGES = {
   'caution.secrets': 'The file holds what looks like secrets, in {paths}. It is not encrypted: mind who gets it.',
   'caution.moreSecrets':
     'The file holds what looks like secrets, in {paths} and in more nodes. It is not encrypted: mind who gets it.',

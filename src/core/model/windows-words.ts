@@ -13,20 +13,20 @@ const WINDOWS_PATH = /^(?:[-\w.]+=|@)?(?:[A-Za-z]:\\|\\\\|[\p{L}\p{N}_.-]+\\)/u;
  *
  * @param platform The operating system, as in `process.platform`.
  */
-export const toFileName = (word: CommandToken, platform: string): string =>
-  platform === 'win32' ? (word.windowsText ?? word.text) : word.text;
+export const tokenToLocalFileName = (token: CommandToken, platform: string): string =>
+  platform === 'win32' ? (token.windowsText ?? token.text) : token.text;
 
 /** Whether a token has the form of a Windows path. This is used for the arguments of external programs. */
-export const isWindowsPath = (word: CommandToken): boolean => WINDOWS_PATH.test(word.windowsText ?? word.text);
+export const isWindowsPathToken = (token: CommandToken): boolean => WINDOWS_PATH.test(token.windowsText ?? token.text);
 
 /**
  * Removes a prefix, such as `@` or `-o=`, from both `text` and `windowsText` of a token. The prefix must not contain
  * backslashes.
  */
-export function dropPrefix(word: CommandToken, length: number): CommandToken {
-  const { text, windowsText } = word;
+export function dropTokenPrefix(token: CommandToken, length: number): CommandToken {
+  const { text, windowsText } = token;
   return {
-    ...word,
+    ...token,
     text: text.slice(length),
     ...(windowsText !== undefined && { windowsText: windowsText.slice(length) }),
   };

@@ -1,6 +1,6 @@
 /** Detects deadlocks between sessions that wait for each other's locks. */
 
-export interface LockSessions {
+export interface LockHoldersAndWaiters {
   readonly path: string;
   /** The sessions that hold the lock. */
   readonly holders: readonly bigint[];
@@ -22,7 +22,7 @@ export interface DeadlockEdge {
  * only one may be reported. A session that waits for its own lock is not a deadlock, because it may have several
  * threads.
  */
-export function findDeadlocks(locks: readonly LockSessions[]): readonly (readonly DeadlockEdge[])[] {
+export function findDeadlocks(locks: readonly LockHoldersAndWaiters[]): readonly (readonly DeadlockEdge[])[] {
   const waits = new Map<bigint, { readonly path: string; readonly holder: bigint }[]>();
   for (const { path, holders, waiting } of locks) {
     for (const session of waiting) {

@@ -44,7 +44,7 @@ export interface RecipeNamingRule {
   readonly isDistinctive: boolean;
 }
 
-const row = (
+const namingRule = (
   madeBy: string | null,
   role: RecipeNodeRole,
   stem: RegExp,
@@ -60,37 +60,37 @@ const row = (
   isDistinctive: true,
 });
 
-const genericRule = (...args: Parameters<typeof row>): RecipeNamingRule => ({ ...row(...args), isDistinctive: false });
+const genericRule = (...args: Parameters<typeof namingRule>): RecipeNamingRule => ({ ...namingRule(...args), isDistinctive: false });
 
 const NAMING_RULES: readonly RecipeNamingRule[] = [
   genericRule('Curator InterProcessMutex', 'exclusive', /^lock-$/, true, 'lock-'),
   // Curator accepts any name that ends in `lock-` as a contender. Exclude `block-`, which ClickHouse uses, and
   // `clock-`.
   genericRule(null, 'exclusive', /(?<!(?:^|[^a-z])[bc])lock-$/, true, 'lock-'),
-  row('Curator InterProcessReadWriteLock', 'read', /^__READ__$/, true),
-  row('Curator InterProcessReadWriteLock', 'write', /^__WRIT__$/, true),
+  namingRule('Curator InterProcessReadWriteLock', 'read', /^__READ__$/, true),
+  namingRule('Curator InterProcessReadWriteLock', 'write', /^__WRIT__$/, true),
   genericRule('Curator LeaderLatch', 'candidate', /^latch-$/, true),
   genericRule('Curator InterProcessSemaphoreV2', 'lease', /^lease-$/, true),
   genericRule('Curator DistributedQueue', 'item', /^queue-$/, true),
-  row('Curator DistributedPriorityQueue', 'item', /^queue-([01][0-9A-F]{8})$/i, true),
-  row('Curator DistributedDelayQueue', 'item', /^queue-\|([0-9A-F]{11})\|$/i, true),
-  row('Curator DistributedIdQueue', 'item', /^queue-\|.*\|$/, true),
+  namingRule('Curator DistributedPriorityQueue', 'item', /^queue-([01][0-9A-F]{8})$/i, true),
+  namingRule('Curator DistributedDelayQueue', 'item', /^queue-\|([0-9A-F]{11})\|$/i, true),
+  namingRule('Curator DistributedIdQueue', 'item', /^queue-\|.*\|$/, true),
   genericRule('Curator SimpleDistributedQueue', 'item', /^qn-$/, true),
-  row('kazoo Lock', 'exclusive', /^[0-9a-f]{32}__lock__$/, true, 'kazoo'),
-  row('kazoo ReadLock', 'read', /^[0-9a-f]{32}__rlock__$/, true, 'kazoo'),
-  row('kazoo Party', 'member', /^[0-9a-f]{32}__party__$/, false),
+  namingRule('kazoo Lock', 'exclusive', /^[0-9a-f]{32}__lock__$/, true, 'kazoo'),
+  namingRule('kazoo ReadLock', 'read', /^[0-9a-f]{32}__rlock__$/, true, 'kazoo'),
+  namingRule('kazoo Party', 'member', /^[0-9a-f]{32}__party__$/, false),
   genericRule('kazoo ShallowParty', 'member', /^[0-9a-f]{32}-.+$/, false),
-  row('kazoo Queue', 'item', /^entry-(\d{3})-$/, true),
-  row('ZooKeeper WriteLock', 'exclusive', /^x-\d+-$/, true),
+  namingRule('kazoo Queue', 'item', /^entry-(\d{3})-$/, true),
+  namingRule('ZooKeeper WriteLock', 'exclusive', /^x-\d+-$/, true),
   genericRule('ZooKeeper shared lock', 'read', /^(?:.*-)?read-$/, true, 'ZooKeeper'),
   genericRule('ZooKeeper shared lock', 'write', /^(?:.*-)?write-$/, true, 'ZooKeeper'),
   genericRule('ZooKeeper LeaderElectionSupport', 'candidate', /^n_$/, true),
-  row('Solr', 'candidate', /^\d+-.*-n_$/, true),
+  namingRule('Solr', 'candidate', /^\d+-.*-n_$/, true),
   genericRule('BookKeeper', 'candidate', /^V_$/, true),
   genericRule('Mesos', 'candidate', /^(?:json\.)?info_$/, true),
-  row('HiveServer2', 'member', /^serverUri=.*;sequence=$/, true),
+  namingRule('HiveServer2', 'member', /^serverUri=.*;sequence=$/, true),
   genericRule(null, 'id', /^[0-9a-f]{32}$|^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/, false),
-  row('Dubbo', 'provider', /^\w+%3A%2F%2F/i, false),
+  namingRule('Dubbo', 'provider', /^\w+%3A%2F%2F/i, false),
 ];
 
 /** The paths of elections that use a single znode. The client that creates the znode is the leader. */
@@ -115,8 +115,8 @@ const TIMESTAMP_SUFFIX = /(?<!\d)1\d{12}$/;
 
 /** Whether the name identifies a library's recipe, even if the znode is not ephemeral. */
 export function isDistinctiveRecipeName(name: string): boolean {
-  const row = parseRecipeNodeName(name)?.row;
-  return row != null && (row.isDistinctive || PROTECTION_PREFIX.test(name));
+  const namingRule = parseRecipeNodeName(name)?.row;
+  return namingRule != null && (namingRule.isDistinctive || PROTECTION_PREFIX.test(name));
 }
 
 export interface ParsedRecipeNodeName {

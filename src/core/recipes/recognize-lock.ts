@@ -4,7 +4,7 @@ import type { Confidence } from '../model/confidence.ts';
 import { isDistinctiveRecipeName, parseRecipeNodeName, type RecipeNamingRule } from './node-names.ts';
 import type { RecipeParentNode, RecognizedParticipant, RecognizedRecipe, RecipeChildNode } from './types.ts';
 import { sortByCreationOrder } from './creation-order.ts';
-import { valueClaimsLeadership, extractParticipantIdentity } from './participant-identity.ts';
+import { znodeDataClaimsLeadership, extractParticipantIdentity } from './participant-identity.ts';
 
 interface ContenderNode extends RecipeChildNode {
   readonly row: RecipeNamingRule | null;
@@ -39,7 +39,7 @@ export const toRecognizedParticipant = (
   mode,
   stat: stat ?? null,
   who: extractParticipantIdentity(value),
-  claimsLead: valueClaimsLeadership(value),
+  claimsLead: znodeDataClaimsLeadership(value),
 });
 
 /** Whether a znode is known not to be ephemeral. Returns false if its stat was not read. */
@@ -51,8 +51,8 @@ export const isKnownPersistent = ({ stat }: RecipeChildNode | RecognizedParticip
  *
  * @param limit The maximum number of concurrent holders, or null if it is unknown.
  */
-export function recognizeLockOrElection(folder: RecipeParentNode, limit: number | null): RecognizedRecipe | null {
-  const read = folder.children.flatMap((node): ContenderNode[] => {
+export function recognizeLockOrElection(parent: RecipeParentNode, limit: number | null): RecognizedRecipe | null {
+  const sequentialNodes = parent.children.flatMap((node): ContenderNode[] => {
     const parsedName = parseRecipeNodeName(node.name);
     if (
       parsedName === null ||
@@ -62,10 +62,10 @@ export function recognizeLockOrElection(folder: RecipeParentNode, limit: number 
       return [];
     return [{ ...node, row: parsedName.row, sequence: parsedName.sequence }];
   });
-  const named = read.filter(({ row }) => row !== null);
+  const named = sequentialNodes.filter(({ row }) => row !== null);
   const confidence = rateRecipeConfidence(named);
-  if (confidence !== 'confirmed' && !resemblesLockQueue(folder, read, named)) return null;
-  const contenders = sortByCreationOrder(named.length === 0 ? read : named);
+  if (confidence !== 'confirmed' && !resemblesLockQueue(parent, sequentialNodes, named)) return null;
+  const contenders = sortByCreationOrder(named.length === 0 ? sequentialNodes : named);
   const schemes = [...new Set(contenders.map(({ row }) => row?.namingScheme ?? ''))];
   const holderNodes = new Set(
     schemes.flatMap((scheme) =>
@@ -80,7 +80,7 @@ export function recognizeLockOrElection(folder: RecipeParentNode, limit: number 
     toRecognizedParticipant(node, '', shared ? (node.row?.role === 'read' ? 'read' : 'write') : null);
   const libraries = [...new Set(contenders.flatMap(({ row }) => row?.madeBy ?? []))];
   return {
-    kind: inferRecipeKind(folder, contenders, shared, limit),
+    kind: inferRecipeKind(parent, contenders, shared, limit),
     // With several naming schemes the holders are uncertain, because a client may be configured to respect another
     // library's znodes.
     confidence: schemes.length > 1 ? 'inferred' : confidence,

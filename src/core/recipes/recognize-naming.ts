@@ -6,7 +6,7 @@
 import { decodeUtf8 } from '../base/utf8.ts';
 import { isKnownPersistent, toRecognizedParticipant } from './recognize-lock.ts';
 import { parseRecipeNodeName } from './node-names.ts';
-import { RECIPE_DEFAULTS, type RecipeParentNode, type RecognizedRecipe, type RecipeChildNode } from './types.ts';
+import { RECOGNIZED_RECIPE_DEFAULTS, type RecipeParentNode, type RecognizedRecipe, type RecipeChildNode } from './types.ts';
 import { sortByCreationOrder } from './creation-order.ts';
 
 /** The names that are commonly used for the parent znode of a name table. */
@@ -53,7 +53,7 @@ export function recognizeNameTable({ children }: RecipeParentNode): RecognizedRe
   )
     return null;
   return {
-    ...RECIPE_DEFAULTS,
+    ...RECOGNIZED_RECIPE_DEFAULTS,
     kind: 'nameTable',
     ephemeral: false,
     holders: children.toSorted((a, b) => (a.name < b.name ? -1 : 1)).map((node) => toRecognizedParticipant(node)),
@@ -68,7 +68,7 @@ export function recognizeNameTable({ children }: RecipeParentNode): RecognizedRe
  * its cversion.
  */
 export function recognizeIdSequence({ path, stat, children }: RecipeParentNode): RecognizedRecipe | null {
-  const base = { ...RECIPE_DEFAULTS, kind: 'sequence', ephemeral: false } as const;
+  const base = { ...RECOGNIZED_RECIPE_DEFAULTS, kind: 'sequence', ephemeral: false } as const;
   if (children.length === 0) return TOP_LEVEL_SEQUENCE_PATH.test(path) && (stat?.cversion ?? 0) !== 0 ? base : null;
   if (!arePersistentLeaves(children)) return null;
   const numbered = children.flatMap((node) => {

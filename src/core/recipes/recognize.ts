@@ -20,7 +20,7 @@ import {
   type RecipeNamingRule,
 } from './node-names.ts';
 import { recognizeNameTable, recognizeIdSequence } from './recognize-naming.ts';
-import { RECIPE_DEFAULTS, type RecipeParentNode, type RecognizedRecipe, type RecipeChildNode } from './types.ts';
+import { RECOGNIZED_RECIPE_DEFAULTS, type RecipeParentNode, type RecognizedRecipe, type RecipeChildNode } from './types.ts';
 import { sortByCreationOrder } from './creation-order.ts';
 import { parseJsonObject, extractParticipantIdentity } from './participant-identity.ts';
 
@@ -33,23 +33,23 @@ export interface RecognizeRecipeOptions {
 }
 
 export function recognizeRecipe(
-  folder: RecipeParentNode,
+  parent: RecipeParentNode,
   { limit = null }: RecognizeRecipeOptions = {},
 ): RecognizedRecipe | null {
   return (
-    recognizeLeaderNode(folder) ??
-    recognizeLease(folder) ??
-    recognizeCuratorSemaphore(folder) ??
-    recognizeLockingQueue(folder) ??
-    recognizeDubboInterface(folder) ??
-    recognizeDoubleBarrier(folder) ??
-    recognizeService(folder) ??
-    recognizeLockOrElection(folder, limit) ??
-    recognizeQueue(folder) ??
-    recognizeKazooSemaphore(folder) ??
-    recognizeGroup(folder) ??
-    recognizeIdSequence(folder) ??
-    recognizeNameTable(folder)
+    recognizeLeaderNode(parent) ??
+    recognizeLease(parent) ??
+    recognizeCuratorSemaphore(parent) ??
+    recognizeLockingQueue(parent) ??
+    recognizeDubboInterface(parent) ??
+    recognizeDoubleBarrier(parent) ??
+    recognizeService(parent) ??
+    recognizeLockOrElection(parent, limit) ??
+    recognizeQueue(parent) ??
+    recognizeKazooSemaphore(parent) ??
+    recognizeGroup(parent) ??
+    recognizeIdSequence(parent) ??
+    recognizeNameTable(parent)
   );
 }
 
@@ -58,7 +58,7 @@ function recognizeLeaderNode({ path, stat, value }: RecipeParentNode): Recognize
   // A leader znode never has children. If this znode has had any, it only happens to have the same name.
   if (found === undefined || (stat?.cversion ?? 0) !== 0) return null;
   return {
-    ...RECIPE_DEFAULTS,
+    ...RECOGNIZED_RECIPE_DEFAULTS,
     kind: 'election',
     madeBy: found.madeBy,
     limit: 1,
@@ -76,7 +76,7 @@ function recognizeLease({ children }: RecipeParentNode): RecognizedRecipe | null
   const { end } = (node.value == null ? null : parseJsonObject(decodeUtf8(node.value))) ?? {};
   const untilMs = typeof end === 'string' ? parseUtcTime(end) : null;
   return {
-    ...RECIPE_DEFAULTS,
+    ...RECOGNIZED_RECIPE_DEFAULTS,
     kind: 'lease',
     confidence: untilMs === null ? 'inferred' : 'confirmed',
     madeBy: 'kazoo NonBlockingLease',
@@ -129,20 +129,20 @@ function recognizeCuratorSemaphore({ children, beside }: RecipeParentNode): Reco
   if (!hasLocks && !hasOnly(children, 'leases')) return null;
   const leases = beside?.['/leases'];
   const locks = beside?.['/locks'];
-  const base = { ...RECIPE_DEFAULTS, kind: 'semaphore', madeBy: 'Curator InterProcessSemaphoreV2' } as const;
+  const base = { ...RECOGNIZED_RECIPE_DEFAULTS, kind: 'semaphore', madeBy: 'Curator InterProcessSemaphoreV2' } as const;
   if (leases === undefined || locks === undefined) return { ...base, wants: ['/leases', '/locks'] };
   if (leases.some(({ name }) => parseRecipeNodeName(name)?.row?.role !== 'lease')) return null;
   if (!hasLocks && leases.length === 0) return null;
   const held = sortBySequence(leases);
   const waiters = sortBySequence(locks);
   const isFull = waiters.length > 0 && held.length > 1;
-  const settled = waiters.length > 0 && held.length === 1 ? 1 : 0;
+  const waitersWithLease = waiters.length > 0 && held.length === 1 ? 1 : 0;
   return {
     ...base,
     confidence: rateRecipeConfidence(leases),
     limit: isFull ? held.length - 1 : null,
     holders: (isFull ? held.slice(0, -1) : held).map((node) => toRecognizedParticipant(node, '/leases')),
-    waiting: waiters.slice(settled).map((node) => toRecognizedParticipant(node, '/locks')),
+    waiting: waiters.slice(waitersWithLease).map((node) => toRecognizedParticipant(node, '/locks')),
   };
 }
 
@@ -163,7 +163,7 @@ function recognizeLockingQueue({ children, beside }: RecipeParentNode): Recogniz
     return null;
   const entries = beside?.['/entries'];
   const taken = beside?.['/taken'];
-  const base = { ...RECIPE_DEFAULTS, kind: 'queue', madeBy: 'kazoo LockingQueue', ephemeral: false } as const;
+  const base = { ...RECOGNIZED_RECIPE_DEFAULTS, kind: 'queue', madeBy: 'kazoo LockingQueue', ephemeral: false } as const;
   if (entries === undefined || taken === undefined) return { ...base, wants: ['/entries', '/taken'] };
   const claimed = new Set(taken.map(({ name }) => name));
   return {
@@ -181,7 +181,7 @@ function recognizeDoubleBarrier({ children }: RecipeParentNode): RecognizedRecip
   if (inside.length === 0 || inside.length === children.length) return null;
   if (inside.some((node) => isKnownPersistent(node) || parseRecipeNodeName(node.name)?.sequence != null)) return null;
   return {
-    ...RECIPE_DEFAULTS,
+    ...RECOGNIZED_RECIPE_DEFAULTS,
     kind: 'barrier',
     madeBy: 'DoubleBarrier',
     holders: inside.map((node) => toRecognizedParticipant(node)),
@@ -208,7 +208,7 @@ function recognizeQueue({ children }: RecipeParentNode): RecognizedRecipe | null
   const items = selectByRole(children, 'item');
   if (items.length === 0) return null;
   return {
-    ...RECIPE_DEFAULTS,
+    ...RECOGNIZED_RECIPE_DEFAULTS,
     kind: 'queue',
     confidence: rateNames(items.map(({ node }) => node)),
     madeBy: items[0]?.madeBy ?? null,
@@ -233,7 +233,7 @@ function recognizeKazooSemaphore({ children, value, beside, missing }: RecipePar
   // Every contender for the sibling `-__lock__` znode is waiting for a lease, including the one that holds that lock.
   const waiting = sortBySequence(waiters ?? []).map((node) => toRecognizedParticipant(node, '-__lock__'));
   return {
-    ...RECIPE_DEFAULTS,
+    ...RECOGNIZED_RECIPE_DEFAULTS,
     kind: 'semaphore',
     // Other software also uses 32 hex digits as names, so only the sibling `-__lock__` znode proves that this is a
     // kazoo Semaphore.
@@ -254,7 +254,7 @@ const DUBBO_FOLDERS = ['providers', 'consumers', 'routers', 'configurators'];
  */
 function recognizeDubboInterface({ path, children, beside }: RecipeParentNode): RecognizedRecipe | null {
   if (children.length === 0 || !children.every(({ name }) => DUBBO_FOLDERS.includes(name))) return null;
-  const base = { ...RECIPE_DEFAULTS, kind: 'service', confidence: 'confirmed', madeBy: 'Dubbo' } as const;
+  const base = { ...RECOGNIZED_RECIPE_DEFAULTS, kind: 'service', confidence: 'confirmed', madeBy: 'Dubbo' } as const;
   const providers = beside?.['/providers'];
   const consumers = beside?.['/consumers'];
   if (providers === undefined || consumers === undefined) return { ...base, wants: ['/providers', '/consumers'] };
@@ -279,7 +279,7 @@ function recognizeService({ path, children }: RecipeParentNode): RecognizedRecip
   return instance == null
     ? null
     : {
-        ...RECIPE_DEFAULTS,
+        ...RECOGNIZED_RECIPE_DEFAULTS,
         kind: 'service',
         confidence: instance.madeBy === null ? 'inferred' : 'confirmed',
         madeBy: instance.madeBy,
@@ -293,7 +293,7 @@ function recognizeGroup({ path, children }: RecipeParentNode): RecognizedRecipe 
   const [named] = selectByRole(children, 'member');
   if (named !== undefined)
     return {
-      ...RECIPE_DEFAULTS,
+      ...RECOGNIZED_RECIPE_DEFAULTS,
       kind: 'group',
       confidence: rateNames([named.node]),
       madeBy: named.madeBy,
@@ -303,6 +303,6 @@ function recognizeGroup({ path, children }: RecipeParentNode): RecognizedRecipe 
     children.length > 0 &&
     children.every((node) => isKnownEphemeral(node) && parseRecipeNodeName(node.name)?.row?.role !== 'lease');
   return isGroup
-    ? { ...RECIPE_DEFAULTS, kind: 'group', holders: children.map((node) => toRecognizedParticipant(node)) }
+    ? { ...RECOGNIZED_RECIPE_DEFAULTS, kind: 'group', holders: children.map((node) => toRecognizedParticipant(node)) }
     : null;
 }

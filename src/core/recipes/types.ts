@@ -86,7 +86,7 @@ export interface RecognizedRecipe {
 }
 
 /** The default fields of a recognized recipe, without any participants. */
-export const RECIPE_DEFAULTS = {
+export const RECOGNIZED_RECIPE_DEFAULTS = {
   confidence: 'inferred',
   madeBy: null,
   holders: [],

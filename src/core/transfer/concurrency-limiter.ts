@@ -29,9 +29,9 @@ const MIN_SHRINK_INTERVAL_MS = 100;
 interface LatencyStats {
   bestMs: number;
   /** The minimum latency of the previous period, so that a new period does not start without a baseline. */
-  formerBestMs: number;
+  previousBestMs: number;
   bestSinceMs: number;
-  usualMs: number;
+  averageMs: number;
 }
 
 export class AdaptiveConcurrencyLimiter {
@@ -102,7 +102,7 @@ export class AdaptiveConcurrencyLimiter {
 
   /** The moving average latency of small requests. Null before the first response. */
   get latencyMs(): number | null {
-    return (this.#latencies.read ?? this.#latencies.write)?.usualMs ?? null;
+    return (this.#latencies.read ?? this.#latencies.write)?.averageMs ?? null;
   }
 
   /** Resolves when the window has room. The caller must check `hasRoom` again before it sends. */
@@ -121,24 +121,24 @@ export class AdaptiveConcurrencyLimiter {
     const latencyMs = nowMs - startMs;
     const times = (this.#latencies[kind] ??= {
       bestMs: latencyMs,
-      formerBestMs: latencyMs,
+      previousBestMs: latencyMs,
       bestSinceMs: nowMs,
-      usualMs: latencyMs,
+      averageMs: latencyMs,
     });
     if (nowMs - times.bestSinceMs > MIN_LATENCY_LIFETIME_MS) {
-      times.formerBestMs = times.bestMs;
+      times.previousBestMs = times.bestMs;
       times.bestMs = latencyMs;
       times.bestSinceMs = nowMs;
     }
     times.bestMs = Math.min(times.bestMs, latencyMs);
-    times.usualMs += (latencyMs - times.usualMs) * EWMA_WEIGHT;
+    times.averageMs += (latencyMs - times.averageMs) * EWMA_WEIGHT;
     // The latency of a bulk request depends on its size, so it does not indicate queueing.
     if (kind !== 'bulk') this.#adjust(times, nowMs);
   }
 
-  #adjust({ bestMs, formerBestMs, usualMs }: LatencyStats, nowMs: number): void {
-    const best = Math.min(bestMs, formerBestMs) + NOISE_MS;
-    const queue = this.#inFlight * Math.max(0, 1 - best / usualMs);
+  #adjust({ bestMs, previousBestMs, averageMs }: LatencyStats, nowMs: number): void {
+    const best = Math.min(bestMs, previousBestMs) + NOISE_MS;
+    const queue = this.#inFlight * Math.max(0, 1 - best / averageMs);
     if (queue > QUEUE_HIGH && nowMs - this.#shrunkAtMs > MIN_SHRINK_INTERVAL_MS) {
       this.#window = Math.max(MIN_WINDOW, this.#window * 0.8);
       this.#shrunkAtMs = nowMs;

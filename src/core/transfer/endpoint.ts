@@ -223,7 +223,7 @@ export class TransferEndpoint {
 
   async #connect(): Promise<ZooKeeper> {
     const deadlineMs = this.clock.monotonicMs() + this.#reconnectTimeoutMs;
-    let why = 'no server answered';
+    let lastFailure = 'no server answered';
     this.#onWaiting(true);
     try {
       for (;;) {
@@ -240,7 +240,7 @@ export class TransferEndpoint {
           if (!(error instanceof ZooError)) throw error;
           // If the provider refused to open a session, report its error. If a session has merely ended, replace it.
           if (error.kind === 'usage' && this.#client === null) throw error;
-          why = error.message;
+          lastFailure = error.message;
           await cancellableSleep(this.clock, RETRY_DELAY_MS, this.signal);
         }
       }
@@ -249,7 +249,7 @@ export class TransferEndpoint {
     }
     throw new UsageError(
       'Unreachable',
-      `${this.source.name}: not reached within ${Math.round(this.#reconnectTimeoutMs / 1000)} s: ${why}`,
+      `${this.source.name}: not reached within ${Math.round(this.#reconnectTimeoutMs / 1000)} s: ${lastFailure}`,
     );
   }
 

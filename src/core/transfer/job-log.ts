@@ -92,9 +92,9 @@ export class JobResumeLog {
    * @param log The log file, or null to disable logging.
    * @param fingerprint A text that is equal for identical jobs.
    */
-  constructor(log: AppendOnlyLog | null, work: string) {
+  constructor(log: AppendOnlyLog | null, fingerprint: string) {
     this.#log = log;
-    this.#fingerprint = work;
+    this.#fingerprint = fingerprint;
   }
 
   get isEnabled(): boolean {
@@ -110,16 +110,16 @@ export class JobResumeLog {
     const log = this.#log;
     if (log === null) return { begun: false, checkpoint: null, items: [] };
     let lines = 0;
-    let unsettled: JobNodeResult[] = [];
+    let itemsSinceCheckpoint: JobNodeResult[] = [];
     for await (const text of log.read()) {
       const line = parseLine(text);
       lines++;
       if (lines === 1) this.#checkHeader(line);
-      else if ('item' in line) unsettled.push(line.item);
+      else if ('item' in line) itemsSinceCheckpoint.push(line.item);
       else if ('touch' in line) for (const intent of line.touch) this.#intents.set(intent.path, intent);
       else if ('checkpoint' in line) {
-        this.#applyCheckpoint(line.checkpoint, unsettled);
-        unsettled = [];
+        this.#applyCheckpoint(line.checkpoint, itemsSinceCheckpoint);
+        itemsSinceCheckpoint = [];
       }
     }
     if (lines === 0) await log.append([this.#headerLine]);

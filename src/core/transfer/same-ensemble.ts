@@ -11,7 +11,7 @@ import { TransferEndpoint } from './endpoint.ts';
 import { getPathWithChroot, type SubtreeLocation } from './path-guards.ts';
 
 /** A subtree together with its endpoint. */
-export interface ConnectedSubtree {
+export interface SubtreeWithEndpoint {
   readonly endpoint: TransferEndpoint;
   readonly side: LiveSubtreeRef;
 }
@@ -27,7 +27,7 @@ export interface ConnectedSubtree {
  *
  * @param from Must not be connected yet, unless it shares the session of `to`.
  */
-export async function isSameEnsemble(from: ConnectedSubtree, to: ConnectedSubtree): Promise<boolean> {
+export async function isSameEnsemble(from: SubtreeWithEndpoint, to: SubtreeWithEndpoint): Promise<boolean> {
   if (from.endpoint === to.endpoint) return true;
   const before = await readSyncedZxid(to);
   await from.endpoint.prepare();
@@ -39,12 +39,12 @@ export async function isSameEnsemble(from: ConnectedSubtree, to: ConnectedSubtre
   // session to see if the zxid advances.
   await openTemporarySession(from);
   const now = await readSyncedZxid(from);
-  return now === between ? seeSameNode(from, to) : now <= (await readSyncedZxid(to));
+  return now === between ? sessionsSeeSameZnode(from, to) : now <= (await readSyncedZxid(to));
 }
 
-const readSyncedZxid = ({ endpoint, side }: ConnectedSubtree): Promise<bigint> => endpoint.getSyncedZxid(side.path);
+const readSyncedZxid = ({ endpoint, side }: SubtreeWithEndpoint): Promise<bigint> => endpoint.getSyncedZxid(side.path);
 
-async function openTemporarySession({ endpoint: { source, clock, signal } }: ConnectedSubtree): Promise<void> {
+async function openTemporarySession({ endpoint: { source, clock, signal } }: SubtreeWithEndpoint): Promise<void> {
   const endpoint = new TransferEndpoint(source, clock, signal);
   try {
     await endpoint.client();
@@ -53,7 +53,7 @@ async function openTemporarySession({ endpoint: { source, clock, signal } }: Con
   }
 }
 
-async function seeSameNode(from: ConnectedSubtree, to: ConnectedSubtree): Promise<boolean> {
+async function sessionsSeeSameZnode(from: SubtreeWithEndpoint, to: SubtreeWithEndpoint): Promise<boolean> {
   const [a, b] = await Promise.all([getLocation(from), getLocation(to)]);
   const realA = getPathWithChroot(a);
   const realB = getPathWithChroot(b);
@@ -68,7 +68,7 @@ async function seeSameNode(from: ConnectedSubtree, to: ConnectedSubtree): Promis
   return true;
 }
 
-const getLocation = async ({ endpoint, side }: ConnectedSubtree): Promise<SubtreeLocation> => ({
+const getLocation = async ({ endpoint, side }: SubtreeWithEndpoint): Promise<SubtreeLocation> => ({
   client: await endpoint.client(),
   path: side.path,
 });
@@ -78,7 +78,7 @@ const isInsideChroot = ({ client: { chroot } }: SubtreeLocation, path: string): 
 
 /** @returns The stat, null if the znode does not exist, or undefined if the session may not see it. */
 function readStat(
-  { endpoint }: ConnectedSubtree,
+  { endpoint }: SubtreeWithEndpoint,
   { client: { chroot } }: SubtreeLocation,
   path: string,
 ): Promise<Stat | null | undefined> {

@@ -46,9 +46,9 @@ export const hasBinaryFormatMagic = (bytes: Uint8Array): boolean =>
  */
 export function decodeBinaryValueAsJson(bytes: Uint8Array, requested?: BinaryFormatName): BinaryValueAsJson | null {
   if (bytes.length > MAX_BINARY_DECODE_BYTES) return null;
-  const fitting = (how: 'hasMagic' | 'mayBe'): BinaryFormatName[] =>
-    BINARY_FORMAT_NAMES.filter((name) => BINARY_FORMAT_READERS[name][how]?.(bytes));
-  for (const reader of requested === undefined ? [...fitting('hasMagic'), ...fitting('mayBe')] : [requested]) {
+  const listMatching = (test: 'hasMagic' | 'mayBe'): BinaryFormatName[] =>
+    BINARY_FORMAT_NAMES.filter((name) => BINARY_FORMAT_READERS[name][test]?.(bytes));
+  for (const reader of requested === undefined ? [...listMatching('hasMagic'), ...listMatching('mayBe')] : [requested]) {
     const text = nullOnValueError(() => formatDatumAsJson(BINARY_FORMAT_READERS[reader].read(bytes)));
     if (text !== null) return { reader, text };
   }

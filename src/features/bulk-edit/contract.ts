@@ -62,7 +62,7 @@ export const BulkWriteOutcome = v.object({
 });
 export type BulkWriteOutcome = v.InferOutput<typeof BulkWriteOutcome>;
 
-export const manyCommands = {
+export const bulkEditCommands = {
   /**
    * Reads the value or ACL of each znode with limited concurrency. `identities` is the same as in `acl.read`. The call
    * can be cancelled.
@@ -103,5 +103,5 @@ export const manyCommands = {
 };
 
 declare module '../../app/contract/contract.ts' {
-  interface Commands extends Readonly<typeof manyCommands> {}
+  interface Commands extends Readonly<typeof bulkEditCommands> {}
 }

@@ -11,12 +11,12 @@ export const COMMIT_PROTOCOL_NAMES = ['twoPhase', 'threePhase', 'paxos', 'zab'] 
 export type CommitProtocolName = (typeof COMMIT_PROTOCOL_NAMES)[number];
 
 /** The fault that is injected into the leader. The leader recovers later in the run. */
-export const ProtocolLeaderFault = v.picklist(['killed', 'cut', 'none']);
-export type ProtocolLeaderFault = v.InferOutput<typeof ProtocolLeaderFault>;
+export const SimulatedLeaderFault = v.picklist(['killed', 'cut', 'none']);
+export type SimulatedLeaderFault = v.InferOutput<typeof SimulatedLeaderFault>;
 
 /** The outcome of the single write that a run simulates. */
 const DecisionSchema = v.picklist(['commit', 'abort']);
-export type ProtocolDecision = v.InferOutput<typeof DecisionSchema>;
+export type CommitDecision = v.InferOutput<typeof DecisionSchema>;
 
 const EventKindSchema = v.picklist([
   ...DecisionSchema.options,
@@ -106,7 +106,7 @@ export const comparisonCommands = {
     'read',
     v.object({
       protocol: v.picklist(COMMIT_PROTOCOL_NAMES),
-      fault: ProtocolLeaderFault,
+      fault: SimulatedLeaderFault,
       moment: v.nullable(CountSchema),
     }),
     ProtocolSimulationResult,

@@ -7,7 +7,7 @@ import * as v from 'valibot';
 import { CONFIDENCE_LEVELS } from '../../core/model/confidence.ts';
 import { defineCommand } from '../../app/contract/define.ts';
 import { Finding } from '../../app/contract/finding.ts';
-import { ConnectionListGap } from '../sessions/contract.ts';
+import { IncompleteConnectionListReason } from '../sessions/contract.ts';
 import { ConnectionRefSchema, CountSchema, Int64Schema, NodePathSchema } from '../../app/contract/shapes.ts';
 
 /** A client that takes part in a recipe, identified by its znode. A field is null if no server reports it. */
@@ -132,7 +132,7 @@ export const RecipeReport = v.object({
    * The reason why the servers' lists of connections are incomplete, or null. With incomplete lists, it is unknown
    * whether some participants are connected.
    */
-  gap: v.nullable(ConnectionListGap),
+  gap: v.nullable(IncompleteConnectionListReason),
   /**
    * What was examined besides `places`, in a report on the whole tree. Null in a report on one path.
    * - `tree`: every znode.

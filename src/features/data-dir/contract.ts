@@ -7,7 +7,7 @@ import * as v from 'valibot';
 import { CONFIDENCE_LEVELS } from '../../core/model/confidence.ts';
 import { DATA_DIR_PROBLEMS, RECOVERY_ADVICE_MESSAGES, SKIPPED_FILE_MESSAGES } from './contract/file-problems.ts';
 import { defineCommand } from '../../app/contract/define.ts';
-import type { FailureTable } from '../../app/contract/failures.ts';
+import type { FailureAdviceByCode } from '../../app/contract/failures.ts';
 import { ConnectionRefSchema, CountSchema, Int64Schema, NodePathSchema } from '../../app/contract/shapes.ts';
 import { SessionChangeSelector, TransferNode, WriteJobSpecSchema } from '../../app/contract/jobs.ts';
 
@@ -258,7 +258,7 @@ declare module '../../app/contract/contract.ts' {
 export const dataDirFailures = {
   NoSuchMoment: { layer: 'request', hint: 'hint.otherMoment' },
   NothingToPutBack: { layer: 'request', hint: 'hint.otherMoment' },
-} as const satisfies FailureTable;
+} as const satisfies FailureAdviceByCode;
 
 declare module '../../core/model/failure-codes.ts' {
   interface FeatureFailures {

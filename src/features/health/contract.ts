@@ -143,7 +143,7 @@ export type HealthCheckReport = v.InferOutput<typeof HealthCheckReport>;
 
 const connectionId = v.string();
 
-export const monitoringCommands = {
+export const healthCommands = {
   'health.state': defineCommand('read', v.object({ connectionId }), HealthMonitorState),
   /** Returns a time range of the stored metrics without querying any server. */
   'health.span': defineCommand(
@@ -168,12 +168,12 @@ export const monitoringCommands = {
   'health.silence': defineCommand('admin', v.object({ connectionId, key: v.string(), forMs: CountSchema }), v.null()),
 };
 
-export const monitoringEvents = {
+export const healthEvents = {
   'health.changed': HealthMonitorState,
   'health.news': v.object({ connectionId, desktop: v.boolean(), news: AlertTransition }),
 };
 
 declare module '../../app/contract/contract.ts' {
-  interface Commands extends Readonly<typeof monitoringCommands> {}
-  interface Events extends Readonly<typeof monitoringEvents> {}
+  interface Commands extends Readonly<typeof healthCommands> {}
+  interface Events extends Readonly<typeof healthEvents> {}
 }

@@ -6,7 +6,7 @@
 import * as v from 'valibot';
 import type { LabEvent } from '../../core/model/server-events.ts';
 import { defineCommand } from '../../app/contract/define.ts';
-import type { FailureTable } from '../../app/contract/failures.ts';
+import type { FailureAdviceByCode } from '../../app/contract/failures.ts';
 import { LocalServerInfo } from '../local-ensemble/contract.ts';
 
 export const LabServerState = v.object({
@@ -52,7 +52,7 @@ export type LabSessionState = v.InferOutput<typeof LabSessionState>;
 const LabEventSchema = v.custom<LabEvent>((event) => typeof event === 'object' && event !== null && 'kind' in event);
 const labId = v.string();
 
-export const stageCommands = {
+export const labCommands = {
   /** Opens a lab session by restarting the ensemble's servers behind the fault-injecting proxy. */
   'lab.open': defineCommand('admin', v.object({ labId }), v.null()),
   /** Closes the lab session by restarting the servers with their original configuration, without the proxy. */
@@ -72,12 +72,12 @@ export const stageCommands = {
 };
 
 declare module '../../app/contract/contract.ts' {
-  interface Commands extends Readonly<typeof stageCommands> {}
+  interface Commands extends Readonly<typeof labCommands> {}
 }
 
 export const labFailures = {
   BadLabScript: { layer: 'request', hint: null },
-} as const satisfies FailureTable;
+} as const satisfies FailureAdviceByCode;
 
 declare module '../../core/model/failure-codes.ts' {
   interface FeatureFailures {

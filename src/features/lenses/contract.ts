@@ -130,7 +130,7 @@ const ProductSearchResult = v.object({
 });
 export type ProductSearchResult = v.InferOutput<typeof ProductSearchResult>;
 
-export const lensCommands = {
+export const lensesCommands = {
   /**
    * Searches for products at their usual paths, or breadth-first below `below` if it is set. Both searches have a
    * request budget.
@@ -160,7 +160,7 @@ export const lensCommands = {
   ),
 };
 
-export const lensEvents = {
+export const lensesEvents = {
   'lenses.progress': v.object({
     ...ConnectionRefSchema.entries,
     lens: v.string(),
@@ -170,6 +170,6 @@ export const lensEvents = {
 };
 
 declare module '../../app/contract/contract.ts' {
-  interface Commands extends Readonly<typeof lensCommands> {}
-  interface Events extends Readonly<typeof lensEvents> {}
+  interface Commands extends Readonly<typeof lensesCommands> {}
+  interface Events extends Readonly<typeof lensesEvents> {}
 }

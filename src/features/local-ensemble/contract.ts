@@ -5,7 +5,7 @@
 
 import * as v from 'valibot';
 import { defineCommand } from '../../app/contract/define.ts';
-import type { FailureTable } from '../../app/contract/failures.ts';
+import type { FailureAdviceByCode } from '../../app/contract/failures.ts';
 import { CountSchema, FailureSchema, Int64Schema } from '../../app/contract/shapes.ts';
 
 /** The server implementations: the embedded server, and Apache ZooKeeper on Java. Both use the same data files. */
@@ -93,7 +93,7 @@ export const ApacheInstallationInfo = v.object({
 export type ApacheInstallationInfo = v.InferOutput<typeof ApacheInstallationInfo>;
 
 /** The configuration and log of one local server, for display. */
-export const LocalServerFiles = v.object({
+export const LocalServerConfigAndLog = v.object({
   configFile: v.string(),
   config: v.string(),
   logFile: v.string(),
@@ -102,12 +102,12 @@ export const LocalServerFiles = v.object({
   /** Whether the beginning of the log was omitted from `log`. */
   cut: v.boolean(),
 });
-export type LocalServerFiles = v.InferOutput<typeof LocalServerFiles>;
+export type LocalServerConfigAndLog = v.InferOutput<typeof LocalServerConfigAndLog>;
 
 const EnsembleRefSchema = v.object({ labId: v.string() });
 const ServerRefSchema = v.object({ labId: v.string(), serverId: CountSchema });
 
-export const labCommands = {
+export const localEnsembleCommands = {
   'localEnsemble.list': defineCommand('read', v.object({}), v.array(LocalEnsembleInfo)),
   /**
    * Creates the servers' files (directories, zoo.cfg and myid), starts the servers, saves a profile and optionally
@@ -146,7 +146,7 @@ export const labCommands = {
   /** Resumes a paused server with SIGCONT. */
   'localEnsemble.resumeServer': defineCommand('admin', ServerRefSchema, LocalEnsembleInfo),
   /** Returns a server's configuration and the end of its log. */
-  'localEnsemble.files': defineCommand('read', ServerRefSchema, LocalServerFiles),
+  'localEnsemble.files': defineCommand('read', ServerRefSchema, LocalServerConfigAndLog),
   /**
    * Stops the ensemble, closes its connections, and deletes its data and profile. `typedName` must match the ensemble's
    * name.
@@ -156,11 +156,11 @@ export const labCommands = {
   'localEnsemble.watch': defineCommand('read', v.object({ on: v.boolean() }), v.null()),
 };
 
-export const labEvents = { 'localEnsemble.changed': LocalEnsembleInfo, 'localEnsemble.removed': EnsembleRefSchema };
+export const localEnsembleEvents = { 'localEnsemble.changed': LocalEnsembleInfo, 'localEnsemble.removed': EnsembleRefSchema };
 
 declare module '../../app/contract/contract.ts' {
-  interface Commands extends Readonly<typeof labCommands> {}
-  interface Events extends Readonly<typeof labEvents> {}
+  interface Commands extends Readonly<typeof localEnsembleCommands> {}
+  interface Events extends Readonly<typeof localEnsembleEvents> {}
 }
 
 export const localEnsembleFailures = {
@@ -175,7 +175,7 @@ export const localEnsembleFailures = {
   NoJava: { layer: 'request', hint: null },
   EnsembleDirectory: { layer: 'app', hint: null },
   BadSampleTree: { layer: 'app', hint: 'hint.report' },
-} as const satisfies FailureTable;
+} as const satisfies FailureAdviceByCode;
 
 declare module '../../core/model/failure-codes.ts' {
   interface FeatureFailures {

@@ -5,7 +5,7 @@
 
 import * as v from 'valibot';
 import { defineCommand } from '../../app/contract/define.ts';
-import type { FailureTable } from '../../app/contract/failures.ts';
+import type { FailureAdviceByCode } from '../../app/contract/failures.ts';
 import {
   ConnectionRefSchema,
   CountSchema,
@@ -79,7 +79,7 @@ const ParticipantRefSchema = v.object({ ...ClientRefSchema.entries, recipe: v.pi
  * The playground's calls. They are rejected unless the connection's environment is `local`. Results and failures are
  * emitted as `playground.changed`.
  */
-export const practiceCommands = {
+export const playgroundCommands = {
   'playground.list': defineCommand('read', ConnectionRefSchema, v.array(PlaygroundClientInfo)),
   /**
    * Requests the lock, joins the election, takes a queue entry or registers the service. `name` is stored in the
@@ -104,18 +104,18 @@ export const practiceCommands = {
   'playground.count': defineCommand('write', v.object({ ...ClientRefSchema.entries, path: NodePathSchema }), v.null()),
 };
 
-export const practiceEvents = {
+export const playgroundEvents = {
   'playground.changed': v.object({ connectionId: v.string(), clients: v.array(PlaygroundClientInfo) }),
 };
 
 declare module '../../app/contract/contract.ts' {
-  interface Commands extends Readonly<typeof practiceCommands> {}
-  interface Events extends Readonly<typeof practiceEvents> {}
+  interface Commands extends Readonly<typeof playgroundCommands> {}
+  interface Events extends Readonly<typeof playgroundEvents> {}
 }
 
 export const playgroundFailures = {
   TooManyParticipants: { layer: 'app', hint: null },
-} as const satisfies FailureTable;
+} as const satisfies FailureAdviceByCode;
 
 declare module '../../core/model/failure-codes.ts' {
   interface FeatureFailures {

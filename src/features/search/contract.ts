@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import { defineCommand } from '../../app/contract/define.ts';
-import type { FailureTable } from '../../app/contract/failures.ts';
+import type { FailureAdviceByCode } from '../../app/contract/failures.ts';
 import { CountSchema, StatSchema, NodePathSchema } from '../../app/contract/shapes.ts';
 import { ScanCounts } from '../../app/contract/scan.ts';
 
@@ -97,7 +97,7 @@ declare module '../../app/contract/contract.ts' {
 export const searchFailures = {
   KindsUnknown: { layer: 'request', hint: null },
   ClientsUnknown: { layer: 'request', hint: null },
-} as const satisfies FailureTable;
+} as const satisfies FailureAdviceByCode;
 
 declare module '../../core/model/failure-codes.ts' {
   interface FeatureFailures {

@@ -20,8 +20,8 @@ import {
  * - `membersUnknown`: the ensemble's member list could not be read.
  * - `membersMissing`: the connect string does not include every member.
  */
-export const ConnectionListGap = v.picklist(['noList', 'otherPort', 'membersUnknown', 'membersMissing']);
-export type ConnectionListGap = v.InferOutput<typeof ConnectionListGap>;
+export const IncompleteConnectionListReason = v.picklist(['noList', 'otherPort', 'membersUnknown', 'membersMissing']);
+export type IncompleteConnectionListReason = v.InferOutput<typeof IncompleteConnectionListReason>;
 
 export const SessionLastSeen = v.object({
   address: v.string(),
@@ -112,7 +112,7 @@ export const SessionsReport = v.object({
   nodesBy: v.nullable(v.picklist(['servers', 'reading'])),
   looked: v.array(NodePathSchema),
   dumpLeft: v.boolean(),
-  gap: v.nullable(ConnectionListGap),
+  gap: v.nullable(IncompleteConnectionListReason),
   /** Whether `sessions` is complete. If it is, a session that is missing from it has ended. */
   listsAllSessions: v.boolean(),
   /** The time at which watches were last listed, or null if they have not been. */
@@ -133,13 +133,13 @@ export const NodeOwnerAndWatchers = v.object({
   /** Whether every member of the ensemble listed its watches. */
   listsAllWatchers: v.boolean(),
   /** The reason why the owner's connection state is unknown, or null if it is known. */
-  gap: v.nullable(ConnectionListGap),
+  gap: v.nullable(IncompleteConnectionListReason),
   /** The zoo.cfg line that would make the missing information available. Null if nothing is missing. */
   setting: v.nullable(v.string()),
 });
 export type NodeOwnerAndWatchers = v.InferOutput<typeof NodeOwnerAndWatchers>;
 
-export const sessionCommands = {
+export const sessionsCommands = {
   /**
    * Lists the sessions by querying every server once. If no server reports the owners of ephemeral znodes, it reads up
    * to a few hundred znodes below well-known paths. That result is cached until `anew` is set.
@@ -193,5 +193,5 @@ export const sessionCommands = {
 };
 
 declare module '../../app/contract/contract.ts' {
-  interface Commands extends Readonly<typeof sessionCommands> {}
+  interface Commands extends Readonly<typeof sessionsCommands> {}
 }

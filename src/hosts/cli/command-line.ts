@@ -7,21 +7,21 @@ import { maskUsageError } from '../../app/cli/mask-arguments.ts';
 import type { CliRegistration, CommandSyntax } from '../../app/cli/registration.ts';
 import { CLI_FEATURES } from './features.ts';
 import {
-  openCli,
-  serveCli,
-  serverSyntax,
+  openCommandRegistration,
+  serveCommandRegistration,
+  serverCommandSyntax,
   type OpenCommand,
   type ServeCommand,
   type ServerCommand,
 } from './host-commands.ts';
-import { parseArguments, type EndCommand } from './program.ts';
+import { parseCommandLineWithSyntaxes, type PrintAndExitCommand } from './program.ts';
 
 type FeatureCommand = Parameters<(typeof CLI_FEATURES)[number]['run']>[0];
 type RegisteredCommand = OpenCommand | ServeCommand | FeatureCommand;
-export type CliCommand = RegisteredCommand | ServerCommand | EndCommand;
+export type CliCommand = RegisteredCommand | ServerCommand | PrintAndExitCommand;
 
-export const REGISTRATIONS: readonly CliRegistration<RegisteredCommand>[] = [openCli, serveCli, ...CLI_FEATURES];
-const COMMANDS: readonly CommandSyntax<CliCommand>[] = [openCli, serveCli, serverSyntax, ...CLI_FEATURES];
+export const CLI_REGISTRATIONS: readonly CliRegistration<RegisteredCommand>[] = [openCommandRegistration, serveCommandRegistration, ...CLI_FEATURES];
+const COMMANDS: readonly CommandSyntax<CliCommand>[] = [openCommandRegistration, serveCommandRegistration, serverCommandSyntax, ...CLI_FEATURES];
 
 /**
  * Parses the command line.
@@ -46,5 +46,5 @@ export function parseCliArguments(
       err: maskUsageError(formatUnknownCommandError(commandName, COMMANDS), argv),
     };
   }
-  return parseArguments(COMMANDS, argv, version, env) ?? { kind: 'open' };
+  return parseCommandLineWithSyntaxes(COMMANDS, argv, version, env) ?? { kind: 'open' };
 }

@@ -14,7 +14,7 @@ import {
 import { parseConnectArgument, parsePort } from '../../app/cli/arguments.ts';
 import { createHostSystem } from '../../app/cli/host-system.ts';
 import { HELP_GROUPS, type CliRegistration, type CommandSyntax } from '../../app/cli/registration.ts';
-import { endSignal } from '../../app/cli/run-context.ts';
+import { createTerminationSignal } from '../../app/cli/run-context.ts';
 
 /** The parsed `zooscope open` command. `file` is an export file or data directory, as the user typed it. */
 export interface OpenCommand {
@@ -44,7 +44,7 @@ interface RawServeOptions extends RawAccessOptions {
   readonly environment?: ProfileEnvironment;
 }
 
-export const openCli: CliRegistration<OpenCommand> = {
+export const openCommandRegistration: CliRegistration<OpenCommand> = {
   kind: 'open',
   names: ['open'],
   group: HELP_GROUPS.app,
@@ -52,11 +52,11 @@ export const openCli: CliRegistration<OpenCommand> = {
   define: addOpenCommand,
   async run({ file }, { deps, files }) {
     const { runOpenCommand } = await import('./open.ts');
-    return runOpenCommand({ ...deps, files, signal: endSignal(), machine: createHostSystem(), ...fileOf(file) });
+    return runOpenCommand({ ...deps, files, signal: createTerminationSignal(), machine: createHostSystem(), ...resolveFileArgument(file) });
   },
 };
 
-export const serveCli: CliRegistration<ServeCommand> = {
+export const serveCommandRegistration: CliRegistration<ServeCommand> = {
   kind: 'serve',
   names: ['serve'],
   group: HELP_GROUPS.app,
@@ -64,12 +64,12 @@ export const serveCli: CliRegistration<ServeCommand> = {
   define: addServeCommand,
   async run(command, { deps, files, env }) {
     const { runServeCommand } = await import('./serve.ts');
-    return runServeCommand({ ...deps, ...command, files, env, signal: endSignal() });
+    return runServeCommand({ ...deps, ...command, files, env, signal: createTerminationSignal() });
   },
 };
 
 /** Adds `server` to the help. It declares no options, because the server parses its own arguments. */
-export const serverSyntax: CommandSyntax<ServerCommand> = {
+export const serverCommandSyntax: CommandSyntax<ServerCommand> = {
   names: ['server'],
   group: HELP_GROUPS.localServers,
   order: 690,
@@ -81,13 +81,13 @@ export const serverSyntax: CommandSyntax<ServerCommand> = {
   },
 };
 
-function addOpenCommand(program: Command, choose: (command: OpenCommand) => void): void {
+function addOpenCommand(program: Command, onParsed: (command: OpenCommand) => void): void {
   program
     .command('open', { isDefault: true })
     .description('open the app: in its own window where that can be, else in the browser (the default)')
     .argument('[file]', "an export or a server's data directory to look into")
     .allowExcessArguments(false)
-    .action((file?: string) => choose({ kind: 'open', ...(file === undefined ? {} : { file }) }));
+    .action((file?: string) => onParsed({ kind: 'open', ...(file === undefined ? {} : { file }) }));
 }
 
 /**
@@ -95,18 +95,18 @@ function addOpenCommand(program: Command, choose: (command: OpenCommand) => void
  *
  * @throws UsageError FileFailed if the file does not exist.
  */
-function fileOf(typed: string | undefined): { readonly file?: string } {
-  if (typed === undefined) return {};
-  const file = resolve(typed);
-  if (!existsSync(file)) throw new UsageError('FileFailed', `${typed}: there is no such file`);
+function resolveFileArgument(argument: string | undefined): { readonly file?: string } {
+  if (argument === undefined) return {};
+  const file = resolve(argument);
+  if (!existsSync(file)) throw new UsageError('FileFailed', `${argument}: there is no such file`);
   return { file };
 }
 
-function addServeCommand(program: Command, choose: (command: ServeCommand) => void): void {
+function addServeCommand(program: Command, onParsed: (command: ServeCommand) => void): void {
   const serve = program
     .command('serve')
     .description('serve the app to browsers, and print its address')
-    .option('--host <host>', 'name or address to listen on', readHost, '127.0.0.1')
+    .option('--host <host>', 'name or address to listen on', parseHostArgument, '127.0.0.1')
     .option('--port <port>', 'port to listen on; 0 for any free one', parsePort)
     .option('--connect <hosts>', 'open this ensemble at start: host:port,host:port/chroot', parseConnectArgument)
     .addOption(
@@ -117,13 +117,13 @@ function addServeCommand(program: Command, choose: (command: ServeCommand) => vo
     )
     .allowExcessArguments(false)
     .action(({ host, port, connect, environment, ...options }: RawServeOptions) => {
-      const marked = environment === undefined ? {} : { environment };
-      choose({
+      const environmentField = environment === undefined ? {} : { environment };
+      onParsed({
         kind: 'serve',
         host,
         port: port ?? null,
         connect: connect ?? null,
-        ...marked,
+        ...environmentField,
         ...parseServeAccess(serve, connect, options),
       });
     });
@@ -151,7 +151,7 @@ function parseServeAccess(
   }
 }
 
-function readHost(text: string): string {
+function parseHostArgument(text: string): string {
   const host = text.replace(/^\[(.*)\]$/, '$1');
   if (!/^[A-Za-z0-9_.:%-]+$/.test(host)) throw new InvalidArgumentError('It must be a host name or an address.');
   return host;

@@ -8,7 +8,7 @@ import { maskUsageError } from '../../app/cli/mask-arguments.ts';
 import type { CommandSyntax, ParsedCommand } from '../../app/cli/registration.ts';
 
 /** A parse result that only prints text and exits: the help, the version or a usage error. */
-export interface EndCommand {
+export interface PrintAndExitCommand {
   readonly kind: 'end';
   readonly exitCode: number;
   readonly out: string;
@@ -20,19 +20,19 @@ export interface EndCommand {
  *
  * @returns The parsed command, or undefined if no command was selected.
  */
-export function parseArguments<Parsed extends ParsedCommand>(
+export function parseCommandLineWithSyntaxes<Parsed extends ParsedCommand>(
   syntaxes: readonly CommandSyntax<Parsed>[],
   argv: readonly string[],
   version: string,
   env: EnvironmentVariables,
-): Parsed | EndCommand | undefined {
+): Parsed | PrintAndExitCommand | undefined {
   const printed = { out: '', err: '' };
   let command: Parsed | undefined;
-  const choose = (chosen: Parsed): void => {
-    command = chosen;
+  const onParsed = (parsed: Parsed): void => {
+    command = parsed;
   };
   const program = createProgram(version);
-  for (const syntax of syntaxes.toSorted((a, b) => a.order - b.order)) syntax.define(program, choose, argv, env);
+  for (const syntax of syntaxes.toSorted((a, b) => a.order - b.order)) syntax.define(program, onParsed, argv, env);
   groupCommandsInHelp(program, syntaxes);
   for (const each of [program, ...program.commands.flatMap((verb) => [verb, ...verb.commands])]) {
     each.exitOverride().configureOutput({

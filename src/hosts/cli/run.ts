@@ -7,7 +7,7 @@ import { UsageError } from '../../core/model/errors.ts';
 import { locateAppFiles } from '../../app/node/app-files.ts';
 import { extractPasswordsFromEnv } from '../../app/cli/access/passwords.ts';
 import { createRunContext, EXIT_FAILED, stderr, stdout } from '../../app/cli/run-context.ts';
-import { parseCliArguments, REGISTRATIONS } from './command-line.ts';
+import { parseCliArguments, CLI_REGISTRATIONS } from './command-line.ts';
 
 /**
  * Runs the CLI.
@@ -31,7 +31,7 @@ export async function runCli(argv: readonly string[]): Promise<number> {
     const { serverMain } = await import('../server/server-main.ts');
     return serverMain(command.argv);
   }
-  const registration = REGISTRATIONS.find(({ kind }) => kind === command.kind);
+  const registration = CLI_REGISTRATIONS.find(({ kind }) => kind === command.kind);
   invariant(registration !== undefined, `no registration for the command ${command.kind}`);
   try {
     return await registration.run(command, createRunContext(files, passwords));

@@ -117,11 +117,11 @@ function toStartupOptions({ access, environment, env = {}, file }: ServeCommandO
     : { connection: access.connection, secrets };
 }
 
-async function listen(options: ServeCommandOptions, { openDoor, exportFolder }: ComposedApp): Promise<WebHost | null> {
+async function listen(options: ServeCommandOptions, { createDispatcher, exportFolder }: ComposedApp): Promise<WebHost | null> {
   const { files, host, logger } = options;
   const icon = join(files.resources, 'icon.png');
   const start = (port: number): Promise<WebHost> =>
-    startWebHost({ openDoor, folder: files.view, exports: exportFolder, icon, host, port, logger });
+    startWebHost({ openDoor: createDispatcher, folder: files.view, exports: exportFolder, icon, host, port, logger });
   try {
     if (options.port !== null) return await start(options.port);
     return await start(DEFAULT_WEB_PORT).catch((error: unknown) => {

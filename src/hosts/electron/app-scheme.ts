@@ -9,7 +9,7 @@ export const APP_SCHEME_NAME = 'app';
 const HOST = 'zooscope';
 
 /** The URL that the window loads at startup. */
-export const START_URL = `${APP_SCHEME_NAME}://${HOST}/index.html`;
+export const RENDERER_START_URL = `${APP_SCHEME_NAME}://${HOST}/index.html`;
 
 /**
  * The scheme's privileges, which must be registered before the app is ready. `standard` gives pages an origin, and

@@ -10,7 +10,7 @@ import { basename, dirname, extname, isAbsolute, join } from 'node:path';
 import { app, BrowserWindow, dialog, type FileFilter, type OpenDialogOptions } from 'electron';
 import { toFileError } from '../../platform/files/file-error.ts';
 import type { ExportFileSystem, HostWindow } from '../../app/service/ports.ts';
-import { readPortalVersion, systemConfirmsReplace, usesGtk4 } from './replace-prompt.ts';
+import { readXdgPortalVersion, doesSaveDialogConfirmReplace, usesGtk4 } from './replace-prompt.ts';
 import type { MainProcessTexts } from './texts.ts';
 
 const EXPORT_EXTENSIONS = ['gz', 'jsonl', 'json', 'txt', 'zst'];
@@ -103,7 +103,7 @@ async function chooseSaveTarget(
 
 async function confirmReplace(window: BrowserWindow, file: string, texts: MainProcessTexts): Promise<boolean> {
   const requiredPortalVersion = app.commandLine.getSwitchValue('xdg-portal-required-version');
-  if (await systemConfirmsReplace({ platform: process.platform, requiredPortalVersion, readPortalVersion, usesGtk4 }))
+  if (await doesSaveDialogConfirmReplace({ platform: process.platform, requiredPortalVersion, readPortalVersion: readXdgPortalVersion, usesGtk4 }))
     return true;
   const { response } = await dialog.showMessageBox(window, {
     type: 'warning',

@@ -13,7 +13,7 @@ export interface CloseGuardOptions {
   readonly app: App;
   /** Typed as an EventEmitter because Electron's types do not show that the `shutdown` event can be prevented. */
   readonly powerMonitor: EventEmitter;
-  readonly desk: WindowBridge;
+  readonly windowBridge: WindowBridge;
   /** Returns the number of jobs that would stop if the app exits. */
   readonly jobs: () => number;
   readonly texts: () => MainProcessTexts;
@@ -28,7 +28,7 @@ export interface CloseGuard {
 
 /** Installs the handlers that ask for confirmation before the window closes. */
 export function guardWindowClose(window: BrowserWindow, options: CloseGuardOptions): CloseGuard {
-  const { app, powerMonitor, desk, jobs } = options;
+  const { app, powerMonitor, windowBridge: bridge, jobs } = options;
   let allowed = false;
   let isConfirming = false;
   let signalled = false;
@@ -40,14 +40,14 @@ export function guardWindowClose(window: BrowserWindow, options: CloseGuardOptio
   };
   const confirmClose = async (): Promise<void> => {
     // Repeat the request even if one is pending, because the renderer may have started to hang since then.
-    const pendingDecision = desk.requestClose();
+    const pendingDecision = bridge.requestClose();
     if (isConfirming) return;
     isConfirming = true;
     const decision = await pendingDecision;
-    const wouldLoseWork = decision === 'silent' && (desk.unsaved > 0 || jobs() > 0);
+    const wouldLoseWork = decision === 'silent' && (bridge.unsaved > 0 || jobs() > 0);
     if (wouldLoseWork) options.activate();
     const shouldClose = wouldLoseWork
-      ? await confirmCloseNatively(window, desk.unsaved, jobs(), options.texts())
+      ? await confirmCloseNatively(window, bridge.unsaved, jobs(), options.texts())
       : decision !== 'stay';
     isConfirming = false;
     signalled = false;
@@ -67,7 +67,7 @@ export function guardWindowClose(window: BrowserWindow, options: CloseGuardOptio
   });
   // Windows is shutting down or logging off. It waits for the app only if the event is prevented synchronously.
   window.on('query-session-end', (event) => {
-    if (desk.unsaved === 0 && jobs() === 0) return;
+    if (bridge.unsaved === 0 && jobs() === 0) return;
     event.preventDefault();
     window.close();
   });

@@ -55,7 +55,7 @@ export interface StartDesktopOptions {
   /** The path of the log file. */
   readonly logFile: string;
   /** Sets the receiver for the links and files that the app is asked to open, including those queued since startup. */
-  readonly arrivals: (deliver: (request: OpenRequest) => void) => void;
+  readonly onOpenRequest: (deliver: (request: OpenRequest) => void) => void;
 }
 
 /**
@@ -81,7 +81,7 @@ async function launch(options: StartDesktopOptions): Promise<void> {
 
   // The callback is safe, because `texts` is assigned long before the renderer can open a file dialog.
   const composed = await compose(options, () => texts());
-  const stopIpcServer = startIpcServer({ ipcMain, openDoor: composed.openDoor, logger, isOurPage: isAppPageUrl });
+  const stopIpcServer = startIpcServer({ ipcMain, createDispatcher: composed.createDispatcher, logger, isAppPage: isAppPageUrl });
   const windowStore = createJsonFileStore(join(dataDirectory, 'window.json'));
   closeBeforeQuit(async () => {
     stopIpcServer();
@@ -89,7 +89,7 @@ async function launch(options: StartDesktopOptions): Promise<void> {
     // A store runs its operations in order, so this waits until the window's position has been saved.
     await windowStore.load();
   });
-  const dispatcher = composed.openDoor();
+  const dispatcher = composed.createDispatcher();
   const texts: () => MainProcessTexts = await syncNativeUiWithSettings(dispatcher, composed.window);
 
   await composed.selectStartupTarget(null);
@@ -101,7 +101,7 @@ async function launch(options: StartDesktopOptions): Promise<void> {
   });
   const activate = createWindowActivator(window);
   attachWindowHandlers(window, composed, dispatcher, { texts, logger, activate });
-  options.arrivals((request) => {
+  options.onOpenRequest((request) => {
     composed.window.queueOpenRequest(request);
     activate();
   });
@@ -137,7 +137,7 @@ function attachWindowHandlers(
   const closeGuard = guardWindowClose(window, {
     app,
     powerMonitor,
-    desk: bridge,
+    windowBridge: bridge,
     texts,
     activate,
     jobs: () => listActiveJobs(jobs()).length,
@@ -170,12 +170,12 @@ function compose(
   texts: () => MainProcessTexts,
 ): Promise<ComposedApp> {
   const { platform } = process;
-  const former = { safeStorage, platform, store: createJsonFileStore(join(dataDirectory, 'secrets.json')), logger };
+  const legacyOptions = { safeStorage, platform, store: createJsonFileStore(join(dataDirectory, 'secrets.json')), logger };
   const secrets = openAppSecrets({
     dataDirectory,
     logger,
     otherKeychain: createSafeStorageKeychain({ safeStorage, platform }),
-    former: openLegacyDesktopSecrets(former),
+    former: openLegacyDesktopSecrets(legacyOptions),
   });
   const dialogs = createFileDialogs(texts);
   const window = createHostWindow({

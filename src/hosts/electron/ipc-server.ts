@@ -11,10 +11,10 @@ import { IPC_CLOSED_CHANNEL, IPC_FRAME_CHANNEL, IPC_OPEN_CHANNEL } from './chann
 
 export interface IpcServerOptions {
   readonly ipcMain: IpcMain;
-  readonly openDoor: DispatcherFactory;
+  readonly createDispatcher: DispatcherFactory;
   readonly logger: Logger;
   /** Whether a URL belongs to the app's own renderer. */
-  readonly isOurPage: (url: string) => boolean;
+  readonly isAppPage: (url: string) => boolean;
 }
 
 interface NavigationStart {
@@ -35,12 +35,12 @@ interface WindowConnection {
  * @returns A function that stops listening and ends all connections.
  */
 export function startIpcServer(options: IpcServerOptions): () => void {
-  const { ipcMain, openDoor, logger, isOurPage } = options;
+  const { ipcMain, createDispatcher, logger, isAppPage } = options;
   const connections = new Map<number, WindowConnection>();
 
   const isTrustedSender = (event: IpcMainEvent): boolean => {
     const frame = event.senderFrame;
-    const isTrusted = frame !== null && frame === event.sender.mainFrame && isOurPage(frame.url);
+    const isTrusted = frame !== null && frame === event.sender.mainFrame && isAppPage(frame.url);
     if (!isTrusted) logger.log('warn', `a message was refused: it came from ${frame?.url ?? 'a frame that is gone'}`);
     return isTrusted;
   };
@@ -48,9 +48,9 @@ export function startIpcServer(options: IpcServerOptions): () => void {
     if (!isTrustedSender(event)) return;
     const { sender } = event;
     connections.get(sender.id)?.end();
-    const { view, channel } = createWindowChannel(sender, isOurPage, () => connections.delete(sender.id));
+    const { view, channel } = createWindowChannel(sender, isAppPage, () => connections.delete(sender.id));
     connections.set(sender.id, view);
-    serveRenderer(channel, openDoor, logger);
+    serveRenderer(channel, createDispatcher, logger);
   };
   const onFrame = (event: IpcMainEvent, frame: unknown): void => {
     if (isTrustedSender(event)) connections.get(event.sender.id)?.receive(frame);

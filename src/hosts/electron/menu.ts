@@ -25,13 +25,13 @@ export interface AppMenuOptions {
 
 /** Builds the application menu from the native items and the renderer's commands. */
 export function createAppMenuTemplate(options: AppMenuOptions): MenuItemConstructorOptions[] {
-  const { platform, texts, menus, choose } = options;
+  const { platform, texts, menus, choose: runCommand } = options;
   const mac = platform === 'darwin';
   const quit: MenuItemConstructorOptions = { role: 'quit', label: texts.quit };
   const itemsFor = (name: NativeMenuDefinition['name']): MenuItemConstructorOptions[] =>
     toMenuItems(
       menus.find((menu) => menu.name === name),
-      choose,
+      runCommand,
     );
   const title = (name: keyof typeof MENU_MNEMONICS, label: string): string =>
     mac ? label : addMnemonic(label, MENU_MNEMONICS[name]);
@@ -60,13 +60,13 @@ const addMnemonic = (label: string, letter: string): string =>
  * Builds the Edit menu. Undo, Redo and Select All are sent to the renderer as commands, because Electron's built-in
  * roles do not reach the app's editors.
  */
-function createEditItems({ platform, texts, choose, sendNativeAction }: AppMenuOptions): MenuItemConstructorOptions[] {
+function createEditItems({ platform, texts, choose: runCommand, sendNativeAction }: AppMenuOptions): MenuItemConstructorOptions[] {
   const createItem = (command: 'undo' | 'redo' | 'selectAll', accelerator: string): MenuItemConstructorOptions => ({
     label: texts[command],
     accelerator,
     registerAccelerator: false,
     // On macOS no window has the focus while a file dialog is open, and its text fields depend on this menu.
-    click: (_item, window) => (platform === 'darwin' && !window ? sendNativeAction(`${command}:`) : choose(command)),
+    click: (_item, window) => (platform === 'darwin' && !window ? sendNativeAction(`${command}:`) : runCommand(command)),
   });
   return [
     createItem('undo', 'CommandOrControl+Z'),
@@ -118,12 +118,12 @@ function createZoomItems(texts: MainProcessTexts): MenuItemConstructorOptions[] 
 
 function toMenuItems(
   menu: Pick<NativeMenuDefinition, 'groups' | 'submenus'> | undefined,
-  choose: (command: string) => void,
+  runCommand: (command: string) => void,
 ): MenuItemConstructorOptions[] {
-  const groups = (menu?.groups ?? []).map((group) => group.map((entry) => toMenuItem(entry, choose)));
+  const groups = (menu?.groups ?? []).map((group) => group.map((entry) => toMenuItem(entry, runCommand)));
   const submenus = (menu?.submenus ?? []).map((submenu) => ({
     label: submenu.label,
-    submenu: toMenuItems(submenu, choose),
+    submenu: toMenuItems(submenu, runCommand),
   }));
   return [...groups, submenus].filter((group) => group.length > 0).reduce(joinWithSeparator, []);
 }
@@ -134,14 +134,14 @@ function toMenuItems(
  */
 function toMenuItem(
   { command, label, keys, enabled, chosen }: NativeMenuItem,
-  choose: (command: string) => void,
+  runCommand: (command: string) => void,
 ): MenuItemConstructorOptions {
   return {
     label: label.replaceAll('&', '&&'),
     enabled,
     ...(keys === null ? {} : { accelerator: toAccelerator(keys), registerAccelerator: false }),
     ...(chosen === null ? {} : { type: 'radio', checked: chosen }),
-    click: () => choose(command),
+    click: () => runCommand(command),
   };
 }
 

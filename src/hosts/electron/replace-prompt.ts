@@ -32,14 +32,14 @@ export interface SaveDialogEnvironment {
  * GTK 4 always ask, after appending any extension. GTK 3 needs `showOverwriteConfirmation`, which Electron 41 ignores,
  * so the app must ask there. When in doubt, this returns false, because asking twice is safer than not asking.
  */
-export async function systemConfirmsReplace(environment: SaveDialogEnvironment): Promise<boolean> {
+export async function doesSaveDialogConfirmReplace(environment: SaveDialogEnvironment): Promise<boolean> {
   if (environment.platform === 'win32' || environment.platform === 'darwin') return true;
   const required = Math.max(MIN_PORTAL_VERSION, Number(environment.requiredPortalVersion) || 0);
   return (await environment.readPortalVersion()) >= required || environment.usesGtk4();
 }
 
 /** Queries the session bus for the version of the portal's file chooser. */
-export function readPortalVersion(): Promise<number> {
+export function readXdgPortalVersion(): Promise<number> {
   return new Promise((resolve) => {
     execFile('dbus-send', PORTAL_VERSION_QUERY, { timeout: PORTAL_TIMEOUT_MS }, (error, output) =>
       resolve(error === null ? Number(/\buint32 (\d+)/.exec(output)?.[1] ?? 0) : 0),

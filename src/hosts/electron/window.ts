@@ -3,7 +3,7 @@
 import { BrowserWindow, nativeTheme, screen } from 'electron';
 import type { Logger } from '../../core/base/logger.ts';
 import type { DocumentStore } from '../../app/service/ports.ts';
-import { START_URL } from './app-scheme.ts';
+import { RENDERER_START_URL } from './app-scheme.ts';
 import { loadWindowPlacement, saveWindowPlacement } from './window-state.ts';
 
 export interface MainWindowOptions {
@@ -58,5 +58,5 @@ export async function createMainWindow({ preload, icon, store, logger }: MainWin
 
 /** Loads the renderer. Failures are reported through the window's events, so the promise never rejects. */
 export async function loadStartPage(window: BrowserWindow): Promise<void> {
-  await window.loadURL(START_URL).catch(() => undefined);
+  await window.loadURL(RENDERER_START_URL).catch(() => undefined);
 }

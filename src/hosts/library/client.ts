@@ -12,7 +12,7 @@ import type { Acl } from '../../core/model/acl.ts';
 import { CancelledError } from '../../core/model/errors.ts';
 import { nodeClock } from '../../platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../platform/runtime/node-random.ts';
-import { installNodeTextRoutines } from '../../platform/runtime/node-text.ts';
+import { installNodeUtf8Codec } from '../../platform/runtime/node-text.ts';
 import { createNodeRouteFactory } from '../../platform/routes/node-route.ts';
 import { addToCounter } from '../../core/recipes/client/counter.ts';
 import { joinElection, acquireLock, type ElectionCandidate } from '../../core/recipes/client/lock.ts';
@@ -116,7 +116,7 @@ export async function connect(
   connectString: string,
   { tls, signal, ...options }: ConnectOptions = {},
 ): Promise<ZooKeeper> {
-  installNodeTextRoutines();
+  installNodeUtf8Codec();
   const { trustFile = null, certificateFile = null, keyFile = null, passwords = {} } = tls ?? {};
   const access = {
     ...createDirectAccess(),

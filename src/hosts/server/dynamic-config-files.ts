@@ -13,7 +13,7 @@ import type { DynamicConfigFiles } from '../../server/peer/quorum-config-tracker
 import { formatDynamicConfigFile } from '../../server/replication/quorum/lenient-membership.ts';
 import { formatMembership } from '../../server/replication/quorum/membership.ts';
 import type { QuorumServerSpec } from '../../server/replication/quorum/server-spec.ts';
-import { escapePathForProperties } from '../../features/local-ensemble/node/layout.ts';
+import { escapePathForJavaProperties } from '../../features/local-ensemble/node/layout.ts';
 import { renameWithRetrySync } from '../../platform/files/rename.ts';
 
 /** Matches the lines of zoo.cfg that the dynamic file replaces. */
@@ -92,7 +92,7 @@ function updateStaticConfig(configFile: string, dynamic: string, ownSpec: Quorum
   ];
   const remainingLines = before.text.split('\n').filter((line) => !movedLinePatterns.some((kind) => kind.test(line)));
   while (remainingLines.at(-1) === '') remainingLines.pop();
-  const text = `${[...remainingLines, `dynamicConfigFile=${escapePathForProperties(dynamic)}`].join('\n')}\n`;
+  const text = `${[...remainingLines, `dynamicConfigFile=${escapePathForJavaProperties(dynamic)}`].join('\n')}\n`;
   writeFileAtomically(`${configFile}.bak`, bytes, mode);
   writeFileAtomically(configFile, encodeTextFile({ ...before, text }), mode);
 }

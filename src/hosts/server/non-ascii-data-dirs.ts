@@ -10,7 +10,7 @@ import { decodeLatin1 } from '../../core/base/text-file.ts';
 import type { Logger } from '../../core/base/logger.ts';
 import { parseJavaProperties } from '../../server/config/java-properties.ts';
 import type { ZooCfg } from '../../server/config/zoo-cfg.ts';
-import { escapePathForProperties } from '../../features/local-ensemble/node/layout.ts';
+import { escapePathForJavaProperties } from '../../features/local-ensemble/node/layout.ts';
 
 const DATA_FILE_PATTERN = /^(snapshot|log)\./;
 
@@ -37,7 +37,7 @@ async function chooseDirectory(key: string, ownPath: string, apachePath: string,
   const warn = (detail: string, used: string): void => {
     logger.log(
       'warn',
-      `${key}: Apache's server reads its letters beyond ASCII otherwise. ${detail}. Both servers mean ${resolve(used)} with this line: ${key}=${escapePathForProperties(used)}`,
+      `${key}: Apache's server reads its letters beyond ASCII otherwise. ${detail}. Both servers mean ${resolve(used)} with this line: ${key}=${escapePathForJavaProperties(used)}`,
     );
   };
   if (!(await containsDataFiles(apachePath))) {

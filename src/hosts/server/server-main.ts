@@ -27,7 +27,7 @@ import { ListenError, listenTcpWithNode } from '../../platform/server/node-liste
 import { listenHttpWithNode } from '../../platform/server/node-http-listener.ts';
 import { createNodeQuorumNetwork } from '../../platform/server/node-quorum-network.ts';
 import { nodeRandom } from '../../platform/runtime/node-random.ts';
-import { installNodeTextRoutines } from '../../platform/runtime/node-text.ts';
+import { installNodeUtf8Codec } from '../../platform/runtime/node-text.ts';
 import { QuorumTls } from '../../platform/tls/quorum-tls.ts';
 import { parseLogLevel, createStreamLogger } from '../../app/node/stream-logger.ts';
 import { checkDigestAlgorithm, warnAboutCipherSuites } from './check-algorithms.ts';
@@ -61,7 +61,7 @@ export async function serverMain(argv: readonly string[]): Promise<number> {
       process.stdout.write(`${SERVER_HELP_TEXT}\n`);
       return EXIT_OK;
     }
-    installNodeTextRoutines();
+    installNodeUtf8Codec();
     setNativeCrc32(crc32);
     const logger = createStreamLogger(
       (text) => void process.stderr.write(text),

@@ -65,13 +65,13 @@ export function detectFileType(path: string): DetectedFileType {
 }
 
 /** Returns whether a file is a snapshot, a transaction log, or an archive that may contain them. */
-export const isServerDataOrArchiveFile = (path: string): boolean =>
+export const isSnapshotLogOrArchiveFile = (path: string): boolean =>
   !['other', 'unreadable'].includes(detectFileType(path).kind);
 
 /**
  * Replaces the archive types `tar` and `zip` with `other`, because an archive inside a data directory is not opened.
  */
-export const toFileContent = ({ kind, compression }: DetectedFileType): NonArchiveContent => ({
+export const toNonArchiveFileType = ({ kind, compression }: DetectedFileType): NonArchiveContent => ({
   kind: kind === 'tar' || kind === 'zip' ? 'other' : kind,
   compression,
 });

@@ -4,14 +4,14 @@
  */
 
 import type { Duplex } from 'node:stream';
-import type { ServerAddress, RouteFailure, RouteStep } from '../../core/client/transport.ts';
+import type { ServerAddress, ConnectAttemptFailure, ConnectProgressStep } from '../../core/client/transport.ts';
 
 /** A connection failure with more detail than the operating system's error provides. */
 export class DialError extends Error {
-  readonly failure: RouteFailure;
+  readonly failure: ConnectAttemptFailure;
 
   /** @param message A short description for the user, as a single clause. */
-  constructor(message: string, failure: RouteFailure) {
+  constructor(message: string, failure: ConnectAttemptFailure) {
     super(message);
     this.name = 'DialError';
     this.failure = failure;
@@ -28,7 +28,7 @@ export class DialError extends Error {
  */
 export type StreamDialer = (
   server: ServerAddress,
-  onStep: (step: RouteStep) => void,
+  onStep: (step: ConnectProgressStep) => void,
   onChunk?: (chunk: Uint8Array) => void,
 ) => Duplex;
 

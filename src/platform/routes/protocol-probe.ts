@@ -6,7 +6,7 @@
 
 import { fromHex } from '../../core/base/bytes.ts';
 import { encodeUtf8 } from '../../core/base/utf8.ts';
-import type { ServerAddress, Transport, RouteFailure } from '../../core/client/transport.ts';
+import type { ServerAddress, Transport, ConnectAttemptFailure } from '../../core/client/transport.ts';
 import { nodeClock } from '../runtime/node-clock.ts';
 import type { StreamDialer } from './dial.ts';
 import { createStreamTransport } from './stream-transport.ts';
@@ -124,7 +124,7 @@ function runProbe(bytes: Uint8Array, dial: StreamDialer, server: ServerAddress):
 
 export interface ConnectionDiagnosis {
   readonly reason: string;
-  readonly failure: RouteFailure;
+  readonly failure: ConnectAttemptFailure;
 }
 
 export const HTTP_PORT_DIAGNOSIS: ConnectionDiagnosis = {
@@ -159,7 +159,7 @@ export function createDiagnosingTransport(
       let hasReceived = false;
       let isClosed = false;
       let timer: NodeJS.Timeout | undefined;
-      const end = (reason: string | null, failure?: RouteFailure): void => {
+      const end = (reason: string | null, failure?: ConnectAttemptFailure): void => {
         if (isClosed) return;
         isClosed = true;
         clearTimeout(timer);

@@ -8,7 +8,7 @@ import type {
   ConnectionEvents,
   ServerAddress,
   Transport,
-  RouteFailure,
+  ConnectAttemptFailure,
 } from '../../core/client/transport.ts';
 import { describeSocketError } from '../network/socket-error.ts';
 import { DialError, type StreamDialer } from './dial.ts';
@@ -21,7 +21,7 @@ export function createStreamTransport(dial: StreamDialer): Transport {
 function openConnection(dial: StreamDialer, address: ServerAddress, events: ConnectionEvents): Connection {
   let closed = false;
   let reason: string | null = null;
-  let failure: RouteFailure | undefined;
+  let failure: ConnectAttemptFailure | undefined;
   const onChunk = (chunk: Uint8Array): void => {
     if (!closed) events.onData(chunk);
   };

@@ -6,7 +6,7 @@
 import { lookup as systemLookup, type LookupAddress, type LookupAllOptions } from 'node:dns';
 import { connect, type LookupFunction, type OnReadOpts } from 'node:net';
 import { toShuffled, type Random } from '../../core/base/random.ts';
-import type { RouteStep } from '../../core/client/transport.ts';
+import type { ConnectProgressStep } from '../../core/client/transport.ts';
 import type { StreamDialer } from './dial.ts';
 
 export interface TcpDialOptions {
@@ -14,10 +14,10 @@ export interface TcpDialOptions {
   /** How long to try one address of a host before moving on to the next, in milliseconds. The default is 2,000. */
   readonly addressTimeoutMs?: number;
   /** Resolves all addresses of a host name. The default is the operating system's resolver. */
-  readonly lookup?: DnsLookupAll;
+  readonly lookup?: DnsLookupAllFunction;
 }
 
-export type DnsLookupAll = (
+export type DnsLookupAllFunction = (
   host: string,
   options: LookupAllOptions,
   callback: (error: NodeJS.ErrnoException | null, addresses: LookupAddress[]) => void,
@@ -70,7 +70,7 @@ function createReusedReadBuffer(onChunk: (chunk: Uint8Array) => void): OnReadOpt
 /**
  * Returns a lookup function that shuffles the addresses of a name, so that clients spread across the servers behind it.
  */
-function createShuffledLookup(lookup: DnsLookupAll, random: Random, onStep: (step: RouteStep) => void): LookupFunction {
+function createShuffledLookup(lookup: DnsLookupAllFunction, random: Random, onStep: (step: ConnectProgressStep) => void): LookupFunction {
   return (hostname, options, callback) => {
     lookup(hostname, { ...options, all: true }, (error, addresses) => {
       if (error !== null) {

@@ -3,6 +3,6 @@
 import { createHash } from 'node:crypto';
 import type { Sha1Hasher } from '../../app/service/ports.ts';
 
-export const nodeHash: Sha1Hasher = {
+export const nodeSha1Hasher: Sha1Hasher = {
   sha1: (bytes) => Uint8Array.from(createHash('sha1').update(bytes).digest()),
 };

@@ -9,12 +9,12 @@ import { setNativeUtf8Codec, type Utf8Codec } from '../../core/base/utf8.ts';
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 const encoder = new TextEncoder();
 
-export const nodeTextRoutines: Utf8Codec = {
+export const nodeUtf8Codec: Utf8Codec = {
   decode: (bytes, start, end) => decoder.decode(bytes.subarray(start, end)),
   encode: (text) => encoder.encode(text),
 };
 
 /** Makes all layers use Node's native UTF-8 codec. Each entry point calls this once at start-up. */
-export function installNodeTextRoutines(): void {
-  setNativeUtf8Codec(nodeTextRoutines);
+export function installNodeUtf8Codec(): void {
+  setNativeUtf8Codec(nodeUtf8Codec);
 }

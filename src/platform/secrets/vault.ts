@@ -138,7 +138,7 @@ class EncryptedVault implements SecretVault, SecretStorageControl {
     return this.state();
   }
 
-  async keep(request: SecretStorageRequest): Promise<SecretStorageState> {
+  async changeStorage(request: SecretStorageRequest): Promise<SecretStorageState> {
     const created = await this.#createMasterKey(request);
     try {
       await this.#moveAll(request, created);

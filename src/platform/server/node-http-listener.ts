@@ -7,7 +7,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from 'node:net';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import type { HttpHandler, HttpRequest, HttpResponse, ListenHttp } from '../../server/admin/http/http-types.ts';
+import type { HttpHandler, HttpRequest, HttpResponse, HttpListenerFactory } from '../../server/admin/http/http-types.ts';
 import { listenExclusively } from '../network/listen-exclusively.ts';
 import { ListenError } from './node-listener.ts';
 
@@ -21,7 +21,7 @@ const MAX_DISCARDED_BODY_BYTES = 64 * 1024 * 1024;
  *
  * @throws ListenError if the port cannot be bound.
  */
-export const listenHttpWithNode: ListenHttp = async ({ host, port, idleTimeoutMs }, handler) => {
+export const listenHttpWithNode: HttpListenerFactory = async ({ host, port, idleTimeoutMs }, handler) => {
   // There is no overall request timeout, because a large body can take a long time. Only the idle timeout applies.
   const options = { maxHeaderSize: MAX_HEADER_BYTES, keepAliveTimeout: idleTimeoutMs, requestTimeout: 0 };
   const server = createServer(options, (request, response) => {

@@ -7,7 +7,7 @@ import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { errorMessage } from '../../core/base/error-info.ts';
 import type {
   ClientSocket,
-  ListenOnPort,
+  SocketListenerFactory,
   SocketListener,
   ListenOptions,
   SocketHandler,
@@ -41,7 +41,7 @@ export class ListenError extends Error {
  * @throws ListenError if the port cannot be bound.
  * @throws UsageError if the keys or certificates cannot be used.
  */
-export const listenTcpWithNode: ListenOnPort = async (options, accept) => {
+export const listenTcpWithNode: SocketListenerFactory = async (options, accept) => {
   const { tls } = options;
   const acceptor =
     tls === undefined ? null : await openTlsAcceptor(tls, (socket, peer) => attachSocketHandler(socket, accept, peer));

@@ -2,7 +2,7 @@
 
 import { EMPTY_BYTES } from '../../core/base/bytes.ts';
 import { JuteReader } from '../../core/wire/jute/jute-reader.ts';
-import type { FourLetterRequest } from '../processors/client-input-decoder.ts';
+import type { FourLetterCommandRequest } from '../processors/client-input-decoder.ts';
 import type { AdminView } from './admin-view.ts';
 import { runConsCommand, runCrstCommand, runDumpCommand, runSrstCommand } from './connection-commands.ts';
 import { READ_ONLY_MODE } from './ensemble-view.ts';
@@ -49,7 +49,7 @@ const HANDLERS: Readonly<Record<string, CommandHandler>> = {
  * @param allowed The value of 4lw.commands.whitelist.
  */
 export async function executeFourLetterCommand(
-  { word, rest = EMPTY_BYTES, onSecurePort = false }: FourLetterRequest,
+  { word, rest = EMPTY_BYTES, onSecurePort = false }: FourLetterCommandRequest,
   view: AdminView,
   allowed: ReadonlySet<string> | 'all',
 ): Promise<string> {

@@ -65,7 +65,7 @@ export class ClientConnection implements SocketHandler {
   lastActivityMs: number;
   readonly #socket: ClientSocket;
   readonly #owner: ClientConnectionOwner;
-  readonly #admission: ClientInputDecoder;
+  readonly #decoder: ClientInputDecoder;
   #ended = false;
   #isSocketClosed = false;
   #paused = false;
@@ -84,7 +84,7 @@ export class ClientConnection implements SocketHandler {
     this.lastActivityMs = owner.nowMs();
     this.#socket = socket;
     this.#owner = owner;
-    this.#admission = new ClientInputDecoder(init.requestBytesMax, init.canAcceptRequest ?? null, init.readOnlyServer);
+    this.#decoder = new ClientInputDecoder(init.requestBytesMax, init.canAcceptRequest ?? null, init.readOnlyServer);
   }
 
   get reading(): boolean {
@@ -97,14 +97,14 @@ export class ClientConnection implements SocketHandler {
   }
 
   /** Whether the socket has closed. */
-  get gone(): boolean {
+  get isSocketClosed(): boolean {
     return this.#isSocketClosed;
   }
 
   onData(chunk: Uint8Array): void {
     if (this.#ended) return;
     this.lastActivityMs = this.#owner.nowMs();
-    this.#admission.push(chunk);
+    this.#decoder.push(chunk);
     this.processInput();
   }
 
@@ -132,7 +132,7 @@ export class ClientConnection implements SocketHandler {
     this.#isProcessing = true;
     try {
       while (!this.#ended && !this.#isThrottled()) {
-        const next = this.#admission.next();
+        const next = this.#decoder.next();
         if (next === null) break;
         this.#isFourLetterCommand = next.kind === 'word';
         this.#owner.onMessage(this, next);

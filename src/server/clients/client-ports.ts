@@ -6,11 +6,11 @@ import { readClientPortSettings, type ClientPortSettings } from '../config/clien
 import type { ZooCfg } from '../config/zoo-cfg.ts';
 import type { ClientConnectionRegistry } from './connection-registry.ts';
 import { TlsHandshakeLimiter } from './tls-handshake-limiter.ts';
-import type { ClientSocket, ListenOnPort, SocketListener, SocketHandler, TlsListenOptions } from './listener.ts';
+import type { ClientSocket, SocketListenerFactory, SocketListener, SocketHandler, TlsListenOptions } from './listener.ts';
 import type { ServerStats } from '../processors/server-stats.ts';
 
 export interface ClientPortDeps {
-  readonly listen: ListenOnPort;
+  readonly listen: SocketListenerFactory;
   readonly connections: ClientConnectionRegistry;
   readonly stats: ServerStats;
   readonly clock: Clock;

@@ -19,7 +19,7 @@ import type { ClientConnection } from './client-connection.ts';
 import type { ClientConnectionRegistry } from './connection-registry.ts';
 import type { ClientEventTap } from './client-event-tap.ts';
 import type { AdmissionGuards } from './admission-guards.ts';
-import type { ClientInput, FourLetterRequest } from '../processors/client-input-decoder.ts';
+import type { ClientInput, FourLetterCommandRequest } from '../processors/client-input-decoder.ts';
 import { buildConnectResponse, decideConnectRequest, type ConnectContext } from '../processors/connect-decision.ts';
 import type { AccessControl } from '../processors/auth/access-control.ts';
 import type { SaslServer } from '../processors/auth/sasl/sasl-server.ts';
@@ -38,7 +38,7 @@ export interface ClientRequestHandlerDeps {
   readonly connections: ClientConnectionRegistry;
   readonly sessions: ServerSessionStore;
   /** Asks the leader whether a session is alive. It is null if this server tracks all sessions itself. */
-  readonly revalidate: RevalidateSession | null;
+  readonly revalidate: SessionRevalidator | null;
   readonly access: AccessControl;
   readonly sasl: SaslServer | null;
   readonly finalProcessor: FinalRequestProcessor;
@@ -52,11 +52,11 @@ export interface ClientRequestHandlerDeps {
   /** Passes a request to the first request processor. */
   readonly submit: (request: ServerRequest) => void;
   /** Returns the response to a four-letter command. */
-  readonly executeCommand: (command: FourLetterRequest) => Promise<string>;
+  readonly executeCommand: (command: FourLetterCommandRequest) => Promise<string>;
 }
 
 /** Checks whether a session is still alive, and records that its client is now connected to this server. */
-export type RevalidateSession = (sessionId: bigint, timeoutMs: number, answer: (valid: boolean) => void) => void;
+export type SessionRevalidator = (sessionId: bigint, timeoutMs: number, answer: (valid: boolean) => void) => void;
 
 const NO_BODY = new Uint8Array(0);
 const COMMAND_BYTES = 4;
@@ -334,7 +334,7 @@ export class ClientRequestHandler {
     const answer = sasl === null ? null : sasl.next(connection, token);
     if (answer?.kind === 'refused') {
       logger.log('warn', 'SASL authentication failed', { remote: connection.remoteAddress, reason: answer.reason });
-      if (sasl?.failedMayStay !== true || saslRequired) {
+      if (sasl?.allowsFailedClients !== true || saslRequired) {
         stats.count('auth_failed_count');
         const err = saslRequired ? ErrorCode.SessionClosedRequireSaslAuth : ErrorCode.AuthFailed;
         const header = { xid, zxid: 0n, err };
@@ -347,7 +347,7 @@ export class ClientRequestHandler {
     this.#send(connection, encodeReplyFrame(xid, 0n, 0, SaslToken, { token: reply }));
   }
 
-  async #runCommand(connection: ClientConnection, command: FourLetterRequest): Promise<void> {
+  async #runCommand(connection: ClientConnection, command: FourLetterCommandRequest): Promise<void> {
     const text = await this.#deps.executeCommand(command);
     this.#deps.stats.packetsSent++;
     connection.sendText(encodeUtf8(text));

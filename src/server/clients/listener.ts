@@ -93,7 +93,7 @@ export interface SocketListener {
  *
  * @throws UsageError if the address cannot be bound, or if a key or certificate file is unusable.
  */
-export type ListenOnPort = (
+export type SocketListenerFactory = (
   options: ListenOptions,
   accept: (socket: ClientSocket) => SocketHandler | null,
 ) => Promise<SocketListener>;

@@ -169,7 +169,7 @@ export function classifyLogEnd(
  *
  * @throws StorageError (LogCorrupt) if the bytes are not a transaction log.
  */
-export function* parseLogBytes(
+export function* parseInMemoryLog(
   name: string,
   bytes: Uint8Array,
 ): Generator<TxnLogEntry, LogCorruption | null, undefined> {

@@ -19,12 +19,12 @@ export class TxnLogReplayer {
   /** The number of transactions that have been replayed. */
   count = 0;
   /** The names of the logs that contain no complete transaction. */
-  readonly hollow: string[] = [];
+  readonly emptyLogs: string[] = [];
   /**
    * The newest log that has a complete transaction. Its last batch, which may not have been synced, starts at
    * `lastBatchOffset` or later. `end` is the offset after its last entry.
    */
-  lastWhole: { readonly name: string; readonly doubtful: number; readonly end: number } | null = null;
+  newestNonEmptyLog: { readonly name: string; readonly lastBatchOffset: number; readonly end: number } | null = null;
   /**
    * Whether the next transaction must directly follow `zxid`. Without a snapshot, this is false until the first
    * transaction has been replayed.
@@ -56,9 +56,9 @@ export class TxnLogReplayer {
 
   /** Records that a file has been read to its end or to its first unreadable entry. */
   finishFile(name: string, corruption: LogCorruption | null): void {
-    const doubtful = this.#entryOffsets.at(-MAX_TXNS_PER_SYNC) ?? this.#entryOffsets[0];
-    if (doubtful !== undefined) this.lastWhole = { name, doubtful, end: this.#end };
-    else if (corruption === null || corruption.torn) this.hollow.push(name);
+    const lastBatchOffset = this.#entryOffsets.at(-MAX_TXNS_PER_SYNC) ?? this.#entryOffsets[0];
+    if (lastBatchOffset !== undefined) this.newestNonEmptyLog = { name, lastBatchOffset, end: this.#end };
+    else if (corruption === null || corruption.torn) this.emptyLogs.push(name);
     // Keep only the latest corruption. An earlier one lost no data if the next log continued without a gap.
     if (corruption !== null) this.#corruption = corruption;
     this.#entryOffsets = [];

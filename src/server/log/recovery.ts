@@ -108,11 +108,11 @@ export async function recoverFromDataDir<T extends SnapshotTarget>(
   const corruption = replay.finish(base.snapshot);
   if (base.newer !== null && base.newer.zxid > replay.zxid) throw logBehindSnapshotError(base.newer, replay.zxid);
   if (corruption !== null) await truncateTornWrite(logStorage, corruption, logger);
-  if (replay.lastWhole !== null) {
-    const { name, end, doubtful } = replay.lastWhole;
-    await wrapStorageRepair(name, logStorage.truncate(name, end, doubtful));
+  if (replay.newestNonEmptyLog !== null) {
+    const { name, end, lastBatchOffset } = replay.newestNonEmptyLog;
+    await wrapStorageRepair(name, logStorage.truncate(name, end, lastBatchOffset));
   }
-  for (const name of replay.hollow) {
+  for (const name of replay.emptyLogs) {
     logger.log('warn', 'a log without a whole transaction is removed', { file: name });
     await wrapStorageRepair(name, logStorage.remove(name));
   }

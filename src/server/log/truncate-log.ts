@@ -32,12 +32,12 @@ export async function truncateHistoryAfter(
   const newest = candidates.at(-1);
   // A fuzzy snapshot may contain transactions after the zxid in its name, and so after the truncation point. Only the
   // newest candidate needs this check, because older snapshots were finished before it started.
-  const overreaching =
+  const tooNewSnapshot =
     newest !== undefined && ((await readMaxSnapshotZxid(snapshots, newest, codecs)) ?? zxid) > zxid ? newest : null;
-  const base = overreaching === null ? newest : candidates.at(-2);
+  const base = tooNewSnapshot === null ? newest : candidates.at(-2);
   if (base === undefined || (await readMaxSnapshotZxid(snapshots, base, codecs)) === null) return false;
   if (!(await isLogCompleteUpTo(logs, base.zxid, zxid))) return false;
-  if (overreaching !== null) await snapshots.remove(overreaching.name);
+  if (tooNewSnapshot !== null) await snapshots.remove(tooNewSnapshot.name);
   await removeHistoryAfter(snapshots, logs, zxid);
   return true;
 }

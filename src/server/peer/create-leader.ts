@@ -9,7 +9,7 @@ import type { PeerEpochDeps } from './peer-epoch.ts';
  *
  * @param configText Returns the configuration to send with NEWLEADER in the given epoch.
  */
-export function createLeader(
+export function createLeaderStateMachine(
   { sid, stored, configurations, limits, settings }: PeerEpochDeps,
   configText: (epoch: number) => string,
 ): LeaderStateMachine {

@@ -23,7 +23,7 @@ import { createPrepRequestProcessor } from '../prep-processor-factory.ts';
 import { ZooKeeperServer } from '../zookeeper-server.ts';
 import { encodeTransaction } from '../txn/transaction-codec.ts';
 import type { Transaction } from '../txn/transaction.ts';
-import { createLeader } from './create-leader.ts';
+import { createLeaderStateMachine } from './create-leader.ts';
 import { LeaderMetrics } from './leader-metrics.ts';
 import { LearnerAcceptor } from './learner-acceptor.ts';
 import { LearnerSyncStats } from './learner-sync-stats.ts';
@@ -75,7 +75,7 @@ export class LeaderEpoch implements PeerEpoch {
         onClosed: (link) => this.#onLinkClosed(link),
       },
     );
-    this.#machine = createLeader(deps, (epoch) => this.#configText(epoch));
+    this.#machine = createLeaderStateMachine(deps, (epoch) => this.#configText(epoch));
     this.#metrics = new LeaderMetrics(this.#machine, this.#handlers, clock);
   }
 

@@ -214,7 +214,7 @@ export class LearnerEpoch implements PeerEpoch {
         this.#revalidated(event.sessionId, event.valid);
         return;
       case 'configSeen':
-        this.#newConfig = this.#noteConfig(event.config);
+        this.#newConfig = this.#recordConfig(event.config);
         return;
       case 'configProposed':
         this.#noteConfigTxn(event.txn);
@@ -233,7 +233,7 @@ export class LearnerEpoch implements PeerEpoch {
     else if (this.#role !== null) this.#serving?.perform(this.#role.onSyncReady());
   }
 
-  #noteConfig(text: string): EnsembleMembership | null {
+  #recordConfig(text: string): EnsembleMembership | null {
     const { configurations, logger } = this.#deps;
     const parsed = configurations.parse(text);
     if (parsed === null) logger.log('warn', 'a configuration from the leader cannot be read', { text });
@@ -242,7 +242,7 @@ export class LearnerEpoch implements PeerEpoch {
   }
 
   #noteConfigTxn({ body }: Transaction): EnsembleMembership | null {
-    return body.type === OpCode.reconfig && body.data !== null ? this.#noteConfig(decodeUtf8(body.data)) : null;
+    return body.type === OpCode.reconfig && body.data !== null ? this.#recordConfig(decodeUtf8(body.data)) : null;
   }
 
   /** Activates a configuration, and returns true if that ends the epoch. `designated` is the next leader, if known. */

@@ -46,7 +46,7 @@ export class MemberDatabase {
   /**
    * The lowest zxid from which learners may be synced from the log. Earlier log entries may never have been committed.
    */
-  #floor: bigint;
+  #minLogSyncZxid: bigint;
 
   private constructor(
     environment: ServerEnvironment,
@@ -66,7 +66,7 @@ export class MemberDatabase {
     this.#database = state.database;
     this.#committed = state.committed;
     this.#logged = state.database.tree.lastZxid;
-    this.#floor = state.floor;
+    this.#minLogSyncZxid = state.floor;
     this.#syncProcessor = this.#openSyncProcessor();
   }
 
@@ -140,11 +140,11 @@ export class MemberDatabase {
    * the log does not go back that far.
    */
   async readLog(from: bigint): Promise<readonly Transaction[]> {
-    if (from < this.#floor) return [];
+    if (from < this.#minLogSyncZxid) return [];
     const txns = await readLoggedTransactions(this.#environment.logs, from, await this.#maxLogSyncBytes());
     const first = txns[0]?.header.zxid ?? 0n;
     // After a SNAP sync, the log has a gap before the installed snapshot.
-    return first < this.#floor ? [] : txns;
+    return first < this.#minLogSyncZxid ? [] : txns;
   }
 
   /**
@@ -201,7 +201,7 @@ export class MemberDatabase {
     this.#database = state.database;
     this.#committed = state.committed;
     this.#logged = state.database.tree.lastZxid;
-    this.#floor = state.floor;
+    this.#minLogSyncZxid = state.floor;
     this.#syncProcessor = this.#openSyncProcessor();
   }
 

@@ -13,7 +13,7 @@ import type { ZooKeeperServer, ZooKeeperServerDeps } from '../zookeeper-server.t
 import type { MemberDatabase } from './member-database.ts';
 
 /** The time limits from zoo.cfg. `initLimit` and `syncLimit` are measured in ticks. */
-export interface PeerEpochLimits {
+export interface PeerEpochTimeLimits {
   readonly tickMs: number;
   readonly initLimit: number;
   readonly syncLimit: number;
@@ -53,7 +53,7 @@ export interface PeerEpochDeps {
   readonly stored: MemberDatabase;
   readonly stats: ServerStats;
   readonly configurations: QuorumConfigTracker;
-  readonly limits: PeerEpochLimits;
+  readonly limits: PeerEpochTimeLimits;
   readonly settings: MemberSettings;
   /** The time allowed for connecting to the leader (connectToLearnerMasterLimit). */
   readonly connectTimeoutMs: number;

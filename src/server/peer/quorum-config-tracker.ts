@@ -35,7 +35,7 @@ export interface DynamicConfigFiles {
 }
 
 /** The effect that activating a configuration has on this server. */
-export interface ConfigActivation {
+export interface ConfigActivationResult {
   /** Whether this server must end its epoch, and then follow the designated leader or start an election. */
   readonly major: boolean;
   readonly previous: EnsembleMembership;
@@ -165,7 +165,7 @@ export class QuorumConfigTracker {
    * @param leader The id of the current leader.
    * @param designated The id of the next leader, or null if an election decides.
    */
-  activate(next: EnsembleMembership, sid: bigint, leader: bigint, designated: bigint | null): ConfigActivation {
+  activate(next: EnsembleMembership, sid: bigint, leader: bigint, designated: bigint | null): ConfigActivationResult {
     const previous = this.#current;
     if (!this.#options.reconfigEnabled || next.version <= previous.version) return { major: false, previous };
     this.setLastSeen(next);

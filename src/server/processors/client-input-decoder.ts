@@ -13,7 +13,7 @@ import { WireError } from '../../core/model/errors.ts';
 import { OpCode } from './server-request.ts';
 
 /** A four-letter command as received from a client. */
-export interface FourLetterRequest {
+export interface FourLetterCommandRequest {
   readonly word: string;
   /** The bytes that followed the command. For `stmk`, they contain the trace mask. */
   readonly rest?: Uint8Array;
@@ -22,7 +22,7 @@ export interface FourLetterRequest {
 }
 
 export type ClientInput =
-  | ({ readonly kind: 'word' } & FourLetterRequest)
+  | ({ readonly kind: 'word' } & FourLetterCommandRequest)
   | { readonly kind: 'connect'; readonly request: ConnectRequest }
   | { readonly kind: 'request'; readonly xid: number; readonly type: number; readonly body: Uint8Array }
   | { readonly kind: 'auth'; readonly xid: number; readonly packet: AuthPacket }
@@ -121,8 +121,8 @@ export class ClientInputDecoder {
 
   #decodeNext(): ClientInput | null {
     if (this.#first !== null) {
-      const word = readCommand(this.#first);
-      return word === null ? null : { kind: 'word', word, rest: this.#first.subarray(COMMAND_BYTES) };
+      const command = readCommand(this.#first);
+      return command === null ? null : { kind: 'word', word: command, rest: this.#first.subarray(COMMAND_BYTES) };
     }
     const frame = this.#frames[this.#next];
     if (frame === undefined) {
@@ -161,8 +161,8 @@ function decodeRequest(frame: Uint8Array, forbiddenOps: ReadonlySet<number>): Cl
 
 function readCommand(bytes: Uint8Array): string | null {
   if (bytes.length < COMMAND_BYTES) return null;
-  const word = String.fromCharCode(bytes[0] as number, bytes[1] as number, bytes[2] as number, bytes[3] as number);
-  return FOUR_LETTER_COMMANDS.has(word) ? word : null;
+  const command = String.fromCharCode(bytes[0] as number, bytes[1] as number, bytes[2] as number, bytes[3] as number);
+  return FOUR_LETTER_COMMANDS.has(command) ? command : null;
 }
 
 function join(a: Uint8Array, b: Uint8Array): Uint8Array {

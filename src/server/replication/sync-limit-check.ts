@@ -4,7 +4,7 @@
  */
 
 export class SyncLimitCheck {
-  #mark: { readonly zxid: bigint; readonly sinceMs: number } | null = null;
+  #target: { readonly zxid: bigint; readonly sinceMs: number } | null = null;
 
   /**
    * Returns how long the server has been waiting to log the target zxid, or 0 if it is keeping up.
@@ -13,8 +13,8 @@ export class SyncLimitCheck {
    * @param proposedZxid The last zxid that the server was sent. It becomes the next target.
    */
   measureLagMs(loggedZxid: bigint, proposedZxid: bigint, nowMs: number): number {
-    if (this.#mark !== null && loggedZxid < this.#mark.zxid) return nowMs - this.#mark.sinceMs;
-    this.#mark = loggedZxid < proposedZxid ? { zxid: proposedZxid, sinceMs: nowMs } : null;
+    if (this.#target !== null && loggedZxid < this.#target.zxid) return nowMs - this.#target.sinceMs;
+    this.#target = loggedZxid < proposedZxid ? { zxid: proposedZxid, sinceMs: nowMs } : null;
     return 0;
   }
 }

@@ -6,9 +6,9 @@
 import {
   NO_ROLE_EFFECTS,
   type CommittedWrite,
-  type RoleEffects,
+  type ServerRoleEffects,
   type ServerRole,
-  type RoleInput,
+  type ServerRoleInput,
 } from './server-role.ts';
 import { CommitProcessor } from '../processors/commit-processor.ts';
 import type { PrepRequestProcessor } from '../processors/prepare/prep-request-processor.ts';
@@ -31,7 +31,7 @@ export class LeaderRole implements ServerRole {
     return this.#inFlight.size + this.#syncs.length + this.#commitProcessor.heldReads;
   }
 
-  step(input: RoleInput): RoleEffects {
+  step(input: ServerRoleInput): ServerRoleEffects {
     if (input.kind === 'applied') this.#prepProcessor.onApplied(input.zxid);
     if (input.kind !== 'request') return NO_ROLE_EFFECTS;
     const { request, wallMs, monotonicMs } = input;
@@ -51,13 +51,13 @@ export class LeaderRole implements ServerRole {
   }
 
   /** Replies to the oldest sync request from this server's own clients. */
-  onSyncReady(): RoleEffects {
+  onSyncReady(): ServerRoleEffects {
     const request = this.#syncs.shift();
     if (request === undefined) return NO_ROLE_EFFECTS;
     return { ...NO_ROLE_EFFECTS, answer: [request, ...this.#commitProcessor.onWriteCommitted(request.sessionId)] };
   }
 
-  #write(request: ServerRequest, now: { readonly wallMs: number; readonly monotonicMs: number }): RoleEffects {
+  #write(request: ServerRequest, now: { readonly wallMs: number; readonly monotonicMs: number }): ServerRoleEffects {
     const txn = this.#prepProcessor.prepare(request, now);
     if ((request.owner ?? 0) === 0) {
       this.#commitProcessor.addPendingWrite(request.sessionId);
@@ -66,7 +66,7 @@ export class LeaderRole implements ServerRole {
     return { ...NO_ROLE_EFFECTS, send: [{ kind: 'propose', txn }] };
   }
 
-  #sync(request: ServerRequest): RoleEffects {
+  #sync(request: ServerRequest): ServerRoleEffects {
     this.#commitProcessor.addPendingWrite(request.sessionId);
     this.#syncs.push(request);
     return { ...NO_ROLE_EFFECTS, send: [{ kind: 'sync' }] };

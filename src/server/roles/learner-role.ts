@@ -7,9 +7,9 @@
 import {
   NO_ROLE_EFFECTS,
   type CommittedWrite,
-  type RoleEffects,
+  type ServerRoleEffects,
   type ServerRole,
-  type RoleInput,
+  type ServerRoleInput,
 } from './server-role.ts';
 import { CommitProcessor } from '../processors/commit-processor.ts';
 import { needsCommit, OpCode, type ServerRequest } from '../processors/server-request.ts';
@@ -31,7 +31,7 @@ export class LearnerRole implements ServerRole {
     return this.#pending + this.#commitProcessor.heldReads;
   }
 
-  step(input: RoleInput): RoleEffects {
+  step(input: ServerRoleInput): ServerRoleEffects {
     if (input.kind !== 'request') return NO_ROLE_EFFECTS;
     const { request } = input;
     const { sessionId, type } = request;
@@ -57,7 +57,7 @@ export class LearnerRole implements ServerRole {
   }
 
   /** Replies to the oldest sync request from this server's own clients. */
-  onSyncReady(): RoleEffects {
+  onSyncReady(): ServerRoleEffects {
     const request = this.#syncs.shift();
     if (request === undefined) return NO_ROLE_EFFECTS;
     return { ...NO_ROLE_EFFECTS, answer: [request, ...this.#settle(request.sessionId)] };

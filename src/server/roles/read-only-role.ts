@@ -4,7 +4,7 @@
  */
 
 import { ErrorCode } from '../../core/model/error-code.ts';
-import { NO_ROLE_EFFECTS, type RoleEffects, type ServerRole, type RoleInput } from './server-role.ts';
+import { NO_ROLE_EFFECTS, type ServerRoleEffects, type ServerRole, type ServerRoleInput } from './server-role.ts';
 import { isWriteOpcode, OpCode } from '../processors/server-request.ts';
 
 /** These operations need no transaction here, because all sessions are local. */
@@ -16,7 +16,7 @@ export class ReadOnlyRole implements ServerRole {
   readonly mode = 'read-only';
   readonly pending = 0;
 
-  step(input: RoleInput): RoleEffects {
+  step(input: ServerRoleInput): ServerRoleEffects {
     if (input.kind !== 'request') return NO_ROLE_EFFECTS;
     const { request } = input;
     const { type } = request;

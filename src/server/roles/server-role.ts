@@ -16,7 +16,7 @@ export interface CommittedWrite {
 }
 
 /** A message from a server role to the rest of the ensemble. LeaderEpoch or LearnerEpoch delivers it. */
-export type RoleOutboundMessage =
+export type ServerRoleOutboundMessage =
   /** On the leader, proposes a transaction. */
   | { readonly kind: 'propose'; readonly txn: Transaction }
   /** On the leader, requests a call to `onSyncReady` once all earlier proposals have been applied. */
@@ -24,16 +24,16 @@ export type RoleOutboundMessage =
   /** On a learner, forwards a write or a sync to the leader. */
   | { readonly kind: 'forward'; readonly request: ServerRequest };
 
-export interface RoleEffects {
+export interface ServerRoleEffects {
   readonly persist: readonly Transaction[];
-  readonly send: readonly RoleOutboundMessage[];
+  readonly send: readonly ServerRoleOutboundMessage[];
   readonly apply: readonly CommittedWrite[];
   /** The requests that can get their reply immediately. */
   readonly answer: readonly ServerRequest[];
 }
 
 /** An event that a role processes. */
-export type RoleInput =
+export type ServerRoleInput =
   | { readonly kind: 'request'; readonly request: ServerRequest; readonly wallMs: number; readonly monotonicMs: number }
   /** All transactions up to this zxid are on disk. */
   | { readonly kind: 'durable'; readonly zxid: bigint }
@@ -45,7 +45,7 @@ export type RoleInput =
  * returns effects.
  */
 export interface ServerRole {
-  step(input: RoleInput): RoleEffects;
+  step(input: ServerRoleInput): ServerRoleEffects;
   /** The number of accepted requests that have no reply yet. */
   readonly pending: number;
   /** The mode that `srvr` reports. */
@@ -54,4 +54,4 @@ export interface ServerRole {
 
 const NONE: readonly never[] = [];
 
-export const NO_ROLE_EFFECTS: RoleEffects = { persist: NONE, send: NONE, apply: NONE, answer: NONE };
+export const NO_ROLE_EFFECTS: ServerRoleEffects = { persist: NONE, send: NONE, apply: NONE, answer: NONE };

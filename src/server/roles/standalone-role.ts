@@ -6,9 +6,9 @@
 import {
   NO_ROLE_EFFECTS,
   type CommittedWrite,
-  type RoleEffects,
+  type ServerRoleEffects,
   type ServerRole,
-  type RoleInput,
+  type ServerRoleInput,
 } from './server-role.ts';
 import { CommitProcessor } from '../processors/commit-processor.ts';
 import type { PrepRequestProcessor } from '../processors/prepare/prep-request-processor.ts';
@@ -34,7 +34,7 @@ export class StandaloneRole implements ServerRole {
     return this.#inFlight.length + this.#commitProcessor.heldReads;
   }
 
-  step(input: RoleInput): RoleEffects {
+  step(input: ServerRoleInput): ServerRoleEffects {
     switch (input.kind) {
       case 'request':
         return this.#onRequest(input.request, { wallMs: input.wallMs, monotonicMs: input.monotonicMs });
@@ -46,7 +46,7 @@ export class StandaloneRole implements ServerRole {
     }
   }
 
-  #onRequest(request: ServerRequest, now: { readonly wallMs: number; readonly monotonicMs: number }): RoleEffects {
+  #onRequest(request: ServerRequest, now: { readonly wallMs: number; readonly monotonicMs: number }): ServerRoleEffects {
     if (!isWriteOpcode(request.type)) {
       return this.#commitProcessor.admitRead(request) ? { ...NO_ROLE_EFFECTS, answer: [request] } : NO_ROLE_EFFECTS;
     }
@@ -56,7 +56,7 @@ export class StandaloneRole implements ServerRole {
     return { ...NO_ROLE_EFFECTS, persist: [txn] };
   }
 
-  #onDurable(zxid: bigint): RoleEffects {
+  #onDurable(zxid: bigint): ServerRoleEffects {
     let count = 0;
     while (count < this.#inFlight.length && (this.#inFlight[count] as InFlight).txn.header.zxid <= zxid) count++;
     if (count === 0) return NO_ROLE_EFFECTS;

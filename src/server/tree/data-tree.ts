@@ -18,7 +18,7 @@ import type {
   MutableTree,
 } from './tree-reader.ts';
 import type { TreeChange } from './tree-change.ts';
-import { NodeField, NO_NODE, ROOT_NODE, type NodeRecordId } from './node-records.ts';
+import { NodeFieldOffset, NO_NODE_ID, ROOT_NODE_ID, type NodeRecordId } from './node-records.ts';
 import { TreeState, type TreeChangeContext } from './tree-state.ts';
 
 export interface DataTreeOptions {
@@ -76,60 +76,60 @@ export class DataTree implements MutableTree {
   }
 
   has(path: string): boolean {
-    return this.state.find(path) !== NO_NODE;
+    return this.state.find(path) !== NO_NODE_ID;
   }
 
   node(path: string): NodeWithData | undefined {
     const id = this.state.find(path);
-    if (id === NO_NODE) return undefined;
+    if (id === NO_NODE_ID) return undefined;
     const { store } = this.state;
     return {
       data: store.data(id),
       acl: this.state.acl(id),
-      czxid: store.long(id, NodeField.czxid),
-      mzxid: store.long(id, NodeField.mzxid),
-      pzxid: store.long(id, NodeField.pzxid),
-      ctime: store.long(id, NodeField.ctime),
-      mtime: store.long(id, NodeField.mtime),
-      version: store.int(id, NodeField.version),
-      cversion: store.int(id, NodeField.cversion),
-      aversion: store.int(id, NodeField.aversion),
-      ephemeralOwner: store.long(id, NodeField.owner),
-      childCount: store.int(id, NodeField.childCount),
+      czxid: store.long(id, NodeFieldOffset.czxid),
+      mzxid: store.long(id, NodeFieldOffset.mzxid),
+      pzxid: store.long(id, NodeFieldOffset.pzxid),
+      ctime: store.long(id, NodeFieldOffset.ctime),
+      mtime: store.long(id, NodeFieldOffset.mtime),
+      version: store.int(id, NodeFieldOffset.version),
+      cversion: store.int(id, NodeFieldOffset.cversion),
+      aversion: store.int(id, NodeFieldOffset.aversion),
+      ephemeralOwner: store.long(id, NodeFieldOffset.owner),
+      childCount: store.int(id, NodeFieldOffset.childCount),
     };
   }
 
   summary(path: string): NodeSummary | undefined {
     const id = this.state.find(path);
-    if (id === NO_NODE) return undefined;
+    if (id === NO_NODE_ID) return undefined;
     const { store } = this.state;
     return {
       path,
       dataBytes: Math.max(store.dataLength(id), 0),
       content: store.content(id),
       acl: this.state.acl(id),
-      czxid: store.long(id, NodeField.czxid),
-      mzxid: store.long(id, NodeField.mzxid),
-      pzxid: store.long(id, NodeField.pzxid),
-      ctime: store.long(id, NodeField.ctime),
-      mtime: store.long(id, NodeField.mtime),
-      version: store.int(id, NodeField.version),
-      cversion: store.int(id, NodeField.cversion),
-      aversion: store.int(id, NodeField.aversion),
-      ephemeralOwner: store.long(id, NodeField.owner),
-      childCount: store.int(id, NodeField.childCount),
+      czxid: store.long(id, NodeFieldOffset.czxid),
+      mzxid: store.long(id, NodeFieldOffset.mzxid),
+      pzxid: store.long(id, NodeFieldOffset.pzxid),
+      ctime: store.long(id, NodeFieldOffset.ctime),
+      mtime: store.long(id, NodeFieldOffset.mtime),
+      version: store.int(id, NodeFieldOffset.version),
+      cversion: store.int(id, NodeFieldOffset.cversion),
+      aversion: store.int(id, NodeFieldOffset.aversion),
+      ephemeralOwner: store.long(id, NodeFieldOffset.owner),
+      childCount: store.int(id, NodeFieldOffset.childCount),
       digest: -1,
     };
   }
 
   stat(path: string): Stat | undefined {
     const id = this.state.find(path);
-    return id === NO_NODE ? undefined : this.#stat(id);
+    return id === NO_NODE_ID ? undefined : this.#stat(id);
   }
 
   getNodeForReply(path: string): NodeForReply | undefined {
     const id = this.state.find(path);
-    return id === NO_NODE
+    return id === NO_NODE_ID
       ? undefined
       : { path, data: this.state.store.dataView(id), acl: this.state.acl(id), stat: this.#stat(id) };
   }
@@ -142,19 +142,19 @@ export class DataTree implements MutableTree {
   children(path: string): readonly string[] | undefined {
     const { store } = this.state;
     const parent = this.state.find(path);
-    if (parent === NO_NODE) return undefined;
+    if (parent === NO_NODE_ID) return undefined;
     const names: string[] = [];
-    for (let id = store.firstChild(parent); id !== NO_NODE; id = store.nextSibling(id)) names.push(store.name(id));
+    for (let id = store.firstChild(parent); id !== NO_NODE_ID; id = store.nextSibling(id)) names.push(store.name(id));
     return names;
   }
 
   allChildrenNumber(path: string): number {
     const { store } = this.state;
     const subtreeRoot = this.state.find(path);
-    if (subtreeRoot === NO_NODE) return 0;
-    if (subtreeRoot === ROOT_NODE) return store.count - 1;
+    if (subtreeRoot === NO_NODE_ID) return 0;
+    if (subtreeRoot === ROOT_NODE_ID) return store.count - 1;
     let count = -1;
-    for (let id = subtreeRoot; id !== NO_NODE; id = store.nextInSubtree(id, subtreeRoot)) count++;
+    for (let id = subtreeRoot; id !== NO_NODE_ID; id = store.nextInSubtree(id, subtreeRoot)) count++;
     return count;
   }
 
@@ -293,25 +293,25 @@ export class DataTree implements MutableTree {
 
   #stat(id: NodeRecordId): Stat {
     const { store } = this.state;
-    const numChildren = store.int(id, NodeField.childCount);
+    const numChildren = store.int(id, NodeFieldOffset.childCount);
     return {
-      czxid: store.long(id, NodeField.czxid),
-      mzxid: store.long(id, NodeField.mzxid),
-      ctime: store.long(id, NodeField.ctime),
-      mtime: store.long(id, NodeField.mtime),
-      version: store.int(id, NodeField.version),
-      cversion: (store.int(id, NodeField.cversion) * 2 - numChildren) | 0,
-      aversion: store.int(id, NodeField.aversion),
-      ephemeralOwner: this.state.owners.toClientVisibleOwner(store.long(id, NodeField.owner)),
+      czxid: store.long(id, NodeFieldOffset.czxid),
+      mzxid: store.long(id, NodeFieldOffset.mzxid),
+      ctime: store.long(id, NodeFieldOffset.ctime),
+      mtime: store.long(id, NodeFieldOffset.mtime),
+      version: store.int(id, NodeFieldOffset.version),
+      cversion: (store.int(id, NodeFieldOffset.cversion) * 2 - numChildren) | 0,
+      aversion: store.int(id, NodeFieldOffset.aversion),
+      ephemeralOwner: this.state.owners.toClientVisibleOwner(store.long(id, NodeFieldOffset.owner)),
       dataLength: Math.max(store.dataLength(id), 0),
       numChildren,
-      pzxid: store.long(id, NodeField.pzxid),
+      pzxid: store.long(id, NodeFieldOffset.pzxid),
     };
   }
 
   *#paths(ids: Iterable<NodeRecordId>): IterableIterator<string> {
     for (const id of [...ids]) {
-      invariant(id !== ROOT_NODE, 'the root has an owner');
+      invariant(id !== ROOT_NODE_ID, 'the root has an owner');
       yield this.state.pathOf(id);
     }
   }

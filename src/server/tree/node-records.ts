@@ -15,14 +15,14 @@ import { RecordSlab } from './record-slab.ts';
 /** The index of a znode's record. It is reused after the znode is deleted. */
 export type NodeRecordId = number;
 
-export const NO_NODE: NodeRecordId = -1;
-export const ROOT_NODE: NodeRecordId = 0;
+export const NO_NODE_ID: NodeRecordId = -1;
+export const ROOT_NODE_ID: NodeRecordId = 0;
 
 /** Field offsets from this value upward belong to the extension record. */
 const EXT = 64;
 
 /** The byte offsets of a znode's fields. Extension fields are stored only once they differ from their defaults. */
-export const NodeField = {
+export const NodeFieldOffset = {
   czxid: 0,
   ctime: 8,
   aclSlot: 16,
@@ -36,8 +36,8 @@ export const NodeField = {
   childCount: 108,
 } as const;
 
-export type NodeLongField = 0 | 8 | 64 | 72 | 80 | 88;
-export type NodeIntField = 16 | 96 | 100 | 104 | 108;
+export type NodeLongFieldOffset = 0 | 8 | 64 | 72 | 80 | 88;
+export type NodeIntFieldOffset = 16 | 96 | 100 | 104 | 108;
 
 const PARENT = 20;
 const NEXT = 24;
@@ -67,19 +67,19 @@ const listWriter = new JuteWriter();
 const digested = new Uint8Array(60);
 const digestedView = new DataView(digested.buffer);
 
-export class NodeRecords {
+export class NodeRecordStore {
   readonly #heap = new ByteHeap();
   readonly #nodes = new RecordSlab(NODE_BYTES, CHUNK_SHIFT);
   readonly #ext = new RecordSlab(EXT_BYTES, CHUNK_SHIFT);
   readonly #lists = new ChildrenCache();
   readonly #seed: number;
-  #buckets = new Int32Array(MIN_BUCKETS).fill(NO_NODE);
+  #buckets = new Int32Array(MIN_BUCKETS).fill(NO_NODE_ID);
   #count = 0;
 
   /** @param seed The hash seed, which keeps clients from predicting collisions. */
   constructor(seed: number) {
     this.#seed = seed;
-    this.#allocate(NO_NODE);
+    this.#allocate(NO_NODE_ID);
   }
 
   /** The number of znodes, counting the root once. */
@@ -92,26 +92,26 @@ export class NodeRecords {
     return this.#nodes.heldBytes + this.#ext.heldBytes + this.#buckets.byteLength + this.#heap.heldBytes;
   }
 
-  long(id: NodeRecordId, field: NodeLongField): bigint {
+  long(id: NodeRecordId, field: NodeLongFieldOffset): bigint {
     if (field < EXT) return this.#nodes.long(id, field);
     const ext = this.#nodes.int(id, EXT_ID);
     if (ext !== 0) return this.#ext.long(ext - 1, field - EXT);
-    if (field === NodeField.owner) return 0n;
-    return this.#nodes.long(id, field === NodeField.mtime ? NodeField.ctime : NodeField.czxid);
+    if (field === NodeFieldOffset.owner) return 0n;
+    return this.#nodes.long(id, field === NodeFieldOffset.mtime ? NodeFieldOffset.ctime : NodeFieldOffset.czxid);
   }
 
   /** Sets a 64-bit field. Set czxid and ctime first, because mzxid, pzxid and mtime default to them. */
-  setLong(id: NodeRecordId, field: NodeLongField, value: bigint): void {
+  setLong(id: NodeRecordId, field: NodeLongFieldOffset, value: bigint): void {
     if (field < EXT) this.#nodes.setLong(id, field, value);
     else if (this.#nodes.int(id, EXT_ID) !== 0 || this.long(id, field) !== value)
       this.#ext.setLong(this.#ensureExt(id), field - EXT, value);
   }
 
-  int(id: NodeRecordId, field: NodeIntField): number {
+  int(id: NodeRecordId, field: NodeIntFieldOffset): number {
     return field < EXT ? this.#nodes.int(id, field) : this.#extInt(id, field);
   }
 
-  setInt(id: NodeRecordId, field: Exclude<NodeIntField, 108>, value: number): void {
+  setInt(id: NodeRecordId, field: Exclude<NodeIntFieldOffset, 108>, value: number): void {
     if (field < EXT) this.#nodes.setInt(id, field, value);
     else if (this.#extInt(id, field) !== value) this.#ext.setInt(this.#ensureExt(id), field - EXT, value);
   }
@@ -122,7 +122,7 @@ export class NodeRecords {
 
   firstChild(id: NodeRecordId): NodeRecordId {
     const ext = this.#nodes.int(id, EXT_ID);
-    return ext === 0 ? NO_NODE : this.#ext.int(ext - 1, FIRST - EXT);
+    return ext === 0 ? NO_NODE_ID : this.#ext.int(ext - 1, FIRST - EXT);
   }
 
   /** Returns the next sibling in creation order, or NO_NODE. */
@@ -133,22 +133,22 @@ export class NodeRecords {
   /** Returns the next znode in a preorder walk of the subtree at `top`, or NO_NODE after the last one. */
   nextInSubtree(id: NodeRecordId, top: NodeRecordId): NodeRecordId {
     const child = this.firstChild(id);
-    if (child !== NO_NODE) return child;
+    if (child !== NO_NODE_ID) return child;
     for (let at = id; at !== top; at = this.parent(at)) {
       const next = this.nextSibling(at);
-      if (next !== NO_NODE) return next;
+      if (next !== NO_NODE_ID) return next;
     }
-    return NO_NODE;
+    return NO_NODE_ID;
   }
 
   /** Returns the child whose name is bytes[from, to), or NO_NODE if there is none. */
   find(parent: NodeRecordId, bytes: Uint8Array, from: number, to: number): NodeRecordId {
     let id = this.#buckets[this.#bucket(parent, bytes, from, to)] as NodeRecordId;
-    while (id !== NO_NODE) {
+    while (id !== NO_NODE_ID) {
       if (this.#nodes.int(id, PARENT) === parent && this.#isNamed(id, bytes, from, to)) return id;
       id = this.#nodes.int(id, HASH_NEXT);
     }
-    return NO_NODE;
+    return NO_NODE_ID;
   }
 
   /** Adds a new child as the last sibling. Its fields are 0 and its data is null. The name must not exist yet. */
@@ -165,7 +165,7 @@ export class NodeRecords {
 
   /** Removes a znode that has no children. */
   remove(id: NodeRecordId): void {
-    invariant(this.firstChild(id) === NO_NODE && id !== ROOT_NODE, `node ${id} cannot be taken out`);
+    invariant(this.firstChild(id) === NO_NODE_ID && id !== ROOT_NODE_ID, `node ${id} cannot be taken out`);
     this.#unchain(id);
     this.#unlink(id);
     this.#lists.invalidate(this.parent(id));
@@ -197,10 +197,10 @@ export class NodeRecords {
 
   /** Returns the child names encoded as a Jute vector of strings. The caller must not modify the result. */
   encodedChildren(parent: NodeRecordId): Uint8Array {
-    const cached = this.firstChild(parent) === NO_NODE ? NO_CHILDREN : this.#lists.get(parent);
+    const cached = this.firstChild(parent) === NO_NODE_ID ? NO_CHILDREN : this.#lists.get(parent);
     if (cached !== undefined) return cached;
-    listWriter.int(this.int(parent, NodeField.childCount));
-    for (let id = this.firstChild(parent); id !== NO_NODE; id = this.nextSibling(id))
+    listWriter.int(this.int(parent, NodeFieldOffset.childCount));
+    for (let id = this.firstChild(parent); id !== NO_NODE_ID; id = this.nextSibling(id))
       listWriter.buffer(this.nameBytes(id));
     const list = listWriter.take();
     this.#lists.set(parent, list);
@@ -244,23 +244,23 @@ export class NodeRecords {
   /** Computes the unsigned 32-bit digest from the content checksum and the current fields (DigestCalculator). */
   digest(id: NodeRecordId): number {
     const nodes = this.#nodes;
-    nodes.copyLong(id, NodeField.czxid, digestedView, 0);
-    nodes.copyLong(id, NodeField.ctime, digestedView, 24);
+    nodes.copyLong(id, NodeFieldOffset.czxid, digestedView, 0);
+    nodes.copyLong(id, NodeFieldOffset.ctime, digestedView, 24);
     const extId = nodes.int(id, EXT_ID);
     if (extId === 0) {
-      nodes.copyLong(id, NodeField.czxid, digestedView, 8);
-      nodes.copyLong(id, NodeField.czxid, digestedView, 16);
-      nodes.copyLong(id, NodeField.ctime, digestedView, 32);
+      nodes.copyLong(id, NodeFieldOffset.czxid, digestedView, 8);
+      nodes.copyLong(id, NodeFieldOffset.czxid, digestedView, 16);
+      nodes.copyLong(id, NodeFieldOffset.ctime, digestedView, 32);
       digested.fill(0, 40);
     } else {
       const ext = this.#ext;
-      ext.copyLong(extId - 1, NodeField.mzxid - EXT, digestedView, 8);
-      ext.copyLong(extId - 1, NodeField.pzxid - EXT, digestedView, 16);
-      ext.copyLong(extId - 1, NodeField.mtime - EXT, digestedView, 32);
-      digestedView.setInt32(40, ext.int(extId - 1, NodeField.version - EXT));
-      digestedView.setInt32(44, ext.int(extId - 1, NodeField.cversion - EXT));
-      digestedView.setInt32(48, ext.int(extId - 1, NodeField.aversion - EXT));
-      ext.copyLong(extId - 1, NodeField.owner - EXT, digestedView, 52);
+      ext.copyLong(extId - 1, NodeFieldOffset.mzxid - EXT, digestedView, 8);
+      ext.copyLong(extId - 1, NodeFieldOffset.pzxid - EXT, digestedView, 16);
+      ext.copyLong(extId - 1, NodeFieldOffset.mtime - EXT, digestedView, 32);
+      digestedView.setInt32(40, ext.int(extId - 1, NodeFieldOffset.version - EXT));
+      digestedView.setInt32(44, ext.int(extId - 1, NodeFieldOffset.cversion - EXT));
+      digestedView.setInt32(48, ext.int(extId - 1, NodeFieldOffset.aversion - EXT));
+      ext.copyLong(extId - 1, NodeFieldOffset.owner - EXT, digestedView, 52);
     }
     return crc32(digested, this.#nodes.int(id, CONTENT));
   }
@@ -276,11 +276,11 @@ export class NodeRecords {
     const extId = this.#nodes.int(id, EXT_ID);
     if (extId !== 0) return extId - 1;
     const ext = this.#ext.allocate();
-    const czxid = this.#nodes.long(id, NodeField.czxid);
-    this.#ext.setLong(ext, NodeField.mzxid - EXT, czxid);
-    this.#ext.setLong(ext, NodeField.pzxid - EXT, czxid);
-    this.#ext.setLong(ext, NodeField.mtime - EXT, this.#nodes.long(id, NodeField.ctime));
-    this.#ext.setInt(ext, FIRST - EXT, NO_NODE);
+    const czxid = this.#nodes.long(id, NodeFieldOffset.czxid);
+    this.#ext.setLong(ext, NodeFieldOffset.mzxid - EXT, czxid);
+    this.#ext.setLong(ext, NodeFieldOffset.pzxid - EXT, czxid);
+    this.#ext.setLong(ext, NodeFieldOffset.mtime - EXT, this.#nodes.long(id, NodeFieldOffset.ctime));
+    this.#ext.setInt(ext, FIRST - EXT, NO_NODE_ID);
     this.#nodes.setInt(id, EXT_ID, ext + 1);
     return ext;
   }
@@ -289,10 +289,10 @@ export class NodeRecords {
     const id = this.#nodes.allocate();
     this.#count++;
     this.#nodes.setInt(id, PARENT, parent);
-    this.#nodes.setInt(id, NEXT, NO_NODE);
-    this.#nodes.setInt(id, PREV, NO_NODE);
+    this.#nodes.setInt(id, NEXT, NO_NODE_ID);
+    this.#nodes.setInt(id, PREV, NO_NODE_ID);
     this.#nodes.setInt(id, DATA_BYTES, -1);
-    this.#nodes.setInt(id, HASH_NEXT, NO_NODE);
+    this.#nodes.setInt(id, HASH_NEXT, NO_NODE_ID);
     return id;
   }
 
@@ -304,7 +304,7 @@ export class NodeRecords {
   #linkLast(parent: NodeRecordId, id: NodeRecordId): void {
     const ext = this.#ensureExt(parent);
     const first = this.#ext.int(ext, FIRST - EXT);
-    if (first === NO_NODE) {
+    if (first === NO_NODE_ID) {
       this.#ext.setInt(ext, FIRST - EXT, id);
       this.#nodes.setInt(id, PREV, id);
     } else {
@@ -313,7 +313,7 @@ export class NodeRecords {
       this.#nodes.setInt(id, PREV, last);
       this.#nodes.setInt(first, PREV, id);
     }
-    this.#ext.setInt(ext, NodeField.childCount - EXT, this.#ext.int(ext, NodeField.childCount - EXT) + 1);
+    this.#ext.setInt(ext, NodeFieldOffset.childCount - EXT, this.#ext.int(ext, NodeFieldOffset.childCount - EXT) + 1);
   }
 
   #unlink(id: NodeRecordId): void {
@@ -323,9 +323,9 @@ export class NodeRecords {
     const first = this.#ext.int(ext, FIRST - EXT);
     if (first === id) this.#ext.setInt(ext, FIRST - EXT, next);
     else this.#nodes.setInt(prev, NEXT, next);
-    if (next !== NO_NODE) this.#nodes.setInt(next, PREV, prev);
+    if (next !== NO_NODE_ID) this.#nodes.setInt(next, PREV, prev);
     else if (first !== id) this.#nodes.setInt(first, PREV, prev);
-    this.#ext.setInt(ext, NodeField.childCount - EXT, this.#ext.int(ext, NodeField.childCount - EXT) - 1);
+    this.#ext.setInt(ext, NodeFieldOffset.childCount - EXT, this.#ext.int(ext, NodeFieldOffset.childCount - EXT) - 1);
   }
 
   /** Hashes the name with FNV-1a, seeded with the parent's id. The final mix spreads the low bits. */
@@ -372,7 +372,7 @@ export class NodeRecords {
   }
 
   #rehash(size: number): void {
-    this.#buckets = new Int32Array(size).fill(NO_NODE);
+    this.#buckets = new Int32Array(size).fill(NO_NODE_ID);
     for (let id = 1; id < this.#nodes.top; id++) {
       if (this.#nodes.int(id, PARENT) !== FREED) this.#chain(id, this.#bucketOf(id));
     }

@@ -3,7 +3,7 @@
 import { parentPath } from '../../core/model/znode-path.ts';
 
 /** The set of paths that have a quota limits znode. */
-export class QuotaPaths {
+export class QuotaRootSet {
   readonly #paths = new Set<string>();
 
   get size(): number {

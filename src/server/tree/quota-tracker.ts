@@ -4,7 +4,7 @@
  * setupQuota).
  */
 
-import { NO_NODE, type NodeRecordId, type NodeRecords } from './node-records.ts';
+import { NO_NODE_ID, type NodeRecordId, type NodeRecordStore } from './node-records.ts';
 import {
   parseQuotaStatsPath,
   parseQuotaLimitsPath,
@@ -13,17 +13,17 @@ import {
   encodeQuotaStats,
   getQuotaStatsPath,
 } from '../../core/model/quota-nodes.ts';
-import { QuotaPaths } from './quota-paths.ts';
+import { QuotaRootSet } from './quota-paths.ts';
 
 export interface QuotaNodeSource {
-  readonly store: NodeRecords;
+  readonly store: NodeRecordStore;
   find(path: string): NodeRecordId;
   pathOf(id: NodeRecordId): string;
 }
 
 export class QuotaTracker {
   readonly #nodes: QuotaNodeSource;
-  readonly #paths = new QuotaPaths();
+  readonly #paths = new QuotaRootSet();
 
   constructor(nodes: QuotaNodeSource) {
     this.#nodes = nodes;
@@ -64,7 +64,7 @@ export class QuotaTracker {
     if (quotaRoot === undefined) return;
     const { store } = this.#nodes;
     const stats = this.#nodes.find(getQuotaStatsPath(quotaRoot));
-    if (stats !== NO_NODE) store.setData(stats, adjustQuotaStats(store.dataView(stats), bytes, count));
+    if (stats !== NO_NODE_ID) store.setData(stats, adjustQuotaStats(store.dataView(stats), bytes, count));
   }
 
   /** Finds all limits znodes and recounts their usage. Call it after loading a snapshot. */
@@ -74,8 +74,8 @@ export class QuotaTracker {
     const subtreeRoot = this.#nodes.find(QUOTA_ROOT);
     // Do not recurse. Clients control the depth of the tree, so recursion could overflow the stack at every start
     // (compare CVE-2026-115448).
-    for (let id = subtreeRoot; id !== NO_NODE; id = store.nextInSubtree(id, subtreeRoot)) {
-      const limited = store.firstChild(id) === NO_NODE ? parseQuotaLimitsPath(this.#nodes.pathOf(id)) : null;
+    for (let id = subtreeRoot; id !== NO_NODE_ID; id = store.nextInSubtree(id, subtreeRoot)) {
+      const limited = store.firstChild(id) === NO_NODE_ID ? parseQuotaLimitsPath(this.#nodes.pathOf(id)) : null;
       if (limited === null) continue;
       this.#recount(limited);
       this.#paths.add(limited);
@@ -89,11 +89,11 @@ export class QuotaTracker {
   #recount(path: string): void {
     const { store } = this.#nodes;
     const stats = this.#nodes.find(getQuotaStatsPath(path));
-    if (stats === NO_NODE) return;
+    if (stats === NO_NODE_ID) return;
     const subtreeRoot = this.#nodes.find(path);
     let count = 0;
     let bytes = 0;
-    for (let id = subtreeRoot; id !== NO_NODE; id = store.nextInSubtree(id, subtreeRoot)) {
+    for (let id = subtreeRoot; id !== NO_NODE_ID; id = store.nextInSubtree(id, subtreeRoot)) {
       count++;
       bytes += Math.max(store.dataLength(id), 0);
     }

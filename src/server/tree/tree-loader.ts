@@ -2,7 +2,7 @@
 
 import { WireError } from '../../core/model/errors.ts';
 import type { SnapshotAcl, SnapshotNode } from '../txn/snapshot-content.ts';
-import { NodeField, NO_NODE, ROOT_NODE, type NodeRecordId } from './node-records.ts';
+import { NodeFieldOffset, NO_NODE_ID, ROOT_NODE_ID, type NodeRecordId } from './node-records.ts';
 import type { TreeState } from './tree-state.ts';
 
 export class TreeLoader {
@@ -29,22 +29,22 @@ export class TreeLoader {
     const { path, store } = this.#state;
     path.setBytes(node.path);
     const id = path.length === 0 ? this.#root() : this.#child();
-    store.setLong(id, NodeField.czxid, node.czxid);
-    store.setLong(id, NodeField.ctime, node.ctime);
-    store.setLong(id, NodeField.mzxid, node.mzxid);
-    store.setLong(id, NodeField.pzxid, node.pzxid);
-    store.setLong(id, NodeField.mtime, node.mtime);
-    store.setInt(id, NodeField.version, node.version);
-    store.setInt(id, NodeField.cversion, node.cversion);
-    store.setInt(id, NodeField.aversion, node.aversion);
-    store.setLong(id, NodeField.owner, node.ephemeralOwner);
-    store.setInt(id, NodeField.aclSlot, this.#state.acls.acquireByKey(node.aclKey));
+    store.setLong(id, NodeFieldOffset.czxid, node.czxid);
+    store.setLong(id, NodeFieldOffset.ctime, node.ctime);
+    store.setLong(id, NodeFieldOffset.mzxid, node.mzxid);
+    store.setLong(id, NodeFieldOffset.pzxid, node.pzxid);
+    store.setLong(id, NodeFieldOffset.mtime, node.mtime);
+    store.setInt(id, NodeFieldOffset.version, node.version);
+    store.setInt(id, NodeFieldOffset.cversion, node.cversion);
+    store.setInt(id, NodeFieldOffset.aversion, node.aversion);
+    store.setLong(id, NodeFieldOffset.owner, node.ephemeralOwner);
+    store.setInt(id, NodeFieldOffset.aclSlot, this.#state.acls.acquireByKey(node.aclKey));
     store.setData(id, node.data);
     this.#state.startDigest(id, node.data);
-    if (id !== ROOT_NODE) this.#state.owners.add(id, node.ephemeralOwner);
+    if (id !== ROOT_NODE_ID) this.#state.owners.add(id, node.ephemeralOwner);
     const bytes = node.data === null ? 0 : node.data.length;
     // After loading, Apache counts the root's data twice, because the root is stored as both "" and "/".
-    this.#state.addToSize(id === ROOT_NODE ? 1 : path.utf16Length(), id === ROOT_NODE ? 2 * bytes : bytes);
+    this.#state.addToSize(id === ROOT_NODE_ID ? 1 : path.utf16Length(), id === ROOT_NODE_ID ? 2 * bytes : bytes);
   }
 
   /**
@@ -67,16 +67,16 @@ export class TreeLoader {
   #root(): NodeRecordId {
     if (this.#hasRoot) throw new WireError('a snapshot with two roots');
     this.#hasRoot = true;
-    return ROOT_NODE;
+    return ROOT_NODE_ID;
   }
 
   #child(): NodeRecordId {
     const { path, store } = this.#state;
     const slash = path.lastSlash();
-    const parent = slash < 0 || !this.#hasRoot ? NO_NODE : this.#state.locate(slash);
-    if (parent === NO_NODE || slash === path.length - 1)
+    const parent = slash < 0 || !this.#hasRoot ? NO_NODE_ID : this.#state.locate(slash);
+    if (parent === NO_NODE_ID || slash === path.length - 1)
       throw new WireError('a node whose parent did not come before it');
-    if (store.find(parent, path.bytes, slash + 1, path.length) !== NO_NODE)
+    if (store.find(parent, path.bytes, slash + 1, path.length) !== NO_NODE_ID)
       throw new WireError('a node that comes twice');
     return store.add(parent, path.bytes, slash + 1, path.length);
   }

@@ -6,7 +6,7 @@
 
 import { invariant } from '../../core/base/invariant.ts';
 import type { SnapshotAcl, SnapshotNode } from '../txn/snapshot-content.ts';
-import { NodeField, NO_NODE, ROOT_NODE, type NodeRecordId } from './node-records.ts';
+import { NodeFieldOffset, NO_NODE_ID, ROOT_NODE_ID, type NodeRecordId } from './node-records.ts';
 import { Utf8PathBuffer } from './path-buffer.ts';
 import type { TreeState } from './tree-state.ts';
 
@@ -51,8 +51,8 @@ export class FuzzyTreeScan {
     const { store } = this.#state;
     const node = createEmptyNode();
     this.#path.set('/');
-    yield this.#fill(node, ROOT_NODE);
-    const levels = [this.#level(ROOT_NODE)];
+    yield this.#fill(node, ROOT_NODE_ID);
+    const levels = [this.#level(ROOT_NODE_ID)];
     while (levels.length > 0) {
       const level = levels[levels.length - 1] as Level;
       if (level.next === level.children.length) {
@@ -61,10 +61,10 @@ export class FuzzyTreeScan {
       }
       const id = level.children[level.next++] as NodeRecordId;
       // Skip a znode that was deleted. If its id has been reused, the new znode is newer than the walk.
-      if (!store.isChildOf(id, level.parent) || store.long(id, NodeField.czxid) > this.#zxid) continue;
+      if (!store.isChildOf(id, level.parent) || store.long(id, NodeFieldOffset.czxid) > this.#zxid) continue;
       this.#path.length = level.pathLength;
       this.#path.push(store.nameBytes(id));
-      const childLevel = store.firstChild(id) === NO_NODE ? null : this.#level(id);
+      const childLevel = store.firstChild(id) === NO_NODE_ID ? null : this.#level(id);
       yield this.#fill(node, id);
       if (childLevel !== null) levels.push(childLevel);
     }
@@ -72,27 +72,27 @@ export class FuzzyTreeScan {
 
   #level(parent: NodeRecordId): Level {
     const { store } = this.#state;
-    const children = new Int32Array(store.int(parent, NodeField.childCount));
+    const children = new Int32Array(store.int(parent, NodeFieldOffset.childCount));
     let at = 0;
-    for (let id = store.firstChild(parent); id !== NO_NODE; id = store.nextSibling(id)) children[at++] = id;
+    for (let id = store.firstChild(parent); id !== NO_NODE_ID; id = store.nextSibling(id)) children[at++] = id;
     return { parent, pathLength: this.#path.length, children, next: 0 };
   }
 
   #fill(node: ScannedNode, id: NodeRecordId): SnapshotNode {
     const { store, acls } = this.#state;
-    const key = acls.key(store.int(id, NodeField.aclSlot));
+    const key = acls.key(store.int(id, NodeFieldOffset.aclSlot));
     node.path = this.#path.bytes.subarray(0, this.#path.length);
     node.data = store.dataView(id);
     node.aclKey = key <= this.#lastKey ? key : this.#oldKey(id);
-    node.czxid = store.long(id, NodeField.czxid);
-    node.mzxid = store.long(id, NodeField.mzxid);
-    node.pzxid = store.long(id, NodeField.pzxid);
-    node.ctime = store.long(id, NodeField.ctime);
-    node.mtime = store.long(id, NodeField.mtime);
-    node.version = store.int(id, NodeField.version);
-    node.cversion = store.int(id, NodeField.cversion);
-    node.aversion = store.int(id, NodeField.aversion);
-    node.ephemeralOwner = store.long(id, NodeField.owner);
+    node.czxid = store.long(id, NodeFieldOffset.czxid);
+    node.mzxid = store.long(id, NodeFieldOffset.mzxid);
+    node.pzxid = store.long(id, NodeFieldOffset.pzxid);
+    node.ctime = store.long(id, NodeFieldOffset.ctime);
+    node.mtime = store.long(id, NodeFieldOffset.mtime);
+    node.version = store.int(id, NodeFieldOffset.version);
+    node.cversion = store.int(id, NodeFieldOffset.cversion);
+    node.aversion = store.int(id, NodeFieldOffset.aversion);
+    node.ephemeralOwner = store.long(id, NodeFieldOffset.owner);
     return node;
   }
 

@@ -11,7 +11,7 @@ import { CONFIG_NODE_PATH } from '../../core/model/znode-path.ts';
 import { AclCache, OPEN_ACL_SLOT } from './acl-cache.ts';
 import type { TreeChange } from './tree-change.ts';
 import { TreeDigestSum } from './digest-sum.ts';
-import { NodeField, NodeRecords, NO_NODE, ROOT_NODE, type NodeRecordId } from './node-records.ts';
+import { NodeFieldOffset, NodeRecordStore, NO_NODE_ID, ROOT_NODE_ID, type NodeRecordId } from './node-records.ts';
 import { EphemeralOwnerIndex } from './owner-index.ts';
 import { Utf8PathBuffer } from './path-buffer.ts';
 import { QuotaTracker } from './quota-tracker.ts';
@@ -23,7 +23,7 @@ export interface TreeStateOptions {
 }
 
 /** The fully resolved arguments for creating a znode. */
-export interface NodeCreation {
+export interface NodeCreateParams {
   readonly path: string;
   readonly data: Uint8Array | null;
   readonly acl: readonly Acl[];
@@ -59,24 +59,24 @@ export class TreeState {
   /** Called with a znode and its ACL key before the ACL is replaced. Running tree scans register here. */
   readonly aclListeners = new Set<(id: NodeRecordId, oldKey: bigint) => void>();
   readonly #hashSeed: number;
-  #store: NodeRecords;
+  #store: NodeRecordStore;
   #dataBytes = 0;
 
   constructor(options: TreeStateOptions) {
     this.#hashSeed = options.hashSeed;
     this.owners = new EphemeralOwnerIndex(options.extendedTypes);
     this.digest = new TreeDigestSum(options.digestEnabled);
-    this.#store = new NodeRecords(options.hashSeed);
+    this.#store = new NodeRecordStore(options.hashSeed);
     this.quotas = new QuotaTracker(this);
-    this.#store.setInt(ROOT_NODE, NodeField.aclSlot, OPEN_ACL_SLOT);
-    this.#store.setData(ROOT_NODE, NO_DATA);
+    this.#store.setInt(ROOT_NODE_ID, NodeFieldOffset.aclSlot, OPEN_ACL_SLOT);
+    this.#store.setData(ROOT_NODE_ID, NO_DATA);
     this.path.set('/');
-    this.startDigest(ROOT_NODE, NO_DATA);
+    this.startDigest(ROOT_NODE_ID, NO_DATA);
     this.addToSize(1, 0);
     this.addSystemNodes();
   }
 
-  get store(): NodeRecords {
+  get store(): NodeRecordStore {
     return this.#store;
   }
 
@@ -98,9 +98,9 @@ export class TreeState {
   /** Returns the znode whose path is the first `end` bytes of `this.path`. */
   locate(end: number): NodeRecordId {
     const { bytes } = this.path;
-    if (end > 0 && bytes[0] !== SLASH) return NO_NODE;
-    let id: NodeRecordId = ROOT_NODE;
-    for (let from = 1; from <= end && id !== NO_NODE;) {
+    if (end > 0 && bytes[0] !== SLASH) return NO_NODE_ID;
+    let id: NodeRecordId = ROOT_NODE_ID;
+    for (let from = 1; from <= end && id !== NO_NODE_ID;) {
       let to = from;
       while (to < end && bytes[to] !== SLASH) to++;
       id = this.#store.find(id, bytes, from, to);
@@ -110,14 +110,14 @@ export class TreeState {
   }
 
   pathOf(id: NodeRecordId): string {
-    if (id === ROOT_NODE) return '/';
+    if (id === ROOT_NODE_ID) return '/';
     let path = '';
-    for (let at = id; at !== ROOT_NODE; at = this.#store.parent(at)) path = `/${this.#store.name(at)}${path}`;
+    for (let at = id; at !== ROOT_NODE_ID; at = this.#store.parent(at)) path = `/${this.#store.name(at)}${path}`;
     return path;
   }
 
   acl(id: NodeRecordId): readonly Acl[] {
-    return this.acls.acl(this.#store.int(id, NodeField.aclSlot));
+    return this.acls.acl(this.#store.int(id, NodeFieldOffset.aclSlot));
   }
 
   /**
@@ -125,17 +125,17 @@ export class TreeState {
    *
    * @returns The znode's id, or a negative error code: NoNode if the parent is missing, NodeExists if the znode exists.
    */
-  create(creation: NodeCreation, context: TreeChangeContext): number {
+  create(creation: NodeCreateParams, context: TreeChangeContext): number {
     const { path } = this;
     path.set(creation.path);
     const slash = path.lastSlash();
-    const parent = slash < 0 ? NO_NODE : this.locate(slash);
-    if (parent === NO_NODE) return ErrorCode.NoNode;
+    const parent = slash < 0 ? NO_NODE_ID : this.locate(slash);
+    if (parent === NO_NODE_ID) return ErrorCode.NoNode;
     const store = this.#store;
     const slot = this.acls.acquire(creation.acl);
     const existing = store.find(parent, path.bytes, slash + 1, path.length);
     this.#raiseCVersion(parent, slash, creation.parentCVersion, context.zxid);
-    if (existing !== NO_NODE) {
+    if (existing !== NO_NODE_ID) {
       this.#replaceAcl(existing, slot);
       return ErrorCode.NodeExists;
     }
@@ -157,25 +157,25 @@ export class TreeState {
     const { path } = this;
     path.set(nodePath);
     const slash = path.lastSlash();
-    const parent = slash < 0 ? NO_NODE : this.locate(slash);
-    if (parent === NO_NODE) return ErrorCode.NoNode;
+    const parent = slash < 0 ? NO_NODE_ID : this.locate(slash);
+    if (parent === NO_NODE_ID) return ErrorCode.NoNode;
     const store = this.#store;
-    if (context.zxid > store.long(parent, NodeField.pzxid)) {
+    if (context.zxid > store.long(parent, NodeFieldOffset.pzxid)) {
       const before = this.#digestOf(parent, slash);
-      store.setLong(parent, NodeField.pzxid, context.zxid);
+      store.setLong(parent, NodeFieldOffset.pzxid, context.zxid);
       this.#updateDigest(before, parent);
     }
     const id = store.find(parent, path.bytes, slash + 1, path.length);
-    if (id === NO_NODE) return ErrorCode.NoNode;
+    if (id === NO_NODE_ID) return ErrorCode.NoNode;
     const acl = this.acl(id);
     // Children exist here only during replay, if the fuzzy snapshot holds a later znode with the same path.
-    if (store.firstChild(id) !== NO_NODE) this.#deleteDescendants(id, { ...context, changes: null });
+    if (store.firstChild(id) !== NO_NODE_ID) this.#deleteDescendants(id, { ...context, changes: null });
     path.set(nodePath);
     const before = this.#digestOf(id, path.length);
     if (before !== UNDIGESTED) this.digest.replace(before, 0);
     const bytes = Math.max(store.dataLength(id), 0);
-    this.owners.remove(id, store.long(id, NodeField.owner));
-    this.acls.release(store.int(id, NodeField.aclSlot));
+    this.owners.remove(id, store.long(id, NodeFieldOffset.owner));
+    this.acls.release(store.int(id, NodeFieldOffset.aclSlot));
     store.remove(id);
     this.addToSize(-nodePath.length, -bytes);
     this.quotas.onDeleted(nodePath, bytes);
@@ -186,30 +186,30 @@ export class TreeState {
   /** Replaces a znode's data (DataTree.setData). Returns the znode's id, or the error code NoNode. */
   setData(nodePath: string, data: Uint8Array | null, version: number, context: TreeChangeContext): number {
     const id = this.find(nodePath);
-    if (id === NO_NODE) return ErrorCode.NoNode;
+    if (id === NO_NODE_ID) return ErrorCode.NoNode;
     const store = this.#store;
     const before = this.#digestOf(id, this.path.length);
     const sizeDelta = (data === null ? 0 : data.length) - Math.max(store.dataLength(id), 0);
     store.setData(id, data);
-    store.setLong(id, NodeField.mtime, context.timeMs);
-    store.setLong(id, NodeField.mzxid, context.zxid);
-    store.setInt(id, NodeField.version, version);
+    store.setLong(id, NodeFieldOffset.mtime, context.timeMs);
+    store.setLong(id, NodeFieldOffset.mzxid, context.zxid);
+    store.setInt(id, NodeFieldOffset.version, version);
     if (before !== UNDIGESTED) {
       this.digest.replace(before, 0);
       this.startDigest(id, data);
     }
     this.addToSize(0, sizeDelta);
     this.quotas.updateUsage(nodePath, sizeDelta, 0);
-    this.#recordChange(context, 'data', nodePath, this.acl(id), ROOT_NODE);
+    this.#recordChange(context, 'data', nodePath, this.acl(id), ROOT_NODE_ID);
     return id;
   }
 
   /** Replaces a znode's ACL (DataTree.setACL). Returns the znode's id, or the error code NoNode. */
   setAcl(nodePath: string, acl: readonly Acl[], version: number): number {
     const id = this.find(nodePath);
-    if (id === NO_NODE) return ErrorCode.NoNode;
+    if (id === NO_NODE_ID) return ErrorCode.NoNode;
     const before = this.#digestOf(id, this.path.length);
-    this.#store.setInt(id, NodeField.aversion, version);
+    this.#store.setInt(id, NodeFieldOffset.aversion, version);
     this.#replaceAcl(id, this.acls.acquire(acl));
     this.#updateDigest(before, id);
     return id;
@@ -227,9 +227,9 @@ export class TreeState {
   addSystemNodes(): void {
     const initialContext: TreeChangeContext = { zxid: 0n, timeMs: 0n, changes: null };
     for (const path of SYSTEM_PATHS) {
-      if (this.find(path) !== NO_NODE) continue;
+      if (this.find(path) !== NO_NODE_ID) continue;
       const slash = this.path.lastSlash();
-      const creation: NodeCreation = { path, data: NO_DATA, acl: [], owner: 0n, parentCVersion: 0 };
+      const creation: NodeCreateParams = { path, data: NO_DATA, acl: [], owner: 0n, parentCVersion: 0 };
       this.#insertNode(this.locate(slash), slash, OPEN_ACL_SLOT, creation, initialContext);
       this.addToSize(path.length, 0);
       if (path === CONFIG_NODE_PATH) this.setAcl(path, READ_ACL, -1);
@@ -238,7 +238,7 @@ export class TreeState {
 
   /** Removes all data, including the system znodes. */
   clear(): void {
-    this.#store = new NodeRecords(this.#hashSeed);
+    this.#store = new NodeRecordStore(this.#hashSeed);
     this.owners.clear();
     this.quotas.clear();
     this.digest.clear();
@@ -250,7 +250,7 @@ export class TreeState {
   #deleteDescendants(top: NodeRecordId, context: TreeChangeContext): void {
     const store = this.#store;
     const descendants: NodeRecordId[] = [];
-    for (let id = store.firstChild(top); id !== NO_NODE; id = store.nextInSubtree(id, top)) descendants.push(id);
+    for (let id = store.firstChild(top); id !== NO_NODE_ID; id = store.nextInSubtree(id, top)) descendants.push(id);
     for (const id of descendants.reverse()) this.delete(this.pathOf(id), context);
   }
 
@@ -259,16 +259,16 @@ export class TreeState {
     parent: NodeRecordId,
     slash: number,
     slot: number,
-    creation: NodeCreation,
+    creation: NodeCreateParams,
     context: TreeChangeContext,
   ): NodeRecordId {
     const store = this.#store;
     const id = store.add(parent, this.path.bytes, slash + 1, this.path.length);
     // mzxid, pzxid and mtime default to these values.
-    store.setLong(id, NodeField.czxid, context.zxid);
-    store.setLong(id, NodeField.ctime, context.timeMs);
-    store.setLong(id, NodeField.owner, creation.owner);
-    store.setInt(id, NodeField.aclSlot, slot);
+    store.setLong(id, NodeFieldOffset.czxid, context.zxid);
+    store.setLong(id, NodeFieldOffset.ctime, context.timeMs);
+    store.setLong(id, NodeFieldOffset.owner, creation.owner);
+    store.setInt(id, NodeFieldOffset.aclSlot, slot);
     store.setData(id, creation.data);
     this.startDigest(id, creation.data);
     this.owners.add(id, creation.owner);
@@ -277,20 +277,20 @@ export class TreeState {
 
   #raiseCVersion(parent: NodeRecordId, slash: number, cversion: number, zxid: bigint): void {
     const store = this.#store;
-    const current = store.int(parent, NodeField.cversion);
+    const current = store.int(parent, NodeFieldOffset.cversion);
     const next = cversion === -1 ? (current + 1) | 0 : cversion;
     if (next <= current) return;
     const before = this.#digestOf(parent, slash);
-    store.setInt(parent, NodeField.cversion, next);
-    store.setLong(parent, NodeField.pzxid, zxid);
+    store.setInt(parent, NodeFieldOffset.cversion, next);
+    store.setLong(parent, NodeFieldOffset.pzxid, zxid);
     this.#updateDigest(before, parent);
   }
 
   #replaceAcl(id: NodeRecordId, slot: number): void {
-    const old = this.#store.int(id, NodeField.aclSlot);
+    const old = this.#store.int(id, NodeFieldOffset.aclSlot);
     for (const listener of this.aclListeners) listener(id, this.acls.key(old));
     this.acls.release(old);
-    this.#store.setInt(id, NodeField.aclSlot, slot);
+    this.#store.setInt(id, NodeFieldOffset.aclSlot, slot);
   }
 
   /** Returns the digest of the znode whose path is the first `end` bytes of `this.path`. */

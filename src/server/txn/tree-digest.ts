@@ -56,7 +56,7 @@ export function computeNodeContentChecksum(path: string, data: Uint8Array | null
  *
  * @returns An unsigned 32-bit integer.
  */
-export function computeDigestFromContent(content: number, fields: NodeDigestFields): number {
+export function computeNodeDigestFromChecksum(content: number, fields: NodeDigestFields): number {
   fieldView.setBigInt64(0, fields.czxid);
   fieldView.setBigInt64(8, fields.mzxid);
   fieldView.setBigInt64(16, fields.pzxid);
@@ -75,7 +75,7 @@ export function computeDigestFromContent(content: number, fields: NodeDigestFiel
  * @returns An unsigned 32-bit integer.
  */
 export function computeNodeDigest(path: string, data: Uint8Array | null, fields: NodeDigestFields): number {
-  return isIncludedInDigest(path) ? computeDigestFromContent(computeNodeContentChecksum(path, data), fields) : 0;
+  return isIncludedInDigest(path) ? computeNodeDigestFromChecksum(computeNodeContentChecksum(path, data), fields) : 0;
 }
 
 /**

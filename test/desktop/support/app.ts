@@ -5,8 +5,8 @@ import { chmodSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { chromium, type Locator, type Page } from 'playwright-core';
 import { PROFILE_DEFAULTS } from '../../../src/app/contract/connections.ts';
-import { eventually } from '../../e2e/support/workbench.ts';
-import { freePort } from '../../support/ports.ts';
+import { retryUntilPasses } from '../../e2e/support/workbench.ts';
+import { pickFreePort } from '../../support/ports.ts';
 import { createTemporaryDirectory } from '../../support/process-guard.ts';
 import { requirePrerequisites } from '../../support/requirements.ts';
 import type { DesktopSession } from './session.ts';
@@ -17,14 +17,14 @@ const OPTIONAL_PACKAGES = ['node_modules/@napi-rs', 'node_modules/kerberos'];
 /** Flags that disable Chromium's background networking and its use of a GPU, which the test machine does not have. */
 export const CHROMIUM_FLAGS = ['--disable-background-networking', '--disable-gpu'];
 
-let stagedCommand: readonly string[] | undefined;
+let cachedCommand: readonly string[] | undefined;
 
 /**
  * Returns the command that runs the built app in Electron. The app's files are linked into a temporary directory,
  * because the account that runs the app may not be able to read the checkout.
  */
-export function stageApp(): readonly string[] {
-  if (stagedCommand !== undefined) return stagedCommand;
+export function prepareElectronCommand(): readonly string[] {
+  if (cachedCommand !== undefined) return cachedCommand;
   const directory = createTemporaryDirectory('zooscope-staged-');
   chmodSync(directory, 0o755);
   const link = (source: string, target: string): void => {
@@ -35,15 +35,15 @@ export function stageApp(): readonly string[] {
   link(requirePrerequisites('electron').electron.directory, join(directory, 'electron'));
   for (const file of [...APP_FILES, ...OPTIONAL_PACKAGES].filter((one) => existsSync(join(REPOSITORY, one))))
     link(join(REPOSITORY, file), join(directory, 'app', file));
-  stagedCommand = [join(directory, 'electron/electron'), join(directory, 'app')];
-  return stagedCommand;
+  cachedCommand = [join(directory, 'electron/electron'), join(directory, 'app')];
+  return cachedCommand;
 }
 
 /**
  * Creates a data directory with one saved connection, "orders". Without a saved connection, the app would create a
  * local ensemble on its first start.
  */
-export function createDataDirectory(session: DesktopSession, connectString: string): string {
+export function createDataDirectoryWithProfile(session: DesktopSession, connectString: string): string {
   const directory = session.createDirectory('data');
   const profile = { ...PROFILE_DEFAULTS, id: 'orders', name: 'orders', connectString };
   const profiles = [{ ...profile, keptSecrets: [], labId: null, lastOpenedMs: null }];
@@ -52,7 +52,7 @@ export function createDataDirectory(session: DesktopSession, connectString: stri
   return directory;
 }
 
-export interface LaunchOptions {
+export interface DesktopLaunchOptions {
   /** The value of ZOOSCOPE_HOME. */
   readonly dataDirectory: string;
   /** The command to run instead of the built app, such as that of an installed package. */
@@ -74,8 +74,8 @@ export interface DesktopApp {
 }
 
 /** Starts the app without waiting for a window. Use this for a second instance, which opens none. */
-export function spawnApp(session: DesktopSession, options: LaunchOptions): ChildProcess {
-  const [program = '', ...args] = options.command ?? stageApp();
+export function spawnApp(session: DesktopSession, options: DesktopLaunchOptions): ChildProcess {
+  const [program = '', ...args] = options.command ?? prepareElectronCommand();
   return session.spawn(program, [...args, ...CHROMIUM_FLAGS, ...(options.args ?? [])], {
     env: { ZOOSCOPE_HOME: options.dataDirectory, ...options.env },
     stdio: ['ignore', 'ignore', 'pipe'],
@@ -84,10 +84,10 @@ export function spawnApp(session: DesktopSession, options: LaunchOptions): Child
 
 /** Attaches to the page of an app that was started with `--remote-debugging-port`. */
 export function attachToWindow(port: number): Promise<Page> {
-  return eventually(async () => {
+  return retryUntilPasses(async () => {
     // Without noDefaults, Playwright would emulate focus and a light theme, and would intercept downloads.
     const browser = await chromium.connectOverCDP(`http://127.0.0.1:${port}`, { noDefaults: true });
-    const page = await eventually(() => {
+    const page = await retryUntilPasses(() => {
       const match = browser.contexts()[0]?.pages()[0];
       if (match?.url().startsWith('app:') !== true) throw new Error('The app has not loaded its page.');
       return match;
@@ -100,8 +100,8 @@ export function attachToWindow(port: number): Promise<Page> {
 }
 
 /** Starts the app and waits until its window is on the screen. */
-export async function launchApp(session: DesktopSession, options: LaunchOptions): Promise<DesktopApp> {
-  const port = await freePort();
+export async function launchApp(session: DesktopSession, options: DesktopLaunchOptions): Promise<DesktopApp> {
+  const port = await pickFreePort();
   const child = spawnApp(session, { ...options, args: [`--remote-debugging-port=${port}`, ...(options.args ?? [])] });
   let stderr = '';
   child.stderr?.setEncoding('utf8').on('data', (text: string) => (stderr += text));

@@ -9,7 +9,7 @@ import { arePrerequisitesMandatory } from '../../support/requirements.ts';
  * The Vendor field of the deb that the tests build. It distinguishes that package from a Zooscope that the developer
  * has installed.
  */
-export const TEST_VENDOR = 'Zooscope tests';
+export const TEST_DEB_VENDOR = 'Zooscope tests';
 
 function runAsRoot(command: string, ...args: readonly string[]): void {
   if (process.getuid?.() === 0) execFileSync(command, args, { stdio: 'pipe' });
@@ -19,12 +19,12 @@ function runAsRoot(command: string, ...args: readonly string[]): void {
 const queryDpkg = (...args: readonly string[]): string => spawnSync('dpkg-query', args, { encoding: 'utf8' }).stdout;
 
 /** Returns why the deb must not be installed on this machine, or undefined if it may be. */
-export function findInstallObstacle(): string | undefined {
+export function findReasonNotToInstallDeb(): string | undefined {
   if (!arePrerequisitesMandatory() && process.env['ZOOSCOPE_INSTALL_DEB'] !== '1')
     return 'installing the deb changes the system; set ZOOSCOPE_INSTALL_DEB=1 to allow it (needs root or sudo)';
   if (!existsSync('/var/lib/dpkg/status')) return 'this system does not use dpkg';
   // An interrupted run may have left its package behind, which the next installation replaces.
-  if (queryDpkg('--status', 'zooscope').includes(`\nVendor: ${TEST_VENDOR}\n`)) return undefined;
+  if (queryDpkg('--status', 'zooscope').includes(`\nVendor: ${TEST_DEB_VENDOR}\n`)) return undefined;
   const existing = ['/opt/Zooscope', '/usr/bin/zooscope', '/usr/bin/zooscope-desktop'].find(existsSync);
   return existing === undefined ? undefined : `${existing} exists, and the test does not replace an installed Zooscope`;
 }
@@ -33,10 +33,10 @@ export const installDeb = (file: string): void => runAsRoot('dpkg', '--install',
 export const purgeDeb = (): void => runAsRoot('dpkg', '--purge', 'zooscope');
 
 /** Lists the files and directories of the installed package. */
-export const listInstalledPaths = (): string[] => queryDpkg('--listfiles', 'zooscope').trim().split('\n');
+export const listInstalledDebPaths = (): string[] => queryDpkg('--listfiles', 'zooscope').trim().split('\n');
 
 /** Returns the names in the Depends field, including every alternative. */
-export function readDependencies(file: string): string[] {
+export function readDebDependencies(file: string): string[] {
   const field = execFileSync('dpkg-deb', ['--field', file, 'Depends'], { encoding: 'utf8' });
   return field.split(/[,|]/).map((name) => name.trim());
 }

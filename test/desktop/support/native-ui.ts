@@ -1,7 +1,7 @@
 /** Operates native menus and GTK's file dialogs with real key events. */
 
 import { expect } from 'vitest';
-import { eventually } from '../../e2e/support/workbench.ts';
+import { retryUntilPasses } from '../../e2e/support/workbench.ts';
 import type { DesktopSession } from './session.ts';
 
 /**
@@ -23,21 +23,21 @@ export async function listMenuHeights(session: DesktopSession): Promise<number[]
 const isMenuOpen = async (session: DesktopSession): Promise<boolean> => (await listMenuHeights(session)).length > 0;
 
 /** Waits for a native menu, presses keys in it, and waits until it has closed. */
-export async function pressInMenu(session: DesktopSession, ...keys: readonly string[]): Promise<void> {
-  await eventually(async () => expect(await isMenuOpen(session), 'a menu is open').toBe(true));
+export async function pressKeysInNativeMenu(session: DesktopSession, ...keys: readonly string[]): Promise<void> {
+  await retryUntilPasses(async () => expect(await isMenuOpen(session), 'a menu is open').toBe(true));
   await session.pressKeys(...keys);
-  await eventually(async () => expect(await isMenuOpen(session), 'a menu is open').toBe(false));
+  await retryUntilPasses(async () => expect(await isMenuOpen(session), 'a menu is open').toBe(false));
 }
 
 /** Opens a menu of the menu bar by its shortcut, and runs the enabled item with this index. */
 export async function runMenuItem(session: DesktopSession, shortcut: string, index: number): Promise<void> {
   await session.pressKeys(shortcut);
-  await pressInMenu(session, ...Array.from({ length: index }, () => 'Down'), 'Return');
+  await pressKeysInNativeMenu(session, ...Array.from({ length: index }, () => 'Down'), 'Return');
 }
 
 /** Waits until the window with this title has the keyboard focus. */
 export async function waitForFocusedWindow(session: DesktopSession, title: RegExp): Promise<string> {
-  return eventually(async () => {
+  return retryUntilPasses(async () => {
     const id = await session.waitForWindow(title);
     expect((await session.readWindowState(id)).active).toBe(true);
     return id;
@@ -45,20 +45,20 @@ export async function waitForFocusedWindow(session: DesktopSession, title: RegEx
 }
 
 /** Presses keys in a native dialog, and waits until it has closed. */
-export async function answerDialog(session: DesktopSession, title: RegExp, ...keys: readonly string[]): Promise<void> {
+export async function pressKeysInNativeDialog(session: DesktopSession, title: RegExp, ...keys: readonly string[]): Promise<void> {
   const id = await waitForFocusedWindow(session, title);
   await session.pressKeys(...keys);
-  await eventually(async () => expect((await session.listWindows()).map((window) => window.id)).not.toContain(id));
+  await retryUntilPasses(async () => expect((await session.listWindows()).map((window) => window.id)).not.toContain(id));
 }
 
 /** Replaces the path in a file dialog. It is pasted, because GTK completes a typed path and may drop characters. */
-export async function enterPath(session: DesktopSession, title: RegExp, path: string): Promise<void> {
+export async function enterPathInFileDialog(session: DesktopSession, title: RegExp, path: string): Promise<void> {
   await setClipboard(session, path);
   await waitForFocusedWindow(session, title);
   await session.pressKeys('ctrl+l', 'ctrl+a', 'ctrl+v');
   // Pasting is asynchronous. To check that it has finished, select the field's text and read it back from the X primary
   // selection.
-  await eventually(async () => {
+  await retryUntilPasses(async () => {
     await session.pressKeys('ctrl+a');
     expect(await session.run('xclip', ['-o', '-selection', 'primary'])).toBe(path);
   });
@@ -71,11 +71,11 @@ export async function setClipboard(session: DesktopSession, text: string): Promi
   session
     .spawn('xclip', ['-quiet', '-selection', 'clipboard'], { stdio: ['pipe', 'ignore', 'ignore'] })
     .stdin?.end(text);
-  await eventually(async () => expect(await readClipboard(session)).toBe(text));
+  await retryUntilPasses(async () => expect(await readClipboard(session)).toBe(text));
 }
 
 /** Returns the red component of a pixel on the screen, from 0 to 255. */
-export async function readBrightness(session: DesktopSession, x: number, y: number): Promise<number> {
+export async function readPixelBrightness(session: DesktopSession, x: number, y: number): Promise<number> {
   const pixel = ['-window', 'root', '-crop', `1x1+${x}+${y}`];
   return Number(await session.run('import', [...pixel, '-format', '%[fx:round(255*r)]', 'info:']));
 }

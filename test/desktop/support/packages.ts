@@ -5,7 +5,7 @@ import { chmodSync, readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { createTemporaryDirectory } from '../../support/process-guard.ts';
-import { TEST_VENDOR } from './deb.ts';
+import { TEST_DEB_VENDOR } from './deb.ts';
 
 const { arch, env, platform } = process;
 const REPOSITORY = join(import.meta.dirname, '../../..');
@@ -21,11 +21,11 @@ export interface UnpackedApp {
 }
 
 /** Returns the directory with this system's packages. Unless they are prebuilt, it builds them without compression. */
-export async function preparePackages(): Promise<string> {
+export async function prepareDesktopPackages(): Promise<string> {
   if (PREBUILT !== undefined) return resolve(PREBUILT);
   const directory = createTemporaryDirectory('zooscope-packages-');
   const targets = platform === 'linux' ? ['--linux', 'deb', 'tar.gz'] : ['--dir'];
-  const settings = [`-c.directories.output=${directory}`, `-c.deb.vendor=${TEST_VENDOR}`];
+  const settings = [`-c.directories.output=${directory}`, `-c.deb.vendor=${TEST_DEB_VENDOR}`];
   await promisify(execFile)(
     process.execPath,
     [join(REPOSITORY, 'scripts/package-desktop.mjs'), ...targets, `--${arch}`, ...settings],
@@ -35,7 +35,7 @@ export async function preparePackages(): Promise<string> {
 }
 
 /** Returns the path of the Linux package for this machine's architecture. */
-export function findPackage(packages: string, extension: 'deb' | 'tar.gz'): string {
+export function findLinuxPackage(packages: string, extension: 'deb' | 'tar.gz'): string {
   const suffix = `-${extension === 'deb' && arch === 'x64' ? 'amd64' : arch}.${extension}`;
   const name = readdirSync(packages).find((file) => file.endsWith(suffix));
   if (name === undefined) throw new Error(`${packages} has no file that ends with ${suffix}.`);
@@ -56,7 +56,7 @@ export async function unpackApp(packages: string): Promise<UnpackedApp> {
     return locate(join(packages, `win${suffix}-unpacked`), 'Zooscope.exe', 'resources/bin/zooscope.cmd');
   const directory = createTemporaryDirectory('zooscope unpacked-');
   chmodSync(directory, 0o755);
-  await promisify(execFile)('tar', ['-xzf', findPackage(packages, 'tar.gz'), '--strip-components=1', '-C', directory]);
+  await promisify(execFile)('tar', ['-xzf', findLinuxPackage(packages, 'tar.gz'), '--strip-components=1', '-C', directory]);
   return locate(directory, 'zooscope-desktop', 'resources/bin/zooscope');
 }
 

@@ -7,7 +7,7 @@ import type { ChildProcess } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { eventually } from '../../e2e/support/workbench.ts';
+import { retryUntilPasses } from '../../e2e/support/workbench.ts';
 import type { DesktopSession } from './session.ts';
 
 /**
@@ -25,14 +25,14 @@ function collectOutput(child: ChildProcess): () => string {
   return () => output;
 }
 
-export interface MockServices {
+export interface MockDesktopServices {
   /** Returns the arguments of each recorded event with this name, such as `PowerManagement.Inhibit`. */
   eventsOf(name: string): unknown[][];
   announceShutdown(): void;
 }
 
 /** Starts the mocks of logind, the power manager and the file manager. */
-export async function startMockServices(session: DesktopSession): Promise<MockServices> {
+export async function startMockDesktopServices(session: DesktopSession): Promise<MockDesktopServices> {
   const child = spawnPython(session, 'desktop_services.py');
   const output = collectOutput(child);
   await session.waitForBusName('org.freedesktop.FileManager1');
@@ -75,8 +75,8 @@ export async function startNotificationDaemon(session: DesktopSession): Promise<
   return {
     async click(title) {
       const heading = `summary: '${title}'\n\tbody: '`;
-      await eventually(() => expect(output()).toContain(heading), 90_000);
-      const id = await eventually(() => session.run('xdotool', ['search', '--onlyvisible', '--class', 'Dunst']));
+      await retryUntilPasses(() => expect(output()).toContain(heading), 90_000);
+      const id = await retryUntilPasses(() => session.run('xdotool', ['search', '--onlyvisible', '--class', 'Dunst']));
       await session.screenshot('notification');
       await session.run('xdotool', ['mousemove', '--window', id.trim(), '20', '20', 'click', '1']);
       return output().split(heading).at(-1)?.split("'\n")[0] ?? '';
@@ -97,10 +97,10 @@ export async function dropFile(
 ): Promise<void> {
   spawnPython(session, 'drag_source.py', file);
   const source = await session.waitForWindow(/^Drag source$/);
-  await eventually(async () => expect((await session.readWindowState(source)).active).toBe(true));
+  await retryUntilPasses(async () => expect((await session.readWindowState(source)).active).toBe(true));
   await session.run('xdotool', ['mousemove', '--window', source, '40', '20', 'mousedown', '1']);
   let moves = 0;
-  await eventually(async () => {
+  await retryUntilPasses(async () => {
     await session.run('xdotool', ['mousemove', String(x + (moves++ % 10)), String(y)]);
     expect(await isOverTarget()).toBe(true);
   });

@@ -9,8 +9,8 @@ import { chmodSync, chownSync, mkdirSync, mkdtempSync, writeFileSync } from 'nod
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { promisify } from 'node:util';
-import { eventually } from '../../e2e/support/workbench.ts';
-import { guardProcess, removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
+import { retryUntilPasses } from '../../e2e/support/workbench.ts';
+import { killChildOnExit, removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
 
 const NOBODY = 65_534;
 /** The account that runs the session's programs. It is empty when the tests themselves do not run as root. */
@@ -80,7 +80,7 @@ export class DesktopSession {
     // The session's D-Bus also serves as the system bus, so that the app cannot reach the services of the test machine.
     session.env['DBUS_SYSTEM_BUS_ADDRESS'] = bus;
     session.spawn('openbox', []);
-    await eventually(() => session.run('wmctrl', ['-m']), 60_000);
+    await retryUntilPasses(() => session.run('wmctrl', ['-m']), 60_000);
     return session;
   }
 
@@ -88,7 +88,7 @@ export class DesktopSession {
   spawn(command: string, args: readonly string[], options: SpawnOptions = {}): ChildProcess {
     const env = { ...this.env, ...options.env };
     const child = spawn(command, args, { stdio: 'ignore', cwd: this.home, ...options, ...account, env });
-    guardProcess(child);
+    killChildOnExit(child);
     this.#children.push(child);
     return child;
   }
@@ -134,7 +134,7 @@ export class DesktopSession {
 
   /** Waits for a window with this title and returns its id. */
   waitForWindow(title: RegExp): Promise<string> {
-    return eventually(async () => {
+    return retryUntilPasses(async () => {
       const windows = await this.listWindows();
       const match = windows.find((window) => title.test(window.title));
       if (match === undefined) throw new Error(`No window matches ${title}. The windows: ${JSON.stringify(windows)}`);
@@ -182,7 +182,7 @@ export class DesktopSession {
     const child = this.spawn(command, args, { stdio: ['ignore', 'pipe', 'ignore'] });
     let output = '';
     (child.stdout as Readable).setEncoding('utf8').on('data', (text: string) => (output += text));
-    return eventually(() => {
+    return retryUntilPasses(() => {
       if (!output.includes('\n')) throw new Error(`${command} did not start.`);
       return output.trim();
     }, 60_000);

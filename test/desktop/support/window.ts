@@ -3,8 +3,8 @@
 import { once } from 'node:events';
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { eventually, waitUntilConnected } from '../../e2e/support/workbench.ts';
-import { clickWithMouse, spawnApp, type DesktopApp, type LaunchOptions } from './app.ts';
+import { retryUntilPasses, waitUntilConnected } from '../../e2e/support/workbench.ts';
+import { clickWithMouse, spawnApp, type DesktopApp, type DesktopLaunchOptions } from './app.ts';
 import type { DesktopSession } from './session.ts';
 
 export const findAppWindow = (session: DesktopSession): Promise<string> => session.waitForWindow(/Zooscope$/);
@@ -23,7 +23,7 @@ export async function quitApp(session: DesktopSession, app: DesktopApp): Promise
 export async function minimizeWindow(session: DesktopSession): Promise<void> {
   const id = await findAppWindow(session);
   await session.run('xdotool', ['windowminimize', id]);
-  await eventually(async () =>
+  await retryUntilPasses(async () =>
     expect(await session.readWindowState(id)).toMatchObject({ minimized: true, active: false }),
   );
 }
@@ -31,20 +31,20 @@ export async function minimizeWindow(session: DesktopSession): Promise<void> {
 /** Waits until the window is on the screen and has the keyboard focus. */
 export async function expectWindowInFront(session: DesktopSession): Promise<void> {
   const id = await findAppWindow(session);
-  await eventually(async () =>
+  await retryUntilPasses(async () =>
     expect(await session.readWindowState(id)).toMatchObject({ minimized: false, active: true }),
   );
 }
 
 /** Starts a second instance of the app, and checks that it exits because the first one is running. */
-export async function runSecondInstance(session: DesktopSession, options: LaunchOptions): Promise<void> {
+export async function runSecondInstance(session: DesktopSession, options: DesktopLaunchOptions): Promise<void> {
   const child = spawnApp(session, options);
   child.stderr?.resume();
   expect(await once(child, 'exit')).toEqual([0, null]);
 }
 
 /** Opens a saved connection from the start page. */
-export async function openConnection(page: Page, name = 'orders'): Promise<void> {
+export async function openSavedConnection(page: Page, name = 'orders'): Promise<void> {
   await page.getByRole('button', { name }).first().dblclick();
   await waitUntilConnected(page);
 }
@@ -58,13 +58,13 @@ export async function clickDialogButton(session: DesktopSession, page: Page, nam
 }
 
 /** Waits for a native message box, focuses it, and presses keys in it. */
-export async function answerMessageBox(session: DesktopSession, ...keys: readonly string[]): Promise<void> {
-  const id = await eventually(async () => {
+export async function pressKeysInMessageBox(session: DesktopSession, ...keys: readonly string[]): Promise<void> {
+  const id = await retryUntilPasses(async () => {
     for (const { id } of await session.listWindows())
       if ((await session.run('xprop', ['-id', id, '_NET_WM_WINDOW_TYPE'])).includes('DIALOG')) return id;
     throw new Error('No message box is open.');
   }, 60_000);
-  await eventually(async () =>
+  await retryUntilPasses(async () =>
     expect(await session.readWindowState(id)).toMatchObject({ minimized: false, active: true }),
   );
   await session.screenshot('message-box');
@@ -72,7 +72,7 @@ export async function answerMessageBox(session: DesktopSession, ...keys: readonl
 }
 
 /** Returns the process IDs of the app's renderers. */
-export async function listRenderers(page: Page): Promise<number[]> {
+export async function listRendererPids(page: Page): Promise<number[]> {
   const devtools = await page.context().browser()!.newBrowserCDPSession();
   const { processInfo } = await devtools.send('SystemInfo.getProcessInfo');
   return processInfo.filter(({ type }) => type === 'renderer').map(({ id }) => id);

@@ -6,7 +6,7 @@ import { expect, vi } from 'vitest';
 import { PROFILE_DEFAULTS, type ProfileDraft } from '../../../src/app/contract/connections.ts';
 import { createApi, type Api } from '../../../src/app/view/api/api-client.ts';
 import { createWebSocketLink } from '../../../src/app/view/api/websocket-link.ts';
-import { canListen, freePort } from '../../support/ports.ts';
+import { canListenOnPort, pickFreePort } from '../../support/ports.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
 import { logInToWebHost, createWebSocketLinkOptions } from '../../support/web-page.ts';
 import { parsePrintedUrl, spawnCli } from '../cli-process.ts';
@@ -36,7 +36,7 @@ const releasedPorts: number[] = [];
 
 async function pickPort(): Promise<number> {
   const port = releasedPorts.pop();
-  return port !== undefined && (await canListen(port)) ? port : freePort();
+  return port !== undefined && (await canListenOnPort(port)) ? port : pickFreePort();
 }
 
 /**

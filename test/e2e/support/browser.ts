@@ -153,14 +153,14 @@ export async function openAppPage(url: string, options: AppPageOptions = {}): Pr
   await page.setViewportSize({ width: options.width ?? 1280, height: options.height ?? 800 });
   await page.emulateMedia({ colorScheme: options.theme ?? 'light' });
   page.setDefaultTimeout(15_000);
-  const complaints: string[] = [];
+  const consoleErrors: string[] = [];
   page.on('console', (message) => {
-    if (message.type() === 'error' || message.type() === 'warning') complaints.push(message.text());
+    if (message.type() === 'error' || message.type() === 'warning') consoleErrors.push(message.text());
   });
-  page.on('pageerror', (error) => complaints.push(error.stack ?? error.message));
+  page.on('pageerror', (error) => consoleErrors.push(error.stack ?? error.message));
   const opened: AppPage = {
     page,
-    complaints,
+    complaints: consoleErrors,
     async close() {
       if (!openPages.delete(opened)) return;
       for (const event of TEST_EVENTS) page.removeAllListeners(event);

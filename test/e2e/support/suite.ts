@@ -30,28 +30,28 @@ export interface BrowserSuite {
 /**
  * Sets up the fixture inside a `describe`. A test fails if its page logs an error or warning to the browser console.
  */
-export function useBrowserSuite(): BrowserSuite {
+export function setUpBrowserSuite(): BrowserSuite {
   let servers: ServerGroupHandle;
-  let other: KazooClient;
+  let otherClient: KazooClient;
   const apps: WebAppProcess[] = [];
   const pages: AppPage[] = [];
 
   beforeAll(async () => {
     servers = await startApacheStandalone();
-    other = await startKazoo(servers.connectString, { auth: [['digest', 'keeper:of-keys']] });
+    otherClient = await startKazoo(servers.connectString, { auth: [['digest', 'keeper:of-keys']] });
   });
   afterAll(async () => {
-    await other?.close();
+    await otherClient?.close();
     await servers?.stopAll();
   });
   afterEach(async () => {
     // A page keeps trying to reconnect after a test has stopped its app on purpose, so ignore those errors.
-    const complaints = pages
+    const consoleErrors = pages
       .flatMap((one) => one.complaints)
       .filter((text) => !text.includes('ERR_CONNECTION_REFUSED'));
     for (const page of pages.splice(0)) await page.close();
     for (const app of apps.splice(0)) await app.stop();
-    expect(complaints).toEqual([]);
+    expect(consoleErrors).toEqual([]);
   });
   captureScreenshotOnFailure(() => pages.at(-1)?.page);
 
@@ -60,7 +60,7 @@ export function useBrowserSuite(): BrowserSuite {
       return servers.servers[0] as ServerHandle;
     },
     get other() {
-      return other;
+      return otherClient;
     },
     async open(connect = servers.connectString, profile = {}, options = {}) {
       const app = await startWebApp(connect, { name: 'orders', ...profile });

@@ -7,7 +7,7 @@ import type { Locator, Page } from 'playwright-core';
 import { expect, vi } from 'vitest';
 
 /** Retries a check until it passes. Use it for conditions that Playwright's own waiting does not cover. */
-export function eventually<T>(check: () => T | Promise<T>, timeout = 15_000): Promise<T> {
+export function retryUntilPasses<T>(check: () => T | Promise<T>, timeout = 15_000): Promise<T> {
   return vi.waitFor(check, { timeout, interval: 40 });
 }
 
@@ -133,7 +133,7 @@ export async function waitForEditorText(
   timeout?: number,
 ): Promise<void> {
   const field = getNodeView(page, path).getByRole('textbox', { name: `Data of ${path}` });
-  await eventually(async () => {
+  await retryUntilPasses(async () => {
     // A znode with children and no value opens on its Children tab.
     if (
       await getNodeView(page, path)
@@ -143,7 +143,7 @@ export async function waitForEditorText(
       await selectNodeTab(page, 'Data');
     await field.waitFor({ state: 'attached', timeout: 1_000 });
   });
-  await eventually(async () => {
+  await retryUntilPasses(async () => {
     const visibleText = await readEditorText(page, path);
     if (typeof text === 'string') expect(visibleText).toContain(text);
     else expect(visibleText).toMatch(text);

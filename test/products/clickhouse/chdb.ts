@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { createTemporaryDirectory } from '../../support/process-guard.ts';
 import { startProcess, type ProductProcess } from '../support/processes.ts';
 import { installPythonPackages } from '../support/python.ts';
-import { formatZooKeeperConfig } from './cluster.ts';
+import { formatClickHouseZooKeeperXml } from './cluster.ts';
 
 export const CHDB_VERSION = '26.9.0';
 
@@ -25,7 +25,7 @@ for number, line in enumerate(sys.stdin, 1):
 os._exit(0)
 `;
 
-export class Chdb {
+export class ChdbProcess {
   readonly #process: ProductProcess;
   #requests = 0;
 
@@ -33,13 +33,13 @@ export class Chdb {
     this.#process = child;
   }
 
-  static async start(connectString: string): Promise<Chdb> {
+  static async start(connectString: string): Promise<ChdbProcess> {
     // chDB needs its dependencies only for data frames.
     const environment = await installPythonPackages('chdb', ['--no-deps', `chdb-core==${CHDB_VERSION}`]);
     const cwd = createTemporaryDirectory();
-    writeFileSync(join(cwd, 'config.xml'), `<clickhouse>${formatZooKeeperConfig(connectString)}</clickhouse>`);
+    writeFileSync(join(cwd, 'config.xml'), `<clickhouse>${formatClickHouseZooKeeperXml(connectString)}</clickhouse>`);
     const env = { AWS_EC2_METADATA_DISABLED: 'true' };
-    return new Chdb(startProcess('chdb', join(environment, 'bin', 'python'), ['-c', DRIVER], { cwd, env }));
+    return new ChdbProcess(startProcess('chdb', join(environment, 'bin', 'python'), ['-c', DRIVER], { cwd, env }));
   }
 
   /**

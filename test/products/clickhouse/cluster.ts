@@ -2,15 +2,15 @@
 
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { freePorts } from '../../support/ports.ts';
+import { pickFreePorts } from '../../support/ports.ts';
 import { createTemporaryDirectory } from '../../support/process-guard.ts';
 import { startProcess, waitFor, type ProductProcess } from '../support/processes.ts';
 
 const SERVER = '/usr/sbin/clickhouse-server';
 export const CLICKHOUSE_REPLICAS = ['ch1', 'ch2'] as const;
-export type ReplicaName = (typeof CLICKHOUSE_REPLICAS)[number];
+export type ClickHouseReplicaName = (typeof CLICKHOUSE_REPLICAS)[number];
 
-export function formatZooKeeperConfig(connectString: string): string {
+export function formatClickHouseZooKeeperXml(connectString: string): string {
   const [host, port] = connectString.split(':');
   const timeouts = '<session_timeout_ms>60000</session_timeout_ms><operation_timeout_ms>60000</operation_timeout_ms>';
   return `<zookeeper><node><host>${host}</host><port>${port}</port></node>${timeouts}</zookeeper>`;
@@ -18,7 +18,7 @@ export function formatZooKeeperConfig(connectString: string): string {
 
 export class ClickHouseCluster {
   readonly #folder = createTemporaryDirectory();
-  readonly #processes = new Map<ReplicaName, ProductProcess>();
+  readonly #processes = new Map<ClickHouseReplicaName, ProductProcess>();
   readonly #connectString: string;
   readonly #ports: readonly number[];
   #starts = 0;
@@ -30,10 +30,10 @@ export class ClickHouseCluster {
 
   static async prepare(connectString: string): Promise<ClickHouseCluster> {
     if (!existsSync(SERVER)) throw new Error(`${SERVER} was not found. On Debian, run: apt install clickhouse-server`);
-    return new ClickHouseCluster(connectString, await freePorts(3 * CLICKHOUSE_REPLICAS.length));
+    return new ClickHouseCluster(connectString, await pickFreePorts(3 * CLICKHOUSE_REPLICAS.length));
   }
 
-  async start(name: ReplicaName): Promise<void> {
+  async start(name: ClickHouseReplicaName): Promise<void> {
     const configFile = join(this.#folder, `${name}.xml`);
     writeFileSync(configFile, this.#formatConfig(name));
     const log = `clickhouse-${++this.#starts}-${name}`;
@@ -41,12 +41,12 @@ export class ClickHouseCluster {
     await waitFor(`${name} to accept queries`, () => this.sql(name, 'SELECT 1'));
   }
 
-  async stop(name: ReplicaName, signal?: 'SIGKILL'): Promise<void> {
+  async stop(name: ClickHouseReplicaName, signal?: 'SIGKILL'): Promise<void> {
     await this.#processes.get(name)?.stop(signal);
   }
 
   /** Removes a table's definition from a stopped server. */
-  forgetTable(name: ReplicaName, table: string): void {
+  forgetTable(name: ClickHouseReplicaName, table: string): void {
     rmSync(join(this.#folder, name, 'metadata', 'default', `${table}.sql`));
   }
 
@@ -59,7 +59,7 @@ export class ClickHouseCluster {
    *
    * @param settings Query settings in the form of a URL query string.
    */
-  async sql(name: ReplicaName, statement: string, settings = ''): Promise<string> {
+  async sql(name: ClickHouseReplicaName, statement: string, settings = ''): Promise<string> {
     const request = { method: 'POST', body: statement, headers: { connection: 'close' } };
     const response = await fetch(`http://127.0.0.1:${this.#getPorts(name).http}/?${settings}`, request);
     const text = await response.text();
@@ -75,12 +75,12 @@ export class ClickHouseCluster {
     return (await Promise.all(replies)).flatMap((reply) => (JSON.parse(reply) as { data: unknown[] }).data);
   }
 
-  #getPorts(name: ReplicaName) {
+  #getPorts(name: ClickHouseReplicaName) {
     const [http, tcp, interserver] = this.#ports.slice(3 * CLICKHOUSE_REPLICAS.indexOf(name));
     return { http, tcp, interserver };
   }
 
-  #formatConfig(name: ReplicaName): string {
+  #formatConfig(name: ClickHouseReplicaName): string {
     const { http, tcp, interserver } = this.#getPorts(name);
     const replicas = CLICKHOUSE_REPLICAS.map(
       (each) => `<replica><host>127.0.0.1</host><port>${this.#getPorts(each).tcp}</port></replica>`,
@@ -94,7 +94,7 @@ export class ClickHouseCluster {
   <users><default>
     <password/><networks><ip>127.0.0.1</ip></networks><profile>default</profile><quota>default</quota>
   </default></users>
-  ${formatZooKeeperConfig(this.#connectString)}
+  ${formatClickHouseZooKeeperXml(this.#connectString)}
   <macros><replica>${name}</replica></macros>
   <remote_servers><shop><shard>
     <internal_replication>true</internal_replication>${replicas.join('')}

@@ -5,12 +5,12 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { resolveClasspath } from '../../support/maven.ts';
-import { freePorts } from '../../support/ports.ts';
+import { pickFreePorts } from '../../support/ports.ts';
 import { createTemporaryDirectory } from '../../support/process-guard.ts';
-import { compileLauncher, startCommandJvm, type CommandJvm } from '../support/command-jvm.ts';
+import { compileJavaLauncher, startCommandDrivenJvm, type CommandDrivenJvm } from '../support/command-jvm.ts';
 
 export const KAFKA_VERSION = '3.9.1';
-export const BROKER_IDS = [1, 2, 3];
+export const KAFKA_BROKER_IDS = [1, 2, 3];
 export const KRAFT_CONTROLLER_ID = 3000;
 
 export type KafkaProperties = Readonly<Record<string, string | number | boolean | undefined>>;
@@ -37,7 +37,7 @@ const COMMON_PROPERTIES: KafkaProperties = {
 
 export class KafkaCluster {
   readonly folder = createTemporaryDirectory();
-  readonly jvm: CommandJvm;
+  readonly jvm: CommandDrivenJvm;
   readonly #classpath: string;
   readonly #zookeeper: string;
   readonly #ports: readonly number[];
@@ -60,13 +60,13 @@ export class KafkaCluster {
       `org.apache.kafka:kafka-tools:${KAFKA_VERSION}`,
       'org.slf4j:slf4j-reload4j:1.7.36',
     ]);
-    const classpath = await compileLauncher(libraries, 'test/products/kafka/KafkaLauncher.java');
-    return new KafkaCluster(classpath, zookeeper, await freePorts(BROKER_IDS.length + 1));
+    const classpath = await compileJavaLauncher(libraries, 'test/products/kafka/KafkaLauncher.java');
+    return new KafkaCluster(classpath, zookeeper, await pickFreePorts(KAFKA_BROKER_IDS.length + 1));
   }
 
   /** Starts a JVM that can host brokers. A broker needs its own JVM only if a test kills it. */
-  startJvm(name: string): CommandJvm {
-    return startCommandJvm(name, this.#classpath, ['KafkaLauncher']);
+  startJvm(name: string): CommandDrivenJvm {
+    return startCommandDrivenJvm(name, this.#classpath, ['KafkaLauncher']);
   }
 
   address(id: number): string {

@@ -4,7 +4,7 @@ import { execFile, execFileSync } from 'node:child_process';
 import { chownSync, cpSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
-import { freePorts } from '../../support/ports.ts';
+import { pickFreePorts } from '../../support/ports.ts';
 import { createTemporaryDirectory } from '../../support/process-guard.ts';
 import { startProcess, type ProductProcess } from '../support/processes.ts';
 import { installPythonPackages } from '../support/python.ts';
@@ -44,7 +44,7 @@ export class PatroniCluster {
   }
 
   static async prepare(connectString: string): Promise<PatroniCluster> {
-    const cluster = new PatroniCluster(connectString, await freePorts(2 * PATRONI_MEMBERS.length));
+    const cluster = new PatroniCluster(connectString, await pickFreePorts(2 * PATRONI_MEMBERS.length));
     const folder = cluster.#folder;
     const packages = [`patroni[zookeeper,psycopg2-binary]==${PATRONI_VERSION}`];
     // Copy the virtual environment out of the cache. The cache is in a home folder, which the user `postgres` may not

@@ -7,9 +7,9 @@ import { copyFileSync, mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { resolveClasspath } from '../../support/maven.ts';
-import { freePorts } from '../../support/ports.ts';
+import { pickFreePorts } from '../../support/ports.ts';
 import { createTemporaryDirectory } from '../../support/process-guard.ts';
-import { compileLauncher, startCommandJvm, type CommandJvm } from '../support/command-jvm.ts';
+import { compileJavaLauncher, startCommandDrivenJvm, type CommandDrivenJvm } from '../support/command-jvm.ts';
 import { runJava } from '../support/processes.ts';
 
 export const SOLR_VERSION = '9.10.0';
@@ -32,7 +32,7 @@ interface SolrResponse {
 }
 
 export class SolrCloud {
-  readonly jvm: CommandJvm;
+  readonly jvm: CommandDrivenJvm;
   readonly #folder = createTemporaryDirectory();
   readonly #classpath: string;
   readonly #zookeeper: string;
@@ -52,19 +52,19 @@ export class SolrCloud {
    */
   static async create(zookeeper: string): Promise<SolrCloud> {
     const libraries = await resolveClasspath([`org.apache.solr:solr-test-framework:${SOLR_VERSION}`]);
-    const classpath = await compileLauncher(libraries, 'test/products/solr/SolrLauncher.java');
+    const classpath = await compileJavaLauncher(libraries, 'test/products/solr/SolrLauncher.java');
     // The ports are sorted so that node 1 has the first name. The lens addresses its suggested commands to the first
     // live node by name.
     return new SolrCloud(
       classpath,
       zookeeper,
-      (await freePorts(NODE_COUNT)).sort((a, b) => a - b),
+      (await pickFreePorts(NODE_COUNT)).sort((a, b) => a - b),
     );
   }
 
   /** Starts a JVM that can host Solr nodes. A node needs its own JVM only if a test pauses or kills it. */
-  startJvm(name: string, sessionTimeoutMs: number): CommandJvm {
-    return startCommandJvm(name, this.#classpath, [
+  startJvm(name: string, sessionTimeoutMs: number): CommandDrivenJvm {
+    return startCommandDrivenJvm(name, this.#classpath, [
       `-DzkHost=${this.#zookeeper}`,
       `-DzkClientTimeout=${sessionTimeoutMs}`,
       `-Dsolr.default.confdir=${SOLR_CONFIG_FOLDER}`,

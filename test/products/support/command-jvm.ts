@@ -3,17 +3,17 @@
 import { delimiter } from 'node:path';
 import { compileJava, startJava, type ProductProcess } from './processes.ts';
 
-export interface CommandJvm {
+export interface CommandDrivenJvm {
   readonly process: ProductProcess;
   /**
    * Runs a command of the launcher and returns its result. Rejects with the text of the Java exception if the command
    * fails.
    */
-  run(...words: readonly (string | number)[]): Promise<string>;
+  run(...args: readonly (string | number)[]): Promise<string>;
 }
 
 /** Compiles a launcher that uses CommandLoop.java, and returns the classpath to run it with. */
-export async function compileLauncher(classpath: string, source: string): Promise<string> {
+export async function compileJavaLauncher(classpath: string, source: string): Promise<string> {
   const folder = await compileJava(classpath, ['test/products/support/CommandLoop.java', source]);
   return `${folder}${delimiter}${classpath}`;
 }
@@ -23,19 +23,19 @@ export async function compileLauncher(classpath: string, source: string): Promis
  *
  * @param args The JVM options, followed by the launcher's class name.
  */
-export function startCommandJvm(name: string, classpath: string, args: readonly string[]): CommandJvm {
+export function startCommandDrivenJvm(name: string, classpath: string, args: readonly string[]): CommandDrivenJvm {
   const process = startJava(name, classpath, args);
   let lastId = 0;
   return {
     process,
-    async run(...words) {
+    async run(...args) {
       const id = ++lastId;
       const reply = new RegExp(`^REPLY ${id} (OK|ERROR) (\\S*);`, 'm');
-      process.send([id, ...words].join('\t'));
+      process.send([id, ...args].join('\t'));
       await process.waitForLog(reply);
       const [, status, encoded = ''] = reply.exec(process.readLog()) ?? [];
       const result = Buffer.from(encoded, 'base64').toString();
-      if (status !== 'OK') throw new Error(`${words.slice(0, 2).join(' ')} failed: ${result}`);
+      if (status !== 'OK') throw new Error(`${args.slice(0, 2).join(' ')} failed: ${result}`);
       return result;
     },
   };

@@ -6,11 +6,11 @@ import { closeSync, mkdirSync, openSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { guardProcess, createTemporaryDirectory } from '../../support/process-guard.ts';
+import { killChildOnExit, createTemporaryDirectory } from '../../support/process-guard.ts';
 
 const LOG_FOLDER = resolve('out/product-logs');
 /** JVM options that favor a fast start over peak speed, because these JVMs are short-lived and share few cores. */
-export const JVM_OPTIONS = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:-UsePerfData', '-Xmx512m'];
+export const FAST_START_JVM_OPTIONS = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:-UsePerfData', '-Xmx512m'];
 
 export interface ProductProcess {
   readonly pid: number;
@@ -59,7 +59,7 @@ export function startProcess(
   const log = openSync(logFile, 'w');
   const child = spawn(command, args, { ...options, stdio: ['pipe', log, log] });
   closeSync(log);
-  guardProcess(child);
+  killChildOnExit(child);
   // Ignore write errors, which occur if the process has exited. The caller notices the exit when it waits for the
   // result.
   child.stdin?.on('error', () => undefined);
@@ -96,19 +96,19 @@ export function startJava(
   args: readonly string[],
   options: SpawnOptions = {},
 ): ProductProcess {
-  return startProcess(name, 'java', [...JVM_OPTIONS, '-cp', classpath, ...args], options);
+  return startProcess(name, 'java', [...FAST_START_JVM_OPTIONS, '-cp', classpath, ...args], options);
 }
 
 /** Runs a Java tool to completion and returns its standard output. Rejects if the exit code is not 0. */
 export async function runJava(classpath: string, args: readonly string[]): Promise<string> {
   const options = { maxBuffer: 64e6, timeout: 300_000 };
-  return (await promisify(execFile)('java', [...JVM_OPTIONS, '-cp', classpath, ...args], options)).stdout;
+  return (await promisify(execFile)('java', [...FAST_START_JVM_OPTIONS, '-cp', classpath, ...args], options)).stdout;
 }
 
 /** Compiles Java source files, and returns the folder to add to the classpath. */
 export async function compileJava(classpath: string, sources: readonly string[]): Promise<string> {
   const folder = createTemporaryDirectory();
-  const jvmOptions = JVM_OPTIONS.map((option) => `-J${option}`);
+  const jvmOptions = FAST_START_JVM_OPTIONS.map((option) => `-J${option}`);
   await promisify(execFile)('javac', [...jvmOptions, '-proc:none', '-cp', classpath, '-d', folder, ...sources]);
   return folder;
 }

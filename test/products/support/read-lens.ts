@@ -13,7 +13,7 @@ export interface ReadLensOptions {
   readonly owners?: LensSource['owners'];
 }
 
-export function readLens(
+export function readLiveLensReport(
   client: ZooKeeper,
   lens: Lens,
   root: string,

@@ -11,13 +11,13 @@ import { readLensReport } from '../../../src/features/lenses/core/read-report.ts
 import { isKeeperError } from '../../../src/core/model/errors.ts';
 import { joinPath } from '../../../src/core/model/znode-path.ts';
 import { createCancelSource } from '../../../src/core/tasks/cancel.ts';
-import { listProblems } from '../../support/products/problems.ts';
+import { listLensProblemCodes } from '../../support/products/problems.ts';
 import {
-  RECORDINGS_FOLDER,
+  PRODUCT_RECORDINGS_FOLDER,
   createFixtureLensSource,
   toTreeFixture,
   type RecordedZnode,
-  type RecordingHeader,
+  type ProductRecordingHeader,
 } from '../../support/products/tree-fixture.ts';
 
 const POLL_INTERVAL_MS = 500;
@@ -67,7 +67,7 @@ export class ProductRecorder {
 
   /** Waits until the lens reports exactly these warnings and errors. */
   async waitForProblems(codes: readonly string[], timeoutMs = 180_000): Promise<void> {
-    const read = async () => listProblems(await this.readLive());
+    const read = async () => listLensProblemCodes(await this.readLive());
     await expect.poll(read, { timeout: timeoutMs, interval: POLL_INTERVAL_MS }).toEqual(codes.toSorted());
   }
 
@@ -77,7 +77,7 @@ export class ProductRecorder {
     const progress = { isDone: false, readings: 0 };
     const poll = async (): Promise<void> => {
       while (!progress.isDone) {
-        for (const code of listProblems(await this.readLive())) problems.add(code);
+        for (const code of listLensProblemCodes(await this.readLive())) problems.add(code);
         progress.readings++;
         await delay(POLL_INTERVAL_MS);
       }
@@ -91,7 +91,7 @@ export class ProductRecorder {
    *
    * @param toolOutput The current output of the product's own tools, for tests that compare the lens with it.
    */
-  async record(scenario: string, findings: readonly string[], says: unknown = null): Promise<void> {
+  async record(scenario: string, findings: readonly string[], toolOutput: unknown = null): Promise<void> {
     const { product, name, lens, paths = [lens?.root ?? '/'] } = this.#options;
     const sessions = new Map([[0n, 0]]);
     const znodes = (await Promise.all(paths.map((path) => this.#readSubtree(path, sessions)))).flat();
@@ -99,11 +99,11 @@ export class ProductRecorder {
     const expected = lens && { lens: lens.id, root: lens.root, findings: findings.toSorted() };
     if (expected) {
       const report = await this.#readReport(createFixtureLensSource(toTreeFixture(znodes, atMs)));
-      expect(listProblems(report), `the findings for ${scenario}`).toEqual(expected.findings);
+      expect(listLensProblemCodes(report), `the findings for ${scenario}`).toEqual(expected.findings);
     }
-    const header: RecordingHeader<unknown> = { atMs, product, ...(expected && { expected }), says };
+    const header: ProductRecordingHeader<unknown> = { atMs, product, ...(expected && { expected }), says: toolOutput };
     const text = [header, ...znodes].map((line) => `${JSON.stringify(line)}\n`).join('');
-    writeFileSync(`${RECORDINGS_FOLDER}/${name}-${scenario}.jsonl`, text);
+    writeFileSync(`${PRODUCT_RECORDINGS_FOLDER}/${name}-${scenario}.jsonl`, text);
   }
 
   #readReport(source: LensSource): Promise<LensReport | null> {

@@ -15,8 +15,8 @@ const SEEDS = 60;
 function runObservedElection(seed: number) {
   const events: LabEvent[] = [];
   const candidates = new Set<string>();
-  const written: (VoteSummary & { server: number; round: number; settled: boolean })[] = [];
-  const world = new ElectionSimulation({
+  const sentVotes: (VoteSummary & { server: number; round: number; settled: boolean })[] = [];
+  const simulation = new ElectionSimulation({
     seed,
     witness: (sid) => ({
       event: (event) => void events.push({ ...event, server: Number(sid), at: events.length, seq: events.length }),
@@ -27,7 +27,7 @@ function runObservedElection(seed: number) {
         // starts with its length.
         if (bytes[0] !== 0) return;
         const { leader, zxid, peerEpoch, round, state } = decodeElectionNotification(bytes.subarray(4));
-        written.push({
+        sentVotes.push({
           server: Number(sid),
           leader: Number(leader),
           zxid: formatHexId(zxid),
@@ -38,17 +38,17 @@ function runObservedElection(seed: number) {
       },
     }),
   });
-  world.run();
+  simulation.run();
   const voters = new Set(
-    [...world.membership.members.values()].filter(({ role }) => role === 'participant').map(({ sid }) => Number(sid)),
+    [...simulation.membership.members.values()].filter(({ role }) => role === 'participant').map(({ sid }) => Number(sid)),
   );
   return {
     seed: `seed ${seed}`,
     events,
     stood: candidates,
-    written,
+    written: sentVotes,
     voters,
-    trace: world.trace.join('\n'),
+    trace: simulation.trace.join('\n'),
     votes: events.filter((event) => event.kind === 'vote'),
   };
 }
@@ -73,13 +73,13 @@ test('the elected events match the leaders in the trace, and each has a quorum o
 test('every vote on the wire has an event, and every vote event names a state that was on a server’s disk', () => {
   const toBallotKey = (vote: VoteSummary & { server: number; round: number }): string =>
     [vote.server, vote.round, toCandidateKey(vote)].join();
-  for (const { seed, events, votes, written, stood: candidates, voters } of runs) {
+  for (const { seed, events, votes, written: sentVotes, stood: candidates, voters } of runs) {
     const reported = new Set(votes.map(toBallotKey));
     // Skip runs with observers. A server replies to an observer with the last election result, and that message looks
     // like a vote.
     if (events.every(({ server }) => voters.has(server)))
       expect(
-        written.filter((each) => !each.settled && !reported.has(toBallotKey(each))),
+        sentVotes.filter((each) => !each.settled && !reported.has(toBallotKey(each))),
         seed,
       ).toEqual([]);
     expect(
@@ -112,9 +112,9 @@ test('each vote event gives the correct reason for the vote', () => {
 });
 
 test('a vote arrow is shown as delivered only if its sender wrote that vote', () => {
-  for (const { seed, events, written } of runs) {
+  for (const { seed, events, written: sentVotes } of runs) {
     const onWire = new Set(
-      written.flatMap(({ server, leader, round, settled }) =>
+      sentVotes.flatMap(({ server, leader, round, settled }) =>
         [leader, ''].map((named) => [server, named, round, settled].join()),
       ),
     );

@@ -22,14 +22,14 @@ import type { SimSocketHandler, SimNetwork, SimSocket } from './sim-network.ts';
  * Receives the Lab events that a server reports, and also its actual state and the bytes that it sends. A test compares
  * the events with the rest.
  */
-export interface ElectionObserver {
+export interface ElectionActivityListener {
   readonly event: ServerEventSink;
   onCandidacy(candidateState: LocalHistoryState): void;
   onWrite(bytes: Uint8Array): void;
 }
 
-export interface ElectionNodeOptions {
-  readonly witness?: ElectionObserver | undefined;
+export interface SimElectionPeerOptions {
+  readonly witness?: ElectionActivityListener | undefined;
   readonly sid: bigint;
   readonly memberships: ActiveAndPendingConfigs;
   /** The speed of the server's clock. 1 is an accurate clock. */
@@ -38,7 +38,7 @@ export interface ElectionNodeOptions {
   readonly maxIntervalMs: number;
 }
 
-export interface ElectionNodeEvents {
+export interface SimElectionPeerEvents {
   onOutcome(outcome: ElectionOutcome): void;
   onAdopted(membership: EnsembleMembership): void;
 }
@@ -46,19 +46,19 @@ export interface ElectionNodeEvents {
 export const ELECTION_PORT = 3888;
 export const toSimHostName = (sid: bigint): string => `n${sid}`;
 
-export class ElectionNode {
+export class SimElectionPeer {
   readonly peer: ElectionStateMachine;
   readonly #scheduler: SimScheduler;
   readonly #network: SimNetwork;
-  readonly #options: ElectionNodeOptions;
-  readonly #events: ElectionNodeEvents;
+  readonly #options: SimElectionPeerOptions;
+  readonly #events: SimElectionPeerEvents;
   readonly #sockets = new Map<number, SimSocket>();
   #nextLink = 1;
   #alive = true;
   #tickAt: number | null = null;
   #cancelTick: () => void = () => undefined;
 
-  constructor(scheduler: SimScheduler, network: SimNetwork, options: ElectionNodeOptions, events: ElectionNodeEvents) {
+  constructor(scheduler: SimScheduler, network: SimNetwork, options: SimElectionPeerOptions, events: SimElectionPeerEvents) {
     this.#scheduler = scheduler;
     this.#network = network;
     this.#options = options;

@@ -9,8 +9,8 @@ import type { ElectionOutcome } from '../../../src/server/replication/election/e
 import { isBetterCandidate } from '../../../src/server/replication/election/vote.ts';
 import { createMembership, type EnsembleMembership } from '../../../src/server/replication/quorum/membership.ts';
 import { PEER_STATE } from '../../../src/core/wire/quorum/notification.ts';
-import { ELECTION_PORT, ElectionNode, toSimHostName, type ElectionObserver } from './election-node.ts';
-import { MiniLeader, MiniLearner, type MiniZabDisk } from './mini-zab.ts';
+import { ELECTION_PORT, SimElectionPeer, toSimHostName, type ElectionActivityListener } from './election-node.ts';
+import { MiniZabLeader, MiniZabLearner, type MiniZabDisk } from './mini-zab.ts';
 import { SimScheduler } from './scheduler.ts';
 import { SimNetwork } from './sim-network.ts';
 
@@ -22,15 +22,15 @@ export interface ElectionSimulationOptions {
   readonly onlyFaults?: ReadonlySet<number>;
   /** A deliberate bug to inject, which verifies that the checks detect it. */
   readonly plant?: 'forgetsEpochs' | 'losesTransactions';
-  readonly witness?: (sid: bigint) => ElectionObserver;
+  readonly witness?: (sid: bigint) => ElectionActivityListener;
 }
 
 interface Member {
   readonly sid: bigint;
   readonly disk: MiniZabDisk;
   readonly clockRate: number;
-  node: ElectionNode | null;
-  part: MiniLeader | MiniLearner | null;
+  node: SimElectionPeer | null;
+  part: MiniZabLeader | MiniZabLearner | null;
 }
 
 const FAULT_PERIOD_MS = 15_000;
@@ -84,7 +84,7 @@ export class ElectionSimulation {
     for (const member of this.members)
       this.scheduler.after(randomIntBelow(this.#random, 2_000), () => this.#start(member));
     this.#planFaults();
-    this.scheduler.after(PROPOSE_MS, () => this.#write());
+    this.scheduler.after(PROPOSE_MS, () => this.#proposePeriodically());
     this.scheduler.run(FAULT_PERIOD_MS);
     this.#log('the faults stop');
     this.#network.heal();
@@ -144,7 +144,7 @@ export class ElectionSimulation {
     const { sid, clockRate } = member;
     this.#log(`${sid} starts`);
     const memberships = { current: this.membership, lastSeen: this.membership };
-    const node = new ElectionNode(
+    const node = new SimElectionPeer(
       this.scheduler,
       this.#network,
       {
@@ -201,17 +201,17 @@ export class ElectionSimulation {
       },
     };
     if (outcome.state === PEER_STATE.leading) {
-      this.#checkMaximal(member, outcome);
-      member.part = new MiniLeader(this.scheduler, this.#network, sid, disk, this.membership.verifier, events);
+      this.#checkLeaderIsMostRecent(member, outcome);
+      member.part = new MiniZabLeader(this.scheduler, this.#network, sid, disk, this.membership.verifier, events);
     } else {
-      member.part = new MiniLearner(this.scheduler, this.#network, sid, leader, disk, events);
+      member.part = new MiniZabLearner(this.scheduler, this.#network, sid, leader, disk, events);
     }
   }
 
   /**
    * Checks that the leader's state is at least as recent as the state of every server that voted for it in this round.
    */
-  #checkMaximal({ sid, disk }: Member, { vote, supporters }: ElectionOutcome): void {
+  #checkLeaderIsMostRecent({ sid, disk }: Member, { vote, supporters }: ElectionOutcome): void {
     if (!this.membership.verifier.hasQuorum(supporters)) this.violations.push(`${sid} leads without a quorum of votes`);
     const candidate = (
       one: bigint,
@@ -241,18 +241,18 @@ export class ElectionSimulation {
     if (disk.lastZxid < this.#committed) this.violations.push(`${sid} leads epoch ${epoch} without what was committed`);
   }
 
-  #write(): void {
-    for (const { part } of this.members) if (part instanceof MiniLeader) part.propose();
-    this.scheduler.after(PROPOSE_MS, () => this.#write());
+  #proposePeriodically(): void {
+    for (const { part } of this.members) if (part instanceof MiniZabLeader) part.propose();
+    this.scheduler.after(PROPOSE_MS, () => this.#proposePeriodically());
   }
 
   /** Whether exactly one leader serves and all other servers follow it. */
   #hasConverged(): boolean {
-    const serving = this.members.filter(({ part }) => part instanceof MiniLeader && part.serving);
+    const serving = this.members.filter(({ part }) => part instanceof MiniZabLeader && part.serving);
     const [leader] = serving;
     if (serving.length !== 1 || leader === undefined) return false;
     return this.members.every(
-      ({ part }) => part === leader.part || (part instanceof MiniLearner && part.serving && part.leader === leader.sid),
+      ({ part }) => part === leader.part || (part instanceof MiniZabLearner && part.serving && part.leader === leader.sid),
     );
   }
 

@@ -5,7 +5,7 @@
  */
 
 import { describe, expect, test, vi } from 'vitest';
-import { pickForSuite } from '../../support/soak.ts';
+import { pickRegularOrSoak } from '../../support/soak.ts';
 import { ElectionSimulation, type ElectionSimulationOptions } from './election-world.ts';
 
 // The run time depends on the number of seeds, so this timeout is only meant to stop a simulation that hangs.
@@ -13,21 +13,21 @@ vi.setConfig({ testTimeout: 3_600_000 });
 
 const onlySeed = process.env['SIM_SEED'];
 const faults = process.env['SIM_FAULTS'];
-const seeds = Number(process.env['SIM_SEEDS'] ?? pickForSuite({ regular: 20, soak: 2_000 }));
+const seeds = Number(process.env['SIM_SEEDS'] ?? pickRegularOrSoak({ regular: 20, soak: 2_000 }));
 
 function runSeed(options: ElectionSimulationOptions): ElectionSimulation {
-  const world = new ElectionSimulation(options);
-  world.run();
-  return world;
+  const simulation = new ElectionSimulation(options);
+  simulation.run();
+  return simulation;
 }
 
 /** Runs a single seed and prints its full trace. */
 function defineReplayTest(): void {
   test(`violate no invariant with seed ${onlySeed}`, () => {
     const onlyFaults = faults === undefined ? {} : { onlyFaults: new Set(faults.split(',').map(Number)) };
-    const world = runSeed({ seed: Number(onlySeed), ...onlyFaults });
-    process.stdout.write(`${world.trace.join('\n')}\n`);
-    expect(world.violations).toEqual([]);
+    const simulation = runSeed({ seed: Number(onlySeed), ...onlyFaults });
+    process.stdout.write(`${simulation.trace.join('\n')}\n`);
+    expect(simulation.violations).toEqual([]);
   });
 }
 
@@ -35,9 +35,9 @@ function defineSeedTests(): void {
   test(`are safe under faults and converge after the faults stop, with ${seeds} seeds`, () => {
     let elections = 0;
     for (let seed = 1; seed <= seeds; seed++) {
-      const world = runSeed({ seed });
-      elections += world.elections;
-      expect(world.violations, `SIM_SEED=${seed}\n${world.trace.join('\n')}`).toEqual([]);
+      const simulation = runSeed({ seed });
+      elections += simulation.elections;
+      expect(simulation.violations, `SIM_SEED=${seed}\n${simulation.trace.join('\n')}`).toEqual([]);
     }
     // Without faults, each server would finish only one election.
     expect(elections).toBeGreaterThan(seeds * 6);

@@ -8,9 +8,9 @@ import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { randomIntBelow, createSeededRandom } from '../../../src/core/base/random.ts';
 import { parseZooCfg } from '../../../src/server/config/zoo-cfg.ts';
-import { pickForSuite } from '../../support/soak.ts';
+import { pickRegularOrSoak } from '../../support/soak.ts';
 import { createSimMembership } from './ensemble/member-network.ts';
-import { SimMember } from './ensemble/sim-member.ts';
+import { SimEnsembleMember } from './ensemble/sim-member.ts';
 import { SimScheduler } from './scheduler.ts';
 import { SimNetwork } from './sim-network.ts';
 
@@ -44,7 +44,7 @@ async function startEnsemble(seed: number): Promise<{ readonly elapsedMs: number
     withLogs: true,
   };
   const config = parseZooCfg(`tickTime=${TICK_MS}\ndataDir=/data\nclientPort=2181\n`);
-  const servers = [1n, 2n, 3n].map((sid) => new SimMember(sid, false, config, deps));
+  const servers = [1n, 2n, 3n].map((sid) => new SimEnsembleMember(sid, false, config, deps));
   for (const server of servers) {
     // Server 3 starts at about the time when servers 1 and 2 finish their election.
     scheduler.after(server.sid === 3n ? 200 + randomIntBelow(random, 250) : randomIntBelow(random, 50), () =>
@@ -57,7 +57,7 @@ async function startEnsemble(seed: number): Promise<{ readonly elapsedMs: number
 }
 
 test('every server of a new ensemble serves long before initLimit, whenever the last one starts', async () => {
-  const seeds = Number(process.env['SIM_SEEDS'] ?? pickForSuite({ regular: 200, soak: 5_000 }));
+  const seeds = Number(process.env['SIM_SEEDS'] ?? pickRegularOrSoak({ regular: 200, soak: 5_000 }));
   let abandonedElections = 0;
   for (let seed = 1; seed <= seeds; seed++) {
     const { elapsedMs, trace } = await startEnsemble(seed);

@@ -64,7 +64,7 @@ interface Learner {
 }
 
 /** One term as the leader. The term ends when the leader has no quorum. */
-export class MiniLeader {
+export class MiniZabLeader {
   readonly #learners = new Set<Learner>();
   readonly #sid: bigint;
   readonly #disk: MiniZabDisk;
@@ -225,7 +225,7 @@ export class MiniLeader {
 }
 
 /** One term as a follower or observer. The elected server may or may not actually be leading. */
-export class MiniLearner {
+export class MiniZabLearner {
   readonly #scheduler: SimScheduler;
   readonly #network: SimNetwork;
   readonly #sid: bigint;

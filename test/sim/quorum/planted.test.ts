@@ -4,10 +4,10 @@
  */
 
 import { expect, test } from 'vitest';
-import { PLANTED_BUGS } from './planted.ts';
+import { INJECTED_BUGS } from './planted.ts';
 import { runSimulator } from './run-simulator.ts';
 
-test.each(PLANTED_BUGS.map((planted) => [planted.name, planted] as const))(
+test.each(INJECTED_BUGS.map((planted) => [planted.name, planted] as const))(
   '%s',
   async (_name, { changes, finds, seeds, firstSeed = 1 }) => {
     const { output } = await runSimulator(

@@ -8,7 +8,7 @@ export interface SourcePatch {
   readonly replace: string;
 }
 
-export interface PlantedBug {
+export interface InjectedBug {
   readonly name: string;
   readonly changes: readonly SourcePatch[];
   /** Matches the violations that reveal this bug. */
@@ -20,21 +20,21 @@ export interface PlantedBug {
 }
 
 /** The source patches that make one server act as an older release than the others. They do not inject a bug. */
-export const OLD_MEMBER_PATCHES: readonly SourcePatch[] = [
+export const OLD_RELEASE_SOURCE_PATCHES: readonly SourcePatch[] = [
   {
     file: 'src/server/replication/quorum/lenient-membership.ts',
     find: "import { ConfigError } from '../../config/config-error.ts';",
     replace:
-      "import { ConfigError } from '../../config/config-error.ts';\nimport { refuseForOld } from '../../../../test/sim/quorum/ensemble/old-member.ts';",
+      "import { ConfigError } from '../../config/config-error.ts';\nimport { rejectNewConfigOnOldRelease } from '../../../../test/sim/quorum/ensemble/old-member.ts';",
   },
   {
     file: 'src/server/replication/quorum/lenient-membership.ts',
     find: '() => parseMembershipText(text, LENIENT_OPTIONS)',
-    replace: '() => (refuseForOld(text), parseMembershipText(text, LENIENT_OPTIONS))',
+    replace: '() => (rejectNewConfigOnOldRelease(text), parseMembershipText(text, LENIENT_OPTIONS))',
   },
 ];
 
-export const PLANTED_BUGS: readonly PlantedBug[] = [
+export const INJECTED_BUGS: readonly InjectedBug[] = [
   {
     // The first patch removes the leader's check that no learner is more recent. Elections normally prevent that case,
     // so the second patch stops them from comparing zxids.

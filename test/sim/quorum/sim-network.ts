@@ -58,8 +58,8 @@ export class SimNetwork {
   readonly #chunkRandom: Random;
   readonly #listeners = new Map<string, Accept>();
   readonly #partitions = new Set<string>();
-  #wires: SimConnection[] = [];
-  #wireCount = 0;
+  #connections: SimConnection[] = [];
+  #connectionCount = 0;
 
   /**
    * Creates a network without connections.
@@ -107,12 +107,12 @@ export class SimNetwork {
         this.#scheduler.after(this.#delay(), onFail);
         return;
       }
-      const wire = this.#createConnection(from, to.host);
-      const handler = accept(this.#createSocket(wire, 1));
-      if (handler === null) this.#end(wire, 0);
-      else wire.ends[1].handler = handler;
+      const connection = this.#createConnection(from, to.host);
+      const handler = accept(this.#createSocket(connection, 1));
+      if (handler === null) this.#end(connection, 0);
+      else connection.ends[1].handler = handler;
       this.#scheduler.after(this.#delay(), () => {
-        if (wire.open) wire.ends[0].handler = onOpen(this.#createSocket(wire, 0));
+        if (connection.open) connection.ends[0].handler = onOpen(this.#createSocket(connection, 0));
         else onFail();
       });
     });
@@ -124,13 +124,13 @@ export class SimNetwork {
    */
   crash(host: string, silently: boolean): void {
     for (const key of [...this.#listeners.keys()]) if (key.startsWith(`${host}:`)) this.#listeners.delete(key);
-    for (const wire of this.#wires) {
-      const own = wire.ends.find((end) => end.host === host);
-      if (own === undefined || !wire.open) continue;
+    for (const connection of this.#connections) {
+      const own = connection.ends.find((end) => end.host === host);
+      if (own === undefined || !connection.open) continue;
       own.handler = null;
       own.dead = silently;
       if (silently) continue;
-      this.#end(wire, wire.ends[0] === own ? 1 : 0);
+      this.#end(connection, connection.ends[0] === own ? 1 : 0);
     }
   }
 
@@ -144,34 +144,34 @@ export class SimNetwork {
 
   /** Drops a random subset of the open connections. Both ends see the close. */
   dropSomeConnections(): void {
-    for (const wire of this.#wires) {
-      if (!wire.open || randomIntBelow(this.#random, 3) > 0) continue;
-      this.#end(wire, 0);
-      this.#end(wire, 1);
+    for (const connection of this.#connections) {
+      if (!connection.open || randomIntBelow(this.#random, 3) > 0) continue;
+      this.#end(connection, 0);
+      this.#end(connection, 1);
     }
   }
 
   #createConnection(a: string, b: string): SimConnection {
     const end = (host: string): Endpoint => ({ host, handler: null, dead: false, coming: [], pumping: false });
-    const wire: SimConnection = { number: ++this.#wireCount, ends: [end(a), end(b)], open: true };
-    if (this.#wires.length > 200) this.#wires = this.#wires.filter(({ open }) => open);
-    this.#wires.push(wire);
-    return wire;
+    const connection: SimConnection = { number: ++this.#connectionCount, ends: [end(a), end(b)], open: true };
+    if (this.#connections.length > 200) this.#connections = this.#connections.filter(({ open }) => open);
+    this.#connections.push(connection);
+    return connection;
   }
 
-  #createSocket(wire: SimConnection, self: 0 | 1): SimSocket {
+  #createSocket(connection: SimConnection, self: 0 | 1): SimSocket {
     const other = self === 0 ? 1 : 0;
     return {
-      wire: wire.number,
+      wire: connection.number,
       write: (bytes) => {
-        if (wire.ends[self].handler === null && !wire.open) return;
-        this.#send(wire, other, (handler) => {
+        if (connection.ends[self].handler === null && !connection.open) return;
+        this.#send(connection, other, (handler) => {
           for (const piece of this.#splitIntoChunks(bytes)) handler?.onData(piece);
         });
       },
       close: () => {
-        wire.ends[self].handler = null;
-        this.#end(wire, other);
+        connection.ends[self].handler = null;
+        this.#end(connection, other);
       },
     };
   }
@@ -189,38 +189,38 @@ export class SimNetwork {
     return pieces;
   }
 
-  #end(wire: SimConnection, to: 0 | 1): void {
-    this.#send(wire, to, (handler) => {
-      wire.open = false;
-      wire.ends[to].handler = null;
+  #end(connection: SimConnection, to: 0 | 1): void {
+    this.#send(connection, to, (handler) => {
+      connection.open = false;
+      connection.ends[to].handler = null;
       handler?.onClose();
     });
   }
 
-  #send(wire: SimConnection, to: 0 | 1, what: Delivery): void {
-    const end = wire.ends[to];
+  #send(connection: SimConnection, to: 0 | 1, what: Delivery): void {
+    const end = connection.ends[to];
     const atMs = Math.max(end.coming.at(-1)?.atMs ?? 0, this.#scheduler.nowMs + this.#delay());
     end.coming.push({ atMs, what });
     if (end.pumping) return;
     end.pumping = true;
-    this.#scheduler.after(atMs - this.#scheduler.nowMs, () => this.#pump(wire, to));
+    this.#scheduler.after(atMs - this.#scheduler.nowMs, () => this.#pump(connection, to));
   }
 
   /** Delivers data in order. A delivery that cannot arrive blocks all later ones, as in TCP during retransmission. */
-  #pump(wire: SimConnection, to: 0 | 1): void {
-    const end = wire.ends[to];
+  #pump(connection: SimConnection, to: 0 | 1): void {
+    const end = connection.ends[to];
     const isUp = !end.dead || this.#isUp(end.host);
-    if (!isUp || this.#isPartitioned(wire.ends[0].host, wire.ends[1].host)) {
-      this.#scheduler.after(SLOW_DELAY_MS, () => this.#pump(wire, to));
+    if (!isUp || this.#isPartitioned(connection.ends[0].host, connection.ends[1].host)) {
+      this.#scheduler.after(SLOW_DELAY_MS, () => this.#pump(connection, to));
       return;
     }
     const next = end.coming.shift();
     const following = end.coming[0];
     end.pumping = following !== undefined;
     if (following !== undefined)
-      this.#scheduler.after(Math.max(0, following.atMs - this.#scheduler.nowMs), () => this.#pump(wire, to));
+      this.#scheduler.after(Math.max(0, following.atMs - this.#scheduler.nowMs), () => this.#pump(connection, to));
     // A restarted host does not know the connection, and resets it.
-    if (end.dead) this.#end(wire, to === 0 ? 1 : 0);
+    if (end.dead) this.#end(connection, to === 0 ? 1 : 0);
     else next?.what(end.handler);
   }
 

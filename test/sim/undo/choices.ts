@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { randomIntBelow, createSeededRandom, type Random } from '../../../src/core/base/random.ts';
 import { parseAcl, type Acl } from '../../../src/core/model/acl.ts';
 import { joinPath } from '../../../src/core/model/znode-path.ts';
-import type { TreeState } from './world.ts';
+import type { ZnodeStatesByPath } from './world.ts';
 
 const digestOf = (user: string): string =>
   `digest:${user}:${createHash('sha1').update(`${user}:secret`).digest('base64')}`;
@@ -30,9 +30,9 @@ const RESTRICTIVE_ACLS = [
   `world:anyone:ra,${BOB_DIGEST_ID}:cdrwa`,
 ];
 
-export const toAcl = (text: string): Acl[] => text.split(',').map((entry) => parseAcl(entry) as Acl);
+export const parseAclList = (text: string): Acl[] => text.split(',').map((entry) => parseAcl(entry) as Acl);
 
-export class RandomChoices {
+export class RandomScenarioGenerator {
   readonly #random: Random;
   /**
    * Whether this scenario has ACLs that restrict the app. Most scenarios do not, because such ACLs make the model
@@ -75,17 +75,17 @@ export class RandomChoices {
   }
 
   /** Returns the path of an existing znode below /t. */
-  path(tree: TreeState): string {
+  path(tree: ZnodeStatesByPath): string {
     const paths = [...tree.keys()].filter((path) => path.startsWith('/t/'));
     return paths.length === 0 ? '/t/missing' : this.pick(paths);
   }
 
-  paths(tree: TreeState): string[] {
+  paths(tree: ZnodeStatesByPath): string[] {
     return [...new Set([this.path(tree), this.path(tree), this.path(tree)])];
   }
 
   /** Returns a path whose parent exists. There are few names, so the path itself often exists too. */
-  childPath(tree: TreeState): string {
+  childPath(tree: ZnodeStatesByPath): string {
     return joinPath(this.chance(25) ? '/t' : this.path(tree), this.pick(['a', 'b', 'c', 'd']));
   }
 }

@@ -6,7 +6,7 @@
 import { isInSubtree, parentPath } from '../../../src/core/model/znode-path.ts';
 import { ALICE_DIGEST_ID, OPEN_ACL_TEXT } from './choices.ts';
 import type { ExpectedZnodes } from './operations.ts';
-import type { ZnodeChange, TreeState, ZnodeState } from './world.ts';
+import type { ZnodeChange, ZnodeStatesByPath, ZnodeState } from './world.ts';
 
 const FIELDS = ['data', 'acl'] as const;
 
@@ -18,20 +18,20 @@ interface Effect {
   acl?: { readonly before: ZnodeState; readonly after: ZnodeState };
 }
 
-export interface OperationLog {
+export interface ObservedOperation {
   /** The changes that the app and the interfering client made while the operation ran. */
   readonly changes: readonly ZnodeChange[];
   readonly hadFaults: boolean;
 }
 
-export interface UndoLog {
+export interface ObservedUndo {
   /** The changes that the app and the interfering client made while the undo ran. */
   readonly changes: readonly ZnodeChange[];
   /** The paths that the undo reported as not restored, with the reason. */
   readonly reported: ReadonlyMap<string, string>;
   /** The number of writes that the undo reported. */
   readonly writes: number;
-  readonly tree: TreeState;
+  readonly tree: ZnodeStatesByPath;
 }
 
 function check(condition: boolean, message: string): void {
@@ -49,7 +49,7 @@ export class UndoModel {
    * Checks that each write was applied at most once, and that an operation that reported success produced the expected
    * state.
    */
-  checkOperation({ changes }: OperationLog, promised: ExpectedZnodes | null, tree: TreeState): void {
+  checkOperation({ changes }: ObservedOperation, expectedZnodes: ExpectedZnodes | null, tree: ZnodeStatesByPath): void {
     const contested = changes.filter(({ author }) => author === 'other').map(({ path }) => path);
     const writes = new Set<string>();
     for (const { author, path, before, after } of changes) {
@@ -60,14 +60,14 @@ export class UndoModel {
       check(!writes.has(write), `a write was applied twice: ${write}`);
       writes.add(write);
     }
-    if (promised === null || contested.length > 0) return;
-    for (const [path, expected] of promised) {
+    if (expectedZnodes === null || contested.length > 0) return;
+    for (const [path, expected] of expectedZnodes) {
       const actual = tree.get(path);
       const matches =
         expected === null
           ? actual === undefined
           : actual !== undefined && FIELDS.every((field) => !(field in expected) || expected[field] === actual[field]);
-      check(matches, `success was reported, but ${path} is ${formatZnode(actual)}`);
+      check(matches, `success was reported, but ${path} is ${formatZnodeState(actual)}`);
     }
   }
 
@@ -76,17 +76,17 @@ export class UndoModel {
    *
    * @param history Every change since the operation began. Such a change may justify that a znode was not restored.
    */
-  checkUndo(operation: OperationLog, undo: UndoLog, history: readonly ZnodeChange[]): void {
+  checkUndo(operation: ObservedOperation, undo: ObservedUndo, history: readonly ZnodeChange[]): void {
     const effects = summarize(operation.changes);
     const own = undo.changes.filter(({ author }) => author === 'app');
     for (const change of own) this.#checkUndoWrite(change, effects.get(change.path) ?? {}, operation, history);
     const unrestored = [...effects].filter(([path, effect]) => !this.#wasRestored(path, effect, undo));
     for (const [path] of unrestored) {
       const isReported = undo.reported.has(path) || undo.reported.has(path.replace(/\d{10}$/, '#'.repeat(10)));
-      check(isReported, `${path} was neither restored nor reported; it is ${formatZnode(undo.tree.get(path))}`);
+      check(isReported, `${path} was neither restored nor reported; it is ${formatZnodeState(undo.tree.get(path))}`);
     }
     for (const [path, reason] of undo.reported) {
-      const isJustified = isExcused(path, reason, { operation, undo, history });
+      const isJustified = isSkipJustified(path, reason, { operation, undo, history });
       check(isJustified, `nothing prevented undoing ${path}, but it was reported as "${reason}"`);
     }
     check(undo.writes === own.length, `undo made ${own.length} writes, but reported ${undo.writes}`);
@@ -96,9 +96,9 @@ export class UndoModel {
    * Checks one write of an undo. It may overwrite only a value that the operation wrote, and must restore the value
    * from before the operation.
    */
-  #checkUndoWrite(change: ZnodeChange, effect: Effect, operation: OperationLog, history: readonly ZnodeChange[]): void {
+  #checkUndoWrite(change: ZnodeChange, effect: Effect, operation: ObservedOperation, history: readonly ZnodeChange[]): void {
     const { path, before, after } = change;
-    const problem = `undo changed ${path} from ${formatZnode(before)} to ${formatZnode(after)}`;
+    const problem = `undo changed ${path} from ${formatZnodeState(before)} to ${formatZnodeState(after)}`;
     if (before === undefined && after !== undefined) {
       // Suppose that the app's delete request is lost, and another client then deletes the znode. The app cannot know
       // who deleted it, so undo may recreate it.
@@ -108,7 +108,7 @@ export class UndoModel {
       check(original !== undefined && !original.ephemeral, `${problem}, which the operation did not delete`);
       check(
         effect.deleted === undefined || hasSameContent(after, original),
-        `${problem}, not ${formatZnode(original)}`,
+        `${problem}, not ${formatZnodeState(original)}`,
       );
       this.#origins.set(`${after.czxid} ${path}`, this.#identify(path, original) as bigint);
     } else if (before !== undefined && after === undefined) {
@@ -119,7 +119,7 @@ export class UndoModel {
       const written = effect[field]?.after;
       const isOwn = this.#identify(path, before) === this.#identify(path, written);
       check(isOwn && before[field] === written?.[field], `${problem}, destroying another client's work`);
-      check(after[field] === effect[field]?.before[field], `${problem}, not ${formatZnode(effect[field]?.before)}`);
+      check(after[field] === effect[field]?.before[field], `${problem}, not ${formatZnodeState(effect[field]?.before)}`);
     }
   }
 
@@ -127,7 +127,7 @@ export class UndoModel {
    * Whether the undo reverted every change that the operation made to this path. Intermediate states count too, because
    * another client may write afterwards.
    */
-  #wasRestored(path: string, effect: Effect, { changes, tree }: UndoLog): boolean {
+  #wasRestored(path: string, effect: Effect, { changes, tree }: ObservedUndo): boolean {
     const states = [...changes.filter((change) => change.path === path).map(({ before }) => before), tree.get(path)];
     const { created, deleted } = effect;
     const isCreated = (state?: ZnodeState): boolean => this.#identify(path, state) === this.#identify(path, created);
@@ -167,13 +167,13 @@ function summarize(changes: readonly ZnodeChange[]): Map<string, Effect> {
 }
 
 interface Evidence {
-  readonly operation: OperationLog;
-  readonly undo: UndoLog;
+  readonly operation: ObservedOperation;
+  readonly undo: ObservedUndo;
   readonly history: readonly ZnodeChange[];
 }
 
 /** Whether anything could have prevented undo from restoring this path. */
-function isExcused(path: string, reason: string, { operation, undo, history }: Evidence): boolean {
+function isSkipJustified(path: string, reason: string, { operation, undo, history }: Evidence): boolean {
   if (reason === 'unconfirmed') return operation.hadFaults;
   const others = [...undo.reported].filter(([other]) => other !== path);
   if (reason === 'sourceNotRestored') return others.some(([, why]) => why !== reason && why !== 'ephemeral');
@@ -203,7 +203,7 @@ function restrictsApp(znode: ZnodeState | undefined): boolean {
 const hasSameContent = (first: ZnodeState, second: ZnodeState | undefined): boolean =>
   FIELDS.every((field) => first[field] === second?.[field]);
 
-export function formatZnode(znode: ZnodeState | undefined): string {
+export function formatZnodeState(znode: ZnodeState | undefined): string {
   if (znode === undefined) return 'absent';
   const acl = znode.acl.replace(/digest:(\w+):[^:]+/g, '$1');
   return `{#${znode.czxid} ${znode.data} ${acl}${znode.ephemeral ? ' ephemeral' : ''}}`;

@@ -29,7 +29,7 @@ export interface WriteRequest {
   readonly path: string;
 }
 
-export class InMemoryLink {
+export class InMemoryConnection {
   readonly author: WriteAuthor;
   /** Requests that the server has not received yet. */
   readonly frames: Buffer[] = [];
@@ -98,12 +98,12 @@ export class InMemoryLink {
 
 export class InMemoryNetwork {
   accept: SocketAcceptor | null = null;
-  #links: InMemoryLink[] = [];
+  #links: InMemoryConnection[] = [];
 
   transportFor(author: WriteAuthor): Transport {
     return {
       connect: (_address, events) => {
-        const link = new InMemoryLink(author, events);
+        const link = new InMemoryConnection(author, events);
         this.#links = [...this.#links.filter(({ closed }) => !closed), link];
         queueMicrotask(() => this.accept !== null && link.open(this.accept));
         return { write: (bytes) => link.send(bytes), close: () => link.close(false) };
@@ -112,7 +112,7 @@ export class InMemoryNetwork {
   }
 
   /** Returns a link that has a request to deliver. */
-  findPending(author?: WriteAuthor): InMemoryLink | undefined {
+  findPending(author?: WriteAuthor): InMemoryConnection | undefined {
     return this.#links.find((link) => link.frames.length > 0 && (author ?? link.author) === link.author);
   }
 }

@@ -6,17 +6,17 @@ import { CreateMode } from '../../../src/core/model/create-mode.ts';
 import { KeeperError } from '../../../src/core/model/errors.ts';
 import { joinPath } from '../../../src/core/model/znode-path.ts';
 import { formatConsoleText, isConsoleTextKey } from '../../../src/features/console/service/texts/texts.ts';
-import { RandomChoices, OPEN_ACL_TEXT, toAcl } from './choices.ts';
-import { formatZnode, UndoModel, type OperationLog } from './model.ts';
+import { RandomScenarioGenerator, OPEN_ACL_TEXT, parseAclList } from './choices.ts';
+import { formatZnodeState, UndoModel, type ObservedOperation } from './model.ts';
 import type { WriteRequest } from './network.ts';
-import { EXPORT_FILE, WRITE_OPERATIONS } from './operations.ts';
-import { CallFailed, UndoSimulation, type ZnodeChange, type WriteFault } from './world.ts';
+import { SCENARIO_EXPORT_PATH, WRITE_OPERATION_FACTORIES } from './operations.ts';
+import { CallFailed, UndoSimulation, type ZnodeChange, type InjectedWriteFault } from './world.ts';
 
 const ROUNDS = 8;
 const REASONS = ['unconfirmed', 'sourceNotRestored', 'hasChildren', 'parentMissing', 'ephemeral'];
 type Interference = 'setData' | 'setAcl' | 'createChild' | 'delete' | 'recreate';
 
-interface PerformedOperation extends OperationLog {
+interface PerformedOperation extends ObservedOperation {
   readonly title: string;
   /** The index of the operation's first change in the simulation's change log. */
   readonly start: number;
@@ -43,7 +43,7 @@ function addReason({ reported }: UndoReport, path: string, reason: string): void
  * @param counts Receives the number of times that the run covered each operation, fault and skip reason.
  */
 export async function runUndoScenario(seed: number, counts: Map<string, number>): Promise<void> {
-  const scenario = new Scenario(await UndoSimulation.start(), new RandomChoices(seed), counts);
+  const scenario = new Scenario(await UndoSimulation.start(), new RandomScenarioGenerator(seed), counts);
   try {
     await scenario.run();
   } catch (error) {
@@ -53,16 +53,16 @@ export async function runUndoScenario(seed: number, counts: Map<string, number>)
 }
 
 class Scenario {
-  readonly #world: UndoSimulation;
-  readonly #choices: RandomChoices;
+  readonly #simulation: UndoSimulation;
+  readonly #choices: RandomScenarioGenerator;
   readonly #counts: Map<string, number>;
   readonly #model = new UndoModel();
   #trace: string[] = [];
   #traced = 0;
   #faults = 0;
 
-  constructor(world: UndoSimulation, choices: RandomChoices, counts: Map<string, number>) {
-    this.#world = world;
+  constructor(simulation: UndoSimulation, choices: RandomScenarioGenerator, counts: Map<string, number>) {
+    this.#simulation = simulation;
     this.#choices = choices;
     this.#counts = counts;
   }
@@ -72,10 +72,10 @@ class Scenario {
     await this.#populate();
     for (let round = 0; round < ROUNDS; round++) {
       this.#trace = [];
-      this.#traced = this.#world.changes.length;
+      this.#traced = this.#simulation.changes.length;
       const faultPercent = choices.pick([0, 10, 30]);
       const racePercent = choices.pick([0, 15, 50]);
-      this.#world.beforeWrite = (request) => this.#disturb(request, faultPercent, racePercent);
+      this.#simulation.beforeWrite = (request) => this.#disturb(request, faultPercent, racePercent);
       const performed: PerformedOperation[] = [];
       for (let left = choices.pick([1, 1, 2, 3]); left > 0; left--) {
         performed.push(await this.#perform());
@@ -94,28 +94,28 @@ class Scenario {
   }
 
   async #populate(): Promise<void> {
-    const world = this.#world;
+    const simulation = this.#simulation;
     const choices = this.#choices;
     const create = (path: string, acl: string, mode: CreateMode = CreateMode.PERSISTENT) =>
-      this.#asOther(world.other.create(path, encodeUtf8(choices.value()), { acl: toAcl(acl), mode }));
+      this.#asOther(simulation.other.create(path, encodeUtf8(choices.value()), { acl: parseAclList(acl), mode }));
     for (const path of ['/t', '/t/a', '/t/b']) await create(path, OPEN_ACL_TEXT);
     for (let count = 0; count < 12; count++) {
-      await create(choices.childPath(world.tree), choices.acl(), choices.chance(6) ? CreateMode.EPHEMERAL : undefined);
+      await create(choices.childPath(simulation.tree), choices.acl(), choices.chance(6) ? CreateMode.EPHEMERAL : undefined);
     }
-    const target = { connectionId: world.connectionId, path: '/t', ephemerals: false, acl: true };
-    const work = { kind: 'export', ...target, file: EXPORT_FILE, compression: 'none', overwriteFile: true } as const;
-    await world.awaitJob(await world.call('jobs.read', { work, dryRun: false }));
+    const target = { connectionId: simulation.connectionId, path: '/t', ephemerals: false, acl: true };
+    const work = { kind: 'export', ...target, file: SCENARIO_EXPORT_PATH, compression: 'none', overwriteFile: true } as const;
+    await simulation.awaitJob(await simulation.call('jobs.read', { work, dryRun: false }));
     for (const kind of ['setData', 'setAcl', 'delete', 'createChild'] as const) {
-      await this.#interfere(kind, choices.path(world.tree));
+      await this.#interfere(kind, choices.path(simulation.tree));
     }
   }
 
   async #perform(): Promise<PerformedOperation> {
-    const world = this.#world;
-    const [name, makeOperation] = this.#choices.pick(Object.entries(WRITE_OPERATIONS));
-    const operation = makeOperation(world, this.#choices);
+    const simulation = this.#simulation;
+    const [name, makeOperation] = this.#choices.pick(Object.entries(WRITE_OPERATION_FACTORIES));
+    const operation = makeOperation(simulation, this.#choices);
     const known = new Set((await this.#listHistory()).map(({ operationId }) => operationId));
-    const start = world.changes.length;
+    const start = simulation.changes.length;
     const faults = this.#faults;
     this.#log(`run ${operation.title}`);
     const { succeeded, output = '' } = await operation.run().catch((error: unknown) => {
@@ -124,16 +124,16 @@ class Scenario {
       return { succeeded: false, output: error.message };
     });
     this.#log(`${succeeded ? 'succeeded' : 'failed'} ${output}`);
-    const log = { changes: world.changes.slice(start), hadFaults: this.#faults > faults };
-    this.#model.checkOperation(log, succeeded ? operation.promised : null, world.tree);
+    const log = { changes: simulation.changes.slice(start), hadFaults: this.#faults > faults };
+    this.#model.checkOperation(log, succeeded ? operation.promised : null, simulation.tree);
     if (log.changes.some(({ author }) => author === 'app')) this.#count(name);
     const recorded = (await this.#listHistory()).filter(({ operationId }) => !known.has(operationId));
     return { ...log, title: operation.title, start, recorded, output };
   }
 
   async #undo(operation: PerformedOperation, leftovers: Set<ZnodeChange>): Promise<void> {
-    const world = this.#world;
-    const start = world.changes.length;
+    const simulation = this.#simulation;
+    const start = simulation.changes.length;
     const report: UndoReport = { reported: new Map(), writes: 0 };
     const inConsole = this.#choices.chance(40);
     this.#log(`undo${inConsole ? ' in the console' : ''}: ${operation.title}`);
@@ -148,21 +148,21 @@ class Scenario {
     // A write that History cannot record at all is acceptable if the console warned about it beforehand.
     const warned = operation.recorded.length === 0 ? /(\S+) cannot be read, so this/.exec(operation.output) : null;
     if (warned?.[1] !== undefined) report.reported.set(warned[1], 'notRecorded');
-    const history = world.changes
+    const history = simulation.changes
       .slice(operation.start)
       .map((change): ZnodeChange => (leftovers.has(change) ? { ...change, author: 'other' } : change));
-    this.#model.checkUndo(operation, { ...report, changes: world.changes.slice(start), tree: world.tree }, history);
+    this.#model.checkUndo(operation, { ...report, changes: simulation.changes.slice(start), tree: simulation.tree }, history);
     for (const change of operation.changes) {
       if (report.reported.has(change.path) || /\d{10}$/.test(change.path)) leftovers.add(change);
     }
   }
 
   async #undoInUi(operationId: string, report: UndoReport): Promise<void> {
-    const world = this.#world;
-    const params = { connectionId: world.connectionId, operationId, indexes: null, conflicts: 'leave' } as const;
-    const { jobId, state, counts, work } = await world.awaitJob(await world.call('history.undo', params));
+    const simulation = this.#simulation;
+    const params = { connectionId: simulation.connectionId, operationId, indexes: null, conflicts: 'leave' } as const;
+    const { jobId, state, counts, work } = await simulation.awaitJob(await simulation.call('history.undo', params));
     if (state !== 'done' || work.kind !== 'undo') throw new Error(`the undo job ended as ${state}`);
-    const { items } = await world.call('jobs.items', { jobId, actions: ['leave', 'fail'], from: 0, count: 1_000 });
+    const { items } = await simulation.call('jobs.items', { jobId, actions: ['leave', 'fail'], from: 0, count: 1_000 });
     for (const { path, reason } of items) {
       addReason(report, path === '' ? work.path : joinPath(work.path, path), reason ?? '');
     }
@@ -170,7 +170,7 @@ class Scenario {
   }
 
   async #undoInConsole(operationId: string, report: UndoReport): Promise<void> {
-    const { failed, output } = await this.#world.runConsole(`undo ${operationId.slice(0, 8)}`);
+    const { failed, output } = await this.#simulation.runConsole(`undo ${operationId.slice(0, 8)}`);
     const lines = [...output.matchAll(/^Not undone: (\S+) \((.*)\)$/gm)];
     if (failed !== lines.length > 0) throw new Error(`the outcome of undo contradicts its report:\n${output}`);
     for (const [, path = '', text = ''] of lines) {
@@ -183,7 +183,7 @@ class Scenario {
   }
 
   /** Loses a write or its reply, or lets the other client write just before it. */
-  async #disturb({ type, path }: WriteRequest, faultPercent: number, racePercent: number): Promise<WriteFault> {
+  async #disturb({ type, path }: WriteRequest, faultPercent: number, racePercent: number): Promise<InjectedWriteFault> {
     const choices = this.#choices;
     if (path.startsWith('/t/') && choices.chance(racePercent)) {
       // The other client never recreates the znode here, because no request can check a czxid. It changes the ACL only
@@ -202,36 +202,36 @@ class Scenario {
   async #interfereWith({ changes }: PerformedOperation): Promise<void> {
     const choices = this.#choices;
     const paths = changes.map(({ path }) => path).filter((path) => path.startsWith('/t/'));
-    const path = paths.length > 0 ? choices.pick(paths) : choices.path(this.#world.tree);
+    const path = paths.length > 0 ? choices.pick(paths) : choices.path(this.#simulation.tree);
     await this.#interfere(choices.pick(['setData', 'setAcl', 'createChild', 'delete', 'recreate'] as const), path);
   }
 
   async #interfere(kind: Interference, path: string): Promise<void> {
-    const { other, tree } = this.#world;
+    const { other, tree } = this.#simulation;
     const choices = this.#choices;
     const data = encodeUtf8(choices.value());
     if (kind === 'setData') await this.#asOther(other.setData(path, data, -1));
-    if (kind === 'setAcl') await this.#asOther(other.setACL(path, toAcl(choices.uniqueAcl()), -1));
+    if (kind === 'setAcl') await this.#asOther(other.setACL(path, parseAclList(choices.uniqueAcl()), -1));
     if (kind === 'createChild') await this.#asOther(other.create(joinPath(path, choices.pick(['a', 'x'])), data));
     if (kind === 'delete' || kind === 'recreate') await this.#asOther(other.delete(path, -1));
     // Half of the time, recreate the znode with the same data and ACL. Such a copy is the hardest to distinguish from
     // the app's own znode.
-    const { data: former = choices.value(), acl = OPEN_ACL_TEXT } =
+    const { data: previousData = choices.value(), acl = OPEN_ACL_TEXT } =
       (choices.chance(50) ? tree.get(path) : undefined) ?? {};
     if (kind === 'recreate') {
-      await this.#asOther(other.create(path, former === null ? null : encodeUtf8(former), { acl: toAcl(acl) }));
+      await this.#asOther(other.create(path, previousData === null ? null : encodeUtf8(previousData), { acl: parseAclList(acl) }));
     }
   }
 
   async #asOther(request: Promise<unknown>): Promise<void> {
-    await this.#world.run(request, 'other').catch((error: unknown) => {
+    await this.#simulation.run(request, 'other').catch((error: unknown) => {
       if (!(error instanceof KeeperError)) throw error;
     });
   }
 
   async #listHistory(): Promise<readonly HistoryOperation[]> {
     const query = { profileId: null, path: null, below: true, from: 0, count: 500 };
-    return (await this.#world.call('history.list', query)).operations;
+    return (await this.#simulation.call('history.list', query)).operations;
   }
 
   #count(name: string): void {
@@ -239,10 +239,10 @@ class Scenario {
   }
 
   #log(line: string): void {
-    for (const { author, path, before, after } of this.#world.changes.slice(this.#traced)) {
-      this.#trace.push(`  ${author} ${path}: ${formatZnode(before)} -> ${formatZnode(after)}`);
+    for (const { author, path, before, after } of this.#simulation.changes.slice(this.#traced)) {
+      this.#trace.push(`  ${author} ${path}: ${formatZnodeState(before)} -> ${formatZnodeState(after)}`);
     }
-    this.#traced = this.#world.changes.length;
+    this.#traced = this.#simulation.changes.length;
     this.#trace.push(line);
   }
 }

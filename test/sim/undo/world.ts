@@ -20,8 +20,8 @@ import { FakeClock, flushPromises } from '../../unit/core/client/fake-clock.ts';
 import { createServiceHarness, createProfileDraft } from '../../unit/app/service/service-harness.ts';
 import { createMemoryTransferPorts } from '../../unit/app/service/memory-logs.ts';
 import { SimDisk } from '../sim-disk.ts';
-import { InMemoryNetwork, type WriteAuthor, type InMemoryLink, type WriteRequest } from './network.ts';
-import { createTestServices, type TestPorts } from '../../support/features.ts';
+import { InMemoryNetwork, type WriteAuthor, type InMemoryConnection, type WriteRequest } from './network.ts';
+import { createTestServices, type TestBackendPorts } from '../../support/features.ts';
 
 const ZOO_CFG = 'tickTime=2000\ndataDir=/data\nclientPort=2181\npreAllocSize=0\n4lw.commands.whitelist=*';
 const TIMEOUT_MS = 300_000;
@@ -35,7 +35,7 @@ export interface ZnodeState {
   readonly acl: string;
   readonly ephemeral: boolean;
 }
-export type TreeState = ReadonlyMap<string, ZnodeState>;
+export type ZnodeStatesByPath = ReadonlyMap<string, ZnodeState>;
 
 /** What one request did to one znode. */
 export interface ZnodeChange {
@@ -45,7 +45,7 @@ export interface ZnodeChange {
   readonly after: ZnodeState | undefined;
 }
 
-export type WriteFault = 'none' | 'loseRequest' | 'loseReply';
+export type InjectedWriteFault = 'none' | 'loseRequest' | 'loseReply';
 
 /** Thrown when the services reject a call or cannot complete it. */
 export class CallFailed extends Error {
@@ -62,8 +62,8 @@ export class UndoSimulation {
   readonly transfer = createMemoryTransferPorts();
   readonly changes: ZnodeChange[] = [];
   /** Runs before each write of the app reaches the server, and decides what happens to it. */
-  beforeWrite: (request: WriteRequest) => WriteFault | Promise<WriteFault> = () => 'none';
-  tree: TreeState = new Map();
+  beforeWrite: (request: WriteRequest) => InjectedWriteFault | Promise<InjectedWriteFault> = () => 'none';
+  tree: ZnodeStatesByPath = new Map();
   connectionId = '';
   /** The second client, logged in as bob. The app is logged in as alice. */
   readonly other: ZooKeeper;
@@ -76,7 +76,7 @@ export class UndoSimulation {
   #calls = 0;
 
   private constructor() {
-    const fakes: { -readonly [Name in keyof TestPorts]: TestPorts[Name] } = { ...createServiceHarness().ports };
+    const fakes: { -readonly [Name in keyof TestBackendPorts]: TestBackendPorts[Name] } = { ...createServiceHarness().ports };
     delete fakes.openClient;
     delete fakes.askServer;
     const { clock, transfer } = this;
@@ -97,14 +97,14 @@ export class UndoSimulation {
   }
 
   static async start(): Promise<UndoSimulation> {
-    const world = new UndoSimulation();
-    await world.#startServer();
+    const simulation = new UndoSimulation();
+    await simulation.#startServer();
     const auth = [{ id: null, scheme: 'digest', user: 'alice', secret: 'secret' }];
-    const profile = await world.call('profiles.save', createProfileDraft({ connectString: 'zk:2181', auth }));
-    world.connectionId = (await world.call('connections.open', { profileId: profile.id })).connectionId;
-    await world.run(world.other.ready());
-    world.tree = world.#readTree();
-    return world;
+    const profile = await simulation.call('profiles.save', createProfileDraft({ connectString: 'zk:2181', auth }));
+    simulation.connectionId = (await simulation.call('connections.open', { profileId: profile.id })).connectionId;
+    await simulation.run(simulation.other.ready());
+    simulation.tree = simulation.#readTree();
+    return simulation;
   }
 
   /**
@@ -158,7 +158,7 @@ export class UndoSimulation {
     for (await flushPromises(); this.#disk.waiting > 0; await flushPromises()) this.#disk.step();
   }
 
-  async #deliver(link: InMemoryLink): Promise<void> {
+  async #deliver(link: InMemoryConnection): Promise<void> {
     const request = link.peekWrite();
     if (request === null) {
       while (link.frames.length > 0 && link.peekWrite() === null) link.deliverNext();
@@ -187,7 +187,7 @@ export class UndoSimulation {
     this.tree = tree;
   }
 
-  #readTree(): TreeState {
+  #readTree(): ZnodeStatesByPath {
     const reader = (this.#server as StandaloneServer).view.tree;
     const tree = new Map<string, ZnodeState>();
     const paths = ['/'];

@@ -12,9 +12,9 @@ import type { ServerQueryContext } from '../../../src/app/service/server-queries
 import { createCancelSource, ignoreZooErrorUnlessCancelled } from '../../../src/core/tasks/cancel.ts';
 import { DEFAULT_JUTE_MAX_BUFFER } from '../../../src/core/wire/framing.ts';
 import { sendFourLetterCommand } from '../raw-client.ts';
-import { summarizeCheckup } from './simulated-checkup.ts';
+import { summarizeHealthCheckReport } from './simulated-checkup.ts';
 
-export async function runLiveCheckup(connectString: string): Promise<Record<string, string>> {
+export async function runLiveHealthCheck(connectString: string): Promise<Record<string, string>> {
   const client = await connect(connectString);
   const unused = (): Promise<never> => Promise.reject(new Error('The check-up does not use this on a local server.'));
   const queryContext: ServerQueryContext = {
@@ -42,7 +42,7 @@ export async function runLiveCheckup(connectString: string): Promise<Record<stri
   const connection = { ...queryContext, id: '', client, profile: { connectString } };
   const round = () => pollAllServers({ clock: nodeClock, askServer: queryContext.ask }, connection, pollState, true);
   try {
-    return summarizeCheckup(
+    return summarizeHealthCheckReport(
       await runHealthCheck({ target, rules: DEFAULT_ALERT_RULES, round, requests: () => 0 }, cancel.signal),
     );
   } finally {

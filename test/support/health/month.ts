@@ -6,12 +6,12 @@
 import { MS_PER_DAY, MS_PER_HOUR, MS_PER_MINUTE } from '../../../src/features/health/core/units.ts';
 import { createNodeLogFolder } from '../../../src/platform/transfer/log-folder.ts';
 import { StoredHealthTimeline } from '../../../src/features/health/service/stored-timeline.ts';
-import { createSimulatedMonitor, SimulatedServers } from './simulated-servers.ts';
+import { createSimulatedHealthMonitor, SimulatedHealthEnsemble } from './simulated-servers.ts';
 
 const [folder = '', key = ''] = process.argv.slice(2);
 const DAYS = 31;
-const servers = new SimulatedServers(5);
-const { read, clock } = createSimulatedMonitor(servers, undefined, Date.now() - DAYS * MS_PER_DAY);
+const servers = new SimulatedHealthEnsemble(5);
+const { read, clock } = createSimulatedHealthMonitor(servers, undefined, Date.now() - DAYS * MS_PER_DAY);
 const stored = new StoredHealthTimeline(createNodeLogFolder(folder), key);
 
 function measureHeapMegabytes(): number {

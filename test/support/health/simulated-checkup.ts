@@ -13,9 +13,9 @@ import { pollAllServers, createClusterPollState } from '../../../src/app/service
 import { runHealthCheck } from '../../../src/features/health/service/run-health-check.ts';
 import type { ServerQueryContext } from '../../../src/app/service/server-queries/server-queries.ts';
 import { createCancelSource } from '../../../src/core/tasks/cancel.ts';
-import { createSimulatedMonitor, type SimulatedServers } from './simulated-servers.ts';
+import { createSimulatedHealthMonitor, type SimulatedHealthEnsemble } from './simulated-servers.ts';
 
-export interface CheckupScenario {
+export interface HealthCheckScenario {
   readonly product?: ServerProduct;
   /** The content of /zookeeper/config or /keeper/config. The default names three voters. */
   readonly config?: string;
@@ -29,7 +29,7 @@ export interface CheckupScenario {
 
 const THREE_VOTERS = [1, 2, 3].map((id) => `server.${id}=zk-${id}:2888:3888:participant;0.0.0.0:2181`).join('\n');
 
-function createClient({ acls = {}, product = 'zookeeper' }: CheckupScenario): ZooKeeper {
+function createClient({ acls = {}, product = 'zookeeper' }: HealthCheckScenario): ZooKeeper {
   const stat = { numChildren: Object.keys(acls).length };
   return {
     state: 'connected',
@@ -46,7 +46,7 @@ function createClient({ acls = {}, product = 'zookeeper' }: CheckupScenario): Zo
 }
 
 /** Returns the result of each check as text, such as `fine`, `wrong inferred` or `unknown release 3.6`. */
-export function summarizeCheckup({ points }: HealthCheckReport): Record<string, string> {
+export function summarizeHealthCheckReport({ points }: HealthCheckReport): Record<string, string> {
   return Object.fromEntries(
     points.map(({ point, state, reason, needs, confidence }) => [
       point,
@@ -55,8 +55,8 @@ export function summarizeCheckup({ points }: HealthCheckReport): Record<string, 
   );
 }
 
-export async function simulateCheckup(servers: SimulatedServers, scenario: CheckupScenario = {}) {
-  const { target: base } = createSimulatedMonitor(servers);
+export async function simulateHealthCheck(servers: SimulatedHealthEnsemble, scenario: HealthCheckScenario = {}) {
+  const { target: base } = createSimulatedHealthMonitor(servers);
   const sent = new Set<string>();
   let nowMs = 1_000;
   const clock: Clock = {
@@ -89,7 +89,7 @@ export async function simulateCheckup(servers: SimulatedServers, scenario: Check
   const round = () => pollAllServers({ clock, askServer: queryContext.ask }, connection, pollState, true);
   const checkup = await runHealthCheck({ target, rules: DEFAULT_ALERT_RULES, round, requests: () => 0 }, cancel.signal);
   return {
-    results: summarizeCheckup(checkup),
+    results: summarizeHealthCheckReport(checkup),
     text: formatHealthCheckReport(checkup),
     sent: [...sent].sort(),
   };

@@ -10,10 +10,10 @@ import { ConnectionLostError } from '../../../src/core/model/errors.ts';
 import { DEFAULT_ALERT_RULES } from '../../../src/features/health/core/rules/rules.ts';
 import { pollAllServers, createClusterPollState } from '../../../src/app/service/cluster/cluster-poll.ts';
 import { HealthMonitor, type HealthPollResult } from '../../../src/features/health/service/health-monitor.ts';
-import type { MonitorTarget } from '../../../src/features/health/service/monitor-target.ts';
+import type { HealthMonitorTarget } from '../../../src/features/health/service/monitor-target.ts';
 import { createCancelSource } from '../../../src/core/tasks/cancel.ts';
 
-export class SimulatedServer {
+export class SimulatedHealthServer {
   state: 'up' | 'down' | 'timesOut' | 'hangs' | 'looking' = 'up';
   perSecond = 200;
   latencyMs = 2;
@@ -48,8 +48,8 @@ export class SimulatedServer {
  * An ensemble of simulated servers with the addresses `zk-1:2181`, `zk-2:2181` and so on. Initially, the last server is
  * the leader.
  */
-export class SimulatedServers {
-  readonly all: readonly SimulatedServer[];
+export class SimulatedHealthEnsemble {
+  readonly all: readonly SimulatedHealthServer[];
   leader: number;
   epoch = 1;
   /** The whitelisted four-letter commands, or null to allow all. */
@@ -57,12 +57,12 @@ export class SimulatedServers {
   #atMs = 0;
 
   constructor(count = 3) {
-    this.all = Array.from({ length: count }, () => new SimulatedServer());
+    this.all = Array.from({ length: count }, () => new SimulatedHealthServer());
     this.leader = count;
   }
 
-  at(id: number): SimulatedServer {
-    return this.all[id - 1] as SimulatedServer;
+  at(id: number): SimulatedHealthServer {
+    return this.all[id - 1] as SimulatedHealthServer;
   }
 
   elect(id: number): void {
@@ -135,8 +135,8 @@ export class SimulatedServers {
  * Runs the real polling code and health monitor on simulated servers, without a session. Time advances only when `read`
  * is called.
  */
-export function createSimulatedMonitor(
-  servers: SimulatedServers,
+export function createSimulatedHealthMonitor(
+  servers: SimulatedHealthEnsemble,
   rules = DEFAULT_ALERT_RULES,
   startMs = Date.UTC(2026, 0, 1),
 ) {
@@ -152,7 +152,7 @@ export function createSimulatedMonitor(
     },
   };
   const refuse = (): Promise<never> => Promise.reject(new ConnectionLostError('connection refused', false));
-  const target: MonitorTarget = {
+  const target: HealthMonitorTarget = {
     name: 'orders',
     client: { state: 'connecting', server: null, chroot: '' } as ZooKeeper,
     readOnly: true,

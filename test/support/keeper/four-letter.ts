@@ -130,10 +130,10 @@ const COMMANDS: Readonly<Record<string, (member: KeeperMemberState) => string>> 
 };
 
 /** Returns the reply to a four-letter command. An unknown command gets an empty reply. */
-export function answerFourLetterCommand(command: string, member: KeeperMemberState): string {
-  const answer = COMMANDS[command];
-  if (answer === undefined) return '';
+export function buildKeeperFourLetterReply(command: string, member: KeeperMemberState): string {
+  const formatReply = COMMANDS[command];
+  if (formatReply === undefined) return '';
   if (!member.hasLeader && !COMMANDS_WITHOUT_LEADER.includes(command))
     return 'This instance is not currently serving requests';
-  return answer(member);
+  return formatReply(member);
 }

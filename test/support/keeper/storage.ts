@@ -17,7 +17,7 @@ export interface KeeperZnode {
   readonly nextSequence: number;
 }
 
-export interface KeeperCaller {
+export interface KeeperClientIdentity {
   readonly id: bigint;
   readonly identities: readonly Id[];
 }
@@ -76,7 +76,7 @@ export class FakeKeeperStorage {
    *
    * @param perms The caller needs at least one of these permissions. 0 skips the check.
    */
-  read(path: string, caller: KeeperCaller, perms: number): KeeperZnode {
+  read(path: string, caller: KeeperClientIdentity, perms: number): KeeperZnode {
     const znode = this.znodes.get(path);
     if (znode === undefined) throw new KeeperError(ErrorCode.NoNode);
     const applies = ({ id }: Acl): boolean =>
@@ -86,11 +86,11 @@ export class FakeKeeperStorage {
     throw new KeeperError(ErrorCode.NoAuth);
   }
 
-  create(path: string, data: Uint8Array | null, acl: readonly Acl[], flags: number, caller: KeeperCaller): string {
+  create(path: string, data: Uint8Array | null, acl: readonly Acl[], flags: number, caller: KeeperClientIdentity): string {
     const parent = this.read(parentPath(`${path}0`) ?? '/', caller, Perms.CREATE);
     if (parent.stat.ephemeralOwner !== 0n) throw new KeeperError(ErrorCode.NoChildrenForEphemerals);
     const created = (flags & SEQUENTIAL_FLAG) === 0 ? path : path + formatSequenceSuffix(parent.nextSequence);
-    refuseSystemPath(created);
+    assertNotSystemPath(created);
     if (this.znodes.has(created)) throw new KeeperError(ErrorCode.NodeExists);
     const owner = (flags & EPHEMERAL_FLAG) === 0 ? 0n : caller.id;
     this.#insert(created, createZnode(copyData(data), this.#filterAcl(acl, caller), this.zxid, owner));
@@ -98,8 +98,8 @@ export class FakeKeeperStorage {
   }
 
   /** Deletes a znode. Unlike ZooKeeper, Keeper leaves the parent's `pzxid` unchanged. */
-  delete(path: string, version: number, caller: KeeperCaller | null): void {
-    refuseSystemPath(path);
+  delete(path: string, version: number, caller: KeeperClientIdentity | null): void {
+    assertNotSystemPath(path);
     const parent = parentPath(path) ?? '/';
     if (caller !== null) this.read(parent, caller, Perms.DELETE);
     if (this.check(path, version).children.length > 0) throw new KeeperError(ErrorCode.NotEmpty);
@@ -110,8 +110,8 @@ export class FakeKeeperStorage {
   }
 
   /** Sets the data of a znode. Unlike ZooKeeper, Keeper also increments the parent's `cversion`. */
-  setData(path: string, value: Uint8Array | null, version: number, caller: KeeperCaller): Stat {
-    refuseSystemPath(path);
+  setData(path: string, value: Uint8Array | null, version: number, caller: KeeperClientIdentity): Stat {
+    assertNotSystemPath(path);
     this.read(path, caller, Perms.WRITE);
     this.check(path, version);
     const data = copyData(value);
@@ -122,8 +122,8 @@ export class FakeKeeperStorage {
     return this.#update(path, { data }, (stat) => ({ ...change, version: stat.version + 1 }));
   }
 
-  setAcl(path: string, acl: readonly Acl[], aversion: number, caller: KeeperCaller): Stat {
-    refuseSystemPath(path);
+  setAcl(path: string, acl: readonly Acl[], aversion: number, caller: KeeperClientIdentity): Stat {
+    assertNotSystemPath(path);
     const { stat } = this.read(path, caller, Perms.ADMIN);
     if (aversion !== -1 && aversion !== stat.aversion) throw new KeeperError(ErrorCode.BadVersion);
     return this.#update(path, { acl: this.#filterAcl(acl, caller) }, () => ({ aversion: stat.aversion + 1 }));
@@ -160,7 +160,7 @@ export class FakeKeeperStorage {
   }
 
   /** Returns the ACL entries that Keeper stores. It silently drops the others, and fails only if no entry is valid. */
-  #filterAcl(acl: readonly Acl[], { identities }: KeeperCaller): Acl[] {
+  #filterAcl(acl: readonly Acl[], { identities }: KeeperClientIdentity): Acl[] {
     const expanded = acl.flatMap((entry) =>
       entry.id.scheme === 'auth' ? identities.map((id) => ({ perms: entry.perms, id })) : [entry],
     );
@@ -174,6 +174,6 @@ export class FakeKeeperStorage {
 /** Keeper stores a null value as an empty one. */
 const copyData = (data: Uint8Array | null): Uint8Array => Uint8Array.from(data ?? []);
 
-function refuseSystemPath(path: string): void {
+function assertNotSystemPath(path: string): void {
   if (isInSubtree(path, '/keeper')) throw new KeeperError(ErrorCode.BadArguments);
 }

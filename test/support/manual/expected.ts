@@ -4,7 +4,7 @@
  * port, add a replacement for it to the manual's fixtures.
  */
 
-export interface CommandExpectation {
+export interface ManualCommandExpectation {
   /**
    * A pattern that the combined output of the command and of `check` must match. It is omitted if the page itself shows
    * the output.
@@ -25,7 +25,7 @@ export interface CommandExpectation {
 }
 
 /** A command of the manual that is only parsed and not run. */
-export interface SkippedCommand {
+export interface SkippedManualCommand {
   readonly why: string;
   /** The test file that runs a similar command. */
   readonly by?: string;
@@ -33,11 +33,11 @@ export interface SkippedCommand {
 
 const IMPORT_CONNECTIONS_COMMAND = 'zooscope connections import saved.json';
 const EXPORT_COMMAND = 'zooscope export zk1 /app -o app.jsonl';
-const EXPORT_EXPECTATION: CommandExpectation = { check: 'cat app.jsonl', says: /"path":"config".*"end":true/s };
+const EXPORT_EXPECTATION: ManualCommandExpectation = { check: 'cat app.jsonl', says: /"path":"config".*"end":true/s };
 const matchServerAddresses = (count: number): RegExp => new RegExp(`^(127\\.0\\.0\\.1:\\d+,?){${count}}$`, 'm');
-const KERBEROS: SkippedCommand = { why: 'the embedded server has no Kerberos', by: 'test/interop/kerberos.test.ts' };
+const KERBEROS: SkippedManualCommand = { why: 'the embedded server has no Kerberos', by: 'test/interop/kerberos.test.ts' };
 
-export const MANUAL_EXPECTATIONS: Readonly<Record<string, CommandExpectation | SkippedCommand>> = {
+export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandExpectation | SkippedManualCommand>> = {
   'npm ci': { why: 'it replaces the packages under the tests', by: '.ci/run' },
   'npm start': { why: 'it fetches Electron', by: 'test/e2e/hosts-cli.test.ts' },
   'npm test': { why: 'it is this run', by: '.ci/run' },
@@ -149,7 +149,7 @@ export const MANUAL_EXPECTATIONS: Readonly<Record<string, CommandExpectation | S
 };
 
 /** Returns the longest key of MANUAL_COMMAND_EXPECTATIONS that is a prefix of the command line. */
-export const findExpectationKey = (line: string): string | undefined =>
-  Object.keys(MANUAL_EXPECTATIONS)
+export const findManualCommandPrefix = (line: string): string | undefined =>
+  Object.keys(MANUAL_COMMAND_EXPECTATIONS)
     .filter((key) => line.startsWith(key))
     .sort((a, b) => b.length - a.length)[0];

@@ -13,9 +13,9 @@ import { startBastion } from '../bastion.ts';
 import { TestCertificateAuthority } from '../certificates.ts';
 import { startEmbeddedStandalone } from '../embedded.ts';
 import { startFakeKubeApi } from '../kube-api.ts';
-import { freePorts } from '../ports.ts';
+import { pickFreePorts } from '../ports.ts';
 import type { ServerHandle } from '../server-process.ts';
-import { createManualTree, MANUAL_SESSION_TIMEOUT_MS } from './tree.ts';
+import { createManualExampleTree, MANUAL_SESSION_TIMEOUT_MS } from './tree.ts';
 
 const PASSWORD = 'of the manual';
 
@@ -33,7 +33,7 @@ export interface ManualFixtures {
 
 export async function startManualFixtures(): Promise<ManualFixtures> {
   const ca = new TestCertificateAuthority();
-  const [secure, admin, metrics] = await freePorts(3);
+  const [secure, admin, metrics] = await pickFreePorts(3);
   const jaas = ca.file(
     'users.conf',
     `Server { org.apache.zookeeper.server.auth.DigestLoginModule required user_ann="${PASSWORD}"; };`,
@@ -56,7 +56,7 @@ export async function startManualFixtures(): Promise<ManualFixtures> {
   ]);
   const server = first.server(1);
   const kube = await startFakeKubeApi([server.clientPort, second.server(1).clientPort, second.server(1).clientPort]);
-  const { clients, before, after } = await createManualTree(server);
+  const { clients, before, after } = await createManualExampleTree(server);
   const posted: string[] = [];
   const chat = createHttpServer(({ url = '' }, response) => response.end(void posted.push(url)));
   const events = createServer((socket) => socket.resume().on('error', () => undefined));

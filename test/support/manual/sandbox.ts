@@ -8,8 +8,8 @@ import { once } from 'node:events';
 import { cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
-import { guardProcess, removeTemporaryDirectory, createTemporaryDirectory } from '../process-guard.ts';
-import type { CommandExpectation } from './expected.ts';
+import { killChildOnExit, removeTemporaryDirectory, createTemporaryDirectory } from '../process-guard.ts';
+import type { ManualCommandExpectation } from './expected.ts';
 import { findFirstCodeBlock, REPOSITORY_ROOT } from './pages.ts';
 import type { ManualFixtures } from './fixtures.ts';
 
@@ -17,7 +17,7 @@ const COMMAND_TIMEOUT_MS = 120_000;
 
 export interface ManualSandbox {
   readonly folder: string;
-  readonly standIns: ManualFixtures;
+  readonly fixtures: ManualFixtures;
   /** Writes a file, after replacing the manual's example hosts and paths with those of the fixtures. */
   write(name: string, text: string): void;
   /**
@@ -25,7 +25,7 @@ export interface ManualSandbox {
    *
    * @returns Everything that the command printed.
    */
-  run(line: string, expected?: CommandExpectation): Promise<string>;
+  run(line: string, expected?: ManualCommandExpectation): Promise<string>;
 }
 
 /** Creates a sandbox for the current test, and removes it when the test finishes. It must be called inside a test. */
@@ -45,14 +45,14 @@ export function createManualSandbox(fixtures: ManualFixtures): ManualSandbox {
     PATH: [join(folder, 'node_modules/.bin'), process.env['PATH']].join(delimiter),
   };
 
-  async function bash(line: string, { stays, says, exitCode = 0 }: CommandExpectation = {}): Promise<string> {
+  async function bash(line: string, { stays, says, exitCode = 0 }: ManualCommandExpectation = {}): Promise<string> {
     const child = spawn('bash', ['-eo', 'pipefail', '-c', `${stays ? 'exec ' : ''}${fixtures.substitute(line)}`], {
       cwd: folder,
       env,
       stdio: ['ignore', 'pipe', 'pipe'],
       timeout: COMMAND_TIMEOUT_MS,
     });
-    guardProcess(child);
+    killChildOnExit(child);
     let printed = '';
     for (const stream of [child.stdout, child.stderr]) {
       stream.setEncoding('utf8').on('data', (text: string) => {
@@ -67,7 +67,7 @@ export function createManualSandbox(fixtures: ManualFixtures): ManualSandbox {
 
   const sandbox: ManualSandbox = {
     folder,
-    standIns: fixtures,
+    fixtures: fixtures,
     write(name, text) {
       mkdirSync(dirname(join(folder, name)), { recursive: true });
       writeFileSync(join(folder, name), fixtures.substitute(text), { mode: 0o700 });
@@ -86,7 +86,7 @@ export function createManualSandbox(fixtures: ManualFixtures): ManualSandbox {
 
 /** Creates the files that the manual's examples refer to. */
 function createExampleFiles(sandbox: ManualSandbox): void {
-  const { folder, standIns: fixtures } = sandbox;
+  const { folder, fixtures: fixtures } = sandbox;
   cpSync(fixtures.keys, folder, { recursive: true });
   sandbox.write(
     'node_modules/.bin/zooscope',

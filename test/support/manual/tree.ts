@@ -3,7 +3,7 @@
 import { connect, CreateMode, type ZooKeeper } from '../../../src/hosts/library/client.ts';
 import { listPathsFromRoot } from '../../../src/core/model/znode-path.ts';
 import { ephemeralZnode, createSequentialZnodes, persistentZnode, type TreeFixture } from '../products/tree-fixture.ts';
-import { CANAL_TREE, HEALTHY_TREES } from '../products/trees.ts';
+import { CANAL_TREE, HEALTHY_PRODUCT_TREES } from '../products/trees.ts';
 import { connectRaw, jute } from '../raw-client.ts';
 import type { ServerHandle } from '../server-process.ts';
 
@@ -11,19 +11,19 @@ export const MANUAL_SESSION_TIMEOUT_MS = 1_800_000;
 const CREATE = 1;
 const EPHEMERAL = 1;
 
-const DELETED: TreeFixture = {
+const ZNODES_TO_DELETE: TreeFixture = {
   ...createSequentialZnodes('/catalogue/item-1', 20),
   '/catalogue': persistentZnode(),
   '/app/old': persistentZnode(),
 };
 
 /** The znodes that each client creates, with one entry per client. */
-const SCENES: readonly TreeFixture[] = [
+const TREES_BY_CLIENT: readonly TreeFixture[] = [
   {
-    ...HEALTHY_TREES.kafka,
-    ...HEALTHY_TREES.solr,
+    ...HEALTHY_PRODUCT_TREES.kafka,
+    ...HEALTHY_PRODUCT_TREES.solr,
     ...CANAL_TREE,
-    ...DELETED,
+    ...ZNODES_TO_DELETE,
     '/clickhouse/tables/01': persistentZnode('events'),
     '/app/config': persistentZnode('{"port": 8080}'),
     '/app-new/config': persistentZnode('{"port": 9090}'),
@@ -46,35 +46,35 @@ const SCENES: readonly TreeFixture[] = [
   { '/election/scheduler/n_0000000002': ephemeralZnode('scheduler-b') },
 ];
 
-export interface ManualTree {
+export interface ManualExampleTree {
   readonly clients: readonly ZooKeeper[];
   /** The zxids from before and after the deletion of /catalogue and /app/old, in the form that a user types. */
   readonly before: string;
   readonly after: string;
 }
 
-export async function createManualTree(server: ServerHandle): Promise<ManualTree> {
+export async function createManualExampleTree(server: ServerHandle): Promise<ManualExampleTree> {
   const clients: ZooKeeper[] = [];
   const createdPaths = new Set(['/']);
-  for (const scene of SCENES) {
+  for (const tree of TREES_BY_CLIENT) {
     const zk = await connect(server.connectString);
     clients.push(zk);
-    for (const path of Object.keys(scene).flatMap(listPathsFromRoot)) {
+    for (const path of Object.keys(tree).flatMap(listPathsFromRoot)) {
       if (!createdPaths.has(path))
-        await zk.create(path, scene[path]?.data ?? new Uint8Array(), {
-          mode: scene[path]?.session ? CreateMode.EPHEMERAL : CreateMode.PERSISTENT,
+        await zk.create(path, tree[path]?.data ?? new Uint8Array(), {
+          mode: tree[path]?.session ? CreateMode.EPHEMERAL : CreateMode.PERSISTENT,
         });
       createdPaths.add(path);
     }
   }
-  await leaveDeadHolder(server);
+  await createDisconnectedLockHolder(server);
   const zxid = async (): Promise<string> => /Zxid: (\w+)/.exec(await server.fourLetterWord('srvr'))![1]!;
   const before = await zxid();
-  for (const path of Object.keys(DELETED)) await clients[0]!.delete(path, -1);
+  for (const path of Object.keys(ZNODES_TO_DELETE)) await clients[0]!.delete(path, -1);
   return { clients, before, after: await zxid() };
 }
 
-async function leaveDeadHolder({ host, clientPort }: ServerHandle): Promise<void> {
+async function createDisconnectedLockHolder({ host, clientPort }: ServerHandle): Promise<void> {
   const raw = await connectRaw(host, clientPort);
   await raw.connectSession({ timeoutMs: MANUAL_SESSION_TIMEOUT_MS });
   const acl = jute.vector([jute.acl(31, 'world', 'anyone')]);

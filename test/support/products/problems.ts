@@ -3,7 +3,7 @@ import type { LensReport } from '../../../src/features/lenses/contract.ts';
 /**
  * Returns the sorted codes of a report's warnings and errors. A product that was not recognized counts as a problem.
  */
-export function listProblems(report: LensReport | null): string[] {
+export function listLensProblemCodes(report: LensReport | null): string[] {
   if (report === null) return ['notRecognised'];
   return report.findings
     .filter(({ tone }) => tone !== 'note')

@@ -46,10 +46,10 @@ export const createSequentialZnodes = (prefix: string, count: number): TreeFixtu
   );
 
 /** The first line of a file in test/vectors/products. */
-export interface RecordingHeader<Says> {
+export interface ProductRecordingHeader<ToolOutput> {
   readonly atMs: number;
   /** The output of the product's own tools at the time of the recording. */
-  readonly says: Says;
+  readonly says: ToolOutput;
   /** The product's name and version. */
   readonly product?: string;
   /**
@@ -72,7 +72,7 @@ export type RecordedZnode = [
   version?: number,
 ];
 
-export const RECORDINGS_FOLDER = 'test/vectors/products';
+export const PRODUCT_RECORDINGS_FOLDER = 'test/vectors/products';
 
 /** Converts recorded znodes to a fixture, and shifts their times so that `atMs` becomes FIXTURE_NOW_MS. */
 export function toTreeFixture(znodes: readonly RecordedZnode[], atMs: number): TreeFixture {
@@ -91,16 +91,16 @@ export function toTreeFixture(znodes: readonly RecordedZnode[], atMs: number): T
 }
 
 /** Loads the znodes that a real product wrote, as recorded by `npm run test:products`. */
-export function loadRecording<Says = readonly Record<string, string | number>[]>(
+export function loadProductRecording<ToolOutput = readonly Record<string, string | number>[]>(
   name: string,
-): RecordingHeader<Says> & { readonly scene: TreeFixture } {
-  const [head = '', ...lines] = readFileSync(`${RECORDINGS_FOLDER}/${name}.jsonl`, 'utf8').trimEnd().split('\n');
-  const header = JSON.parse(head) as RecordingHeader<Says>;
+): ProductRecordingHeader<ToolOutput> & { readonly scene: TreeFixture } {
+  const [head = '', ...lines] = readFileSync(`${PRODUCT_RECORDINGS_FOLDER}/${name}.jsonl`, 'utf8').trimEnd().split('\n');
+  const header = JSON.parse(head) as ProductRecordingHeader<ToolOutput>;
   const znodes = lines.map((line) => JSON.parse(line) as RecordedZnode);
   return { ...header, scene: toTreeFixture(znodes, header.atMs) };
 }
 
-export interface FixtureSourceOptions extends Partial<
+export interface FixtureLensSourceOptions extends Partial<
   Pick<LensSource, 'hasEphemerals' | 'isPartial' | 'atMs' | 'signal'>
 > {
   readonly denied?: (path: string) => boolean;
@@ -109,7 +109,7 @@ export interface FixtureSourceOptions extends Partial<
 
 export function createFixtureLensSource(
   tree: TreeFixture,
-  { denied, owners = new Map(), ...rest }: FixtureSourceOptions = {},
+  { denied, owners = new Map(), ...rest }: FixtureLensSourceOptions = {},
 ): LensSource {
   const children = new Map<string, string[]>();
   for (const path of new Set(['/', ...Object.keys(tree).flatMap(listPathsFromRoot)])) {

@@ -7,13 +7,13 @@ import {
   ephemeralZnode,
   createSequentialZnodes,
   persistentZnode,
-  loadRecording,
+  loadProductRecording,
   prefixPaths,
   omitSubtrees,
   type TreeFixture,
 } from './tree-fixture.ts';
 
-export const kafkaBrokerRegistration = (id: number) => ({
+export const createKafkaBrokerRegistration = (id: number) => ({
   listener_security_protocol_map: { SSL: 'SSL' },
   endpoints: [`SSL://10.0.4.1${id}:9093`],
   jmx_port: -1,
@@ -27,7 +27,7 @@ export const kafkaBrokerRegistration = (id: number) => ({
 export function createKafkaTopicTree(
   name: string,
   partitions: readonly (readonly [replicas: number[], leader: number, isr: number[]])[],
-  more = {},
+  overrides = {},
 ): TreeFixture {
   return prefixPaths(`/kafka/brokers/topics/${name}`, {
     '': persistentZnode({
@@ -35,7 +35,7 @@ export function createKafkaTopicTree(
       partitions: { ...partitions.map(([replicas]) => replicas) },
       adding_replicas: {},
       removing_replicas: {},
-      ...more,
+      ...overrides,
     }),
     ...Object.fromEntries(
       partitions.map(([, leader, isr], at) => [
@@ -54,9 +54,9 @@ const kafka: TreeFixture = {
     '/admin/delete_topics': persistentZnode(),
     '/isr_change_notification': persistentZnode(),
     '/brokers/seqid': persistentZnode(),
-    '/brokers/ids/1': ephemeralZnode(kafkaBrokerRegistration(1)),
-    '/brokers/ids/2': ephemeralZnode(kafkaBrokerRegistration(2), 2n),
-    '/brokers/ids/3': ephemeralZnode(kafkaBrokerRegistration(3), 3n),
+    '/brokers/ids/1': ephemeralZnode(createKafkaBrokerRegistration(1)),
+    '/brokers/ids/2': ephemeralZnode(createKafkaBrokerRegistration(2), 2n),
+    '/brokers/ids/3': ephemeralZnode(createKafkaBrokerRegistration(3), 3n),
     '/config/topics/orders': persistentZnode({
       version: 1,
       config: { 'min.insync.replicas': '2', 'retention.ms': '604800000' },
@@ -184,7 +184,7 @@ const createElectionTree = (path: string, lock: Uint8Array, crumb = lock): TreeF
 
 export const YARN_APP_ROOT = '/rmstore/ZKRMStateRoot/RMAppRoot';
 const yarn: TreeFixture = {
-  ...loadRecording('yarn-healthy').scene,
+  ...loadProductRecording('yarn-healthy').scene,
   [`${YARN_APP_ROOT}/application_1799000000000_0001`]: persistentZnode(encodeProtobufMessage('not-for-all-eyes')),
 };
 
@@ -200,23 +200,23 @@ export const createEnsembleConfigTree = (...lines: string[]): TreeFixture => ({
   ),
 });
 
-export const HEALTHY_TREES = {
+export const HEALTHY_PRODUCT_TREES = {
   kafka,
-  clickhouse: loadRecording('clickhouse-healthy').scene,
+  clickhouse: loadProductRecording('clickhouse-healthy').scene,
   dubbo,
   solr,
-  hdfs: loadRecording('hdfs-healthy').scene,
+  hdfs: loadProductRecording('hdfs-healthy').scene,
   yarn,
-  hbase: loadRecording('hbase-healthy').scene,
-  patroni: loadRecording('patroni-healthy').scene,
-  helix: loadRecording('helix-healthy').scene,
+  hbase: loadProductRecording('hbase-healthy').scene,
+  patroni: loadProductRecording('patroni-healthy').scene,
+  helix: loadProductRecording('helix-healthy').scene,
   zookeeper: {
     ...createEnsembleConfigTree('zk1 participant', 'zk2 participant', 'zk3 participant'),
     '/app': persistentZnode(),
     ...createQuotaTree('/app', 'count=100,bytes=-1', 'count=1,bytes=0'),
   },
 } satisfies Record<string, TreeFixture>;
-export type LensId = keyof typeof HEALTHY_TREES;
+export type LensId = keyof typeof HEALTHY_PRODUCT_TREES;
 
 export const PRODUCT_ROOTS: Record<LensId, string> = {
   kafka: '/kafka',
@@ -231,7 +231,7 @@ export const PRODUCT_ROOTS: Record<LensId, string> = {
   zookeeper: '/zookeeper',
 };
 
-export const BROKEN_TREES: Record<LensId, TreeFixture> = {
+export const BROKEN_PRODUCT_TREES: Record<LensId, TreeFixture> = {
   kafka: {
     ...omitSubtrees(kafka, '/kafka/brokers/ids/2'),
     ...createKafkaTopicTree('orders', [
@@ -246,7 +246,7 @@ export const BROKEN_TREES: Record<LensId, TreeFixture> = {
       Array.from({ length: 12 }, (_, at) => (at % 2 === 0 ? [[1, 3], 1, [1, 3]] : [[3, 1], 3, [3, 1]])),
     ),
   },
-  clickhouse: omitSubtrees(loadRecording('clickhouse-broken').scene, '/clickhouse/tables/01/drafts/metadata'),
+  clickhouse: omitSubtrees(loadProductRecording('clickhouse-broken').scene, '/clickhouse/tables/01/drafts/metadata'),
   dubbo: {
     ...dubbo,
     [buildDubboUrlPath(
@@ -276,9 +276,9 @@ export const BROKEN_TREES: Record<LensId, TreeFixture> = {
     ...omitSubtrees(yarn, '/yarn-leader-election/batch/ActiveStandbyElectorLock'),
     [`${YARN_APP_ROOT}/application_1799000000000_0002`]: persistentZnode('x'.repeat(950_000)),
   },
-  hbase: loadRecording('hbase-meta-server-down').scene,
-  patroni: loadRecording('patroni-behind').scene,
-  helix: loadRecording('helix-broken').scene,
+  hbase: loadProductRecording('hbase-meta-server-down').scene,
+  patroni: loadProductRecording('patroni-behind').scene,
+  helix: loadProductRecording('helix-broken').scene,
   zookeeper: {
     ...createEnsembleConfigTree('0.0.0.0 participant', 'zk2 participant', 'zk3 observer'),
     ...createSequentialZnodes('/app/job-', 5),
@@ -288,7 +288,7 @@ export const BROKEN_TREES: Record<LensId, TreeFixture> = {
 };
 
 /** Subtrees that use the znode names of a product but do not belong to that product. */
-export const LOOKALIKE_TREE: TreeFixture = {
+export const PRODUCT_LOOKALIKE_TREE: TreeFixture = {
   ...prefixPaths('/kafka', {
     '/brokers/ids/smith': persistentZnode('an insurance broker'),
     '/brokers/topics/cars': persistentZnode(),

@@ -11,51 +11,51 @@ import { ALL_CONSOLE_COMMANDS } from '../../../src/features/console/service/comm
  * Lists the CLI's commands and options. Hidden options and aliases are included, because a renamed flag remains as a
  * hidden alias.
  */
-export function listCliFacts(): string[] {
+export function listCliInterfaceEntries(): string[] {
   const parse = vi.spyOn(Command.prototype, 'parse');
   try {
     parseCliArguments(['--version'], '0');
-    return listCommandFacts(parse.mock.contexts[0] as Command, 'zooscope');
+    return listCommandEntries(parse.mock.contexts[0] as Command, 'zooscope');
   } finally {
     parse.mockRestore();
   }
 }
 
-function listCommandFacts(command: Command, prefix: string): string[] {
-  const facts = [prefix];
+function listCommandEntries(command: Command, prefix: string): string[] {
+  const entries = [prefix];
   command.registeredArguments.forEach((argument, index) => {
-    facts.push(`${prefix} argument ${index + 1}`);
-    if (!argument.required) facts.push(`${prefix} argument ${index + 1} is optional`);
+    entries.push(`${prefix} argument ${index + 1}`);
+    if (!argument.required) entries.push(`${prefix} argument ${index + 1} is optional`);
   });
   for (const option of command.options) {
     const value = option.required ? ' <value>' : option.optional ? ' [value]' : '';
     for (const flag of [option.short, option.long].filter((name) => name !== undefined)) {
-      facts.push(`${prefix} ${flag}${value}`);
-      facts.push(...(option.argChoices ?? []).map((choice) => `${prefix} ${flag} ${choice}`));
+      entries.push(`${prefix} ${flag}${value}`);
+      entries.push(...(option.argChoices ?? []).map((choice) => `${prefix} ${flag} ${choice}`));
     }
   }
   for (const subcommand of command.commands) {
     for (const name of [subcommand.name(), ...subcommand.aliases()]) {
-      facts.push(...listCommandFacts(subcommand, `${prefix} ${name}`));
+      entries.push(...listCommandEntries(subcommand, `${prefix} ${name}`));
     }
   }
-  return facts;
+  return entries;
 }
 
-export function listConsoleFacts(): string[] {
+export function listConsoleInterfaceEntries(): string[] {
   return ALL_CONSOLE_COMMANDS.flatMap(({ name, command }) => {
     const { flags, slots } = parseUsage(command);
-    const facts = [
+    const entries = [
       ...[...flags].map(([flag, takesValue]) => (takesValue ? `${flag} <value>` : flag)),
       ...slots.map((_slot, index) => `argument ${index + 1}`),
       ...slots.flatMap(({ required }, index) => (required ? [] : [`argument ${index + 1} is optional`])),
     ];
     const aliases = (command.aliases ?? []).map((alias) => `${alias} is an alias`);
-    return [name, ...aliases, ...facts.map((fact) => `${name} ${fact}`)];
+    return [name, ...aliases, ...entries.map((entry) => `${name} ${entry}`)];
   });
 }
 
-export function listLibraryFacts(): string[] {
+export function listLibraryExportEntries(): string[] {
   return Object.entries(library).flatMap(([name, value]) => {
     if (typeof value === 'function') return [`${name}()`];
     return Object.entries(value).map(([member, each]) => {

@@ -12,25 +12,25 @@ const DIRECTORY = join(import.meta.dirname, '../../vectors/interface/30fd990d');
  * Returns the entries of the released interface that are missing from `entries`. test/vectors/README.md explains how to
  * record the interface.
  */
-export function findMissingFacts(name: string, facts: readonly string[]): string[] {
+export function findMissingReleasedEntries(name: string, entries: readonly string[]): string[] {
   const file = join(DIRECTORY, `${name}.txt`);
-  const current = new Set(facts);
+  const current = new Set(entries);
   if (process.env['ZOOSCOPE_RECORD_INTERFACE'] === '1') {
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, `${[...current].join('\n')}\n`);
   }
   const released = readFileSync(file, 'utf8').trimEnd().split('\n');
-  return released.filter((fact) => !current.has(fact));
+  return released.filter((entry) => !current.has(entry));
 }
 
 /**
  * Describes the shape of a JSON value. It lists the path of every key, and the type of every value that is not null.
  */
-export function listJsonFacts(value: unknown, path = '$'): string[] {
+export function listJsonShapeEntries(value: unknown, path = '$'): string[] {
   if (value === null) return [path];
   if (Array.isArray(value)) {
-    return [path, `${path}: array`, ...value.flatMap((item) => listJsonFacts(item, `${path}[]`))];
+    return [path, `${path}: array`, ...value.flatMap((item) => listJsonShapeEntries(item, `${path}[]`))];
   }
   if (typeof value !== 'object') return [path, `${path}: ${typeof value}`];
-  return [path, ...Object.entries(value).flatMap(([key, item]) => listJsonFacts(item, `${path}.${key}`))];
+  return [path, ...Object.entries(value).flatMap(([key, item]) => listJsonShapeEntries(item, `${path}.${key}`))];
 }

@@ -6,7 +6,7 @@ import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, utimesSync, 
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { guardProcess, removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
+import { killChildOnExit, removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
 
 const REPOSITORY = fileURLToPath(new URL('../../../', import.meta.url));
 const LAUNCHER_FILES = ['bin/zooscope.js', 'scripts/build-where-stale.mjs'];
@@ -103,7 +103,7 @@ test('concurrent launches build only once', async () => {
       env: { ...process.env, BUILD_MS: '300' },
       stdio: 'ignore',
     });
-    guardProcess(child);
+    killChildOnExit(child);
     return once(child, 'exit');
   });
   expect((await Promise.all(children)).map(([code]) => code as unknown)).toStrictEqual([5, 5, 5]);

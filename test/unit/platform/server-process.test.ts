@@ -9,7 +9,7 @@ import {
   startServerProcess,
   type ServerProcessExit,
 } from '../../../src/platform/processes/server-process.ts';
-import { guardProcess, removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
+import { killChildOnExit, removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
 
 let folder: string;
 
@@ -106,7 +106,7 @@ describe('a child process never outlives its parent', () => {
       const vite = await createServer({ configFile: false, logLevel: 'silent', server: { middlewareMode: true, ws: false, watch: null }, optimizeDeps: { noDiscovery: true } });
       await vite.ssrLoadModule(${JSON.stringify(parent)});`;
     const child = spawn(process.execPath, ['--input-type=module', '-e', run], { stdio: ['ignore', 'ignore', 'pipe'] });
-    guardProcess(child);
+    killChildOnExit(child);
     let stderr = '';
     child.stderr.on('data', (chunk: Buffer) => {
       stderr += String(chunk);

@@ -10,10 +10,10 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { toHex } from '../../../src/core/base/bytes.ts';
 import { resolveAppDataDirectory } from '../../../src/platform/files/data-directory.ts';
 import { requestLockHolderStop, acquireInstanceLock } from '../../../src/platform/files/instance-lock.ts';
-import { nodeHash } from '../../../src/platform/runtime/node-hash.ts';
+import { nodeSha1Hasher } from '../../../src/platform/runtime/node-hash.ts';
 import { createNodeResolver } from '../../../src/platform/network/node-resolver.ts';
 import { createMemorySecretStore } from '../../../src/platform/secrets/memory-secrets.ts';
-import { guardProcess, removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
+import { killChildOnExit, removeTemporaryDirectory, createTemporaryDirectory } from '../../support/process-guard.ts';
 
 describe('the data directory', () => {
   const directoryOn = (platform: string, env: Record<string, string> = {}): string =>
@@ -81,7 +81,7 @@ describe('the lock on a data directory', () => {
     const holder = spawn(process.execPath, ['-e', script, join(folder, 'instance.sock')], {
       stdio: ['ignore', 'pipe', 'inherit'],
     });
-    guardProcess(holder);
+    killChildOnExit(holder);
     await once(holder.stdout, 'data');
     expect(await acquireInstanceLock(folder)).toBeNull();
     holder.kill('SIGKILL');
@@ -125,7 +125,7 @@ describe('the resolver', () => {
 });
 
 test('sha1 returns the 20-byte digest as a plain Uint8Array', async () => {
-  const digest = await nodeHash.sha1(new TextEncoder().encode('abc'));
+  const digest = await nodeSha1Hasher.sha1(new TextEncoder().encode('abc'));
   expect(toHex(digest)).toBe('a9993e364706816aba3e25717850c26c9cd0d89d');
   expect(Object.getPrototypeOf(digest)).toBe(Uint8Array.prototype);
 });

@@ -9,7 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import { afterEach, expect, test } from 'vitest';
 import { createSeededRandom } from '../../../src/core/base/random.ts';
-import type { RouteStep } from '../../../src/core/client/transport.ts';
+import type { ConnectProgressStep } from '../../../src/core/client/transport.ts';
 import { createNodeTcpTransport } from '../../../src/platform/network/node-transport.ts';
 
 const cleanups: (() => unknown)[] = [];
@@ -69,7 +69,7 @@ function createDialer(names: Map<string, LookupAddress[]>, port: number): () => 
       const connection = transport.connect(
         { host: 'zk.example', port },
         {
-          onStep: (step: RouteStep) => {
+          onStep: (step: ConnectProgressStep) => {
             if (step.layer === 'socket') ({ address } = step);
           },
           onOpen: () => {

@@ -76,7 +76,7 @@ export function createAccessOptions(hasTwoEnsembles: boolean): Option[] {
     new Option(flags, description).helpGroup('How the ensemble is reached:'),
   );
   if (!hasTwoEnsembles) return all;
-  const own = ['from', 'to'].flatMap((side) =>
+  const sideOptions = ['from', 'to'].flatMap((side) =>
     OPTION_DEFINITIONS.map(([flags, description]) =>
       new Option(
         flags.replace(/^--[\w-]+/, (name) => `${name}-${side}`),
@@ -84,7 +84,7 @@ export function createAccessOptions(hasTwoEnsembles: boolean): Option[] {
       ).hideHelp(),
     ),
   );
-  return [...all, ...own];
+  return [...all, ...sideOptions];
 }
 
 /**
@@ -102,18 +102,18 @@ export const hasConnectionOption = (argv: readonly string[]): boolean =>
  */
 export function parseAccessOptions(options: RawAccessOptions, suffix: AccessOptionSuffix): AccessArguments | null {
   const shared = pickSideOptions(options, '');
-  const own = suffix === '' ? {} : pickSideOptions(options, suffix);
-  const replaces = own.connection !== undefined || (shared.connection !== undefined && Object.keys(own).length > 0);
-  const merged: SideOptions = replaces ? own : { ...shared, ...own };
-  const { connection, tls, ca, cert, key, sasl, ssh } = merged;
+  const sideOptions = suffix === '' ? {} : pickSideOptions(options, suffix);
+  const replaces = sideOptions.connection !== undefined || (shared.connection !== undefined && Object.keys(sideOptions).length > 0);
+  const mergedOptions: SideOptions = replaces ? sideOptions : { ...shared, ...sideOptions };
+  const { connection, tls, ca, cert, key, sasl, ssh } = mergedOptions;
   if (typeof connection === 'string') {
-    if (Object.keys(merged).length > 1)
+    if (Object.keys(mergedOptions).length > 1)
       throw new InvalidArgumentError(
         '--connection stands in place of --tls, --ca, --cert, --key, --sasl and --ssh, and of the options for Kerberos and Kubernetes.',
       );
     return { connection };
   }
-  if (Object.keys(merged).length === 0) return null;
+  if (Object.keys(mergedOptions).length === 0) return null;
   if (key !== undefined && cert === undefined)
     throw new InvalidArgumentError('--key goes with --cert, which names the certificate.');
   if (typeof sasl === 'string') checkSaslUser(sasl);
@@ -126,8 +126,8 @@ export function parseAccessOptions(options: RawAccessOptions, suffix: AccessOpti
     key: toAbsolutePathOrNull(key),
     sasl: toStringOrNull(sasl),
     ssh: toStringOrNull(ssh),
-    ...parseKerberosOptions(merged),
-    ...parseKubernetesOptions(merged),
+    ...parseKerberosOptions(mergedOptions),
+    ...parseKubernetesOptions(mergedOptions),
   };
 }
 
@@ -141,21 +141,21 @@ const toAbsolutePathOrNull = (value: string | true | undefined): string | null =
  *
  * @throws InvalidArgumentError if a value is empty or contains a control character.
  */
-function isAnyGiven(merged: SideOptions, names: readonly OptionName[]): boolean {
-  const invalid = names.find((name) => /^$|\p{Cc}/u.test(String(merged[name])));
+function isAnyGiven(mergedOptions: SideOptions, names: readonly OptionName[]): boolean {
+  const invalid = names.find((name) => /^$|\p{Cc}/u.test(String(mergedOptions[name])));
   if (invalid !== undefined)
     throw new InvalidArgumentError(
       `--${invalid.replace(/[A-Z]/g, '-$&').toLowerCase()} is empty, or holds a control character.`,
     );
-  return names.some((name) => merged[name] !== undefined);
+  return names.some((name) => mergedOptions[name] !== undefined);
 }
 
 /** @throws InvalidArgumentError if a Kerberos option is invalid or is combined with --sasl. */
-function parseKerberosOptions(merged: SideOptions): Pick<AccessSettings, 'kerberos'> {
-  if (!isAnyGiven(merged, KERBEROS_OPTION_NAMES)) return {};
-  if (merged.sasl !== undefined)
+function parseKerberosOptions(mergedOptions: SideOptions): Pick<AccessSettings, 'kerberos'> {
+  if (!isAnyGiven(mergedOptions, KERBEROS_OPTION_NAMES)) return {};
+  if (mergedOptions.sasl !== undefined)
     throw new InvalidArgumentError('A session logs in by --sasl or by Kerberos, not by both.');
-  const serverPrincipal = toStringOrNull(merged.serverPrincipal);
+  const serverPrincipal = toStringOrNull(mergedOptions.serverPrincipal);
   if (serverPrincipal !== null && !SERVER_PRINCIPAL_PATTERN.test(serverPrincipal)) {
     throw new InvalidArgumentError(
       '--server-principal must be SERVICE[/HOST][@REALM], as in zookeeper/_HOST@EXAMPLE.COM.',
@@ -163,27 +163,27 @@ function parseKerberosOptions(merged: SideOptions): Pick<AccessSettings, 'kerber
   }
   return {
     kerberos: {
-      principal: toStringOrNull(merged.principal),
-      keytab: toAbsolutePathOrNull(merged.keytab),
+      principal: toStringOrNull(mergedOptions.principal),
+      keytab: toAbsolutePathOrNull(mergedOptions.keytab),
       serverPrincipal,
-      configFile: toAbsolutePathOrNull(merged.krb5Conf),
+      configFile: toAbsolutePathOrNull(mergedOptions.krb5Conf),
     },
   };
 }
 
 /** @throws InvalidArgumentError if a Kubernetes option is invalid or is combined with --ssh. */
-function parseKubernetesOptions(merged: SideOptions): Pick<AccessSettings, 'kubernetes'> {
-  if (!isAnyGiven(merged, KUBERNETES_OPTION_NAMES)) return {};
-  if (merged.ssh !== undefined)
+function parseKubernetesOptions(mergedOptions: SideOptions): Pick<AccessSettings, 'kubernetes'> {
+  if (!isAnyGiven(mergedOptions, KUBERNETES_OPTION_NAMES)) return {};
+  if (mergedOptions.ssh !== undefined)
     throw new InvalidArgumentError('The way goes through --ssh or through Kubernetes, not through both.');
-  const namespace = toStringOrNull(merged.kubeNamespace);
+  const namespace = toStringOrNull(mergedOptions.kubeNamespace);
   if (namespace !== null && !DNS_LABEL_PATTERN.test(namespace))
     throw new InvalidArgumentError('--kube-namespace has small letters, digits and hyphens only.');
   return {
     kubernetes: {
-      context: toStringOrNull(merged.kubeContext),
+      context: toStringOrNull(mergedOptions.kubeContext),
       namespace,
-      kubeconfig: toAbsolutePathOrNull(merged.kubeconfig),
+      kubeconfig: toAbsolutePathOrNull(mergedOptions.kubeconfig),
     },
   };
 }

@@ -34,7 +34,7 @@ export interface PasswordProvider {
    *
    * @throws UsageError SecretsMissing if there is no terminal or the answer is empty.
    */
-  ask(name: AccessSecretName | null, what: string): Promise<string>;
+  prompt(name: AccessSecretName | null, what: string): Promise<string>;
 }
 
 /** Returns the name of the environment variable that holds a password. */
@@ -98,7 +98,7 @@ export function createPasswordProviders(
       }
       return null;
     },
-    async ask(name, what) {
+    async prompt(name, what) {
       const answer = answers.get(what) ?? (terminal.isTty ? ((await terminal.askHidden(`${what}: `)) ?? '') : '');
       if (answer === '') throw createMissingPasswordsError([{ name, what }]);
       answers.set(what, answer);
@@ -123,7 +123,7 @@ export function readPasswordsFromEnv(env: EnvironmentVariables): AccessSecrets {
 }
 
 const noAnswer = (): Promise<null> => Promise.resolve(null);
-const NON_INTERACTIVE_TERMINAL: Terminal = { isTty: false, ask: noAnswer, askHidden: noAnswer, print: () => undefined };
+const NON_INTERACTIVE_TERMINAL: Terminal = { isTty: false, prompt: noAnswer, askHidden: noAnswer, print: () => undefined };
 
 /** Matches the names of environment variables that can contain passwords. */
 const PASSWORD_VARIABLE_PATTERN = /^ZOOSCOPE_(?:AUTH|(?:CA|CERT|KEY|SASL|SSH)_PASSWORD)(?:_FROM|_TO)?$/;

@@ -19,7 +19,7 @@ export interface ProductionCheckTarget {
   readonly profile?: ConnectionProfile | null | undefined;
 }
 
-export interface ProductionCheck {
+export interface ProductionCheckResult {
   /** Whether another saved connection marks these servers as production. */
   readonly isProduction: boolean;
   /** Prints the warning, if there is one, on the first call only. */
@@ -34,7 +34,7 @@ export async function checkProductionTarget(
   dataDirectory: string,
   { connect, access = createDirectAccess(), profile }: ProductionCheckTarget,
   stderr: (text: string) => void,
-): Promise<ProductionCheck> {
+): Promise<ProductionCheckResult> {
   let match: ConnectionProfile | undefined;
   let warning: string | null = null;
   try {

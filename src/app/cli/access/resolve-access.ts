@@ -55,11 +55,11 @@ export interface ResolveAccessDeps {
 export async function resolveEnsembleAccess(
   args: AccessArguments,
   connect: string,
-  parts: ResolveAccessDeps,
+  deps: ResolveAccessDeps,
 ): Promise<ResolvedEnsembleAccess> {
-  if (args.connection !== null) return resolveSavedConnection(args.connection, parts);
+  if (args.connection !== null) return resolveSavedConnection(args.connection, deps);
   const access = await pinKubernetesContext(toAccessSettings(args));
-  const { passwords } = parts;
+  const { passwords } = deps;
   if (!passwords.canAsk) {
     const login =
       access.sasl === null || passwords.readFromEnv('sasl') !== null
@@ -109,12 +109,12 @@ export function toAccessSettings({
   };
 }
 
-async function resolveSavedConnection(name: string, parts: ResolveAccessDeps): Promise<ResolvedEnsembleAccess> {
-  const { store, secrets, passwords, hasAuth } = parts;
+async function resolveSavedConnection(name: string, deps: ResolveAccessDeps): Promise<ResolvedEnsembleAccess> {
+  const { store, secrets, passwords, hasAuth } = deps;
   const profile = getProfileByName(await readProfiles(store), name);
-  const needs = createRequiredSecretsService(secrets);
+  const requiredSecrets = createRequiredSecretsService(secrets);
   const answers: { id: string; secret: string | null }[] = [];
-  const missing = await needs.missing(profile);
+  const missing = await requiredSecrets.missing(profile);
   if (!passwords.canAsk && !(await isSecretStoreLocked(secrets, missing))) {
     const unresolved = missing.filter(({ kind }) =>
       kind === 'auth' ? !hasAuth : passwords.readFromEnv(kind) === null,
@@ -126,10 +126,10 @@ async function resolveSavedConnection(name: string, parts: ResolveAccessDeps): P
   }
   for (const need of missing) {
     const isSkipped = need.kind === 'auth' && hasAuth;
-    answers.push({ id: need.id, secret: isSkipped ? null : await obtainSecret(need, profile, parts) });
+    answers.push({ id: need.id, secret: isSkipped ? null : await obtainSecret(need, profile, deps) });
   }
-  await needs.provide(profile, answers, false);
-  const { credentials, accessSecrets } = await needs.secrets(profile);
+  await requiredSecrets.provide(profile, answers, false);
+  const { credentials, accessSecrets } = await requiredSecrets.secrets(profile);
   const auth = credentials
     .map(toAuthInfo)
     .map(({ scheme, auth: bytes }) => ({ scheme, credentials: decodeUtf8(bytes) }));
@@ -164,7 +164,7 @@ async function obtainSecret(
     );
   }
   const { name, what } = toMissingPassword(need, profile);
-  return passwords.ask(name, what);
+  return passwords.prompt(name, what);
 }
 
 /** Whether the missing secrets could be in a store that is still locked by its passphrase. */
@@ -185,8 +185,8 @@ const describeSaslPassword = (user: string): string => `the password of the SASL
  * Throws one error that lists all missing passwords, if there are several. Without a terminal, the user would otherwise
  * discover them one run at a time. A single missing password is reported later, when it is needed.
  */
-function rejectIfSeveralMissing(wanted: readonly MissingPassword[]): void {
-  if (wanted.length > 1) throw createMissingPasswordsError(wanted);
+function rejectIfSeveralMissing(missingPasswords: readonly MissingPassword[]): void {
+  if (missingPasswords.length > 1) throw createMissingPasswordsError(missingPasswords);
 }
 
 /**
@@ -204,7 +204,7 @@ async function findMissingFilePasswords(
   const handledFiles = new Set(
     named.filter(({ name }) => saved.includes(name) || passwords.readFromEnv(name) !== null).map(({ file }) => file),
   );
-  const wanted: MissingPassword[] = [];
+  const missingPasswords: MissingPassword[] = [];
   for (const { name, file } of named) {
     if (handledFiles.has(file)) continue;
     handledFiles.add(file);
@@ -214,9 +214,9 @@ async function findMissingFilePasswords(
         () => false,
         (error: unknown) => error instanceof Unreadable && error.password,
       );
-    if (locked) wanted.push({ name, what: `the password of ${file}` });
+    if (locked) missingPasswords.push({ name, what: `the password of ${file}` });
   }
-  return wanted;
+  return missingPasswords;
 }
 
 const SECRET_LABELS = {
@@ -239,7 +239,7 @@ async function completeSecrets(
   };
   if (sasl !== null) {
     fill('sasl');
-    secrets.sasl ??= await passwords.ask('sasl', describeSaslPassword(sasl.user));
+    secrets.sasl ??= await passwords.prompt('sasl', describeSaslPassword(sasl.user));
   }
   if (ssh !== null) fill('ssh');
   if (tls === null) return secrets;
@@ -260,7 +260,7 @@ async function completeSecrets(
         'TlsFilePassword',
         `${lockedError.message} (it came from ${known[lockedError.file] === undefined ? getPasswordVariableName(lockedError.file) : 'the saved connection'})`,
       );
-    secrets[lockedError.file] = await passwords.ask(lockedError.file, `the password of ${tls[lockedError.file] ?? ''}`);
+    secrets[lockedError.file] = await passwords.prompt(lockedError.file, `the password of ${tls[lockedError.file] ?? ''}`);
   }
   return secrets;
 }

@@ -9,7 +9,7 @@ import type {
   ConnectionEvents,
   ServerAddress,
   Transport,
-  RouteFailure,
+  ConnectAttemptFailure,
 } from '../../../core/client/transport.ts';
 import type { FailureCode } from '../../../core/model/failure-codes.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
@@ -43,7 +43,7 @@ const ADVICE_BY_FAILURE_CODE: Readonly<Partial<Record<FailureCode, string>>> = {
  * names the option that helps. Returns null for a transient failure.
  */
 function describePermanentFailure(
-  failure: RouteFailure,
+  failure: ConnectAttemptFailure,
   reason: string,
   server: ServerAddress,
   usesOptions: boolean,

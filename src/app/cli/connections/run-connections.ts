@@ -23,11 +23,11 @@ import { formatTeamConnectionFile } from '../../service/profiles/files/team-file
 import { createProfilesService, readProfiles, type ProfilesService } from '../../service/profiles/profiles-service.ts';
 import { openAppSecrets } from '../../node/app-secrets.ts';
 import { withPassphrasePrompt } from '../access/passphrase-prompt.ts';
-import { jsonLine } from '../json.ts';
+import { toJsonOutputLine } from '../json.ts';
 import type { Terminal } from '../terminal.ts';
 import { checkPipedInput } from '../windows-pipes.ts';
 import { writeOutputFile } from '../write-output-file.ts';
-import { table } from '../table.ts';
+import { formatTextTable } from '../table.ts';
 import type { ConnectionsCommand, ExportConnectionsTask, ImportConnectionsTask } from './command.ts';
 
 export interface RunConnectionsOptions {
@@ -83,14 +83,14 @@ export async function runConnectionsCommand(options: RunConnectionsOptions): Pro
     stdout(
       task.json
         ? saved.map(toJsonLine).join('')
-        : table(['NAME', 'SERVERS', 'ENVIRONMENT', 'ACCESS'], saved.map(toTableCells)),
+        : formatTextTable(['NAME', 'SERVERS', 'ENVIRONMENT', 'ACCESS'], saved.map(toTableCells)),
     );
   return 0;
 }
 
 function toJsonLine(profile: ConnectionProfile): string {
   const { name, group, connectString, environment, readOnly } = profile;
-  return jsonLine({ name, group, connectString, environment, readOnly, access: summarizeConnectionAccess(profile) });
+  return toJsonOutputLine({ name, group, connectString, environment, readOnly, access: summarizeConnectionAccess(profile) });
 }
 
 function toTableCells(draft: ProfileDraft): string[] {

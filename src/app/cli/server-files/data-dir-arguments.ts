@@ -8,7 +8,7 @@ import { isAbsolute, join } from 'node:path';
 import { InvalidArgumentError, Option } from 'commander';
 import { parseTimeInput } from '../../../core/filter/parse-time.ts';
 import { parseHexId } from '../../../core/model/zxid.ts';
-import { isServerDataOrArchiveFile } from '../../../platform/files/file-content.ts';
+import { isSnapshotLogOrArchiveFile } from '../../../platform/files/file-content.ts';
 import { getUtcOffsetMinutes } from '../../../platform/runtime/local-time.ts';
 
 export type PointInTimeArgument = { readonly zxid: bigint } | { readonly atMs: number };
@@ -22,7 +22,7 @@ const SERVER_FILE_PATTERN =
  * not treated as a path just because a directory with that name exists.
  */
 export function looksLikeDataDirPath(argument: string): boolean {
-  if (EXPLICIT_PATH_PATTERN.test(argument) || (/[./]/.test(argument) && isServerDataOrArchiveFile(argument)))
+  if (EXPLICIT_PATH_PATTERN.test(argument) || (/[./]/.test(argument) && isSnapshotLogOrArchiveFile(argument)))
     return true;
   if (isAbsolute(argument)) return SERVER_FILE_PATTERN.test(argument) || (argument !== '/' && isFolder(argument));
   return SERVER_FILE_PATTERN.test(argument)

@@ -1,12 +1,12 @@
 /** Selects the `mntr` metrics that are kept in a server's status. */
 
-export const ERROR_METRICS = ['digest_mismatches_count', 'unrecoverable_error_count', 'snapshot_error_count'];
-export const SIZE_METRICS = ['proposal_size', 'client_response_size'];
-export const LATENCY_METRICS = ['readlatency', 'updatelatency'];
-const WANTED = [
-  ...ERROR_METRICS,
-  ...SIZE_METRICS.flatMap((name) => [`last_${name}`, `max_${name}`]),
-  ...[...LATENCY_METRICS, 'fsynctime', 'snapshottime', 'leader_unavailable_time'].flatMap((name) => [
+export const MNTR_ERROR_METRIC_NAMES = ['digest_mismatches_count', 'unrecoverable_error_count', 'snapshot_error_count'];
+export const MNTR_SIZE_METRIC_NAMES = ['proposal_size', 'client_response_size'];
+export const MNTR_LATENCY_METRIC_NAMES = ['readlatency', 'updatelatency'];
+const HEALTH_METRIC_NAMES = [
+  ...MNTR_ERROR_METRIC_NAMES,
+  ...MNTR_SIZE_METRIC_NAMES.flatMap((name) => [`last_${name}`, `max_${name}`]),
+  ...[...MNTR_LATENCY_METRIC_NAMES, 'fsynctime', 'snapshottime', 'leader_unavailable_time'].flatMap((name) => [
     `sum_${name}`,
     `cnt_${name}`,
   ]),
@@ -27,9 +27,9 @@ const toPrometheusName = (name: string): string => name.replace(/^sum_(.*)/, '$1
  *
  * @param read Returns a metric by its `mntr` name.
  */
-export function pickFigures(read: (name: string) => number | null): Record<string, number> {
+export function pickHealthMetrics(read: (name: string) => number | null): Record<string, number> {
   return Object.fromEntries(
-    WANTED.flatMap((name) => {
+    HEALTH_METRIC_NAMES.flatMap((name) => {
       const value = read(name) ?? read(toPrometheusName(name));
       return value === null || value < 0 ? [] : [[name, value]];
     }),

@@ -10,7 +10,7 @@ import { throwIfSystemPath } from '../../../core/transfer/path-guards.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { HandlersOf, EmitEvent } from '../context.ts';
 import { openLiveScanSource } from '../scan/scan-source.ts';
-import { createJobEndpointSource, type JobSessionDeps } from '../jobs/job-sessions.ts';
+import { createJobSessionProvider, type JobSessionDeps } from '../jobs/job-sessions.ts';
 import { getSessionIdentities, type IdentityDeps } from './identities.ts';
 import { groupZnodesByAcl } from './scan-acls.ts';
 
@@ -31,7 +31,7 @@ async function scanSubtree(
   const { clock } = deps.ports;
   const connection = deps.connections.get(connectionId);
   throwIfSystemPath(connection.client, path);
-  const endpoint = new TransferEndpoint(await createJobEndpointSource(deps, connection), clock, scan.signal);
+  const endpoint = new TransferEndpoint(await createJobSessionProvider(deps, connection), clock, scan.signal);
   let done = 0;
   const progress = createThrottle(clock, PROGRESS_INTERVAL_MS, () => {
     deps.emit('node.progress', { jobId, done, total: null });

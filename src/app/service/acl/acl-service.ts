@@ -12,7 +12,7 @@ import type { Stat } from '../../../core/model/stat.ts';
 import type { ReplyInfo } from '../../../core/client/api.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
-import { toReadInfo } from '../connections/read-info.ts';
+import { toReadOrigin } from '../connections/read-info.ts';
 import type { HandlersOf } from '../context.ts';
 import type { JournaledWriter } from '../history/write-recorder.ts';
 import { isWriteConflict } from '../nodes/read-write.ts';
@@ -56,7 +56,7 @@ async function toAclValue(
     // The server does not mask ids for a session with ADMIN permission, so an id that looks masked is real in that
     // case.
     masked: rights.admin !== true && hasMaskedDigest(acl),
-    read: toReadInfo(reply),
+    read: toReadOrigin(reply),
   };
 }
 

@@ -9,7 +9,7 @@ import {
 import { toCanonicalAclKey } from '../../../core/model/acl-change.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
-import { findExclusions } from '../../../core/model/path-exclusions.ts';
+import { findExcludedAncestors } from '../../../core/model/path-exclusions.ts';
 import { toAbsolutePath } from '../../../core/transfer/relative-path.ts';
 import { isSkippedEntry, type NodeStreamEntry } from '../../../core/transfer/source.ts';
 
@@ -73,7 +73,7 @@ export async function groupZnodesByAcl(
       }
       if (scanned === limits.nodes) return toResult('nodes');
       const path = toAbsolutePath(root, entry.path);
-      const matches = findExclusions(exclusions, path);
+      const matches = findExcludedAncestors(exclusions, path);
       if (matches.length > 0) {
         for (const match of matches) countByExclusion.set(match, (countByExclusion.get(match) ?? 0) + 1);
         excludedCount++;

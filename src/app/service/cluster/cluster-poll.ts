@@ -203,7 +203,7 @@ async function readMembers(connection: ClusterPollTarget, pollState: ClusterPoll
  * every request that the app sends.
  */
 export function withRequestLogging(
-  ask: ServerCommandSender,
+  sendCommand: ServerCommandSender,
   connection: OpenConnection,
   clock: Clock,
 ): ServerCommandSender {
@@ -219,7 +219,7 @@ export function withRequestLogging(
     };
     const startedMs = clock.monotonicMs();
     try {
-      const text = await ask(server, command, { ...options, transport: connection.transport });
+      const text = await sendCommand(server, command, { ...options, transport: connection.transport });
       connection.logRequest({
         ...base,
         bytesIn: text.length,

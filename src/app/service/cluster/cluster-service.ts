@@ -33,7 +33,7 @@ const FOLLOW_UP_POLL_MS = 2_000;
 type PollRate = 'often' | 'seldom';
 
 interface Subscription {
-  pace: PollRate;
+  rate: PollRate;
   stopListening: () => void;
 }
 
@@ -43,9 +43,9 @@ interface Subscription {
  */
 export interface ClusterMetricsConsumer {
   /** Returns the longest acceptable interval between two sets of metrics, in milliseconds. */
-  everyMs(): number;
+  getMaxIntervalMs(): number;
   /** Receives the result of a poll. The promise must never reject. */
-  take(status: ClusterStatus): Promise<void>;
+  onStatus(status: ClusterStatus): Promise<void>;
 }
 
 interface PolledConnection extends ClusterPollState {
@@ -53,7 +53,7 @@ interface PolledConnection extends ClusterPollState {
   /** The monotonic time at which the last poll with metrics ended. */
   lastMetricsAtMs: number;
   readonly callers: Map<Caller, Subscription>;
-  round: { readonly answer: Promise<ClusterStatus>; readonly figures: boolean } | null;
+  runningPoll: { readonly answer: Promise<ClusterStatus>; readonly figures: boolean } | null;
   timer: CancelTimer | null;
   /** Whether another poll was requested while the current one was running. */
   needsRepoll: boolean;
@@ -72,7 +72,7 @@ export interface ClusterService {
    */
   watch(connectionId: string, on: boolean, seldom: boolean, caller: Caller): void;
   /** Sends the connection's metrics to a consumer until the connection is closed. */
-  monitor(connectionId: string, reader: ClusterMetricsConsumer): void;
+  monitor(connectionId: string, consumer: ClusterMetricsConsumer): void;
   /**
    * Polls the servers of a profile's connections immediately, if they have subscribers. Call this when a server is
    * known to have changed.
@@ -131,8 +131,8 @@ class ClusterPoller implements ClusterService {
     const entry = this.#getOrCreateEntry(connectionId);
     const before = getPollRate(entry);
     const existing = entry.callers.get(caller);
-    const subscription: Subscription = existing ?? { pace: 'seldom', stopListening: () => undefined };
-    subscription.pace = seldom ? 'seldom' : 'often';
+    const subscription: Subscription = existing ?? { rate: 'seldom', stopListening: () => undefined };
+    subscription.rate = seldom ? 'seldom' : 'often';
     if (existing === undefined) {
       entry.callers.set(caller, subscription);
       subscription.stopListening = caller.onGone(() => this.#unwatch(connectionId, caller));
@@ -144,8 +144,8 @@ class ClusterPoller implements ClusterService {
     else if (before !== now) void this.#schedule(connectionId);
   }
 
-  monitor(connectionId: string, reader: ClusterMetricsConsumer): void {
-    this.#getOrCreateEntry(connectionId).reader = reader;
+  monitor(connectionId: string, consumer: ClusterMetricsConsumer): void {
+    this.#getOrCreateEntry(connectionId).reader = consumer;
     void this.#schedule(connectionId);
   }
 
@@ -180,7 +180,7 @@ class ClusterPoller implements ClusterService {
     const entry = this.#watched.get(connectionId);
     if (entry === undefined || !hasSubscribers(entry)) return;
     entry.needsRepoll = true;
-    if (entry.round !== null) return;
+    if (entry.runningPoll !== null) return;
     entry.timer?.();
     void this.#poll(connectionId);
   }
@@ -193,7 +193,7 @@ class ClusterPoller implements ClusterService {
       callers: new Map(),
       reader: null,
       lastMetricsAtMs: -Infinity,
-      round: null,
+      runningPoll: null,
       timer: null,
       needsRepoll: false,
       hasChanged: false,
@@ -209,9 +209,9 @@ class ClusterPoller implements ClusterService {
    */
   #joinOrStartPoll(connection: OpenConnection, withMetrics: boolean): Promise<ClusterStatus> {
     const entry = this.#getOrCreateEntry(connection.id);
-    const running = entry.round;
+    const running = entry.runningPoll;
     if (running !== null && (running.figures || !withMetrics)) return running.answer;
-    const ask = async (): Promise<ClusterStatus> => {
+    const runPoll = async (): Promise<ClusterStatus> => {
       const {
         ports: { clock },
         askServer,
@@ -226,14 +226,14 @@ class ClusterPoller implements ClusterService {
       if (withMetrics) entry.lastMetricsAtMs = clock.monotonicMs();
       // Reschedule afterwards, because the result may shorten the consumer's interval.
       if (withMetrics)
-        void entry.reader?.take(status).then(() => (entry.round === null ? this.#schedule(connection.id) : undefined));
+        void entry.reader?.onStatus(status).then(() => (entry.runningPoll === null ? this.#schedule(connection.id) : undefined));
       return status;
     };
-    const answer = (running === null ? ask() : running.answer.then(ask, ask)).finally(() => {
-      if (entry.round?.answer === answer) entry.round = null;
+    const result = (running === null ? runPoll() : running.answer.then(runPoll, runPoll)).finally(() => {
+      if (entry.runningPoll?.answer === result) entry.runningPoll = null;
     });
-    entry.round = { answer, figures: withMetrics };
-    return answer;
+    entry.runningPoll = { answer: result, figures: withMetrics };
+    return result;
   }
 
   async #poll(connectionId: string): Promise<void> {
@@ -292,7 +292,7 @@ class ClusterPoller implements ClusterService {
 /** Returns the fastest rate that any subscriber requested, or null if there are no subscribers. */
 function getPollRate({ callers }: PolledConnection): PollRate | null {
   if (callers.size === 0) return null;
-  return [...callers.values()].some(({ pace }) => pace === 'often') ? 'often' : 'seldom';
+  return [...callers.values()].some(({ rate }) => rate === 'often') ? 'often' : 'seldom';
 }
 
 /**
@@ -307,12 +307,12 @@ function getPollDelayMs(entry: PolledConnection, pollMs: number): number {
     : Math.max(pollMs, entry.hasChanged ? FOLLOW_UP_POLL_MS : SLOW_POLL_INTERVAL_MS);
 }
 
-const hasSubscribers = ({ callers, reader }: PolledConnection): boolean => callers.size > 0 || reader !== null;
+const hasSubscribers = ({ callers, reader: consumer }: PolledConnection): boolean => callers.size > 0 || consumer !== null;
 
 /** Returns the time until the consumer needs new metrics. */
-function getConsumerDelayMs({ reader, hasChanged, lastMetricsAtMs }: PolledConnection, nowMs: number): number {
-  if (reader === null) return Infinity;
-  return hasChanged ? FOLLOW_UP_POLL_MS : Math.max(FOLLOW_UP_POLL_MS, lastMetricsAtMs + reader.everyMs() - nowMs);
+function getConsumerDelayMs({ reader: consumer, hasChanged, lastMetricsAtMs }: PolledConnection, nowMs: number): number {
+  if (consumer === null) return Infinity;
+  return hasChanged ? FOLLOW_UP_POLL_MS : Math.max(FOLLOW_UP_POLL_MS, lastMetricsAtMs + consumer.getMaxIntervalMs() - nowMs);
 }
 
 /** Creates the handlers for the `cluster.*` calls. */

@@ -34,9 +34,9 @@ export async function findMemberAddresses(
   const { unknownNames } = connection.state().ensemble;
   if (unknownNames.length === 0) return [];
   const config = await connection.config();
-  const ask = withRequestLogging(askServer, connection, clock);
+  const sendCommand = withRequestLogging(askServer, connection, clock);
   const ids = await mapWithConcurrency(servers, MAX_CONCURRENT_SERVERS, undefined, (server) =>
-    queryServerId(server, ask),
+    queryServerId(server, sendCommand),
   );
   const configured = parseEnsembleConfig(config, servers) ?? [];
   const members = parseConfigMembers(config);
@@ -47,25 +47,25 @@ export async function findMemberAddresses(
       const byPort = servers.find(
         (server) => formatServer(server) === configured.find((each) => each.id === id)?.server,
       );
-      const place = ids.every((each) => each === null)
+      const memberAddress = ids.every((each) => each === null)
         ? byPort
         : serversWithId.length === 1
           ? serversWithId[0]
           : undefined;
-      return place === undefined ? [] : { place, port: client?.port ?? place.port };
+      return memberAddress === undefined ? [] : { place: memberAddress, port: client?.port ?? memberAddress.port };
     });
     const [only] = matches;
     if (only === undefined || matches.length > 1) return { name, address: '' };
-    const { place, port } = only;
-    if (place.port !== port) return { name: `${name}:${port}`, address: formatServer(place) };
-    return { name, address: place.host };
+    const { place: memberAddress, port } = only;
+    if (memberAddress.port !== port) return { name: `${name}:${port}`, address: formatServer(memberAddress) };
+    return { name, address: memberAddress.host };
   });
 }
 
 /** Reads a server's ID with `conf`. Returns null if the server does not report it. */
-async function queryServerId(server: ServerAddress, ask: ServerCommandSender): Promise<bigint | null> {
+async function queryServerId(server: ServerAddress, sendCommand: ServerCommandSender): Promise<bigint | null> {
   try {
-    return parseServerId(await ask(server, 'conf', { timeoutMs: SERVER_QUERY_TIMEOUT_MS }));
+    return parseServerId(await sendCommand(server, 'conf', { timeoutMs: SERVER_QUERY_TIMEOUT_MS }));
   } catch (error) {
     if (error instanceof ZooError) return null;
     throw error;

@@ -11,7 +11,7 @@ import type { ServerStatus } from '../../contract/cluster.ts';
 import type { Failure } from '../../contract/shapes.ts';
 import { WireError, ZooError } from '../../../core/model/errors.ts';
 import { getZxidCounter, getZxidEpoch } from '../../../core/model/zxid.ts';
-import { pickFigures } from '../../core/cluster/figures.ts';
+import { pickHealthMetrics } from '../../core/cluster/figures.ts';
 import { createFailure, toFailure } from '../failure.ts';
 import type { ServerCommandSender } from '../ports.ts';
 import { cancellableSleep, ignoreZooErrorUnlessCancelled } from '../../../core/tasks/cancel.ts';
@@ -51,17 +51,17 @@ export interface ServerQueryDeps {
  *
  * @throws CancelledError if the signal is aborted.
  */
-export async function queryServerStatus(server: ServerAddress, parts: ServerQueryDeps): Promise<ServerStatus> {
-  const { clock, refused } = parts;
-  const emptyStatus = createEmptyStatus(formatServer(server), parts.current, clock.wallMs());
+export async function queryServerStatus(server: ServerAddress, deps: ServerQueryDeps): Promise<ServerStatus> {
+  const { clock, refused } = deps;
+  const emptyStatus = createEmptyStatus(formatServer(server), deps.current, clock.wallMs());
   const startedMs = clock.monotonicMs();
   try {
-    let text = await sendCommand(server, 'srvr', parts);
+    let text = await sendCommand(server, 'srvr', deps);
     let roundTripMs = clock.monotonicMs() - startedMs;
     if (text === '') {
-      await cancellableSleep(clock, RETRY_DELAY_MS, parts.signal);
+      await cancellableSleep(clock, RETRY_DELAY_MS, deps.signal);
       const retryStartedMs = clock.monotonicMs();
-      text = await sendCommand(server, 'srvr', parts);
+      text = await sendCommand(server, 'srvr', deps);
       roundTripMs = clock.monotonicMs() - retryStartedMs;
     }
     const report = text === null ? null : parseSrvr(text);
@@ -69,8 +69,8 @@ export async function queryServerStatus(server: ServerAddress, parts: ServerQuer
       return { ...emptyStatus, roundTripMs, reach: 'silent', refused: [...refused], ...describeUnusableReply(text) };
     const details =
       report.product === 'keeper'
-        ? await queryKeeperDetails(server, report, parts)
-        : await queryZooKeeperDetails(server, report, text ?? '', parts);
+        ? await queryKeeperDetails(server, report, deps)
+        : await queryZooKeeperDetails(server, report, text ?? '', deps);
     return { ...emptyStatus, ...details, roundTripMs, refused: [...refused] };
   } catch (error) {
     ignoreZooErrorUnlessCancelled(error);
@@ -82,11 +82,11 @@ async function queryZooKeeperDetails(
   server: ServerAddress,
   report: SrvrReport,
   srvr: string,
-  parts: ServerQueryDeps,
+  deps: ServerQueryDeps,
 ): Promise<Partial<ServerStatus>> {
   const mntr = new Map([
     ...parseProposalSizes(srvr),
-    ...parseMntr(parts.figures ? await queryMntr(server, parts) : ''),
+    ...parseMntr(deps.figures ? await queryMntr(server, deps) : ''),
   ]);
   const { zxid } = report;
   return {
@@ -106,15 +106,15 @@ async function queryZooKeeperDetails(
 async function queryKeeperDetails(
   server: ServerAddress,
   report: SrvrReport,
-  parts: ServerQueryDeps,
+  deps: ServerQueryDeps,
 ): Promise<Partial<ServerStatus>> {
   const query = async (command: 'mntr' | 'lgif'): Promise<string> => {
-    if (!parts.figures || parts.refused.has(command)) return '';
-    const text = await sendCommand(server, command, parts).catch((error: unknown) =>
+    if (!deps.figures || deps.refused.has(command)) return '';
+    const text = await sendCommand(server, command, deps).catch((error: unknown) =>
       ignoreZooErrorUnlessCancelled(error),
     );
     // Keeper closes the connection without a reply if a command is disabled or unknown.
-    if (text === '') parts.refused.add(command);
+    if (text === '') deps.refused.add(command);
     return text ?? '';
   };
   const mntr = parseMntr(await query('mntr'));
@@ -133,10 +133,10 @@ function describeError(error: unknown): Partial<ServerStatus> {
 }
 
 /** Returns the reply to `mntr`, or an empty string if the command fails or has been refused. */
-async function queryMntr(server: ServerAddress, parts: ServerQueryDeps): Promise<string> {
-  if (parts.refused.has('mntr')) return '';
+async function queryMntr(server: ServerAddress, deps: ServerQueryDeps): Promise<string> {
+  if (deps.refused.has('mntr')) return '';
   return (
-    (await sendCommand(server, 'mntr', parts).catch((error: unknown) => ignoreZooErrorUnlessCancelled(error))) ?? ''
+    (await sendCommand(server, 'mntr', deps).catch((error: unknown) => ignoreZooErrorUnlessCancelled(error))) ?? ''
   );
 }
 
@@ -148,10 +148,10 @@ async function queryMntr(server: ServerAddress, parts: ServerQueryDeps): Promise
 export async function addSyncedFollowerCount(
   status: ServerStatus,
   server: ServerAddress,
-  parts: ServerQueryDeps,
+  deps: ServerQueryDeps,
 ): Promise<ServerStatus> {
-  const syncedFollowers = countSyncedVoters(parseMntr(await queryMntr(server, parts)));
-  return { ...status, syncedFollowers, refused: [...parts.refused] };
+  const syncedFollowers = countSyncedVoters(parseMntr(await queryMntr(server, deps)));
+  return { ...status, syncedFollowers, refused: [...deps.refused] };
 }
 
 /**
@@ -169,10 +169,10 @@ function countSyncedVoters(mntr: ReadonlyMap<string, string>): number | null {
  *
  * @returns The reply, or null if the server refuses the command.
  */
-async function sendCommand(server: ServerAddress, command: string, parts: ServerQueryDeps): Promise<string | null> {
-  const text = await parts.askServer(server, command, { timeoutMs: SERVER_QUERY_TIMEOUT_MS, signal: parts.signal });
-  if (isWhitelistRefusal(text)) parts.refused.add(command);
-  else parts.refused.delete(command);
+async function sendCommand(server: ServerAddress, command: string, deps: ServerQueryDeps): Promise<string | null> {
+  const text = await deps.askServer(server, command, { timeoutMs: SERVER_QUERY_TIMEOUT_MS, signal: deps.signal });
+  if (isWhitelistRefusal(text)) deps.refused.add(command);
+  else deps.refused.delete(command);
   return isWhitelistRefusal(text) ? null : text;
 }
 
@@ -210,7 +210,7 @@ function toServerStatus(report: SrvrReport, mntr: ReadonlyMap<string, string>): 
     watchCount: metric('watch_count'),
     ephemerals: metric('ephemerals_count'),
     dataBytes: metric('approximate_data_size'),
-    ...(mntr.size > 0 && { figures: pickFigures(metric) }),
+    ...(mntr.size > 0 && { figures: pickHealthMetrics(metric) }),
   };
 }
 

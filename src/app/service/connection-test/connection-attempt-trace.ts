@@ -3,23 +3,23 @@
  * layer. The caller must always close the trace.
  */
 
-import type { Connection, ServerAddress, Transport, RouteFailure, RouteStep } from '../../../core/client/transport.ts';
+import type { Connection, ServerAddress, Transport, ConnectAttemptFailure, ConnectProgressStep } from '../../../core/client/transport.ts';
 
-export type ConnectionLayer = RouteStep['layer'];
+export type ConnectionLayer = ConnectProgressStep['layer'];
 
 /** Whether a connection attempt passed one layer, or why it failed. */
 export type ConnectionLayerResult =
   /** The attempt passed the layer. `step` holds the details, or null if the transport does not report this layer. */
-  | { readonly ok: true; readonly step: RouteStep | null }
-  | { readonly ok: false; readonly reason: string; readonly failure: RouteFailure | undefined };
+  | { readonly ok: true; readonly step: ConnectProgressStep | null }
+  | { readonly ok: false; readonly reason: string; readonly failure: ConnectAttemptFailure | undefined };
 
-type AttemptOutcome = 'open' | { readonly reason: string; readonly failure: RouteFailure | undefined };
+type AttemptOutcome = 'open' | { readonly reason: string; readonly failure: ConnectAttemptFailure | undefined };
 
 const LAYER_ORDER: readonly ConnectionLayer[] = ['tunnel', 'name', 'socket', 'tls'];
 
 export class ConnectionAttemptTrace {
   readonly #connection: Connection;
-  readonly #stepsByLayer = new Map<ConnectionLayer, RouteStep>();
+  readonly #stepsByLayer = new Map<ConnectionLayer, ConnectProgressStep>();
   readonly #waiting = new Map<ConnectionLayer, (end: ConnectionLayerResult) => void>();
   #outcome: AttemptOutcome | null = null;
 

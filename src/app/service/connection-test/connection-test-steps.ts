@@ -51,7 +51,7 @@ export interface PermanentConnectFailure {
 export async function checkSessionEstablished(
   client: ZooKeeper,
   { clock }: PlatformPorts,
-  { timeoutMs, misfit }: { readonly timeoutMs: number; readonly misfit: Promise<PermanentConnectFailure> },
+  { timeoutMs, misfit: permanentFailure }: { readonly timeoutMs: number; readonly misfit: Promise<PermanentConnectFailure> },
   signal: CancelSignal,
 ): Promise<ConnectionTestStepResult> {
   const reasons: string[] = [];
@@ -60,7 +60,7 @@ export async function checkSessionEstablished(
   });
   try {
     const ready = (timeoutSignal: CancelSignal): Promise<PermanentConnectFailure | null> =>
-      Promise.race([client.ready({ signal: timeoutSignal }).then(() => null), misfit]);
+      Promise.race([client.ready({ signal: timeoutSignal }).then(() => null), permanentFailure]);
     const end = await withTimeout(clock, timeoutMs, signal, ready, TIMED_OUT);
     if (end !== null && end !== TIMED_OUT) return failed(end.code, end.reason);
     if (end === TIMED_OUT)

@@ -38,7 +38,7 @@ const REQUEST_TIMEOUT_MS = 10_000;
 const MAX_SESSION_WAIT_MS = 60_000;
 
 export interface ConnectionTestDeps {
-  readonly needs: Pick<RequiredSecretsService, 'given'>;
+  readonly needs: Pick<RequiredSecretsService, 'getProvided'>;
   readonly ports: PlatformPorts;
   readonly openClient: (options: ClientOptions) => ZooKeeper;
   readonly helpers: RoutePromptDeps;
@@ -61,7 +61,7 @@ async function testConnection(
   const settings = {
     name,
     access,
-    secrets: await resolveDraftAccessSecrets(ports.secrets, draft, needs.given),
+    secrets: await resolveDraftAccessSecrets(ports.secrets, draft, needs.getProvided),
     ...createRoutePromptCallbacks(helpers, draft.id, name),
   };
   const route = openProfileRoute(ports, settings);
@@ -90,7 +90,7 @@ async function runTestSteps(
   emit: (index: number, step: ConnectionTestStep) => void,
 ): Promise<ConnectionTestStep[]> {
   const target = parseConnectString(draft.connectString);
-  const credentials = await resolveDraftCredentials(ports.secrets, draft, needs.given);
+  const credentials = await resolveDraftCredentials(ports.secrets, draft, needs.getProvided);
   const report = new ConnectionTestReport(ports.clock, emit);
   const reached = await findReachableServers(
     { ports, report, access: draft.access, timeoutMs: draft.connectTimeoutMs },

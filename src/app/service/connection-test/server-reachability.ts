@@ -43,7 +43,7 @@ export interface ReachabilityDeps {
  * @throws CancelledError if the signal is aborted.
  */
 export async function findReachableServers(
-  parts: ReachabilityDeps,
+  deps: ReachabilityDeps,
   servers: readonly ServerAddress[],
   parent: CancelSignal,
 ): Promise<ServerAddress[]> {
@@ -51,7 +51,7 @@ export async function findReachableServers(
   const { signal } = source;
   try {
     const reached = await mapWithConcurrency(servers, MAX_CONCURRENT_SERVERS, signal, async (server) =>
-      (await testServer(parts, server, signal)) ? [server] : [],
+      (await testServer(deps, server, signal)) ? [server] : [],
     );
     return reached.flat();
   } finally {

@@ -15,7 +15,7 @@ export interface CachedSessionIdentities {
   readonly reported: readonly Id[] | null;
 }
 
-export interface CachedLockState {
+export interface CachedAccessDenial {
   /** The `czxid` and `aversion` of the znode when it was checked. The entry is valid while both are unchanged. */
   readonly czxid: bigint;
   readonly aversion: number;
@@ -50,7 +50,7 @@ export class ConnectionCache {
    * Whether the ACL denies this session access to each znode, keyed by path. The tree shows a lock icon for such a
    * znode.
    */
-  readonly locks = new LruMap<string, CachedLockState>(MAX_PATHS);
+  readonly locks = new LruMap<string, CachedAccessDenial>(MAX_PATHS);
   /**
    * The last ACL read for each path. An entry stays after its znode is deleted, so that the znode can be recreated with
    * the same ACL.

@@ -3,7 +3,7 @@
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ClientOptions, ZooKeeper } from '../../../core/client/api.ts';
 import { formatConnectString } from '../../../core/client/connect-string.ts';
-import type { RouteFailure } from '../../../core/client/transport.ts';
+import type { ConnectAttemptFailure } from '../../../core/client/transport.ts';
 import type { ConnectionState, ConnectionProfile, SessionCloseImpact } from '../../contract/connections.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { HandlersOf, EmitEvent } from '../context.ts';
@@ -256,7 +256,7 @@ class Connections implements ConnectionsService {
         params: { most: MAX_OPEN_CONNECTIONS },
       });
     }
-    const { settings, leftOut } = await this.#prepare(profileId);
+    const { settings, leftOut: skippedCredentials } = await this.#prepare(profileId);
     const saved = await profiles.list();
     const connection = new OpenConnection(
       {
@@ -280,7 +280,7 @@ class Connections implements ConnectionsService {
     );
     connection.productionAlias.update(saved, settings.profile);
     this.#open.set(connection.id, connection);
-    reportSkippedCredentials(connection, leftOut);
+    reportSkippedCredentials(connection, skippedCredentials);
     emit('connections.changed', connection.state());
     await profiles.touch(profileId, ports.clock.wallMs()).catch((error: unknown) => {
       ports.logger.log('warn', 'the time of opening could not be saved', { reason: String(error) });
@@ -288,7 +288,7 @@ class Connections implements ConnectionsService {
     return connection.state();
   }
 
-  #openRoute(profileId: string, settings: RouteSettings, onFailure: (failure: RouteFailure) => void): ConnectionRoute {
+  #openRoute(profileId: string, settings: RouteSettings, onFailure: (failure: ConnectAttemptFailure) => void): ConnectionRoute {
     const { ports, needs } = this.#deps;
     const route = openProfileRoute(ports, settings);
     const transport = observeTransport(route.transport, (failure) => {
@@ -317,10 +317,10 @@ class Connections implements ConnectionsService {
   }
 
   async #reopen(connection: OpenConnection): Promise<ConnectionState> {
-    const { settings, leftOut } = await this.#prepare(connection.profile.id);
+    const { settings, leftOut: skippedCredentials } = await this.#prepare(connection.profile.id);
     await connection.reopen(settings);
     await this.#matchProduction();
-    reportSkippedCredentials(connection, leftOut);
+    reportSkippedCredentials(connection, skippedCredentials);
     void this.#deps.afterReopen(connection).catch((error: unknown) => {
       this.#deps.ports.logger.log('error', 'the watches could not be set again', { error });
     });
@@ -332,7 +332,7 @@ class Connections implements ConnectionsService {
     const { profiles, needs, questions, beforeOpen } = this.#deps;
     const saved = await profiles.get(profileId);
     // Check the secrets first, so that no server is started if one is missing.
-    const { credentials, accessSecrets, leftOut } = await needs.secrets(saved);
+    const { credentials, accessSecrets, leftOut: skippedCredentials } = await needs.secrets(saved);
     const profile = await beforeOpen(saved);
     const { id, name, access } = profile;
     const route = {
@@ -341,7 +341,7 @@ class Connections implements ConnectionsService {
       secrets: accessSecrets,
       ...createRoutePromptCallbacks({ profiles, questions }, id, name),
     };
-    return { settings: { profile, credentials, way: route }, leftOut };
+    return { settings: { profile, credentials, way: route }, leftOut: skippedCredentials };
   }
 }
 
@@ -350,8 +350,8 @@ function missingAsNull(error: unknown): null {
   throw error;
 }
 
-function reportSkippedCredentials(connection: OpenConnection, leftOut: readonly string[]): void {
-  for (const entry of leftOut) {
+function reportSkippedCredentials(connection: OpenConnection, skippedCredentials: readonly string[]): void {
+  for (const entry of skippedCredentials) {
     connection.feed.add({
       kind: 'session',
       type: 'secretMissing',

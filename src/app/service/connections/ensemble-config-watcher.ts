@@ -31,7 +31,7 @@ export interface EnsembleConfigWatcherDeps {
 }
 
 export class EnsembleConfigWatcher {
-  readonly #parts: EnsembleConfigWatcherDeps;
+  readonly #deps: EnsembleConfigWatcherDeps;
   #servers: readonly ServerAddress[];
   #reconciled: ReconciledServerList | null = null;
   #unknownNames: readonly string[] = [];
@@ -41,9 +41,9 @@ export class EnsembleConfigWatcher {
   #stopped = false;
   #ownEvent: WatchedEvent | null = null;
 
-  constructor(parts: EnsembleConfigWatcherDeps) {
-    this.#parts = parts;
-    this.#servers = parts.servers;
+  constructor(deps: EnsembleConfigWatcherDeps) {
+    this.#deps = deps;
+    this.#servers = deps.servers;
   }
 
   /** The current servers: those of the connect string in their order, followed by those that were added later. */
@@ -61,7 +61,7 @@ export class EnsembleConfigWatcher {
   matchesConnectString(connectString: string): boolean {
     const { servers, chroot } = parseConnectString(connectString);
     return (
-      chroot === this.#parts.client.chroot &&
+      chroot === this.#deps.client.chroot &&
       [this.#servers, this.wanted ?? []].some((list) => hasSameServers(list, servers))
     );
   }
@@ -84,7 +84,7 @@ export class EnsembleConfigWatcher {
     if (hasSameServers(servers, this.#servers)) return;
     this.#servers = servers;
     this.#reconciled = null;
-    this.#parts.client.updateServerList(servers);
+    this.#deps.client.updateServerList(servers);
     // Read the configuration again, because no watch fires when zoo.cfg changes. Do not update the server list from it:
     // a server that was not restarted may still list a removed observer.
     this.#read = this.#readConfig();
@@ -116,10 +116,10 @@ export class EnsembleConfigWatcher {
    */
   async #readConfig(): Promise<boolean> {
     try {
-      const { data } = await this.#parts.client.getConfig({ watch: this.#onEvent });
+      const { data } = await this.#deps.client.getConfig({ watch: this.#onEvent });
       if (data !== null) this.#config = decodeUtf8(data);
       // ClickHouse Keeper lists only the Raft ports of its members, so a client cannot follow that list.
-      return data !== null && this.#parts.client.capabilities.product === 'zookeeper';
+      return data !== null && this.#deps.client.capabilities.product === 'zookeeper';
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
       // The connection was lost, the server is older than 3.5, or access was denied. Retry when the session reconnects.
@@ -134,7 +134,7 @@ export class EnsembleConfigWatcher {
   };
 
   async #reconcile(): Promise<void> {
-    const { access, client, changed } = this.#parts;
+    const { access, client, changed } = this.#deps;
     const config = this.#config;
     const members = parseConfigMembers(config);
     const unknownNames = await this.#findUnresolvableNames(listMemberHostNames(members, access));
@@ -161,9 +161,9 @@ export class EnsembleConfigWatcher {
    * checked.
    */
   async #findUnresolvableNames(names: readonly string[]): Promise<string[]> {
-    if (isTunnelled(this.#parts.access)) return [];
+    if (isTunnelled(this.#deps.access)) return [];
     const found = await Promise.all(
-      names.slice(0, MAX_NAME_LOOKUPS).map(async (name) => ({ name, lookup: await this.#parts.resolver.lookup(name) })),
+      names.slice(0, MAX_NAME_LOOKUPS).map(async (name) => ({ name, lookup: await this.#deps.resolver.lookup(name) })),
     );
     // Only ENOTFOUND counts. Other lookup errors may be transient network failures.
     return found.flatMap(({ name, lookup }) => (!lookup.ok && lookup.code === 'ENOTFOUND' ? name : []));

@@ -28,7 +28,7 @@ import { RequestLog } from './request-log.ts';
 import { SessionFeedRecorder } from './session-feed.ts';
 import { StaleNodeNotifier } from './stale-notifier.ts';
 import { formatServer, parseConnectString } from '../../../core/client/connect-string.ts';
-import type { ServerAddress, Transport, RouteFailure } from '../../../core/client/transport.ts';
+import type { ServerAddress, Transport, ConnectAttemptFailure } from '../../../core/client/transport.ts';
 import { recordWatchEvent } from './watch-feed.ts';
 import { TemporaryWritePermit } from './write-permit.ts';
 
@@ -40,7 +40,7 @@ export interface OpenConnectionDeps {
   readonly ports: Pick<PlatformPorts, 'clock' | 'logger' | 'resolver'>;
   readonly emit: EmitEvent;
   /** Opens the route to the servers. `onFailure` is called for each failed connection attempt. */
-  readonly openRoute: (settings: RouteSettings, onFailure: (failure: RouteFailure) => void) => ConnectionRoute;
+  readonly openRoute: (settings: RouteSettings, onFailure: (failure: ConnectAttemptFailure) => void) => ConnectionRoute;
   readonly openSession: (transport: Transport, settings: SessionSettings) => ZooKeeper;
   /** Reopens the connection after its session has expired. Rejects with the reason if that is not possible. */
   readonly renew: (id: string) => Promise<unknown>;
@@ -62,7 +62,7 @@ export class OpenConnection {
   readonly stale: StaleNodeNotifier;
   readonly notes = new ConnectionCache();
   readonly writePermit: TemporaryWritePermit;
-  readonly #parts: OpenConnectionDeps;
+  readonly #deps: OpenConnectionDeps;
   readonly #stateThrottle: Throttle;
   readonly #sessionFeed: SessionFeedRecorder;
   readonly #feedSender: EntryBatchSender<EventFeedEntry>;
@@ -92,16 +92,16 @@ export class OpenConnection {
   /** The ephemeral znodes that were lost when the session expired. */
   #lostEphemerals: readonly string[] = [];
 
-  constructor(parts: OpenConnectionDeps, { profile, credentials, way: route }: SessionSettings) {
-    const { id, ports, emit } = parts;
+  constructor(deps: OpenConnectionDeps, { profile, credentials, way: route }: SessionSettings) {
+    const { id, ports, emit } = deps;
     const { clock } = ports;
     this.id = id;
-    this.#parts = parts;
+    this.#deps = deps;
     this.#profile = profile;
     this.#saved = profile;
     this.#credentials = credentials;
     this.#routeSettings = route;
-    this.#route = parts.openRoute(route, this.#onRouteFailure);
+    this.#route = deps.openRoute(route, this.#onRouteFailure);
     this.#sinceMs = clock.wallMs();
     this.feed = new ActivityFeed(id, clock, () => this.#feedSender.scheduleSend());
     this.#sessionFeed = new SessionFeedRecorder(this.feed);
@@ -119,7 +119,7 @@ export class OpenConnection {
     this.writePermit = new TemporaryWritePermit(clock, () => this.#stateThrottle.request());
     this.#renewal = new SessionRenewer({
       ...ports,
-      renew: () => parts.renew(id),
+      renew: () => deps.renew(id),
       ended: () => this.#stateThrottle.request(),
     });
     this.#client = this.#openSession();
@@ -275,14 +275,14 @@ export class OpenConnection {
     this.#credentials = credentials;
     this.#route.close();
     this.#routeSettings = route;
-    this.#route = this.#parts.openRoute(route, this.#onRouteFailure);
+    this.#route = this.#deps.openRoute(route, this.#onRouteFailure);
     this.#added = this.#added.filter((entry) => !credentials.some((other) => isSameAuthUser(other, entry)));
     this.#outdated = false;
     this.#needsUserAction = false;
     this.#chrootMissing = false;
     this.#lostEphemerals = [];
     this.#reason = null;
-    this.#sinceMs = this.#parts.ports.clock.wallMs();
+    this.#sinceMs = this.#deps.ports.clock.wallMs();
     this.#client = this.#openSession();
     this.#ensemble = this.#createConfigWatcher();
     this.feed.add({ kind: 'gap', type: 'newSession', detail: 'a new session: the watches of the last one are gone' });
@@ -311,14 +311,14 @@ export class OpenConnection {
     await client.close();
     for (const unsubscribe of this.#unsubscribes) unsubscribe();
     this.#unsubscribes = [];
-    this.watches.resolveAll();
+    this.watches.expireAll();
     this.stale.clear();
     this.notes.clear();
     this.#sessionFeed.reset();
   }
 
   #openSession(): ZooKeeper {
-    const client = this.#parts.openSession(this.#route.transport, {
+    const client = this.#deps.openSession(this.#route.transport, {
       profile: this.#profile,
       credentials: this.credentials,
       way: this.#routeSettings,
@@ -334,7 +334,7 @@ export class OpenConnection {
     return client;
   }
 
-  readonly #onRouteFailure = (failure: RouteFailure): void => {
+  readonly #onRouteFailure = (failure: ConnectAttemptFailure): void => {
     this.#needsUserAction = requiresUserAction(failure);
     this.#stateThrottle.request();
   };
@@ -346,7 +346,7 @@ export class OpenConnection {
       client: this.#client,
       servers,
       access,
-      resolver: this.#parts.ports.resolver,
+      resolver: this.#deps.ports.resolver,
       changed: () => this.#stateThrottle.request(),
     });
   }
@@ -366,7 +366,7 @@ export class OpenConnection {
   }
 
   #onExpired(): void {
-    this.watches.resolveAll();
+    this.watches.expireAll();
     this.#lostEphemerals = this.notes.ephemerals.keys();
     if (this.#lostEphemerals.length === 0) this.#renewal.start();
   }

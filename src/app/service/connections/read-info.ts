@@ -3,6 +3,6 @@ import { formatServer } from '../../../core/client/connect-string.ts';
 import type { ReadOrigin } from '../../contract/shapes.ts';
 
 /** Extracts the server, zxid and time of a reply, which the UI shows next to the data. */
-export function toReadInfo(reply: ReplyInfo): ReadOrigin {
+export function toReadOrigin(reply: ReplyInfo): ReadOrigin {
   return { server: formatServer(reply.server), zxid: reply.zxid, atMs: reply.atMs };
 }

@@ -5,7 +5,7 @@ import { createDigestMd5Login, type SaslLogin } from '../../../core/client/sasl.
 import { isTunnelled } from '../../contract/access.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { PlatformPorts, ConnectionRoute, RouteSettings } from '../ports.ts';
-import type { ServerAddress, Transport, RouteFailure } from '../../../core/client/transport.ts';
+import type { ServerAddress, Transport, ConnectAttemptFailure } from '../../../core/client/transport.ts';
 import type { ProfilesService } from '../profiles/profiles-service.ts';
 import type { RoutePromptService } from '../prompts/prompt-service.ts';
 
@@ -47,7 +47,7 @@ const TRANSIENT_TUNNEL_CODES: readonly string[] = [
  * Whether a route failure needs action by the user because retrying cannot fix it. Examples are a bad certificate or
  * file, a rejected SSH login, and a port that serves HTTP.
  */
-export function requiresUserAction({ layer, code }: RouteFailure): boolean {
+export function requiresUserAction({ layer, code }: ConnectAttemptFailure): boolean {
   return layer === 'tls' || code === 'SpeaksHttp' || (layer === 'tunnel' && !TRANSIENT_TUNNEL_CODES.includes(code));
 }
 
@@ -73,7 +73,7 @@ export function createRoutePromptCallbacks(
     : { ask, keepSecret: (secret, value) => void profiles.saveAccessSecret(profileId, secret, value) };
 }
 
-type RouteFailureCallback<Result> = (failure: RouteFailure, reason: string, server: ServerAddress) => Result;
+type RouteFailureCallback<Result> = (failure: ConnectAttemptFailure, reason: string, server: ServerAddress) => Result;
 
 /**
  * Wraps a transport and calls `onFailure` for each connection that ends with a classified route failure.

@@ -22,13 +22,13 @@ export interface SessionRenewerDeps {
 }
 
 export class SessionRenewer {
-  readonly #parts: SessionRenewerDeps;
+  readonly #deps: SessionRenewerDeps;
   #lastMs = Number.NEGATIVE_INFINITY;
   #timer: CancelTimer | null = null;
   #running = false;
 
-  constructor(parts: SessionRenewerDeps) {
-    this.#parts = parts;
+  constructor(deps: SessionRenewerDeps) {
+    this.#deps = deps;
   }
 
   /** Whether a renewal is scheduled or in progress. */
@@ -39,10 +39,10 @@ export class SessionRenewer {
   start(): void {
     if (this.#running) return;
     this.#running = true;
-    const sinceMs = this.#parts.clock.wallMs() - this.#lastMs;
+    const sinceMs = this.#deps.clock.wallMs() - this.#lastMs;
     // Do not wait if the wall clock was set back.
     if (sinceMs < 0 || sinceMs >= MIN_INTERVAL_MS) void this.#run();
-    else this.#timer = this.#parts.clock.after(MIN_INTERVAL_MS - sinceMs, () => void this.#run());
+    else this.#timer = this.#deps.clock.after(MIN_INTERVAL_MS - sinceMs, () => void this.#run());
   }
 
   /** Cancels a scheduled renewal, because the connection was closed or has already been reopened. */
@@ -54,7 +54,7 @@ export class SessionRenewer {
   }
 
   async #run(): Promise<void> {
-    const { clock, logger, renew, ended } = this.#parts;
+    const { clock, logger, renew, ended } = this.#deps;
     this.#timer = null;
     this.#lastMs = clock.wallMs();
     try {

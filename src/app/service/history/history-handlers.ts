@@ -7,7 +7,7 @@ import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { HandlersOf } from '../context.ts';
 import type { PlatformPorts } from '../ports.ts';
 import type { JobService } from '../jobs/job-service.ts';
-import { createJobEndpointSource, type JobSessionDeps } from '../jobs/job-sessions.ts';
+import { createJobSessionProvider, type JobSessionDeps } from '../jobs/job-sessions.ts';
 import { asContractData } from '../util/plain-bytes.ts';
 import { findUndoObstacle } from './read-before-image.ts';
 import type { UndoJournal } from './journal.ts';
@@ -101,7 +101,7 @@ async function startUndo(
   if (profile.id !== operation.profileId) {
     throw new UsageError('OtherEnsemble', `this was done on ${operation.ensemble}: undo it on that connection`);
   }
-  const source = await createJobEndpointSource(deps, connection);
+  const source = await createJobSessionProvider(deps, connection);
   const path = findUndoRoot(operation);
   const undoOperation = await journal.begin({ ensemble: profile.name, profileId: profile.id, kind: 'undo', path });
   return transfers.startCustomJob({ kind: 'undo', connectionId, path, operationId }, (listeners) => ({

@@ -68,7 +68,7 @@ export interface UndoJournalDeps {
 }
 
 export class UndoJournal {
-  readonly #parts: UndoJournalDeps;
+  readonly #deps: UndoJournalDeps;
   readonly #operations = new Map<string, IndexedOperation>();
   readonly #openOperationIds = new Set<string>();
   readonly #index: AppendOnlyLog;
@@ -76,9 +76,9 @@ export class UndoJournal {
   #pendingLines = 0;
   #loading: Promise<void> | null = null;
 
-  constructor(parts: UndoJournalDeps) {
-    this.#parts = parts;
-    this.#index = parts.folder.log(HISTORY_INDEX_FILE);
+  constructor(deps: UndoJournalDeps) {
+    this.#deps = deps;
+    this.#index = deps.folder.log(HISTORY_INDEX_FILE);
   }
 
   /**
@@ -90,8 +90,8 @@ export class UndoJournal {
     await this.#load();
     return new JournalOperationWriter(this, {
       ...info,
-      operationId: createRandomId(this.#parts.random),
-      atMs: this.#parts.clock.wallMs(),
+      operationId: createRandomId(this.#deps.random),
+      atMs: this.#deps.clock.wallMs(),
       nodes: 0,
       bytes: 0,
       state: 'kept',
@@ -161,7 +161,7 @@ export class UndoJournal {
     for (const index of indexes) indexed.undone.add(index);
     indexed.operation = { ...indexed.operation, state: whole ? 'undone' : 'partly' };
     await this.#write({ undone: { operationId, indexes: [...indexes], whole } });
-    this.#parts.onChanged(indexed.operation);
+    this.#deps.onChanged(indexed.operation);
   }
 
   /**
@@ -176,8 +176,8 @@ export class UndoJournal {
     );
     if (ids.length === 0) return;
     await this.#write({ forget: ids });
-    for (const id of ids) await this.#parts.folder.remove(toLogFileName(id));
-    this.#parts.onForgotten(operationIds === null ? null : ids);
+    for (const id of ids) await this.#deps.folder.remove(toLogFileName(id));
+    this.#deps.onForgotten(operationIds === null ? null : ids);
   }
 
   /** Adds an operation to the index and returns its log file. Only JournalOperationWriter calls this. */
@@ -199,7 +199,7 @@ export class UndoJournal {
     const pathChanged = this.#operations.get(operationId)?.operation.path !== operation.path;
     this.#openOperationIds.delete(operationId);
     this.#operations.set(operationId, { operation, fileBytes, undone: new Set() });
-    this.#parts.onChanged(operation);
+    this.#deps.onChanged(operation);
     try {
       await log.close();
       if (pathChanged) await this.#write({ op: toStored(operation) });
@@ -207,22 +207,22 @@ export class UndoJournal {
       await (nodes === 0 ? this.forget([operationId]) : this.#evictOldOperations());
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
-      this.#parts.logger.log('warn', 'the end of an operation could not be written to History', {
+      this.#deps.logger.log('warn', 'the end of an operation could not be written to History', {
         reason: error.message,
       });
     }
   }
 
   get logger(): Logger {
-    return this.#parts.logger;
+    return this.#deps.logger;
   }
 
   get base64(): Base64Codec {
-    return this.#parts.base64;
+    return this.#deps.base64;
   }
 
   #log(operationId: string): AppendOnlyLog {
-    return this.#parts.folder.log(toLogFileName(operationId));
+    return this.#deps.folder.log(toLogFileName(operationId));
   }
 
   #load(): Promise<void> {
@@ -239,7 +239,7 @@ export class UndoJournal {
     for await (const text of this.#index.read()) {
       this.#indexLines++;
       const line = parseIndexLine(text);
-      if (line === null) this.#parts.logger.log('warn', 'a line of the history index cannot be read');
+      if (line === null) this.#deps.logger.log('warn', 'a line of the history index cannot be read');
       else this.#applyIndexLine(line);
     }
     for (const [operationId, indexed] of this.#operations)
@@ -252,17 +252,17 @@ export class UndoJournal {
       await this.#recount(operationId, indexed);
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
-      this.#parts.logger.log('warn', 'an operation of History cannot be read', { operationId, reason: error.message });
+      this.#deps.logger.log('warn', 'an operation of History cannot be read', { operationId, reason: error.message });
     }
   }
 
   /** Parses one line of an operation's file. Returns null if the line is damaged. */
   parse(line: string, operationId: string): JournalEntry | null {
     try {
-      return parseJournalEntry(line, this.#parts.base64);
+      return parseJournalEntry(line, this.#deps.base64);
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
-      this.#parts.logger.log('warn', 'a line of an operation of History cannot be read', { operationId });
+      this.#deps.logger.log('warn', 'a line of an operation of History cannot be read', { operationId });
       return null;
     }
   }
@@ -340,12 +340,12 @@ export class UndoJournal {
     } catch (error) {
       if (!(error instanceof ZooError)) throw error;
       // The uncompacted index is still complete, so the write that triggered the compaction must not fail.
-      this.#parts.logger.log('warn', 'the history index could not be compacted', { reason: error.message });
+      this.#deps.logger.log('warn', 'the history index could not be compacted', { reason: error.message });
     }
   }
 
   async #evictOldOperations(): Promise<void> {
-    const { bytesMax = MAX_HISTORY_BYTES } = this.#parts;
+    const { bytesMax = MAX_HISTORY_BYTES } = this.#deps;
     const excess = this.#operations.size - MAX_HISTORY_OPERATIONS;
     if (excess > 0) {
       const creates = [...this.#operations]

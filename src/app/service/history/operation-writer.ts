@@ -47,7 +47,7 @@ export class JournalOperationWriter implements OpenJournalOperation {
   #operation: HistoryOperation;
   #log: Promise<AppendOnlyLog> | null = null;
   #fileBytes = 0;
-  readonly #withdrawn = new Set<string>();
+  readonly #discarded = new Set<string>();
 
   constructor(journal: OperationStore, operation: HistoryOperation) {
     this.#journal = journal;
@@ -94,7 +94,7 @@ export class JournalOperationWriter implements OpenJournalOperation {
   }
 
   discard(path: string, action: BeforeImage['action']): void {
-    if (this.#fileBytes <= MAX_REWRITE_BYTES) this.#withdrawn.add(`${action} ${path}`);
+    if (this.#fileBytes <= MAX_REWRITE_BYTES) this.#discarded.add(`${action} ${path}`);
   }
 
   async end(): Promise<void> {
@@ -102,17 +102,17 @@ export class JournalOperationWriter implements OpenJournalOperation {
     if (log === null) return;
     this.#log = null;
     this.#operation = { ...this.#operation, state: 'done' };
-    if (this.#withdrawn.size > 0 && this.#fileBytes <= MAX_REWRITE_BYTES) await this.#dropWithdrawn(await log);
+    if (this.#discarded.size > 0 && this.#fileBytes <= MAX_REWRITE_BYTES) await this.#removeDiscarded(await log);
     await this.#journal.finish(await log, this.#operation, this.#fileBytes);
   }
 
-  async #dropWithdrawn(log: AppendOnlyLog): Promise<void> {
+  async #removeDiscarded(log: AppendOnlyLog): Promise<void> {
     const lines: string[] = [];
     let bytes = 0;
     try {
       for await (const line of log.read()) {
         const { action, path, data } = parseJournalEntry(line, this.#journal.base64);
-        if (this.#withdrawn.has(`${action} ${path}`)) continue;
+        if (this.#discarded.has(`${action} ${path}`)) continue;
         lines.push(line);
         bytes += data?.length ?? 0;
       }

@@ -6,7 +6,7 @@ import { hasMaskedDigest, type Acl } from '../../../core/model/acl.ts';
 import { isKeeperError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import type { BeforeImage } from '../../../core/transfer/api.ts';
-import { readFullNode } from '../nodes/full-node.ts';
+import { readNodeWithDataAndAcl } from '../nodes/full-node.ts';
 
 /** The `after` value that marks a placeholder: an entry for a znode that could not be read. */
 const UNREADABLE = 'unreadable';
@@ -102,7 +102,7 @@ async function readImage(
   signal: CancelSignal,
 ): Promise<BeforeImage | typeof UNREADABLE | null> {
   try {
-    const node = await readFullNode(client, path, signal);
+    const node = await readNodeWithDataAndAcl(client, path, signal);
     return node === null ? null : { path, action, ...node };
   } catch (error) {
     if (!isKeeperError(error, 'NoAuth')) throw error;

@@ -21,7 +21,7 @@ import { createRestoredZnodeCheck } from './restored-znodes.ts';
 import { undoJournalEntry, type UndoContext } from './undo-node.ts';
 import { loadUndoImages, planUndo, type PlannedUndoEntry, type UndoPlan } from './undo-plan.ts';
 import { UndoRecorder } from './undo-recorder.ts';
-import { isRestoredOutcome, undoSkipped, undoSucceeded, type UndoOutcome } from './undo-rules.ts';
+import { isRestoredOutcome, createUndoSkippedOutcome, createUndoSuccessOutcome, type UndoOutcome } from './undo-rules.ts';
 
 export interface UndoJobRequest {
   readonly journal: UndoJournal;
@@ -245,10 +245,10 @@ class UndoJob implements JobHandle {
       this.#missingOriginals.add(entry.index);
       return this.#reportDamage(1);
     }
-    if (this.#undoneEarlier.has(entry.index)) return this.#reportEntry(entry, image, undoSucceeded('same'));
+    if (this.#undoneEarlier.has(entry.index)) return this.#reportEntry(entry, image, createUndoSuccessOutcome('same'));
     const isOriginalMissing = this.#missingOriginals.size > 0 || (this.#plan?.damaged ?? 0) > 0;
     const isLastCopy = entry.stage === 'removeCreated' && this.#protectsCopies && isOriginalMissing;
-    const outcome = isLastCopy ? undoSkipped('sourceNotRestored') : await undoJournalEntry(context, image);
+    const outcome = isLastCopy ? createUndoSkippedOutcome('sourceNotRestored') : await undoJournalEntry(context, image);
     if (outcome === 'defer') return void this.#deferredAcls.push(entry);
     if (image.action === 'delete' && image.kind !== 'ephemeral') {
       if (isRestoredOutcome(outcome)) this.#missingOriginals.delete(entry.index);

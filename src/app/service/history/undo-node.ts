@@ -20,14 +20,14 @@ import type { UndoRecorder } from './undo-recorder.ts';
 import {
   decideUndo,
   isRestoredOutcome,
-  undoSkipped,
-  undoSucceeded,
-  type CurrentZnode,
+  createUndoSkippedOutcome,
+  createUndoSuccessOutcome,
+  type UndoTargetZnode,
   type UndoOutcome,
-  type UndoRules,
+  type UndoDecisionContext,
 } from './undo-rules.ts';
 
-export interface UndoContext extends UndoRules {
+export interface UndoContext extends UndoDecisionContext {
   readonly endpoint: TransferEndpoint;
   readonly recorder: UndoRecorder;
   readonly wasRestored: RestoredZnodeCheck;
@@ -58,7 +58,7 @@ export async function undoJournalEntry(context: UndoContext, entry: JournalEntry
     }
     throw error;
   } finally {
-    undo.withdrawUnusedImage();
+    undo.discardUnusedImage();
   }
 }
 
@@ -88,16 +88,16 @@ class NodeUndo {
       const decision = decideUndo(this.#context, entry, current);
       if (decision === 'defer') return decision;
       if (typeof decision !== 'string') return decision.action === 'same' ? this.#confirm(current) : decision;
-      if (![null, describeState(entry, current?.image)].includes(this.#stateBeforeLostWrite))
-        return undoSkipped('changed');
+      if (![null, getStateKey(entry, current?.image)].includes(this.#stateBeforeLostWrite))
+        return createUndoSkippedOutcome('changed');
       if (decision === 'replace') return this.#replace();
       await this.#record(current?.image);
       try {
         return await this.#write(current?.image);
       } catch (error) {
-        if (isKeeperError(error, 'NoNode') && entry.action === 'delete') return undoSkipped('parentMissing');
+        if (isKeeperError(error, 'NoNode') && entry.action === 'delete') return createUndoSkippedOutcome('parentMissing');
         if (isRetryableError(error)) {
-          await this.#backOff(error, describeState(entry, current?.image));
+          await this.#backOff(error, getStateKey(entry, current?.image));
           continue;
         }
         const isConflict = isKeeperError(error, 'BadVersion', 'NoNode', 'NodeExists', 'NotEmpty');
@@ -107,9 +107,9 @@ class NodeUndo {
     }
   }
 
-  withdrawUnusedImage(): void {
+  discardUnusedImage(): void {
     if (this.#recorded === null || this.#written || this.#stateBeforeLostWrite !== null) return;
-    this.#context.recorder.withdraw(this.#recorded);
+    this.#context.recorder.discard(this.#recorded);
   }
 
   /**
@@ -124,7 +124,7 @@ class NodeUndo {
     if (this.#transientErrors > 1) await cancellableSleep(clock, BACKOFF_MS * this.#transientErrors, signal);
   }
 
-  async #readCurrent(): Promise<CurrentZnode | null> {
+  async #readCurrent(): Promise<UndoTargetZnode | null> {
     const { endpoint, wasRestored } = this.#context;
     const { path, action, stat } = this.#entry;
     const inverse = action === 'create' ? 'delete' : action;
@@ -143,21 +143,21 @@ class NodeUndo {
    * Returns the outcome for a znode that is already in the desired state. If an earlier reply was lost, the state is
    * attributed to this undo's write.
    */
-  #confirm(current: CurrentZnode | null): UndoOutcome {
-    if (this.#stateBeforeLostWrite === null) return undoSucceeded('same');
+  #confirm(current: UndoTargetZnode | null): UndoOutcome {
+    if (this.#stateBeforeLostWrite === null) return createUndoSuccessOutcome('same');
     if (this.#entry.action === 'delete' && current !== null) {
       // The first create is sent without a read. If the znode is older than this undo, the create did not make it.
-      if (current.image.stat.czxid <= this.#context.startZxid) return undoSucceeded('same');
+      if (current.image.stat.czxid <= this.#context.startZxid) return createUndoSuccessOutcome('same');
       this.#recordRecreation(current.image.stat);
     }
-    return undoSucceeded(INVERSE_ACTIONS[this.#entry.action]);
+    return createUndoSuccessOutcome(INVERSE_ACTIONS[this.#entry.action]);
   }
 
   async #record(current: BeforeImage | undefined): Promise<void> {
     if (current === undefined) return;
     const entry = this.#entry;
     const { tools, recorder } = this.#context;
-    if (this.#recorded !== null && describeState(entry, this.#recorded) === describeState(entry, current)) return;
+    if (this.#recorded !== null && getStateKey(entry, this.#recorded) === getStateKey(entry, current)) return;
     let after = current.after ?? null;
     if (entry.action === 'setData') after = hashNodeData(tools, entry.data);
     if (entry.action === 'setAcl') after = hashAcl(tools, entry.acl ?? []);
@@ -166,7 +166,7 @@ class NodeUndo {
     const { kind, ttlMs } = current.stat.czxid === entry.stat.czxid ? entry : current;
     const data = entry.action === 'setAcl' ? null : current.data;
     this.#recorded = { ...current, data, kind, ttlMs, after, ...(this.#recorded !== null && { again: true }) };
-    await recorder.keep(this.#recorded);
+    await recorder.save(this.#recorded);
   }
 
   async #write(current: BeforeImage | undefined): Promise<UndoOutcome> {
@@ -181,7 +181,7 @@ class NodeUndo {
       await endpoint.sendOnce('write', (client) => sendInverse(client, entry, current.stat));
     }
     this.#written = true;
-    return undoSucceeded(INVERSE_ACTIONS[entry.action]);
+    return createUndoSuccessOutcome(INVERSE_ACTIONS[entry.action]);
   }
 
   #recordRecreation(stat: Stat): void {
@@ -203,7 +203,7 @@ class NodeUndo {
     const acl = early === 'defer' ? await restore('setAcl', false) : early;
     if (early === 'defer' && data !== 'defer' && data.reason === 'NoAuth') data = await restore('setData', false);
     for (const outcome of [acl, data]) if (outcome !== 'defer' && !isRestoredOutcome(outcome)) return outcome;
-    return undoSucceeded('change');
+    return createUndoSuccessOutcome('change');
   }
 }
 
@@ -214,7 +214,7 @@ function sendInverse(client: ZooKeeper, { action, path, data, acl }: JournalEntr
 }
 
 /** Returns a key for the znode's identity and the version (data or ACL) that undoing `entry` would change. */
-function describeState(entry: JournalEntry, current: BeforeImage | undefined): string {
+function getStateKey(entry: JournalEntry, current: BeforeImage | undefined): string {
   if (current === undefined) return 'absent';
   const { czxid, version, aversion } = current.stat;
   return `${czxid} ${entry.action === 'setAcl' ? aversion : version}`;

@@ -22,7 +22,7 @@ export class UndoRecorder {
    *
    * @throws UsageError FileFailed if the journal cannot be written.
    */
-  keep(image: JournalEntry): Promise<void> {
+  save(image: JournalEntry): Promise<void> {
     if (this.#next === null) {
       const images: JournalEntry[] = [];
       const written = this.#previous.then(() => {
@@ -37,7 +37,7 @@ export class UndoRecorder {
   }
 
   /** Removes the journal entry of a write that certainly did not take place. */
-  withdraw({ path, action }: JournalEntry): void {
+  discard({ path, action }: JournalEntry): void {
     this.#operation.discard(path, action);
   }
 

@@ -39,7 +39,7 @@ export interface UndoOutcome {
  */
 export type UndoDecision = UndoOutcome | 'write' | 'replace' | 'defer';
 
-export interface UndoRules {
+export interface UndoDecisionContext {
   readonly tools: TransferPlatformUtils;
   readonly identities: readonly Id[];
   /** The user's choice for znodes that another client has changed since the operation. */
@@ -49,7 +49,7 @@ export interface UndoRules {
 }
 
 /** The znode that currently exists at a journal entry's path. */
-export interface CurrentZnode {
+export interface UndoTargetZnode {
   /** The znode's current state, or a placeholder if it cannot be read. */
   readonly image: BeforeImage;
   /**
@@ -59,8 +59,8 @@ export interface CurrentZnode {
   readonly identity: 'same' | 'restored' | 'other';
 }
 
-export const undoSucceeded = (action: JobNodeAction): UndoOutcome => ({ action, reason: null, message: null });
-export const undoSkipped = (reason: string): UndoOutcome => ({ action: 'leave', reason, message: null });
+export const createUndoSuccessOutcome = (action: JobNodeAction): UndoOutcome => ({ action, reason: null, message: null });
+export const createUndoSkippedOutcome = (reason: string): UndoOutcome => ({ action: 'leave', reason, message: null });
 export const isRestoredOutcome = ({ action }: UndoOutcome): boolean => action !== 'leave' && action !== 'fail';
 const NO_AUTH: UndoOutcome = { action: 'fail', reason: 'NoAuth', message: null };
 
@@ -69,13 +69,13 @@ const NO_AUTH: UndoOutcome = { action: 'fail', reason: 'NoAuth', message: null }
  *
  * @param current Null if the znode does not exist.
  */
-export function decideUndo(rules: UndoRules, entry: JournalEntry, current: CurrentZnode | null): UndoDecision {
-  if (entry.action === 'create' && isPlaceholderImage(entry)) return undoSkipped('unconfirmed');
-  if (entry.action === 'create') return current === null ? undoSucceeded('same') : decideRemoval(rules, entry, current);
+export function decideUndo(rules: UndoDecisionContext, entry: JournalEntry, current: UndoTargetZnode | null): UndoDecision {
+  if (entry.action === 'create' && isPlaceholderImage(entry)) return createUndoSkippedOutcome('unconfirmed');
+  if (entry.action === 'create') return current === null ? createUndoSuccessOutcome('same') : decideRemoval(rules, entry, current);
   if (entry.action === 'delete') return decideRecreation(rules, entry, current);
   const obstacle = findUndoObstacle(entry);
-  if (obstacle !== null) return undoSkipped(obstacle);
-  if (current === null) return undoSkipped('vanished');
+  if (obstacle !== null) return createUndoSkippedOutcome(obstacle);
+  if (current === null) return createUndoSkippedOutcome('vanished');
   if (isPlaceholderImage(current.image)) return NO_AUTH;
   return entry.action === 'setData' ? decideData(rules, entry, current) : decideAcl(rules, entry, current);
 }
@@ -86,72 +86,72 @@ export function wouldAclBlockRestore(acl: readonly Acl[], identities: readonly I
   return [rights.read, rights.write, rights.create, rights.delete].includes(false);
 }
 
-function decideRemoval(rules: UndoRules, entry: JournalEntry, current: CurrentZnode): UndoDecision {
+function decideRemoval(rules: UndoDecisionContext, entry: JournalEntry, current: UndoTargetZnode): UndoDecision {
   if (rules.conflicts === 'leave') {
-    if (entry.stat.czxid === 0n) return undoSkipped('unconfirmed');
-    if (current.identity === 'other') return undoSkipped('changed');
+    if (entry.stat.czxid === 0n) return createUndoSkippedOutcome('unconfirmed');
+    if (current.identity === 'other') return createUndoSkippedOutcome('changed');
     if (!hasCreatedData(rules, entry, current) || !hasCreatedAcl(rules, entry, current)) {
-      return isPlaceholderImage(current.image) ? NO_AUTH : undoSkipped('changed');
+      return isPlaceholderImage(current.image) ? NO_AUTH : createUndoSkippedOutcome('changed');
     }
   }
-  return current.image.stat.numChildren > 0 ? undoSkipped('hasChildren') : 'write';
+  return current.image.stat.numChildren > 0 ? createUndoSkippedOutcome('hasChildren') : 'write';
 }
 
-function hasCreatedData({ tools }: UndoRules, entry: JournalEntry, { image, identity }: CurrentZnode): boolean {
+function hasCreatedData({ tools }: UndoDecisionContext, entry: JournalEntry, { image, identity }: UndoTargetZnode): boolean {
   // The server updates the usage statistics of a quota itself, so that change is not a conflict.
   const isQuotaUsage = isInSubtree(entry.path, QUOTA_ROOT) && nodeName(entry.path) === 'zookeeper_stats';
   if (image.stat.version === 0 && (identity === 'same' || isQuotaUsage)) return true;
   return !isPlaceholderImage(image) && entry.after === hashNodeData(tools, image.data);
 }
 
-function hasCreatedAcl({ identities }: UndoRules, entry: JournalEntry, { image, identity }: CurrentZnode): boolean {
+function hasCreatedAcl({ identities }: UndoDecisionContext, entry: JournalEntry, { image, identity }: UndoTargetZnode): boolean {
   // Entries written by older releases do not include the ACL.
   if (entry.acl === null || (identity === 'same' && image.stat.aversion === 0)) return true;
   return image.acl !== null && matchesRequestedAcl(entry.acl, image.acl, identities);
 }
 
-function decideRecreation(rules: UndoRules, entry: JournalEntry, current: CurrentZnode | null): UndoDecision {
+function decideRecreation(rules: UndoDecisionContext, entry: JournalEntry, current: UndoTargetZnode | null): UndoDecision {
   // The delete never took place, or it has been undone already.
-  if (current !== null && current.identity !== 'other') return undoSucceeded('same');
+  if (current !== null && current.identity !== 'other') return createUndoSuccessOutcome('same');
   const obstacle = findUndoObstacle(entry);
-  if (obstacle !== null) return undoSkipped(obstacle);
+  if (obstacle !== null) return createUndoSkippedOutcome(obstacle);
   if (current === null) return 'write';
   const { image } = current;
   // Do not restore into an ephemeral znode, because the data would be lost when its session ends.
-  if (image.kind === 'ephemeral') return undoSkipped(rules.conflicts === 'leave' ? 'exists' : 'kindDiffers');
+  if (image.kind === 'ephemeral') return createUndoSkippedOutcome(rules.conflicts === 'leave' ? 'exists' : 'kindDiffers');
   const hasSameAcl = image.acl !== null && areAclsEquivalent(image.acl, entry.acl ?? []);
   const hasSameData = isSameNodeData(image.data, entry.data);
-  if (hasSameAcl && hasSameData) return undoSucceeded('same');
+  if (hasSameAcl && hasSameData) return createUndoSuccessOutcome('same');
   if (rules.conflicts === 'overwrite') return 'replace';
-  if (hasSameAcl && areBothEmptyParents(image, entry)) return undoSucceeded('same');
+  if (hasSameAcl && areBothEmptyParents(image, entry)) return createUndoSuccessOutcome('same');
   // The znode is unreadable, so its differences cannot be listed.
-  if (image.acl === null) return undoSkipped('exists');
+  if (image.acl === null) return createUndoSkippedOutcome('exists');
   const differences: NodeDifference[] = hasSameData ? [] : ['data'];
   if (!hasSameAcl && !image.aclMasked) differences.push('acl');
-  return { ...undoSkipped('exists'), differences };
+  return { ...createUndoSkippedOutcome('exists'), differences };
 }
 
-function decideData(rules: UndoRules, entry: JournalEntry, current: CurrentZnode): UndoDecision {
+function decideData(rules: UndoDecisionContext, entry: JournalEntry, current: UndoTargetZnode): UndoDecision {
   const { data, stat } = current.image;
-  if (isSameNodeData(data, entry.data)) return undoSucceeded('same');
+  if (isSameNodeData(data, entry.data)) return createUndoSuccessOutcome('same');
   const isOwnWrite =
     entry.after === null
       ? current.identity === 'same' && stat.version === entry.stat.version + 1
       : current.identity !== 'other' && entry.after === hashNodeData(rules.tools, data);
-  return isOwnWrite || rules.conflicts === 'overwrite' ? 'write' : undoSkipped('changed');
+  return isOwnWrite || rules.conflicts === 'overwrite' ? 'write' : createUndoSkippedOutcome('changed');
 }
 
-function decideAcl(rules: UndoRules, entry: JournalEntry, current: CurrentZnode): UndoDecision {
+function decideAcl(rules: UndoDecisionContext, entry: JournalEntry, current: UndoTargetZnode): UndoDecision {
   const { acl, aclMasked, stat } = current.image;
   const original = entry.acl ?? [];
   // The server masks an ACL only for a session that lacks ADMIN.
   if (acl === null || aclMasked) return NO_AUTH;
-  if (areAclsEquivalent(acl, original)) return undoSucceeded('same');
+  if (areAclsEquivalent(acl, original)) return createUndoSuccessOutcome('same');
   const isOwnWrite =
     entry.after === null
       ? current.identity === 'same' && stat.aversion === entry.stat.aversion + 1
       : current.identity !== 'other' && matchesAclHash(rules.tools, entry.after, acl, rules.identities);
-  if (!isOwnWrite && rules.conflicts === 'leave') return undoSkipped('changed');
+  if (!isOwnWrite && rules.conflicts === 'leave') return createUndoSkippedOutcome('changed');
   // A stricter ACL is restored before the data and a more permissive ACL after it, so that neither value is exposed in
   // between.
   const mustWait = widensAccess(acl, original) || wouldAclBlockRestore(original, rules.identities);

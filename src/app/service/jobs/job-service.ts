@@ -30,7 +30,7 @@ import { beginJournalOperation } from './job-journal.ts';
 import { createJobRecord, withJobResult, withJobProgress, type JobStartInfo } from './job-record.ts';
 import { JobStore, MAX_STORED_PROBLEM_ITEMS } from './job-store.ts';
 import type { JobSessionDeps } from './job-sessions.ts';
-import { toEngineWork, toJobOptions, type EngineWorkDeps } from './job-work.ts';
+import { toEngineJobSpec, toJobOptions, type EngineJobSpecDeps } from './job-work.ts';
 
 /** The maximum number of concurrent jobs. Each job has up to two sessions and adds load to the servers. */
 export const MAX_RUNNING_JOBS = 4;
@@ -45,7 +45,7 @@ export interface JobServiceDeps extends JobSessionDeps {
   readonly notices: NoticeService;
   readonly emit: EmitEvent;
   readonly createJob: JobFactory;
-  readonly pastTree: EngineWorkDeps['pastTree'];
+  readonly pastTree: EngineJobSpecDeps['pastTree'];
 }
 
 interface JobEntry {
@@ -68,7 +68,7 @@ export type CustomJobFactory = (tools: {
 }) => { readonly job: JobHandle; readonly operation: OpenJournalOperation | null };
 
 export class JobService {
-  readonly #parts: JobServiceDeps;
+  readonly #deps: JobServiceDeps;
   readonly #store: JobStore;
   readonly #entries = new Map<string, JobEntry>();
   #loading: Promise<void> | null = null;
@@ -76,9 +76,9 @@ export class JobService {
   /** The number of jobs that are being prepared but are not running yet. */
   #startingCount = 0;
 
-  constructor(parts: JobServiceDeps) {
-    this.#parts = parts;
-    this.#store = new JobStore(parts.ports.transfer.jobs, parts.ports.logger);
+  constructor(deps: JobServiceDeps) {
+    this.#deps = deps;
+    this.#store = new JobStore(deps.ports.transfer.jobs, deps.ports.logger);
   }
 
   /** Returns all jobs: running jobs first, then newest first. */
@@ -102,18 +102,18 @@ export class JobService {
    */
   async start(work: TransferJobSpec, dryRun: boolean, nodesPerSecondMax: number | null): Promise<TransferJob> {
     await this.#load();
-    if (!dryRun) assertJobTargetsWritable(this.#parts.connections, work);
-    const entry = this.#newEntry(createJobInfo(this.#parts, work, dryRun, nodesPerSecondMax));
+    if (!dryRun) assertJobTargetsWritable(this.#deps.connections, work);
+    const entry = this.#newEntry(createJobInfo(this.#deps, work, dryRun, nodesPerSecondMax));
     await this.#withJobSlot(() => this.#launch(entry, work, false));
     return entry.record;
   }
 
   /** Starts a job that does not use the transfer engine. @throws UsageError TooManyJobs or FileFailed. */
-  async startCustomJob(work: AnyTransferJobSpec, make: CustomJobFactory): Promise<TransferJob> {
+  async startCustomJob(work: AnyTransferJobSpec, createCustomJob: CustomJobFactory): Promise<TransferJob> {
     await this.#load();
-    const entry = this.#newEntry(createJobInfo(this.#parts, work, false, null));
+    const entry = this.#newEntry(createJobInfo(this.#deps, work, false, null));
     await this.#withJobSlot(() => {
-      const { job, operation } = make(this.#listeners(entry));
+      const { job, operation } = createCustomJob(this.#listeners(entry));
       entry.operation = operation;
       return this.#begin(entry, job);
     });
@@ -157,10 +157,10 @@ export class JobService {
     await Promise.all([...this.#entries.values()].map(({ finished }) => finished));
   }
 
-  get #workParts(): EngineWorkDeps {
-    const { ports, connections } = this.#parts;
+  get #engineDeps(): EngineJobSpecDeps {
+    const { ports, connections } = this.#deps;
     return {
-      ...this.#parts,
+      ...this.#deps,
       files: ports.transfer.files,
       connection: (id) => connections.get(id),
     };
@@ -189,10 +189,10 @@ export class JobService {
   }
 
   async #buildJob(entry: JobEntry, work: TransferJobSpec, isResume: boolean): Promise<JobHandle> {
-    const { ports, createJob } = this.#parts;
+    const { ports, createJob } = this.#deps;
     const { record } = entry;
-    const engine = await toEngineWork(this.#workParts, work, isResume);
-    const operation = record.dryRun ? null : await beginJournalOperation(this.#parts, work);
+    const engine = await toEngineJobSpec(this.#engineDeps, work, isResume);
+    const operation = record.dryRun ? null : await beginJournalOperation(this.#deps, work);
     entry.operation = operation;
     const persisted = isPersisted(record);
     return createJob(engine, toJobOptions(work, record.dryRun, record.nodesPerSecondMax), {
@@ -210,12 +210,12 @@ export class JobService {
     if (this.#closed) throw appClosingError();
     this.#entries.set(entry.record.jobId, entry);
     entry.job = job;
-    this.#parts.emit('jobs.changed', entry.record);
+    this.#deps.emit('jobs.changed', entry.record);
     entry.finished = this.#run(entry, job);
   }
 
   async #run(entry: JobEntry, job: JobHandle): Promise<void> {
-    const { ports, emit, notices } = this.#parts;
+    const { ports, emit, notices } = this.#deps;
     const end = await job.run().catch((error: unknown): JobResult => {
       ports.logger.log('error', 'a transfer failed by a bug', { error });
       return {
@@ -239,7 +239,7 @@ export class JobService {
       notices.add('error', error.code, `What became of a transfer could not be written down: ${error.message}`);
     }
     for (const [connectionId, feedEntry] of createJobFeedEntries(entry.record))
-      this.#parts.connections.find(connectionId)?.feed.add(feedEntry);
+      this.#deps.connections.find(connectionId)?.feed.add(feedEntry);
     if (!this.#closed) emit('jobs.changed', entry.record);
   }
 
@@ -277,11 +277,11 @@ export class JobService {
     }
   }
 
-  async #relaunch(entry: JobEntry, former: TransferJobSpec): Promise<void> {
-    const work = await reopenJobConnections(this.#parts.connections, entry.profiles, former);
-    assertJobTargetsWritable(this.#parts.connections, work);
+  async #relaunch(entry: JobEntry, previousSpec: TransferJobSpec): Promise<void> {
+    const work = await reopenJobConnections(this.#deps.connections, entry.profiles, previousSpec);
+    assertJobTargetsWritable(this.#deps.connections, work);
     entry.record = { ...entry.record, work };
-    entry.profiles = mapJobConnectionsToProfiles(this.#parts.connections, work);
+    entry.profiles = mapJobConnectionsToProfiles(this.#deps.connections, work);
     const job = await this.#buildJob(entry, work, true);
     entry.items.clear();
     entry.itemsOnDisk = false;
@@ -302,13 +302,13 @@ export class JobService {
 
   #update(entry: JobEntry, record: TransferJob): void {
     entry.record = record;
-    if (!this.#closed) this.#parts.emit('jobs.changed', record);
+    if (!this.#closed) this.#deps.emit('jobs.changed', record);
   }
 
   #newEntry(info: JobStartInfo): JobEntry {
     return {
       record: createJobRecord(info),
-      profiles: mapJobConnectionsToProfiles(this.#parts.connections, info.work),
+      profiles: mapJobConnectionsToProfiles(this.#deps.connections, info.work),
       items: new JobItemList(),
       itemsOnDisk: false,
       job: null,
@@ -353,7 +353,7 @@ export class JobService {
     if (entry.job !== null || isStarting) throw new UsageError('JobRuns', 'the job is running: cancel it first');
     this.#entries.delete(jobId);
     if (isPersisted(entry.record)) await this.#store.remove(jobId);
-    this.#parts.emit('jobs.forgotten', { jobId });
+    this.#deps.emit('jobs.forgotten', { jobId });
   }
 
   async #evictOldJobs(): Promise<void> {

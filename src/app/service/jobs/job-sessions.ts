@@ -29,11 +29,11 @@ const MAX_IN_FLIGHT = 512;
  * Creates the session factory for the source or target ensemble of a job. It keeps working after the connection is
  * closed.
  */
-export async function createJobEndpointSource(
-  parts: JobSessionDeps,
+export async function createJobSessionProvider(
+  deps: JobSessionDeps,
   connection: OpenConnection,
 ): Promise<JobSessionProvider> {
-  const { ports, openClient } = parts;
+  const { ports, openClient } = deps;
   const { profile, credentials } = connection;
   // Capture the settings now, because the connection may be closed or reopened with different settings while the job
   // runs.

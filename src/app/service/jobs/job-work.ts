@@ -7,9 +7,9 @@ import type { ExportFileSystem } from '../ports.ts';
 import type { JobOptions, LiveSubtreeRef, SubtreeRef, JobSpec } from '../../../core/transfer/api.ts';
 import { withoutPartialExport } from '../../../core/transfer/restart-export.ts';
 import type { OpenFileRegistry } from '../sources/opened-files.ts';
-import { createJobEndpointSource, type JobSessionDeps } from './job-sessions.ts';
+import { createJobSessionProvider, type JobSessionDeps } from './job-sessions.ts';
 
-export interface EngineWorkDeps extends JobSessionDeps {
+export interface EngineJobSpecDeps extends JobSessionDeps {
   readonly files: ExportFileSystem;
   readonly pastTree: OpenFileRegistry['pastTree'];
   /** @throws UsageError UnknownConnection if the connection is not open. */
@@ -80,15 +80,15 @@ export function toJobOptions(work: TransferJobSpec, dryRun: boolean, nodesPerSec
  *   replaced.
  * @throws UsageError UnknownConnection or BadFileName.
  */
-export async function toEngineWork(parts: EngineWorkDeps, work: TransferJobSpec, isResume: boolean): Promise<JobSpec> {
+export async function toEngineJobSpec(deps: EngineJobSpecDeps, work: TransferJobSpec, isResume: boolean): Promise<JobSpec> {
   const live = async (connectionId: string, path: string): Promise<LiveSubtreeRef> => ({
     kind: 'live',
     path,
-    source: await createJobEndpointSource(parts, parts.connection(connectionId)),
+    source: await createJobSessionProvider(deps, deps.connection(connectionId)),
   });
   const replayedSide = async (each: TransferSide | undefined): Promise<LiveSubtreeRef | null> => {
     if (each?.kind !== 'file' || each.at === undefined) return null;
-    const tree = await parts.pastTree(requireAbsolutePath(parts.files, each.file), each.at);
+    const tree = await deps.pastTree(requireAbsolutePath(deps.files, each.file), each.at);
     if (work.kind !== 'compare') tree.requireComplete();
     return tree.toJobSide(`/${each.below}`);
   };
@@ -97,13 +97,13 @@ export async function toEngineWork(parts: EngineWorkDeps, work: TransferJobSpec,
       ? live(each.connectionId, each.path)
       : ((await replayedSide(each)) ?? {
           kind: 'file',
-          input: { ...parts.files.input(requireAbsolutePath(parts.files, each.file)), edited: each.edited === true },
+          input: { ...deps.files.input(requireAbsolutePath(deps.files, each.file)), edited: each.edited === true },
           below: each.below,
         });
   switch (work.kind) {
     case 'export': {
-      const file = requireAbsolutePath(parts.files, work.file);
-      const output = parts.files.output({ file, compression: work.compression, overwrite: work.overwriteFile });
+      const file = requireAbsolutePath(deps.files, work.file);
+      const output = deps.files.output({ file, compression: work.compression, overwrite: work.overwriteFile });
       return {
         kind: 'export',
         from: (await replayedSide(work.from)) ?? (await live(work.connectionId, work.path)),

@@ -4,7 +4,7 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { TransferJob, TransferNode, TransferSide } from '../../contract/jobs.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
-import { readFullNode, type FullNode } from '../nodes/full-node.ts';
+import { readNodeWithDataAndAcl, type NodeWithDataAndAcl } from '../nodes/full-node.ts';
 import type { ExportFileSystem } from '../ports.ts';
 import type { OpenFileRegistry } from '../sources/opened-files.ts';
 import { asContractData } from '../util/plain-bytes.ts';
@@ -38,29 +38,29 @@ function getJobSides({ work }: TransferJob): { readonly a: TransferSide | null; 
  * @throws UsageError UnknownConnection, BadExport or FileFailed, KeeperError NoAuth, or a transient error.
  */
 export async function readNodeDifference(
-  parts: NodeDifferenceDeps,
+  deps: NodeDifferenceDeps,
   job: TransferJob,
   path: string,
   signal: CancelSignal,
 ): Promise<{ a: TransferNode | null; b: TransferNode | null }> {
   const { a, b } = getJobSides(job);
-  const [nodeA, nodeB] = await Promise.all([readSide(parts, a, path, signal), readSide(parts, b, path, signal)]);
+  const [nodeA, nodeB] = await Promise.all([readSide(deps, a, path, signal), readSide(deps, b, path, signal)]);
   return { a: nodeA, b: nodeB };
 }
 
 function readSide(
-  parts: NodeDifferenceDeps,
+  deps: NodeDifferenceDeps,
   side: TransferSide | null,
   path: string,
   signal: CancelSignal,
 ): Promise<TransferNode | null> {
   if (side === null) return Promise.resolve(null);
-  if (side.kind === 'live') return readLive(parts, side.connectionId, toAbsolutePath(side.path, path), signal);
+  if (side.kind === 'live') return readLive(deps, side.connectionId, toAbsolutePath(side.path, path), signal);
   if (side.at !== undefined)
-    return parts.opened
+    return deps.opened
       .pastTree(side.file, side.at, signal)
       .then((past) => past.readNode(toAbsolutePath(`/${side.below}`, path)));
-  return readFromFile(parts, side.file, side.below === '' ? path : path === '' ? side.below : `${side.below}/${path}`);
+  return readFromFile(deps, side.file, side.below === '' ? path : path === '' ? side.below : `${side.below}/${path}`);
 }
 
 async function readLive(
@@ -69,7 +69,7 @@ async function readLive(
   path: string,
   signal: CancelSignal,
 ): Promise<TransferNode | null> {
-  const node = await readFullNode(connections.get(connectionId).client, path, signal);
+  const node = await readNodeWithDataAndAcl(connections.get(connectionId).client, path, signal);
   return node === null ? null : toTransferNode(node);
 }
 
@@ -89,7 +89,7 @@ async function readFromFile(
 }
 
 /** Converts a znode to the form that is sent to the UI. */
-export function toTransferNode({ data, acl, aclMasked, kind, ttlMs, stat }: FullNode | NodeRecord): TransferNode {
+export function toTransferNode({ data, acl, aclMasked, kind, ttlMs, stat }: NodeWithDataAndAcl | NodeRecord): TransferNode {
   return {
     data: asContractData(data),
     acl: acl === null ? null : acl.map(({ perms, id }) => ({ perms, id: { ...id } })),

@@ -14,12 +14,12 @@ import {
 } from '../../../core/model/create-mode.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError, UsageError } from '../../../core/model/errors.ts';
-import { listCertainIdentities } from '../../../core/model/acl-rights.ts';
+import { listConfirmedSessionIdentities } from '../../../core/model/acl-rights.ts';
 import { inheritAcl } from '../../../core/model/inherited-acl.ts';
 import { describeInvalidCreatePath, parentPath } from '../../../core/model/znode-path.ts';
 import { getSessionIdentities, type IdentityDeps } from '../acl/identities.ts';
 import type { ConnectionsService } from '../connections/connections-service.ts';
-import { toReadInfo } from '../connections/read-info.ts';
+import { toReadOrigin } from '../connections/read-info.ts';
 import type { HandlersOf } from '../context.ts';
 import type { UndoJournal } from '../history/journal.ts';
 import { recordCreatesInJournal } from '../history/record-creates.ts';
@@ -100,7 +100,7 @@ async function createNode(
   const ancestor = await readNearestAncestor(client, parentPath(`${path}0`) ?? '/', signal);
   if (ancestor.missing.length > 0 && !params.parents) throw new KeeperError(ErrorCode.NoNode, path);
   const identities = needsIdentities(params, ancestor)
-    ? listCertainIdentities(await getSessionIdentities(deps.identityParts, connection))
+    ? listConfirmedSessionIdentities(await getSessionIdentities(deps.identityParts, connection))
     : [];
   const acls = chooseAcls(params, ancestor, identities);
 
@@ -130,7 +130,7 @@ async function createNode(
   feed.addWrite('create', created.path, created.reply, kind, command);
   if (isEphemeralMode(mode)) connection.notes.ephemerals.set(created.path, true);
   const { stat, reply, recovered } = created;
-  return { path: created.path, stat, read: toReadInfo(reply), createdParents, ...(recovered ? { recovered } : {}) };
+  return { path: created.path, stat, read: toReadOrigin(reply), createdParents, ...(recovered ? { recovered } : {}) };
 }
 
 /**

@@ -26,20 +26,20 @@ export interface DeletePlan {
  *
  * @param descended Whether the scan visited the descendants of the selected znodes.
  */
-export function planDeletion(walk: DeleteScanResult, selection: DeleteSelection, descended: boolean): DeletePlan {
+export function planDeletion(scan: DeleteScanResult, selection: DeleteSelection, descended: boolean): DeletePlan {
   // Sorting by length puts parents first, because a parent's path is shorter than its children's paths.
-  const walked = walk.planned.toSorted((a, b) => a.path.length - b.path.length);
-  const known = new Set([...walked.map(({ path }) => path), ...walk.closed]);
-  const changed = findChanged(walked, selection.expected);
-  const incomplete = descended ? [] : findWithUnselectedChildren(walked, known);
-  const undeletable = withAncestors(walk.closed, known);
+  const scanned = scan.planned.toSorted((a, b) => a.path.length - b.path.length);
+  const known = new Set([...scanned.map(({ path }) => path), ...scan.closed]);
+  const changed = findChanged(scanned, selection.expected);
+  const incomplete = descended ? [] : findWithUnselectedChildren(scanned, known);
+  const undeletable = withAncestors(scan.closed, known);
   const skipped = withAncestors([...changed, ...incomplete], known);
 
   const included = new Set<string | null>();
-  for (const { path } of walked) {
+  for (const { path } of scanned) {
     if (!skipped.has(path) && (selection.paths.has(path) || included.has(parentPath(path)))) included.add(path);
   }
-  const nodes = walked.filter(({ path }) => included.has(path) && !undeletable.has(path));
+  const nodes = scanned.filter(({ path }) => included.has(path) && !undeletable.has(path));
 
   const selected = [...selection.paths];
   const unselected = nodes.map(({ path }) => path).filter((path) => !selection.paths.has(path));
@@ -57,8 +57,8 @@ export function planDeletion(walk: DeleteScanResult, selection: DeleteSelection,
   };
 }
 
-function findChanged(walked: readonly NodeToDelete[], expected: readonly ExpectedNodeVersion[]): Set<string> {
-  const byPath = new Map(walked.map((node) => [node.path, node]));
+function findChanged(scanned: readonly NodeToDelete[], expected: readonly ExpectedNodeVersion[]): Set<string> {
+  const byPath = new Map(scanned.map((node) => [node.path, node]));
   const changed = expected.filter(({ path, czxid, version, aversion }) => {
     const node = byPath.get(path);
     return node !== undefined && (node.czxid !== czxid || node.version !== version || node.aversion !== aversion);
@@ -66,13 +66,13 @@ function findChanged(walked: readonly NodeToDelete[], expected: readonly Expecte
   return new Set(changed.map(({ path }) => path));
 }
 
-function findWithUnselectedChildren(walked: readonly NodeToDelete[], known: ReadonlySet<string>): string[] {
+function findWithUnselectedChildren(scanned: readonly NodeToDelete[], known: ReadonlySet<string>): string[] {
   const selectedChildren = new Map<string | null, number>();
   for (const path of known) {
     const parent = parentPath(path);
     selectedChildren.set(parent, (selectedChildren.get(parent) ?? 0) + 1);
   }
-  return walked
+  return scanned
     .filter(({ path, numChildren = 0 }) => numChildren > (selectedChildren.get(path) ?? 0))
     .map(({ path }) => path);
 }

@@ -7,20 +7,20 @@ import type { DeleteScanResult } from './delete-scan.ts';
 const MAX_SAMPLE_NODES = 200;
 const MAX_LISTED_UNREADABLE = 1_000;
 
-export function summarizeDeletePlan(plan: DeletePlan, walk: DeleteScanResult): Omit<DeletePreview, 'path' | 'token'> {
+export function summarizeDeletePlan(plan: DeletePlan, scan: DeleteScanResult): Omit<DeletePreview, 'path' | 'token'> {
   const { nodes } = plan;
   const unrecorded = nodes.filter((node) => node.mustRecord !== true && !node.ephemeral).length;
   const maskedAcls = nodes.filter((node) => node.aclMasked === true && !node.ephemeral).length;
   return {
-    nodes: walk.truncated ? walk.found : nodes.length,
+    nodes: scan.truncated ? scan.found : nodes.length,
     staying: plan.undeletable.length,
     unseen: nodes.filter((node) => node.version < 0).length,
     bytes: nodes.reduce((total, node) => total + node.dataLength, 0),
     ephemerals: nodes.filter((node) => node.ephemeral).length,
     ...(unrecorded > 0 && { unrecorded }),
     ...(maskedAcls > 0 && { maskedAcls }),
-    unreadable: walk.unreadable.slice(0, MAX_LISTED_UNREADABLE),
-    truncated: walk.truncated,
+    unreadable: scan.unreadable.slice(0, MAX_LISTED_UNREADABLE),
+    truncated: scan.truncated,
     sample: nodes
       .slice(0, MAX_SAMPLE_NODES)
       .map(({ path, ephemeral, dataLength, version }) => ({ path, ephemeral, dataLength, version })),

@@ -55,14 +55,14 @@ export function createDeletionService(
         progress.update(done);
       };
       const options = { descend: descendants, checkAcls: true };
-      const walk = await scanForDeletion(connection, roots, limit, signal, onProgress, options).finally(progress.end);
-      const plan = planDeletion(walk, { paths, expected }, descendants);
-      const token = walk.truncated ? '' : createRandomId(random);
-      if (!walk.truncated) previews.add({ token, connectionId, path, only, plan });
+      const scan = await scanForDeletion(connection, roots, limit, signal, onProgress, options).finally(progress.end);
+      const plan = planDeletion(scan, { paths, expected }, descendants);
+      const token = scan.truncated ? '' : createRandomId(random);
+      if (!scan.truncated) previews.add({ token, connectionId, path, only, plan });
       return {
         path,
         token,
-        ...summarizeDeletePlan(plan, walk),
+        ...summarizeDeletePlan(plan, scan),
         ...(only !== null && { only, selection: plan.summary }),
       };
     },

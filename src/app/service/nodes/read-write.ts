@@ -11,7 +11,7 @@ import { consoleCommandFormatters } from '../../../core/model/console-equivalent
 import { isKeeperError } from '../../../core/model/errors.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import { OtherNode, type JournaledWriter } from '../history/write-recorder.ts';
-import { toReadInfo } from '../connections/read-info.ts';
+import { toReadOrigin } from '../connections/read-info.ts';
 import { asContractData } from '../util/plain-bytes.ts';
 
 /**
@@ -29,7 +29,7 @@ export async function readNodeValue(
     signal,
     watch: connection.stale.getWatcher(path, watch),
   });
-  return { path, data: asContractData(data), stat, read: toReadInfo(reply) };
+  return { path, data: asContractData(data), stat, read: toReadOrigin(reply) };
 }
 
 /**
@@ -55,7 +55,7 @@ export async function readNodeStat(
   signal: CancelSignal,
 ): Promise<Pick<NodeReadResult, 'stat' | 'read'> | null> {
   const { stat, reply } = await getStatWithAclFallback(connection.client, path, { signal });
-  return stat === null ? null : { stat, read: toReadInfo(reply) };
+  return stat === null ? null : { stat, read: toReadOrigin(reply) };
 }
 
 /**
@@ -86,7 +86,7 @@ export async function writeNodeValue(
       `version ${stat.version}, ${stat.dataLength} bytes`,
       consoleCommandFormatters.set(path, data),
     );
-    return { kind: 'written', stat, read: toReadInfo(reply) };
+    return { kind: 'written', stat, read: toReadOrigin(reply) };
   } catch (error) {
     if (isKeeperError(error, 'NoNode')) return { kind: 'gone' };
     if (!isWriteConflict(error)) throw error;

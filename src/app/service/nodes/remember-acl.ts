@@ -4,7 +4,7 @@ import { OPEN_ACL, equalAcls, hasMaskedDigest, type Acl } from '../../../core/mo
 import type { Stat } from '../../../core/model/stat.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 
-export function rememberAcl({ notes }: OpenConnection, path: string, acl: readonly Acl[], stat: Stat): void {
+export function cacheNodeAcl({ notes }: OpenConnection, path: string, acl: readonly Acl[], stat: Stat): void {
   // Most znodes have the open ACL, and sharing one array for them keeps the cache small.
   notes.acls.set(path, { acl: equalAcls(acl, OPEN_ACL) ? OPEN_ACL : acl, czxid: stat.czxid, aversion: stat.aversion });
 }
@@ -13,11 +13,11 @@ export function rememberAcl({ notes }: OpenConnection, path: string, acl: readon
  * Reads a znode's ACL into the cache in the background. Does nothing if the cached ACL is current and has no masked
  * digests.
  */
-export function refreshRememberedAcl(connection: OpenConnection, path: string, { czxid, aversion }: Stat): void {
+export function refreshCachedNodeAcl(connection: OpenConnection, path: string, { czxid, aversion }: Stat): void {
   const known = connection.notes.acls.get(path);
   if (known?.czxid === czxid && known.aversion === aversion && !hasMaskedDigest(known.acl)) return;
   connection.client.getACL(path).then(
-    ({ acl, stat }) => rememberAcl(connection, path, acl, stat),
+    ({ acl, stat }) => cacheNodeAcl(connection, path, acl, stat),
     // If the ACL stays unknown, the user chooses one when the znode is recreated.
     () => undefined,
   );

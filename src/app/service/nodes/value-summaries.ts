@@ -1,7 +1,7 @@
 /** Reads one-line summaries of znode values for lists. A value that is too long to summarize is never read. */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import type { NodeBrief } from '../../contract/nodes.ts';
+import type { NodeRowSummary } from '../../contract/nodes.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import { maskSecretsInText } from '../../../core/values/secrets.ts';
@@ -23,8 +23,8 @@ export async function readValueSummaries(
   source: NodeSource,
   paths: readonly string[],
   signal: CancelSignal,
-): Promise<NodeBrief[]> {
-  const rows = await source.rows(paths, signal);
+): Promise<NodeRowSummary[]> {
+  const rows = await source.readRowStats(paths, signal);
   return mapWithConcurrency(paths, MAX_CONCURRENCY, signal, async (path, index) => {
     const row = rows[index] ?? { stat: null, locked: null, error: null };
     const length = row.stat?.dataLength ?? 0;
@@ -35,7 +35,7 @@ export async function readValueSummaries(
   });
 }
 
-function summarizeText(fullText: string): NodeBrief['value'] {
+function summarizeText(fullText: string): NodeRowSummary['value'] {
   const collapseToLine = (text: string): string => text.replace(/\s+/g, ' ').trim().slice(0, MAX_SUMMARY_LENGTH);
   // Secrets must be masked before the lines are joined, because a secret extends to the end of its line.
   const head = fullText.slice(0, MAX_VALUE_BYTES);
@@ -48,7 +48,7 @@ async function readValueSummary(
   source: NodeSource,
   path: string,
   signal: CancelSignal,
-): Promise<Pick<NodeBrief, 'value' | 'layers'>> {
+): Promise<Pick<NodeRowSummary, 'value' | 'layers'>> {
   try {
     const { data } = await source.read(path, false, signal);
     if (data === null || data.length === 0) return { value: { kind: 'none' } };
@@ -57,7 +57,7 @@ async function readValueSummary(
       labels,
       opened: { stopped },
     } = decodeValueAsText(data, { bytesMax: MAX_DECOMPRESSED_BYTES });
-    const value: NodeBrief['value'] =
+    const value: NodeRowSummary['value'] =
       text === null ? { kind: stopped?.fault === 'tooLarge' ? 'long' : 'binary' } : summarizeText(text);
     const layers = formatLayerChain(stopped === null ? labels : [...labels, stopped.form]);
     return layers === '' ? { value } : { value, layers };

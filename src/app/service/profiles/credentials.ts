@@ -33,7 +33,7 @@ export function toAccessSecretKey(profileId: string, name: AccessSecretName): st
  * Returns the secret that the user has provided for a profile during this run. Null means that the user chose to
  * connect without it, and undefined means that none was provided.
  */
-export type ProvidedSecretLookup = (profileId: string, needId: string) => string | null | undefined;
+export type ProvidedSecretLookup = (profileId: string, secretId: string) => string | null | undefined;
 
 /** Returns the id under which a password of the access settings is requested from the user. */
 export const toRequiredSecretId = (name: AccessSecretName): string => `access/${name}`;

@@ -132,11 +132,11 @@ export function createProfilesService(
       try {
         if ((await find(id)) === undefined) return;
         await secrets.set(toAccessSecretKey(id, name), secret);
-        const kept = (entry: ConnectionProfile): ConnectionProfile => ({
+        const storedIds = (entry: ConnectionProfile): ConnectionProfile => ({
           ...entry,
           keptSecrets: [...new Set([...entry.keptSecrets, name])],
         });
-        await change((profiles) => profiles.map((entry) => (entry.id === id ? kept(entry) : entry)));
+        await change((profiles) => profiles.map((entry) => (entry.id === id ? storedIds(entry) : entry)));
       } catch (error) {
         notices.add('warning', 'SecretNotKept', `The password could not be kept: ${errorMessage(error)}`);
       }
@@ -220,15 +220,15 @@ async function storeAccessSecrets(
   { id, keptSecrets }: ConnectionProfile,
   draft: ProfileDraft,
 ): Promise<AccessSecretName[]> {
-  const kept = new Set(keptSecrets);
+  const storedIds = new Set(keptSecrets);
   for (const name of ACCESS_SECRET_NAMES) {
     const secret = draft.accessSecrets?.[name];
     if (typeof secret === 'string') {
       await secrets.set(toAccessSecretKey(id, name), secret);
-      kept.add(name);
-    } else if (secret === null) kept.delete(name);
+      storedIds.add(name);
+    } else if (secret === null) storedIds.delete(name);
   }
-  return [...kept];
+  return [...storedIds];
 }
 
 /** Deletes the stored secrets that the profile no longer refers to. */
@@ -238,9 +238,9 @@ async function removeUnusedSecrets(
   before: ConnectionProfile | null,
   now: ConnectionProfile | null,
 ): Promise<void> {
-  const kept = new Set((now?.auth ?? []).filter((entry) => entry.hasSecret).map((entry) => entry.id));
+  const storedIds = new Set((now?.auth ?? []).filter((entry) => entry.hasSecret).map((entry) => entry.id));
   for (const entry of before?.auth ?? []) {
-    if (!kept.has(entry.id)) await secrets.remove(toAuthSecretKey(profileId, entry.id));
+    if (!storedIds.has(entry.id)) await secrets.remove(toAuthSecretKey(profileId, entry.id));
   }
   for (const name of before?.keptSecrets ?? []) {
     if (now?.keptSecrets.includes(name) !== true) await secrets.remove(toAccessSecretKey(profileId, name));

@@ -46,7 +46,7 @@ export interface RequiredSecretsService {
    * @throws UsageError SecretsMissing if a required secret has not been provided.
    */
   secrets(profile: ConnectionProfile): Promise<SessionSecrets>;
-  readonly given: ProvidedSecretLookup;
+  readonly getProvided: ProvidedSecretLookup;
   /**
    * Drops provided access passwords that were rejected, so that the user is prompted again when the connection is
    * reopened.
@@ -71,18 +71,18 @@ interface StoredSecretReaders {
 
 export function createRequiredSecretsService(store: SecretStore): RequiredSecretsService {
   const answers = new Map<string, Map<string, ProvidedSecret>>();
-  const given: ProvidedSecretLookup = (profileId, needId) => answers.get(profileId)?.get(needId)?.secret;
-  const forget = (profileId: string, predicate: (needId: string, answer: ProvidedSecret) => boolean): void => {
+  const getProvided: ProvidedSecretLookup = (profileId, secretId) => answers.get(profileId)?.get(secretId)?.secret;
+  const forget = (profileId: string, predicate: (secretId: string, answer: ProvidedSecret) => boolean): void => {
     const profileAnswers = answers.get(profileId);
     for (const [id, answer] of profileAnswers ?? []) if (predicate(id, answer)) profileAnswers?.delete(id);
   };
   const stored = { auth: createAuthSecretReader(store), access: createAccessSecretReader(store) };
 
-  const missing = (profile: ConnectionProfile): Promise<RequiredSecret[]> => listMissingSecrets(profile, stored, given);
+  const missing = (profile: ConnectionProfile): Promise<RequiredSecret[]> => listMissingSecrets(profile, stored, getProvided);
 
   return {
     missing,
-    given,
+    getProvided,
     async provide(profile, secrets, keep) {
       const needed = new Set((await missing(profile)).map(({ id }) => id));
       const profileAnswers = answers.get(profile.id) ?? new Map<string, ProvidedSecret>();
@@ -104,18 +104,18 @@ export function createRequiredSecretsService(store: SecretStore): RequiredSecret
       if (unanswered.length > 0) throw createSecretsMissingError(profile, unanswered);
       const credentials: AuthCredentials[] = [];
       for (const entry of profile.auth) {
-        const secret = (await stored.auth(profile, entry)) ?? given(profile.id, entry.id) ?? null;
+        const secret = (await stored.auth(profile, entry)) ?? getProvided(profile.id, entry.id) ?? null;
         if (secret !== null) credentials.push({ scheme: entry.scheme, user: entry.user, secret });
       }
       const accessSecrets: Partial<Record<AccessSecretName, string>> = {};
       const startupNames = ACCESS_SECRET_NAMES.filter(
-        (name) => typeof given(profile.id, toRequiredSecretId(name)) === 'string',
+        (name) => typeof getProvided(profile.id, toRequiredSecretId(name)) === 'string',
       );
       for (const name of new Set([...listRequiredAccessSecrets(profile), ...startupNames])) {
-        const secret = (await stored.access(profile, name)) ?? given(profile.id, toRequiredSecretId(name)) ?? null;
+        const secret = (await stored.access(profile, name)) ?? getProvided(profile.id, toRequiredSecretId(name)) ?? null;
         if (secret !== null) accessSecrets[name] = secret;
       }
-      const leftOut = needs.filter(({ id }) => given(profile.id, id) === null).map(formatSecretName);
+      const leftOut = needs.filter(({ id }) => getProvided(profile.id, id) === null).map(formatSecretName);
       return { credentials, accessSecrets, leftOut };
     },
     onSecretsRejected: (profileId, names) =>
@@ -178,8 +178,8 @@ function listRequiredAccessSecrets({
 }
 
 /** Serializes the settings that a required secret belongs to, so that changes to them can be detected. */
-function serializeSecretOwner({ auth, access, keptSecrets }: ConnectionProfile, needId: string): string {
-  return JSON.stringify(auth.find(({ id }) => id === needId) ?? [access, keptSecrets]);
+function serializeSecretOwner({ auth, access, keptSecrets }: ConnectionProfile, secretId: string): string {
+  return JSON.stringify(auth.find(({ id }) => id === secretId) ?? [access, keptSecrets]);
 }
 
 function formatSecretName({ kind, scheme, user }: Omit<RequiredSecret, 'answered'>): string {

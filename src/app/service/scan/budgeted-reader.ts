@@ -27,7 +27,7 @@ export interface NodeReadOperations {
   read(path: string): Promise<{ readonly stat: Stat; readonly data: Uint8Array | null }>;
 }
 
-export const createSourceNodeReads = (source: NodeSource, signal: CancelSignal): NodeReadOperations => ({
+export const createNodeSourceReadOperations = (source: NodeSource, signal: CancelSignal): NodeReadOperations => ({
   lacksEphemerals: source.lacksEphemerals === true,
   stat: async (path) => (await source.stat(path, signal))?.stat ?? null,
   async names(path, watch) {
@@ -39,7 +39,7 @@ export const createSourceNodeReads = (source: NodeSource, signal: CancelSignal):
   read: (path) => source.read(path, false, signal),
 });
 
-export const createEndpointNodeReads = (endpoint: TransferEndpoint): NodeReadOperations => ({
+export const createEndpointReadOperations = (endpoint: TransferEndpoint): NodeReadOperations => ({
   getTraits: () => endpoint.capabilities,
   stat: async (path) => (await endpoint.read('read', (client) => getStatWithAclFallback(client, path))).stat,
   async names(path) {

@@ -30,6 +30,6 @@ export function createSecretsHandlers(
   return {
     'secrets.state': () => keeping?.state() ?? IN_MEMORY_STATE,
     'secrets.unlock': ({ passphrase }) => requireStorage().unlock(passphrase),
-    'secrets.keep': (request) => requireStorage().keep(request),
+    'secrets.keep': (request) => requireStorage().changeStorage(request),
   };
 }

@@ -4,7 +4,7 @@ import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { OpenFileRegistry } from './opened-files.ts';
 
 /** Counts the nodes at and below a path with one request. Returns null if the source cannot count them. */
-export async function countNodes(
+export async function countSubtreeNodes(
   files: OpenFileRegistry,
   connections: ConnectionsService,
   connectionId: string,

@@ -14,7 +14,7 @@ import { asContractData } from '../util/plain-bytes.ts';
 import type { NodeSource } from './node-source.ts';
 
 /** The effective permissions for a znode in a file. They are all unknown, because a file has no session. */
-export const UNKNOWN_RIGHTS = { read: null, write: null, create: null, delete: null, admin: null };
+export const UNKNOWN_PERMISSIONS = { read: null, write: null, create: null, delete: null, admin: null };
 
 export interface ExportFileRef {
   /** The absolute path of the file. */
@@ -49,7 +49,7 @@ export function createExportFileSource(name: ExportFileRef, indexed: IndexedExpo
       if (wideAbove !== null && count > wideAbove) return Promise.resolve({ kind: 'wide', count, stat, read });
       return Promise.resolve({ kind: 'listed', count, names: encodeChildNames(indexed.childNames(node)), stat, read });
     },
-    rows: (paths) =>
+    readRowStats: (paths) =>
       Promise.resolve(
         paths.map((path) => {
           const node = indexed.find(toRelativePath('/', path));
@@ -76,9 +76,9 @@ export function createExportFileSource(name: ExportFileRef, indexed: IndexedExpo
       const { node, record } = await readRecord(path, signal);
       if (record.acl === null) throw new UsageError('NotInFile', `${path}: the file does not have its ACL`);
       const acl = record.acl.map(({ perms, id }) => ({ perms, id: { ...id } }));
-      return { path, acl, stat: node.stat, rights: UNKNOWN_RIGHTS, identities: null, masked: record.aclMasked, read };
+      return { path, acl, stat: node.stat, rights: UNKNOWN_PERMISSIONS, identities: null, masked: record.aclMasked, read };
     },
-    side: (path) => ({ kind: 'file', ...name, below: toRelativePath('/', path) }),
+    toTransferSide: (path) => ({ kind: 'file', ...name, below: toRelativePath('/', path) }),
   };
 }
 

@@ -5,7 +5,7 @@ import { readAclWithRights } from '../acl/acl-service.ts';
 import { getSessionIdentities, type IdentityDeps } from '../acl/identities.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
 import { readNodeValueAfterSync, readNodeValue, readNodeStat } from '../nodes/read-write.ts';
-import { refreshRememberedAcl } from '../nodes/remember-acl.ts';
+import { refreshCachedNodeAcl } from '../nodes/remember-acl.ts';
 import { listChildren } from '../tree/children.ts';
 import { readTreeRowStats } from '../tree/row-stats.ts';
 import type { NodeSource } from './node-source.ts';
@@ -14,22 +14,22 @@ export interface LiveSourceDeps extends IdentityDeps {
   readonly ports: { readonly clock: Clock };
 }
 
-export function createLiveNodeSource(parts: LiveSourceDeps, connection: OpenConnection): NodeSource {
-  const nowMs = (): number => parts.ports.clock.monotonicMs();
+export function createLiveNodeSource(deps: LiveSourceDeps, connection: OpenConnection): NodeSource {
+  const nowMs = (): number => deps.ports.clock.monotonicMs();
   return {
     getTraits: () => connection.client.capabilities,
     children: (path, options, signal) => listChildren(connection, path, options, nowMs(), signal),
-    rows: (paths, signal) =>
-      readTreeRowStats(connection, () => getSessionIdentities(parts, connection), paths, nowMs(), signal),
+    readRowStats: (paths, signal) =>
+      readTreeRowStats(connection, () => getSessionIdentities(deps, connection), paths, nowMs(), signal),
     async read(path, watch, signal, newest) {
       const value = await (newest === true ? readNodeValueAfterSync : readNodeValue)(connection, path, watch, signal);
       // A watched znode is open in a tab. Remember its ACL, because the tab offers to recreate the znode if it is
       // deleted.
-      if (watch) refreshRememberedAcl(connection, path, value.stat);
+      if (watch) refreshCachedNodeAcl(connection, path, value.stat);
       return value;
     },
     stat: (path, signal) => readNodeStat(connection, path, signal),
-    acl: (path, signal) => readAclWithRights(parts, connection, path, signal),
-    side: (path) => ({ kind: 'live', connectionId: connection.id, path }),
+    acl: (path, signal) => readAclWithRights(deps, connection, path, signal),
+    toTransferSide: (path) => ({ kind: 'live', connectionId: connection.id, path }),
   };
 }

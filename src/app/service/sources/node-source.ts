@@ -32,7 +32,7 @@ export interface NodeSource {
    * Returns one result for each path, in the same order. A znode that cannot be read has an error in its result and
    * does not affect the others.
    */
-  rows(paths: readonly string[], signal: CancelSignal): Promise<TreeRowStat[]>;
+  readRowStats(paths: readonly string[], signal: CancelSignal): Promise<TreeRowStat[]>;
   /**
    * Reads the data and stat of a znode.
    *
@@ -49,5 +49,5 @@ export interface NodeSource {
    */
   acl(path: string, signal: CancelSignal): Promise<CommandResult<'acl.read'>>;
   /** Describes the subtree at a path as the source or target of a job. */
-  side(path: string): TransferSide;
+  toTransferSide(path: string): TransferSide;
 }

@@ -17,7 +17,7 @@ import type { PlatformPorts } from '../ports.ts';
 import { createRandomId } from '../util/ids.ts';
 import { createExportFileSource, type ExportFileRef } from './file-source.ts';
 import type { NodeSource } from './node-source.ts';
-import type { HistoricalTree, PointInTime, SourceProvider } from './source-provider.ts';
+import type { HistoricalTree, DisplayedPointInTime, SourceProvider } from './source-provider.ts';
 
 /** The maximum number of open files. The index of each file (without znode data) is held in memory. */
 export const MAX_OPEN_FILES = 16;
@@ -27,13 +27,13 @@ export interface OpenFileSource {
   readonly state: ConnectionState;
   readonly source: NodeSource;
   /** The point in time that a data directory is shown at. Absent for an export file. */
-  readonly pointInTime?: PointInTime;
+  readonly pointInTime?: DisplayedPointInTime;
   /** Releases the file's resources when the user closes it. */
   readonly close?: () => void;
 }
 
 /** A data directory that a `SourceProvider` has opened. */
-export interface ProvidedFile extends Required<Pick<OpenFileSource, 'pointInTime' | 'close'>> {
+export interface OpenedDataDirectory extends Required<Pick<OpenFileSource, 'pointInTime' | 'close'>> {
   readonly info: FileSourceInfo;
   readonly openedMs: number;
   /**
@@ -122,7 +122,7 @@ export class OpenFileRegistry {
   }
 
   /** Adds or replaces the open data directory with this ID, and notifies every renderer. */
-  publish(connectionId: string, file: ProvidedFile): ConnectionState {
+  publish(connectionId: string, file: OpenedDataDirectory): ConnectionState {
     const { info, openedMs, pointInTime, close } = file;
     const state = toConnectionState(connectionId, info, '', openedMs);
     this.#open.set(connectionId, { state, source: file.createSource(state.name), pointInTime, close });

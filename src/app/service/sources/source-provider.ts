@@ -28,7 +28,7 @@ export interface SourceProvider {
 }
 
 /** The point in time at which an open data directory is currently shown. */
-export interface PointInTime {
+export interface DisplayedPointInTime {
   readonly atMs: number;
   /** Whether the tree at this point in time is incomplete. */
   readonly isPartial: boolean;

@@ -6,7 +6,7 @@ import type { ConnectionsService } from '../connections/connections-service.ts';
 import type { HandlersOf, EmitEvent } from '../context.ts';
 import type { PlatformPorts } from '../ports.ts';
 import { readValueSummaries } from '../nodes/value-summaries.ts';
-import { countNodes } from './count-nodes.ts';
+import { countSubtreeNodes } from './count-nodes.ts';
 import { createLiveNodeSource } from './live-source.ts';
 import { OpenFileRegistry } from './opened-files.ts';
 import type { NodeSource } from './node-source.ts';
@@ -18,25 +18,25 @@ export interface NodeSourceRegistryDeps extends IdentityDeps {
 }
 
 export class NodeSourceRegistry {
-  readonly #parts: NodeSourceRegistryDeps;
+  readonly #deps: NodeSourceRegistryDeps;
   readonly files: OpenFileRegistry;
 
-  constructor(parts: NodeSourceRegistryDeps) {
-    this.#parts = parts;
-    this.files = new OpenFileRegistry(parts.ports, parts.emit);
+  constructor(deps: NodeSourceRegistryDeps) {
+    this.#deps = deps;
+    this.files = new OpenFileRegistry(deps.ports, deps.emit);
   }
 
   /** @throws UsageError UnknownConnection if no connection or file with this id is open. */
   get(connectionId: string): NodeSource {
     return (
       this.files.find(connectionId)?.source ??
-      createLiveNodeSource(this.#parts, this.#parts.connections.get(connectionId))
+      createLiveNodeSource(this.#deps, this.#deps.connections.get(connectionId))
     );
   }
 
   /** Returns whether a source is read-only, or null if no source with this id is open. */
   guard(connectionId: string): { readonly readOnly: boolean } | null {
-    return this.files.find(connectionId)?.state ?? this.#parts.connections.find(connectionId) ?? null;
+    return this.files.find(connectionId)?.state ?? this.#deps.connections.find(connectionId) ?? null;
   }
 
   /**
@@ -47,10 +47,10 @@ export class NodeSourceRegistry {
    */
   resolveJobSides<W extends TransferJobSpec>(work: W): W {
     const side = (each: TransferSide): TransferSide =>
-      each.kind === 'live' ? this.get(each.connectionId).side(each.path) : each;
+      each.kind === 'live' ? this.get(each.connectionId).toTransferSide(each.path) : each;
     if (work.kind === 'compare') return { ...work, a: side(work.a), b: side(work.b) };
     if (work.kind === 'export' && this.files.find(work.connectionId)?.pointInTime !== undefined)
-      return { ...work, from: this.get(work.connectionId).side(work.path) };
+      return { ...work, from: this.get(work.connectionId).toTransferSide(work.path) };
     return work.kind === 'write' ? { ...work, from: side(work.from) } : work;
   }
 }
@@ -75,9 +75,9 @@ export function createSourceHandlers(
   return {
     'tree.children': ({ connectionId, path, wideAbove, watch }, { signal }) =>
       sources.get(connectionId).children(path, { wideAbove, watch }, signal),
-    'tree.stats': ({ connectionId, paths }, { signal }) => sources.get(connectionId).rows(paths, signal),
+    'tree.stats': ({ connectionId, paths }, { signal }) => sources.get(connectionId).readRowStats(paths, signal),
     'tree.countNodes': async ({ connectionId, path }, { signal }) => ({
-      nodes: await countNodes(files, connections, connectionId, path, signal),
+      nodes: await countSubtreeNodes(files, connections, connectionId, path, signal),
     }),
     'node.briefs': ({ connectionId, paths }, { signal }) =>
       readValueSummaries(sources.get(connectionId), paths, signal),

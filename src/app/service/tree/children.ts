@@ -8,7 +8,7 @@ import type { ChildListResult } from '../../contract/nodes.ts';
 import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
-import { toReadInfo } from '../connections/read-info.ts';
+import { toReadOrigin } from '../connections/read-info.ts';
 import type { ListChildrenOptions } from '../sources/node-source.ts';
 import { asContractBytes } from '../util/plain-bytes.ts';
 
@@ -36,7 +36,7 @@ export async function listChildren(
     if (stat === null) throw new KeeperError(ErrorCode.NoNode, path);
     notes.counts.set(path, { count: stat.numChildren, atMs: nowMs });
     if (stat.numChildren > wideAbove) {
-      return { kind: 'wide', count: stat.numChildren, stat, read: toReadInfo(reply) };
+      return { kind: 'wide', count: stat.numChildren, stat, read: toReadOrigin(reply) };
     }
   }
   const { names, count, stat, reply } = await client.getChildrenRaw(path, {
@@ -44,5 +44,5 @@ export async function listChildren(
     watch: connection.stale.getWatcher(path, watch),
   });
   notes.counts.set(path, { count, atMs: nowMs });
-  return { kind: 'listed', count, names: asContractBytes(names), stat, read: toReadInfo(reply) };
+  return { kind: 'listed', count, names: asContractBytes(names), stat, read: toReadOrigin(reply) };
 }

@@ -15,7 +15,7 @@ import type { Stat } from '../../../core/model/stat.ts';
 import { getEffectivePermissions } from '../../../core/model/acl-rights.ts';
 import type { CachedSessionIdentities } from '../connections/connection-cache.ts';
 import type { OpenConnection } from '../connections/open-connection.ts';
-import { rememberAcl } from '../nodes/remember-acl.ts';
+import { cacheNodeAcl } from '../nodes/remember-acl.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 
 type RowResult = InferOutput<typeof TreeRowStat>;
@@ -72,7 +72,7 @@ async function readIsLocked(
 ): Promise<boolean | null> {
   try {
     const { acl, stat } = await connection.client.getACL(path, { signal });
-    rememberAcl(connection, path, acl, stat);
+    cacheNodeAcl(connection, path, acl, stat);
     const { read } = getEffectivePermissions(acl, await identities());
     return read === null ? null : !read;
   } catch (error) {

@@ -125,7 +125,7 @@ export class UserWatchRegistry {
   }
 
   /** Marks all watches as ended after the session has ended. They remain in the list. */
-  resolveAll(): void {
+  expireAll(): void {
     for (const watch of this.#watches.values()) watch.ended ??= 'expired';
     this.#persistentCounts.clear();
     if (this.#watches.size > 0) this.#throttle.request();

@@ -17,9 +17,9 @@ export class ApiError extends Error {
   override readonly name = 'ApiError';
   readonly failure: Failure;
 
-  constructor(failure: Failure) {
-    super(failure.message);
-    this.failure = failure;
+  constructor(createFailure: Failure) {
+    super(createFailure.message);
+    this.failure = createFailure;
   }
 }
 
@@ -159,11 +159,11 @@ function toApiError(error: unknown, state: HostLinkState): ApiError {
     return error.code === 'NotOpen'
       ? new ApiError(createConnectionLostFailure(state, true))
       : new ApiError(
-          failure({ kind: 'usage', code: 'TooLarge', message: error.message, layer: 'request', retrySafe: true }),
+          createFailure({ kind: 'usage', code: 'TooLarge', message: error.message, layer: 'request', retrySafe: true }),
         );
   }
   const message = error instanceof Error ? error.message : String(error);
-  return new ApiError(failure({ kind: 'bug', code: 'Bug', message, retrySafe: false }));
+  return new ApiError(createFailure({ kind: 'bug', code: 'Bug', message, retrySafe: false }));
 }
 
 /**
@@ -172,17 +172,17 @@ function toApiError(error: unknown, state: HostLinkState): ApiError {
  * @param unsent True if the call was definitely never sent, which makes a retry safe.
  */
 function createConnectionLostFailure(state: HostLinkState, unsent: boolean): Failure {
-  const why = state.reason === null ? '' : ` (${state.reason})`;
+  const reasonSuffix = state.reason === null ? '' : ` (${state.reason})`;
   const message = unsent
-    ? `there is no connection to Zooscope${why}`
-    : `the connection to Zooscope was lost before its answer came${why}`;
-  return failure({ kind: 'weather', code: CONNECTION_LOST_CODE, message, hint: 'hint.appLost', retrySafe: unsent });
+    ? `there is no connection to Zooscope${reasonSuffix}`
+    : `the connection to Zooscope was lost before its answer came${reasonSuffix}`;
+  return createFailure({ kind: 'weather', code: CONNECTION_LOST_CODE, message, hint: 'hint.appLost', retrySafe: unsent });
 }
 
 function createCancelledFailure(): Failure {
-  return failure({ kind: 'cancelled', code: 'Cancelled', message: 'cancelled', retrySafe: true });
+  return createFailure({ kind: 'cancelled', code: 'Cancelled', message: 'cancelled', retrySafe: true });
 }
 
-function failure(fields: Pick<Failure, 'kind' | 'code' | 'message' | 'retrySafe'> & Partial<Failure>): Failure {
+function createFailure(fields: Pick<Failure, 'kind' | 'code' | 'message' | 'retrySafe'> & Partial<Failure>): Failure {
   return { layer: 'app', hint: null, path: null, ...fields };
 }

@@ -29,7 +29,7 @@ export interface CommandTarget {
 
 export type MenuName = 'file' | 'node' | 'view' | 'go' | 'help';
 
-export interface CommandRow {
+export interface CommandOptions {
   readonly icon?: Component;
   /**
    * The global shortcuts of the command, such as `Mod+Shift+P`. Menus show the first one. `Mod` is Control, or Command
@@ -42,7 +42,7 @@ export interface CommandRow {
   /** Shortcuts that apply while the tree has focus. They take priority over global shortcuts. */
   readonly treeKeys?: readonly string[];
   /** Returns whether the command is enabled for a target. If omitted, the command is always enabled. */
-  readonly when?: (subject: CommandTarget) => boolean;
+  readonly when?: (target: CommandTarget) => boolean;
   /** Whether the command needs a live ensemble. Such a command is not offered for znodes in a file. */
   readonly live?: boolean;
   /** The file formats for which the command is offered even though it is marked `live`. */
@@ -68,17 +68,17 @@ export interface CommandRow {
   readonly order?: number;
 }
 
-export const onNode = ({ path }: CommandTarget): boolean => path !== null;
-export const writable = ({ path, readOnly }: CommandTarget): boolean => path !== null && !readOnly;
+export const hasTargetNode = ({ path }: CommandTarget): boolean => path !== null;
+export const isTargetWritable = ({ path, readOnly }: CommandTarget): boolean => path !== null && !readOnly;
 /** Returns whether the target znode may be renamed or deleted. This is never true for the root. */
-export const movable = (subject: CommandTarget): boolean => writable(subject) && subject.path !== '/';
+export const isTargetMovable = (target: CommandTarget): boolean => isTargetWritable(target) && target.path !== '/';
 
 /** Type-checks each definition. The returned type keeps only the command IDs and their `menu` literals. */
-const table = <const Rows extends Readonly<Record<string, CommandRow>>>(
+const defineCommandTable = <const Rows extends Readonly<Record<string, CommandOptions>>>(
   rows: Rows,
 ): { readonly [Id in keyof Rows]: Pick<Rows[Id], 'menu' & keyof Rows[Id]> } => rows;
 
-export const COMMANDS = table({
+export const BUILT_IN_COMMANDS = defineCommandTable({
   newConnection: { keys: ['Mod+Alt+N'], menu: 'file:new' },
   openFile: { keys: ['Mod+O'], menu: 'file:new' },
   save: { keys: ['Mod+S'], menu: 'file:save' },
@@ -91,23 +91,23 @@ export const COMMANDS = table({
   settings: { menu: 'file:settings' },
 
   refreshBranch: { icon: RefreshCw, treeKeys: ['F5', 'Mod+R'], menu: 'node:read' },
-  readNewest: { live: true, icon: CloudDownload, keys: ['Shift+F5'], when: onNode, menu: 'node:read' },
-  createChild: { live: true, icon: FilePlus2, treeKeys: ['Insert'], when: writable, menu: 'node:change' },
-  renameNode: { live: true, icon: PencilLine, treeKeys: ['F2'], when: movable, menu: 'node:change' },
-  watchNode: { live: true, icon: Eye, when: onNode, menu: 'node:change' },
+  readNewest: { live: true, icon: CloudDownload, keys: ['Shift+F5'], when: hasTargetNode, menu: 'node:read' },
+  createChild: { live: true, icon: FilePlus2, treeKeys: ['Insert'], when: isTargetWritable, menu: 'node:change' },
+  renameNode: { live: true, icon: PencilLine, treeKeys: ['F2'], when: isTargetMovable, menu: 'node:change' },
+  watchNode: { live: true, icon: Eye, when: hasTargetNode, menu: 'node:change' },
   deleteNode: {
     live: true,
     icon: Trash2,
     treeKeys: ['Delete', 'Mod+Backspace'],
-    when: movable,
+    when: isTargetMovable,
     destroys: true,
     danger: true,
     menu: 'node:change',
   },
-  setAclBelow: { live: true, icon: KeyRound, when: writable, destroys: true, menu: 'node:subtree', order: 60 },
-  subtreeHistory: { live: true, icon: History, when: onNode, menu: 'node:subtree', order: 90 },
-  copyPath: { icon: Copy, keys: ['Mod+Shift+C'], when: onNode, menu: 'node:copy' },
-  copyName: { when: onNode, menu: 'node:copy' },
+  setAclBelow: { live: true, icon: KeyRound, when: isTargetWritable, destroys: true, menu: 'node:subtree', order: 60 },
+  subtreeHistory: { live: true, icon: History, when: hasTargetNode, menu: 'node:subtree', order: 90 },
+  copyPath: { icon: Copy, keys: ['Mod+Shift+C'], when: hasTargetNode, menu: 'node:copy' },
+  copyName: { when: hasTargetNode, menu: 'node:copy' },
   collapseAll: { icon: ChevronsDownUp, menu: 'node:tree' },
 
   /** Opens the app's menu when there is no native menu bar. This command is not in any menu itself. */
@@ -146,9 +146,9 @@ export const COMMANDS = table({
 });
 
 /** The ID of a command in `BUILT_IN_COMMANDS`. This excludes the generated commands that open views. */
-export type StaticCommandId = keyof typeof COMMANDS;
+export type StaticCommandId = keyof typeof BUILT_IN_COMMANDS;
 
 /** The ID of a built-in command that acts on one znode. */
-export type OwnNodeCommandId = {
-  [Id in StaticCommandId]: (typeof COMMANDS)[Id] extends { readonly menu: `node:${string}` } ? Id : never;
+export type BuiltInNodeCommandId = {
+  [Id in StaticCommandId]: (typeof BUILT_IN_COMMANDS)[Id] extends { readonly menu: `node:${string}` } ? Id : never;
 }[StaticCommandId];

@@ -9,7 +9,7 @@ export interface BoundComponent {
 
 type PropsOf<Candidate> = Candidate extends new () => { $props: infer Props extends object } ? Props : object;
 
-export function withProps<Candidate extends Component>(
+export function bindComponentProps<Candidate extends Component>(
   component: Candidate,
   props: PropsOf<Candidate>,
 ): BoundComponent {

@@ -5,11 +5,11 @@
 
 import type { MessageKey } from '../i18n/i18n.ts';
 import {
-  COMMANDS,
-  type CommandRow,
+  BUILT_IN_COMMANDS,
+  type CommandOptions,
   type MenuName,
   type StaticCommandId,
-  type OwnNodeCommandId,
+  type BuiltInNodeCommandId,
   type CommandTarget,
 } from './app-commands.ts';
 
@@ -21,7 +21,7 @@ export interface FeatureCommands {}
 // eslint-disable-next-line @typescript-eslint/no-empty-object-type
 export interface FeatureNodeCommands {}
 
-export type NodeCommandId = OwnNodeCommandId | keyof FeatureNodeCommands;
+export type NodeCommandId = BuiltInNodeCommandId | keyof FeatureNodeCommands;
 export type RegisteredCommandId = StaticCommandId | keyof FeatureCommands | keyof FeatureNodeCommands;
 
 export interface NodeTarget {
@@ -29,7 +29,7 @@ export interface NodeTarget {
   readonly path: string;
 }
 
-export interface CommandDefinition extends CommandRow {
+export interface CommandDefinition extends CommandOptions {
   readonly title: MessageKey;
 }
 
@@ -41,7 +41,7 @@ export interface NodeCommandDefinition extends CommandDefinition {
 }
 
 const definitions = new Map<string, CommandDefinition & Partial<Pick<NodeCommandDefinition, 'menuTitle' | 'run'>>>(
-  (Object.keys(COMMANDS) as StaticCommandId[]).map((id) => [id, { ...COMMANDS[id], title: `command.${id}` }]),
+  (Object.keys(BUILT_IN_COMMANDS) as StaticCommandId[]).map((id) => [id, { ...BUILT_IN_COMMANDS[id], title: `command.${id}` }]),
 );
 
 /** Adds a command. It is enabled while a mounted component handles it with `useCommandHandler`. */

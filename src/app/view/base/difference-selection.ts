@@ -47,7 +47,7 @@ function getAncestorPaths(path: string): string[] {
  * @param isComplete Whether `items` holds every difference. If not, a checked branch covers its whole subtree,
  *   displayed or not.
  */
-export function getNodesToApply(
+export function getDifferenceNodesToWrite(
   items: readonly SelectableDifference[],
   checked: ReadonlySet<string>,
   missing: 'create' | 'remove',
@@ -70,11 +70,11 @@ export function getNodesToApply(
  * Returns the znodes to write for one difference. A znode that exists on only one side is included with its
  * descendants.
  */
-export function getNodesForDifference(
+export function getNodesToWriteForDifference(
   items: readonly SelectableDifference[],
   item: SelectableDifference,
   missing: 'create' | 'remove',
 ): SelectedDifferenceNode[] {
   if (item.action === 'change') return [{ path: item.path, below: false }];
-  return getNodesToApply(items, new Set([item.path]), missing, true);
+  return getDifferenceNodesToWrite(items, new Set([item.path]), missing, true);
 }

@@ -46,7 +46,7 @@ const MAC_REPLACEMENTS: Readonly<Record<string, string>> = {
 const needsFn = (keys: string): boolean => /\b(F\d+|Delete)$/.test(keys);
 
 /** Adapts the shortcuts of a command to the platform. Menus show the first one. */
-export function keysOnPlatform(keys: readonly string[], mac: boolean): readonly string[] {
+export function adaptShortcutsToPlatform(keys: readonly string[], mac: boolean): readonly string[] {
   if (!mac) return keys;
   return keys.map((key) => MAC_REPLACEMENTS[key] ?? key).toSorted((a, b) => Number(needsFn(a)) - Number(needsFn(b)));
 }
@@ -99,7 +99,7 @@ export function findCommandForKeyPress(press: KeyPress, mac: boolean, scopes: re
   const bindings = listKeyBindings();
   for (const scope of scopes) {
     const found = bindings.find(
-      (binding) => binding.scope === scope && keysOnPlatform(binding.keys, mac).includes(name),
+      (binding) => binding.scope === scope && adaptShortcutsToPlatform(binding.keys, mac).includes(name),
     );
     if (found !== undefined) return found.command;
   }
@@ -139,5 +139,5 @@ export function formatShortcut(keys: string, mac: boolean): string {
 /** Returns the shortcut that menus show for a command, or undefined if the command has none. */
 export function getPrimaryShortcut(command: string, mac: boolean): string | undefined {
   const { keys = [], treeKeys = [] } = getCommandDefinition(command) ?? {};
-  return keysOnPlatform(keys.length > 0 ? keys : treeKeys, mac)[0];
+  return adaptShortcutsToPlatform(keys.length > 0 ? keys : treeKeys, mac)[0];
 }

@@ -4,7 +4,7 @@
  */
 
 import type { Component } from 'vue';
-import { defineSlot, type Accepting, type Slot } from './slot.ts';
+import { defineSlot, type ComponentAcceptingProps, type Slot } from './slot.ts';
 
 export interface LazySlot<Props> extends Slot<Props> {
   /**
@@ -12,7 +12,7 @@ export interface LazySlot<Props> extends Slot<Props> {
    * the order in which they were added.
    */
   addLazy<Candidate extends Component>(
-    load: () => Promise<{ readonly default: Candidate & Accepting<Candidate, Props> }>,
+    load: () => Promise<{ readonly default: Candidate & ComponentAcceptingProps<Candidate, Props> }>,
   ): void;
   /** Waits for a view's `import()` and for the slot's lazy components, then returns the view. */
   loadWith<View>(view: Promise<View>): Promise<View>;
@@ -25,7 +25,7 @@ export function defineLazySlot<Props extends object>(): LazySlot<Props> {
   return {
     ...slot,
     addLazy<Candidate extends Component>(
-      load: () => Promise<{ readonly default: Candidate & Accepting<Candidate, Props> }>,
+      load: () => Promise<{ readonly default: Candidate & ComponentAcceptingProps<Candidate, Props> }>,
     ) {
       loaders.push(async () => {
         const { default: component } = await load();

@@ -4,7 +4,7 @@ import type { Component } from 'vue';
 import { defineExtensionPoint } from './extension-point.ts';
 
 /** Resolves to `never` unless the component declares all of `Props` and requires nothing else. */
-export type Accepting<Candidate, Props> = Candidate extends new () => { $props: infer Declared }
+export type ComponentAcceptingProps<Candidate, Props> = Candidate extends new () => { $props: infer Declared }
   ? [Props, keyof Props] extends [Declared, keyof Declared]
     ? Candidate
     : never
@@ -19,7 +19,7 @@ export interface SlotOptions<Props> {
 
 export interface Slot<Props> {
   add<Candidate extends Component>(
-    component: Candidate & Accepting<Candidate, Props>,
+    component: Candidate & ComponentAcceptingProps<Candidate, Props>,
     options?: SlotOptions<Props>,
   ): void;
   /** The components to render for these props, in order. */

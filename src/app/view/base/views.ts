@@ -53,21 +53,21 @@ export interface RegisteredView extends ViewDefinition {
 }
 
 /** Returns whether a connection has servers. A file source has no session and no servers. */
-export const hasServers = ({ source }: ConnectionState): boolean => source?.can.servers !== false;
+export const hasLiveServers = ({ source }: ConnectionState): boolean => source?.can.servers !== false;
 
-export const isDataDir = ({ source }: ConnectionState): boolean => source?.dataDir !== undefined;
+export const isDataDirSource = ({ source }: ConnectionState): boolean => source?.dataDir !== undefined;
 
 /** The view that is shown when no tab is open. */
 export const HOME_VIEW: ViewName = 'overview';
 
 /** Returns the ID of the command that opens a view, such as `showSearch`. */
-const showing = <Name extends ViewName>(view: Name): `show${Capitalize<Name>}` =>
+const getShowViewCommandId = <Name extends ViewName>(view: Name): `show${Capitalize<Name>}` =>
   `show${view.charAt(0).toUpperCase()}${view.slice(1)}` as `show${Capitalize<Name>}`;
 
 const views = defineExtensionPoint<RegisteredView>();
 
-export function registerView(name: ViewName, row: ViewDefinition): void {
-  views.add({ ...row, name, command: showing(name) }, row.order);
+export function registerView(name: ViewName, definition: ViewDefinition): void {
+  views.add({ ...definition, name, command: getShowViewCommandId(name) }, definition.order);
 }
 
 export const findView = (name: unknown): RegisteredView | undefined => views.items.find((view) => view.name === name);

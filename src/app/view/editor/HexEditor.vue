@@ -8,13 +8,13 @@
  */
 import { computed, nextTick, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { useText } from '../i18n/use-text.ts';
-import { EMPTY_ANNOUNCEMENT, useHexCursor } from './hex-cursor.ts';
+import { EMPTY_SCREEN_READER_TEXT, useHexCursor } from './hex-cursor.ts';
 import {
   createHexEditorState,
-  redo,
+  redoHexEdit,
   setHexDigit,
   spliceHexBytes,
-  undo,
+  undoHexEdit,
   type HexEditorState,
 } from './value/hex-buffer.ts';
 import {
@@ -98,7 +98,7 @@ function erase(back: boolean): void {
 }
 
 function undoOrRedo(back: boolean): void {
-  const done = (back ? undo : redo)(state.value);
+  const done = (back ? undoHexEdit : redoHexEdit)(state.value);
   if (done.at !== null) apply(done.state, done.at);
 }
 
@@ -248,7 +248,7 @@ defineExpose({ focus: () => scroller.value?.focus() });
         </span>
       </div>
     </div>
-    <p class="sr-only" aria-live="polite">{{ hasFocus ? announcement : EMPTY_ANNOUNCEMENT }}</p>
+    <p class="sr-only" aria-live="polite">{{ hasFocus ? announcement : EMPTY_SCREEN_READER_TEXT }}</p>
   </div>
 </template>
 

@@ -49,7 +49,7 @@ const EMIT_THROTTLE_MS = 200;
 /** The number of characters that are shown as plain text while Monaco loads. */
 const MAX_PREVIEW_LENGTH = 8_000;
 
-const getInitialGuards = () => getAllowedEditorFeatures(text.value);
+const getInitialFeatures = () => getAllowedEditorFeatures(text.value);
 const { t } = useText();
 const tabHintId = useId();
 const tabMovesFocus = ref<boolean>(false);
@@ -60,9 +60,9 @@ const instance = shallowRef<editor.IStandaloneCodeEditor | null>(null);
  * The editor features that are fast enough for this text. They are determined when the text is replaced, not on every
  * keystroke.
  */
-const guards = ref<ReturnType<typeof getAllowedEditorFeatures>>(getInitialGuards());
-const effectiveLanguage = computed(() => (guards.value.language ? language : 'plaintext'));
-const effectiveWrap = computed(() => wrap && guards.value.wrap);
+const allowedFeatures = ref<ReturnType<typeof getAllowedEditorFeatures>>(getInitialFeatures());
+const effectiveLanguage = computed(() => (allowedFeatures.value.language ? language : 'plaintext'));
+const effectiveWrap = computed(() => wrap && allowedFeatures.value.wrap);
 const plainText = computed({
   get: () => text.value.replaceAll('\r\n', '\n'),
   set: (typed) => (text.value = restoreLineEndings(typed, text.value)),
@@ -90,7 +90,7 @@ function onContentChange(): void {
 function replaceText(next: string): void {
   const model = instance.value?.getModel();
   if (!monaco.value || !model) return;
-  guards.value = getAllowedEditorFeatures(next);
+  allowedFeatures.value = getAllowedEditorFeatures(next);
   // The replacement must not be emitted as a user edit, because an empty text can also represent null data.
   isReplacing = true;
   const eol = next.includes('\r\n')
@@ -113,7 +113,7 @@ function replaceText(next: string): void {
 
 function create(): void {
   if (!monaco.value || !host.value || instance.value) return;
-  guards.value = getAllowedEditorFeatures(text.value);
+  allowedFeatures.value = getAllowedEditorFeatures(text.value);
   const model = monaco.value.editor.createModel(protectLeadingBom(text.value), effectiveLanguage.value);
   // On Windows, Monaco would otherwise use \r\n for new lines in a text that has no line breaks yet.
   if (!text.value.includes('\r\n')) model.setEOL(monaco.value.editor.EndOfLineSequence.LF);
@@ -125,8 +125,8 @@ function create(): void {
     readOnly,
     ...(readOnlyReason === '' ? {} : { readOnlyMessage: { value: readOnlyReason } }),
     wordWrap: effectiveWrap.value ? 'on' : 'off',
-    folding: guards.value.language,
-    occurrencesHighlight: guards.value.language ? 'singleFile' : 'off',
+    folding: allowedFeatures.value.language,
+    occurrencesHighlight: allowedFeatures.value.language ? 'singleFile' : 'off',
     ariaLabel: label,
     placeholder,
   });
@@ -156,7 +156,7 @@ watch(effectiveLanguage, (next) => {
   if (monaco.value && model) monaco.value.editor.setModelLanguage(model, next);
 });
 watch(
-  () => ({ readOnly, wordWrap: effectiveWrap.value, rich: guards.value.language, label, placeholder }),
+  () => ({ readOnly, wordWrap: effectiveWrap.value, rich: allowedFeatures.value.language, label, placeholder }),
   (now) => {
     instance.value?.updateOptions({
       readOnly: now.readOnly,

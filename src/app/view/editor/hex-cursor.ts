@@ -4,7 +4,7 @@ import { computed, ref, type ComputedRef, type Ref } from 'vue';
 import { HEX_ROW_BYTES } from './value/hex-text.ts';
 
 /** The screen reader text while the hex editor does not have focus. */
-export const EMPTY_ANNOUNCEMENT = '';
+export const EMPTY_SCREEN_READER_TEXT = '';
 
 export interface HexSelection {
   readonly from: number;

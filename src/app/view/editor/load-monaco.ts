@@ -28,10 +28,10 @@ async function load(): Promise<Monaco> {
   if (useText().language.value === 'zh-CN') await import('monaco-editor/nls/lang/zh-cn');
   // Monaco measures character widths only once, so the font must be loaded first.
   const font = document.fonts.load(`13px ${getDesignTokenValue('--font-mono')}`).catch(() => undefined);
-  const { monaco, translateContextMenu } = await import('./monaco-setup.ts');
+  const { monaco, translateMonacoContextMenu } = await import('./monaco-setup.ts');
   await font;
   syncMonacoTheme(monaco);
-  translateContextMenu();
+  translateMonacoContextMenu();
   return monaco;
 }
 

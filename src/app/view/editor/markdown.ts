@@ -13,11 +13,11 @@ export interface MarkdownToken {
   readonly href?: string;
   readonly ordered?: boolean;
   readonly items?: readonly MarkdownToken[];
-  readonly header?: readonly MarkdownCell[];
-  readonly rows?: readonly (readonly MarkdownCell[])[];
+  readonly header?: readonly MarkdownTableCell[];
+  readonly rows?: readonly (readonly MarkdownTableCell[])[];
 }
 
-export interface MarkdownCell {
+export interface MarkdownTableCell {
   readonly tokens: readonly MarkdownToken[];
 }
 

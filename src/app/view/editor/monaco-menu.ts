@@ -15,7 +15,7 @@ const LABELS: Readonly<Record<string, MessageKey>> = {
   'editor.action.changeAll': 'editorMenu.changeAll',
 };
 
-export function translateContextMenu(): void {
+export function translateMonacoContextMenu(): void {
   const { t } = useText();
   watchEffect(() => {
     for (const { command } of MenuRegistry.getMenuItems(MenuId.EditorContext)) {

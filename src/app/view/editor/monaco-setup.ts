@@ -46,4 +46,4 @@ registerJsonLanguage(monaco);
 registerPropertiesLanguage(monaco);
 
 export { monaco };
-export { translateContextMenu } from './monaco-menu.ts';
+export { translateMonacoContextMenu } from './monaco-menu.ts';

@@ -47,7 +47,7 @@ export function registerCauses(language: Language, causes: ErrorCauseTranslation
 }
 
 /** Returns the English error message patterns that have a translation, in the order in which they are tried. */
-export const listCausePatterns = (language: Language): string[] => Object.keys(TABLES[language] ?? {});
+export const listTranslatedErrorPatterns = (language: Language): string[] => Object.keys(TABLES[language] ?? {});
 
 function compileRules(table: ErrorCauseTranslations): readonly TranslationRule[] {
   const known = compiled.get(table);

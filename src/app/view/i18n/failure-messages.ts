@@ -17,7 +17,7 @@ type NewHintName<Advice> = Advice extends { readonly hint: FailureHintKey }
 
 type CodeMessages<Table> = TextsFor<'error', keyof Table> & TextsFor<'hint', NewHintName<Table[keyof Table]>>;
 
-export type FailureMessages<Namespace> = (Namespace extends keyof FeatureFailures
+export type RequiredFeatureFailureMessages<Namespace> = (Namespace extends keyof FeatureFailures
   ? CodeMessages<FeatureFailures[Namespace]>
   : unknown) &
   (Namespace extends keyof ReasonsByOwner ? TextsFor<'reason', ReasonsByOwner[Namespace]> : unknown);

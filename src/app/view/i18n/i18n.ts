@@ -5,11 +5,11 @@
 
 import { ref } from 'vue';
 import { createI18n } from 'vue-i18n';
-import { catalogs, type Messages } from './messages.ts';
+import { messageCatalogs, type Messages } from './messages.ts';
 import type { MessageKeyPaths } from './message-types.ts';
 
-export const LANGUAGES = ['en', 'zh-CN'] as const;
-export type Language = (typeof LANGUAGES)[number];
+export const SUPPORTED_LANGUAGES = ['en', 'zh-CN'] as const;
+export type Language = (typeof SUPPORTED_LANGUAGES)[number];
 export type LanguageChoice = Language | 'system';
 
 /** The union of all message keys, which makes a wrong key a compile error. */
@@ -19,7 +19,7 @@ export const i18n = createI18n({
   legacy: false,
   locale: 'en',
   fallbackLocale: 'en',
-  messages: catalogs,
+  messages: messageCatalogs,
   missingWarn: false,
   fallbackWarn: false,
 });

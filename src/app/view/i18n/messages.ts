@@ -3,16 +3,16 @@
  * register their messages at module load, before anything is rendered, so the catalogs need not be reactive.
  */
 
-import { en } from './en/index.ts';
-import type { FailureMessages } from './failure-messages.ts';
+import { englishAppMessages } from './en/index.ts';
+import type { RequiredFeatureFailureMessages } from './failure-messages.ts';
 import type { TranslationOf } from './message-types.ts';
-import { zhCn } from './zh-cn/index.ts';
+import { chineseAppMessages } from './zh-cn/index.ts';
 
 /** Each feature adds its namespace by declaration merging, with the type of its English messages. */
 // eslint-disable-next-line @typescript-eslint/no-empty-object-type -- Features add the members.
 export interface FeatureMessages {}
 
-export type Messages = typeof en & {
+export type Messages = typeof englishAppMessages & {
   [Namespace in keyof FeatureMessages]: Omit<FeatureMessages[Namespace], 'failures'>;
 };
 
@@ -20,7 +20,7 @@ interface MessageTree {
   [key: string]: string | MessageTree;
 }
 
-export const catalogs = { en: { ...en }, 'zh-CN': { ...zhCn } };
+export const messageCatalogs = { en: { ...englishAppMessages }, 'zh-CN': { ...chineseAppMessages } };
 
 /** Deep-merges `source` into `target`. Nested objects of `target` are copied before they are changed. */
 function mergeInto(target: MessageTree, source: MessageTree): MessageTree {
@@ -48,10 +48,10 @@ function addNamespace(catalog: MessageTree, namespace: string, { failures, ...me
 export function registerMessages<Namespace extends keyof FeatureMessages>(
   namespace: Namespace,
   messages: {
-    readonly en: FeatureMessages[Namespace] & FailureMessages<Namespace> & MessageTree;
+    readonly en: FeatureMessages[Namespace] & RequiredFeatureFailureMessages<Namespace> & MessageTree;
     readonly 'zh-CN': TranslationOf<FeatureMessages[Namespace]> & MessageTree;
   },
 ): void {
-  addNamespace(catalogs.en, namespace, messages.en);
-  addNamespace(catalogs['zh-CN'], namespace, messages['zh-CN']);
+  addNamespace(messageCatalogs.en, namespace, messages.en);
+  addNamespace(messageCatalogs['zh-CN'], namespace, messages['zh-CN']);
 }

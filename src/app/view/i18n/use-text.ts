@@ -15,7 +15,7 @@ export interface Translator {
   /** Returns the message for a key that is built at run time, or undefined if the key does not exist. */
   readonly any: (key: string, params?: MessageParams) => string | undefined;
   /** Translates a low-level English error message, as far as a translation exists. */
-  readonly cause: (clause: string) => string;
+  readonly cause: (message: string) => string;
   readonly language: ComputedRef<Language>;
 }
 
@@ -39,7 +39,7 @@ const translator: Translator = {
   count: (key, n, params = {}) =>
     global.t(key, { ...sanitizeParams(params), n: new Intl.NumberFormat(language.value).format(n) }, n),
   any: (key, params = {}) => (global.te(key, 'en') ? global.t(key, sanitizeParams(params)) : undefined),
-  cause: (clause) => translateErrorCause(language.value, escapeControlCharacters(clause)),
+  cause: (message) => translateErrorCause(language.value, escapeControlCharacters(message)),
   language,
 };
 

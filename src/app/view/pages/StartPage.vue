@@ -9,7 +9,7 @@ import ErrorNote from '../components/base/ErrorNote.vue';
 import { useCopyToClipboard } from '../components/base/use-copy-to-clipboard.ts';
 import LoadingIndicator from '../components/base/LoadingIndicator.vue';
 import PasswordStorageNote from '../components/passwords/PasswordStorageNote.vue';
-import { startSections } from '../components/start/extensions.ts';
+import { startPageSections } from '../components/start/extensions.ts';
 import { groupProfiles } from '../components/start/profile-groups.ts';
 import ProfileTable from '../components/start/ProfileTable.vue';
 import FilterField from '../components/patterns/FilterField.vue';
@@ -36,7 +36,7 @@ const busyId = ref<string | null>(null);
 const openIds = computed(() => new Set(connections.list.map(({ profileId }) => profileId)));
 /** The saved connections, excluding those of local servers, which have their own list. */
 const saved = computed(() => profilesStore.profiles.filter(({ labId }) => labId === null));
-const sectionRefs = startSections.items.map((useSection) => useSection());
+const sectionRefs = startPageSections.items.map((useSection) => useSection());
 const sections = computed(() => sectionRefs.map(({ value }) => value));
 /** True when there are no connections and no local servers. The page then offers all the ways to start in one place. */
 const isEmpty = computed(

@@ -13,7 +13,7 @@ import OpenedFileBanner from '../components/files/OpenedFileBanner.vue';
 import OpenedFileStatusBar from '../components/files/OpenedFileStatusBar.vue';
 import { useUnresolvedHostsToast } from '../components/panels/use-membership-changes.ts';
 import TreePane from '../components/tree/TreePane.vue';
-import { sourceBars } from '../components/workbench/extensions.ts';
+import { fileSourceBarSlot } from '../components/workbench/extensions.ts';
 import EditorArea from '../components/workbench/EditorArea.vue';
 import BottomPanel from '../components/workbench/BottomPanel.vue';
 import PathBar from '../components/workbench/PathBar.vue';
@@ -56,7 +56,7 @@ watch(
 );
 
 /** True if the connection has never succeeded. The main area then shows the reason. */
-const unreached = useIsConnectionUnreachable(() => connection.value);
+const isUnreachable = useIsConnectionUnreachable(() => connection.value);
 
 /**
  * Whether the source is a live ensemble. Only a live ensemble has a session and servers for the bottom panel to show.
@@ -99,13 +99,13 @@ useCommandHandler('refresh', () => void tree.of(connectionId).refreshAll());
       :connection-id="connectionId"
       :source="connection.source"
     />
-    <SessionBanner v-else-if="!connection.source && !unreached" :connection="connection" @edit="edit" />
+    <SessionBanner v-else-if="!connection.source && !isUnreachable" :connection="connection" @edit="edit" />
     <ProductionAliasBanner
       v-if="connection.productionAlias && !connection.readOnly"
       :saved-as="connection.productionAlias"
     />
     <PathBar :connection-id="connectionId" />
-    <SlotOutlet v-if="connection.source" :of="sourceBars" :props="{ connectionId, source: connection.source }" />
+    <SlotOutlet v-if="connection.source" :of="fileSourceBarSlot" :props="{ connectionId, source: connection.source }" />
     <div class="panes">
       <Splitter
         v-model="workspace.treePx"
@@ -135,7 +135,7 @@ useCommandHandler('refresh', () => void tree.of(connectionId).refreshAll());
             :single="!workspace.panelOpen"
           >
             <template #first>
-              <ConnectionUnreachableView v-if="unreached" :connection="connection" @edit="edit" />
+              <ConnectionUnreachableView v-if="isUnreachable" :connection="connection" @edit="edit" />
               <EditorArea v-else :connection-id="connectionId" />
             </template>
             <template #second><BottomPanel :connection-id="connectionId" /></template>

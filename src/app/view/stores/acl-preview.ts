@@ -11,7 +11,7 @@ import {
   assessAclChange,
   resolveAuthEntries,
   risksLockout,
-  type AclAssessment,
+  type AclChangeAssessment,
   type AclChangeMode,
 } from '../../../core/model/acl-change.ts';
 import { getEffectivePermissions, type SessionIdentities } from '../../../core/model/acl-rights.ts';
@@ -21,7 +21,7 @@ export type { PathSample };
 
 /** The effect of an ACL change on a set of znodes that currently share one ACL. */
 export interface AssessedAclChange extends PathSample {
-  readonly assessment: AclAssessment;
+  readonly assessment: AclChangeAssessment;
 }
 
 export interface AclChangeGroup extends AssessedAclChange {
@@ -56,7 +56,7 @@ export interface AclChange {
 
 const MAX_SAMPLE_PATHS = 200;
 
-export const countZnodes = (samples: readonly PathSample[]): number =>
+export const sumZnodeCounts = (samples: readonly PathSample[]): number =>
   samples.reduce((sum, { count }) => sum + count, 0);
 
 /** Computes what the change does to each group of the scan. */
@@ -113,5 +113,5 @@ function rankByRisk({ assessment, denied }: AclChangeGroup): number {
 }
 
 function mergeSamples(samples: readonly PathSample[]): PathSample {
-  return { count: countZnodes(samples), paths: samples.flatMap(({ paths }) => paths).slice(0, MAX_SAMPLE_PATHS) };
+  return { count: sumZnodeCounts(samples), paths: samples.flatMap(({ paths }) => paths).slice(0, MAX_SAMPLE_PATHS) };
 }

@@ -22,7 +22,7 @@ import {
 import { getBackend, toUiFailure } from './backend.ts';
 import { onTabClosed } from './closed-tabs.ts';
 import { onConnectionClosed } from './connection-state.ts';
-import { deleteEntry, setEntry } from './map-ref.ts';
+import { deleteMapRefEntry, setMapRefEntry } from './map-ref.ts';
 
 export { getCurrentAclEntries, type AclEditorState } from './acl-doc.ts';
 export {
@@ -43,8 +43,8 @@ function createAclEditorStates() {
     docs.value.get(keyOf(connectionId, path)) ?? null;
 
   function put(connectionId: string, path: string, next: AclEditorState | null): void {
-    if (next === null) deleteEntry(docs, keyOf(connectionId, path));
-    else setEntry(docs, keyOf(connectionId, path), next);
+    if (next === null) deleteMapRefEntry(docs, keyOf(connectionId, path));
+    else setMapRefEntry(docs, keyOf(connectionId, path), next);
   }
 
   function change(connectionId: string, path: string, step: (doc: AclEditorState) => AclEditorState): void {

@@ -4,19 +4,19 @@
  */
 
 import { computed, onScopeDispose, shallowRef, watch, type ComputedRef, type Ref, type ShallowRef } from 'vue';
-import type { NodeBrief } from '../../contract/nodes.ts';
+import type { NodeRowSummary } from '../../contract/nodes.ts';
 import type { Failure } from '../../contract/shapes.ts';
 import { unescapeDisplayText } from '../../../core/model/display-escape.ts';
 import { joinPath, nodeName, parentPath } from '../../../core/model/znode-path.ts';
 import { LatestTaskRunner, type SlicedTask } from '../base/time-slicing.ts';
 import { NameMatchCache } from '../base/tree/name-filter.ts';
 import { findNameIndex, NATURAL_NAME_ORDER } from '../base/tree/name-order.ts';
-import { createNamesView, type ChildNames } from '../base/tree/child-names.ts';
+import { createChildNamesView, type ChildNames } from '../base/tree/child-names.ts';
 import { sortNameVector } from '../base/tree/sort-names.ts';
 import { useAppStore } from './app.ts';
 import { getBackend, toUiFailure, isCancelledCall } from './backend.ts';
 
-export type { NodeBrief } from '../../contract/nodes.ts';
+export type { NodeRowSummary } from '../../contract/nodes.ts';
 
 export const CHILDREN_SORT_KEYS = ['name', 'size', 'changed'] as const;
 export type ChildrenSortKey = (typeof CHILDREN_SORT_KEYS)[number];
@@ -48,7 +48,7 @@ export interface ChildrenTable {
   readonly count: ShallowRef<number>;
   readonly isWide: ShallowRef<boolean>;
   readonly failure: ShallowRef<Failure | null>;
-  briefOf(name: string): NodeBrief | undefined;
+  briefOf(name: string): NodeRowSummary | undefined;
   /** Loads the details of the given children, unless they are cached. Call this whenever the visible rows change. */
   loadBriefs(names: ChildNames): void;
   /**
@@ -64,7 +64,7 @@ function* filterNames(filter: string, listed: ChildNames): SlicedTask<ChildNames
   const query = unescapeDisplayText(filter.trim());
   if (query === '') return listed;
   const indices = yield* new NameMatchCache(query).findMatches(listed);
-  return createNamesView(listed, indices.length, (at) => indices[at] as number);
+  return createChildNamesView(listed, indices.length, (at) => indices[at] as number);
 }
 
 /**
@@ -83,7 +83,7 @@ function sortChildren(
     return by === 'size' ? stat.dataLength : Number(stat.mtime);
   };
   const ascending = by === 'name' ? found : [...found].sort((a, b) => getSortValue(a) - getSortValue(b));
-  return descending ? createNamesView(ascending, ascending.length, (at) => ascending.length - 1 - at) : ascending;
+  return descending ? createChildNamesView(ascending, ascending.length, (at) => ascending.length - 1 - at) : ascending;
 }
 
 /**
@@ -145,7 +145,7 @@ function useChildrenChanges(
 
 /** Caches the stat and value preview of each child. An invalidated entry stays visible until it is loaded again. */
 function createBriefCache(connectionId: string, path: string, onError: (error: unknown) => void) {
-  const briefs = shallowRef<ReadonlyMap<string, NodeBrief>>(new Map());
+  const briefs = shallowRef<ReadonlyMap<string, NodeRowSummary>>(new Map());
   const requested = new Set<string>();
 
   async function load(wanted: ChildNames): Promise<void> {
@@ -160,7 +160,7 @@ function createBriefCache(connectionId: string, path: string, onError: (error: u
         });
         briefs.value = new Map([
           ...briefs.value,
-          ...batch.map((name, index) => [name, found[index] as NodeBrief] as const),
+          ...batch.map((name, index) => [name, found[index] as NodeRowSummary] as const),
         ]);
       } catch (error) {
         for (const name of batch) requested.delete(name);
@@ -172,7 +172,7 @@ function createBriefCache(connectionId: string, path: string, onError: (error: u
 
   return {
     load,
-    get: (name: string): NodeBrief | undefined => briefs.value.get(name),
+    get: (name: string): NodeRowSummary | undefined => briefs.value.get(name),
     /** Reloads one child after a watch on it has fired. Both the tree and the child's own tab set such watches. */
     reload: (name: string): void => {
       if (requested.delete(name)) void load([name]);

@@ -10,7 +10,7 @@ import type { ClusterStatus } from '../../contract/cluster.ts';
 import type { Failure } from '../../contract/shapes.ts';
 import { isWindowVisible } from '../base/window-visibility.ts';
 import { getBackend, toUiFailure, isCancelledCall } from './backend.ts';
-import { onConnectionClosed, useConnectionState } from './connection-state.ts';
+import { onConnectionClosed, usePerConnectionState } from './connection-state.ts';
 import { getSourceCapabilities, useConnectionsStore } from './connections.ts';
 
 export { findServerOutliers, type ServerOutlierKind } from './cluster-outliers.ts';
@@ -73,7 +73,7 @@ function createPollingControl(
 
 export const useClusterStore = defineStore('cluster', () => {
   const viewers = new Map<string, number>();
-  const { byConnection, of, put } = useConnectionState(EMPTY_STATE, (connectionId) => viewers.delete(connectionId));
+  const { byConnection, of, put } = usePerConnectionState(EMPTY_STATE, (connectionId) => viewers.delete(connectionId));
 
   getBackend().on('cluster.changed', (status) =>
     put(status.connectionId, { status, receivedAtMs: Date.now(), failure: null }),

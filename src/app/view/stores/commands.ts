@@ -8,14 +8,14 @@ import { computed, shallowRef } from 'vue';
 import {
   findCommandForKeyPress,
   getPrimaryShortcut,
-  keysOnPlatform,
+  adaptShortcutsToPlatform,
   keyPressToShortcut,
   formatShortcut,
   type KeyPress,
   type KeyScope,
 } from '../base/key-bindings.ts';
 import type { CommandId } from '../i18n/command-name.ts';
-import { setEntry } from './map-ref.ts';
+import { setMapRefEntry } from './map-ref.ts';
 
 export type { CommandId } from '../i18n/command-name.ts';
 
@@ -37,10 +37,10 @@ export const useCommandsStore = defineStore('commands', () => {
 
   /** Registers a handler, and returns a function that removes it. */
   function register(id: CommandId, handler: UiCommandHandler): () => void {
-    setEntry(handlers, id, [...(handlers.value.get(id) ?? []), handler]);
+    setMapRefEntry(handlers, id, [...(handlers.value.get(id) ?? []), handler]);
     return () => {
       const remaining = (handlers.value.get(id) ?? []).filter((other) => other !== handler);
-      setEntry(handlers, id, remaining);
+      setMapRefEntry(handlers, id, remaining);
     };
   }
 
@@ -58,7 +58,7 @@ export const useCommandsStore = defineStore('commands', () => {
   const available = computed(() => [...handlers.value.keys()].filter((id) => findHandler(id) !== undefined));
 
   const getHandlerShortcuts = (id: CommandId): readonly string[] =>
-    keysOnPlatform(handlers.value.get(id)?.at(-1)?.keys ?? [], isMac);
+    adaptShortcutsToPlatform(handlers.value.get(id)?.at(-1)?.keys ?? [], isMac);
   const findCommandByShortcut = (keys: string): CommandId | null =>
     [...handlers.value.keys()].find((id) => getHandlerShortcuts(id).includes(keys)) ?? null;
 

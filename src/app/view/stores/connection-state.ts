@@ -2,7 +2,7 @@
 
 import { shallowRef, type ShallowRef } from 'vue';
 import { useConnectionsStore } from './connections.ts';
-import { deleteEntry, setEntry } from './map-ref.ts';
+import { deleteMapRefEntry, setMapRefEntry } from './map-ref.ts';
 
 export interface PerConnectionState<T> {
   /** The state by connection ID. A connection appears here only after its state was first written. */
@@ -29,17 +29,17 @@ export function onConnectionClosed(listener: (connectionId: string) => void): vo
  *
  * @param cleanUp Stops the timers and requests of a closed connection. It runs before the value is deleted.
  */
-export function useConnectionState<T extends object>(
+export function usePerConnectionState<T extends object>(
   initial: T,
   cleanUp?: (connectionId: string) => void,
 ): PerConnectionState<T> {
   const byConnection = shallowRef<ReadonlyMap<string, T>>(new Map());
   const of = (connectionId: string): T => byConnection.value.get(connectionId) ?? initial;
-  const set = (connectionId: string, state: T): void => setEntry(byConnection, connectionId, state);
+  const set = (connectionId: string, state: T): void => setMapRefEntry(byConnection, connectionId, state);
 
   onConnectionClosed((connectionId) => {
     cleanUp?.(connectionId);
-    deleteEntry(byConnection, connectionId);
+    deleteMapRefEntry(byConnection, connectionId);
   });
 
   return {

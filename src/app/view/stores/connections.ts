@@ -5,7 +5,7 @@ import { computed, shallowRef, watch, type Ref } from 'vue';
 import type { ConnectionState, SessionCloseImpact } from '../../contract/connections.ts';
 import { LIVE_ENSEMBLE_CAPABILITIES, type SourceCapabilities } from '../../contract/sources.ts';
 import { getBackend, onHostReconnect } from './backend.ts';
-import { deleteEntry, setEntry } from './map-ref.ts';
+import { deleteMapRefEntry, setMapRefEntry } from './map-ref.ts';
 
 export { TEMPORARY_WRITE_ACCESS_MINUTES } from '../../contract/connections.ts';
 
@@ -54,15 +54,15 @@ function collectLiveSessions(
 function useEverConnected(
   liveSessions: Readonly<Ref<ReadonlyMap<string, bigint>>>,
 ): Readonly<Ref<ReadonlySet<string>>> {
-  const seen = shallowRef<ReadonlySet<string>>(new Set());
+  const everConnected = shallowRef<ReadonlySet<string>>(new Set());
   watch(
     liveSessions,
     (now) => {
-      if ([...now.keys()].some((id) => !seen.value.has(id))) seen.value = new Set([...seen.value, ...now.keys()]);
+      if ([...now.keys()].some((id) => !everConnected.value.has(id))) everConnected.value = new Set([...everConnected.value, ...now.keys()]);
     },
     { immediate: true, flush: 'sync' },
   );
-  return seen;
+  return everConnected;
 }
 
 /**
@@ -101,13 +101,13 @@ function createConnectionRegistry() {
   const closedListeners = new Set<(connectionId: string) => void>();
 
   function upsert(state: ConnectionState): ConnectionState {
-    setEntry(byId, state.connectionId, state);
+    setMapRefEntry(byId, state.connectionId, state);
     return state;
   }
 
   function drop(connectionId: string): void {
     if (!byId.value.has(connectionId)) return;
-    deleteEntry(byId, connectionId);
+    deleteMapRefEntry(byId, connectionId);
     for (const listener of closedListeners) listener(connectionId);
   }
 
@@ -181,7 +181,7 @@ export const useConnectionsStore = defineStore('connections', () => {
    *
    * @throws ApiError if the call fails.
    */
-  const makeChroot = async (connectionId: string): Promise<void> =>
+  const createChroot = async (connectionId: string): Promise<void> =>
     void upsert(await getBackend().call('connections.makeChroot', { connectionId }));
 
   /**
@@ -196,13 +196,13 @@ export const useConnectionsStore = defineStore('connections', () => {
     byId,
     list,
     liveSessions,
-    seen: useEverConnected(liveSessions),
+    everConnected: useEverConnected(liveSessions),
     start,
     open,
     openFile,
     close,
     reopen,
-    makeChroot,
+    createChroot,
     allowWrites,
     getCloseImpact,
     onClosed,

@@ -123,7 +123,7 @@ export function registerDialog<Kind extends DialogRequest['kind']>(
  * Returns the component that a feature registered for a dialog request, or undefined if the app renders that kind
  * itself.
  */
-export function findDialog(request: DialogRequest): BoundComponent | undefined {
+export function findRegisteredDialog(request: DialogRequest): BoundComponent | undefined {
   const render = renderers.get(request.kind) as DialogRenderer<DialogRequest> | undefined;
   return render?.(request);
 }

@@ -11,7 +11,7 @@ import {
   type EntryLog,
   type SequencedEntry,
 } from './entry-log.ts';
-import { deleteEntry, setEntry } from './map-ref.ts';
+import { deleteMapRefEntry, setMapRefEntry } from './map-ref.ts';
 
 export interface ConnectionLogEntry extends SequencedEntry {
   readonly connectionId: string;
@@ -40,7 +40,7 @@ export function createEntryLogTracker<T extends ConnectionLogEntry>(
   const pendingBatches = new Map<string, T[]>();
 
   function put(connectionId: string, log: EntryLog<T>): void {
-    if (logs.value.get(connectionId) !== log) setEntry(logs, connectionId, log);
+    if (logs.value.get(connectionId) !== log) setMapRefEntry(logs, connectionId, log);
   }
 
   async function fetchHistory(connectionId: string): Promise<void> {
@@ -96,7 +96,7 @@ export function createEntryLogTracker<T extends ConnectionLogEntry>(
     },
     drop(connectionId) {
       if (!logs.value.has(connectionId)) return;
-      deleteEntry(logs, connectionId);
+      deleteMapRefEntry(logs, connectionId);
     },
   };
 }

@@ -7,7 +7,7 @@ import { getBackend } from './backend.ts';
 import { onConnectionClosed } from './connection-state.ts';
 import { EMPTY_ENTRY_LOG, type EntryLog, type EntryLogGap } from './entry-log.ts';
 import { createEntryLogTracker } from './entry-tracker.ts';
-import { deleteEntry, setEntry } from './map-ref.ts';
+import { deleteMapRefEntry, setMapRefEntry } from './map-ref.ts';
 
 export { isEntryLogGap } from './entry-log.ts';
 export type { EventFeedEntry };
@@ -34,10 +34,10 @@ export const useFeedStore = defineStore('feed', () => {
   /** The sequence number up to which the user has cleared the feed, by connection. */
   const cleared = shallowRef<ReadonlyMap<string, number>>(new Map());
   const clearedSeq = (connectionId: string): number => cleared.value.get(connectionId) ?? 0;
-  onConnectionClosed((connectionId) => deleteEntry(cleared, connectionId));
+  onConnectionClosed((connectionId) => deleteMapRefEntry(cleared, connectionId));
 
   function clear(connectionId: string): void {
-    setEntry(cleared, connectionId, log(connectionId).lastSeq);
+    setMapRefEntry(cleared, connectionId, log(connectionId).lastSeq);
   }
 
   return { logs: tracker.logs, track, log, clearedSeq, clear };

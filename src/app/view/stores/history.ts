@@ -33,7 +33,7 @@ const list = (
  *
  * @throws ApiError if the call fails.
  */
-const entries = (operationId: string, from: number, count: number): Promise<HistoryEntriesPage> =>
+const listEntries = (operationId: string, from: number, count: number): Promise<HistoryEntriesPage> =>
   getBackend().call('history.entries', { operationId, from, count });
 
 /**
@@ -41,7 +41,7 @@ const entries = (operationId: string, from: number, count: number): Promise<Hist
  *
  * @throws ApiError if the call fails.
  */
-const value = (operationId: string, index: number): Promise<TransferNode> =>
+const readRecordedNode = (operationId: string, index: number): Promise<TransferNode> =>
   getBackend().call('history.value', { operationId, index });
 
 /**
@@ -91,5 +91,5 @@ export const useHistoryStore = defineStore('history', () => {
     version.value++;
   });
 
-  return { version, newest, undoCounts, list, entries, value, undo, forget };
+  return { version, newest, undoCounts, list, listEntries, readRecordedNode, undo, forget };
 });

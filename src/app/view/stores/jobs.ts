@@ -16,7 +16,7 @@ import type {
 } from '../../contract/jobs.ts';
 import { downloadFile, uploadFile } from '../api/host-files.ts';
 import { getBackend, onHostReconnect } from './backend.ts';
-import { deleteEntry, setEntry } from './map-ref.ts';
+import { deleteMapRefEntry, setMapRefEntry } from './map-ref.ts';
 
 export type {
   TransferAction,
@@ -115,12 +115,12 @@ function createJobRegistry() {
   const byId = shallowRef<ReadonlyMap<string, TransferJob>>(new Map());
 
   function upsert(job: TransferJob): TransferJob {
-    setEntry(byId, job.jobId, job);
+    setMapRefEntry(byId, job.jobId, job);
     return job;
   }
 
   function drop(jobId: string): void {
-    deleteEntry(byId, jobId);
+    deleteMapRefEntry(byId, jobId);
   }
 
   /**

@@ -3,8 +3,8 @@
 import type { LocalEnsembleInfo } from '../../core/cluster/poll-result.ts';
 import { defineExtensionPoint } from '../base/extension-point.ts';
 
-export const localEnsembleSources = defineExtensionPoint<() => readonly LocalEnsembleInfo[]>();
+export const localEnsembleProviders = defineExtensionPoint<() => readonly LocalEnsembleInfo[]>();
 
 /** Returns the ensembles that this app runs locally. The result is reactive. */
 export const listLocalEnsembles = (): readonly LocalEnsembleInfo[] =>
-  localEnsembleSources.items.flatMap((list) => list());
+  localEnsembleProviders.items.flatMap((list) => list());

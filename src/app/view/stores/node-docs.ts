@@ -4,7 +4,7 @@
  */
 
 import { shallowRef, type ShallowRef } from 'vue';
-import { deleteEntry, setEntry } from './map-ref.ts';
+import { deleteMapRefEntry, setMapRefEntry } from './map-ref.ts';
 import type { NodeEditorState } from './node-doc.ts';
 
 /** The store's internal bookkeeping for one open znode. */
@@ -43,7 +43,7 @@ export function createOpenNodeRegistry(): OpenNodeRegistry {
   const doc = (connectionId: string, path: string): NodeEditorState | null =>
     docs.value.get(keyOf(connectionId, path)) ?? null;
   const put = (next: NodeEditorState): void => {
-    setEntry(docs, keyOf(next.connectionId, next.path), next);
+    setMapRefEntry(docs, keyOf(next.connectionId, next.path), next);
   };
 
   return {
@@ -73,7 +73,7 @@ export function createOpenNodeRegistry(): OpenNodeRegistry {
       const timer = trackingByKey.get(key)?.rereadTimer;
       if (timer) clearTimeout(timer);
       trackingByKey.delete(key);
-      deleteEntry(docs, key);
+      deleteMapRefEntry(docs, key);
     },
     of: (connectionId) => [...docs.value.values()].filter((entry) => entry.connectionId === connectionId),
   };

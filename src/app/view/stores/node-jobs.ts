@@ -6,7 +6,7 @@ import type { CommandParams, CommandResult } from '../../contract/contract.ts';
 import type { DeletePreview, RenamePreview } from '../../contract/nodes.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import { getBackend } from './backend.ts';
-import { deleteEntry, setEntry } from './map-ref.ts';
+import { deleteMapRefEntry, setMapRefEntry } from './map-ref.ts';
 
 export { NODE_CREATE_MODES } from '../../contract/nodes.ts';
 export type CreateNodeRequest = CommandParams<'node.create'>;
@@ -69,7 +69,7 @@ export const useNodeJobsStore = defineStore('nodeJobs', () => {
   let count = 0;
 
   getBackend().on('node.progress', ({ jobId, done, total }) => {
-    if (running.has(jobId)) setEntry(progress, jobId, { done, total });
+    if (running.has(jobId)) setMapRefEntry(progress, jobId, { done, total });
   });
 
   /** Returns a new job ID. The caller needs the ID before the job starts, in order to show its progress. */
@@ -83,7 +83,7 @@ export const useNodeJobsStore = defineStore('nodeJobs', () => {
       return await work();
     } finally {
       running.delete(jobId);
-      deleteEntry(progress, jobId);
+      deleteMapRefEntry(progress, jobId);
     }
   }
 

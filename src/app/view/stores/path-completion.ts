@@ -34,7 +34,7 @@ export type ChildNamesResult =
  * Provides extra paths to suggest, after the favourites and recent znodes. A provider must not send requests to the
  * server.
  */
-export const knownPathSources = defineExtensionPoint<(connectionId: string) => readonly string[]>();
+export const pathSuggestionProviders = defineExtensionPoint<(connectionId: string) => readonly string[]>();
 
 export const usePathCompletionStore = defineStore('paths', () => {
   const tree = useTreeStore();
@@ -80,7 +80,7 @@ export const usePathCompletionStore = defineStore('paths', () => {
     yield* [
       ...(workspace?.favourites ?? []),
       ...(workspace?.recent ?? []),
-      ...knownPathSources.items.flatMap((listPaths) => listPaths(connectionId)),
+      ...pathSuggestionProviders.items.flatMap((listPaths) => listPaths(connectionId)),
     ];
     let remaining = MAX_KNOWN_PATHS;
     for (const { path, names } of [...tree.of(connectionId).model.listings()]

@@ -13,10 +13,10 @@ export const fileOpenedListeners = defineExtensionPoint<(opened: ConnectionState
  * Listeners that are called when an opened data directory moves to another point in time. They must reload or discard
  * any data that they read from it.
  */
-export const sourceMovedListeners = defineExtensionPoint<(connectionId: string) => void>();
+export const pointInTimeChangedListeners = defineExtensionPoint<(connectionId: string) => void>();
 
 /**
  * Listeners that are called after an action that may have changed many znodes. Any cached summary of the tree is then
  * stale.
  */
-export const treeSettledListeners = defineExtensionPoint<(connectionId: string) => void>();
+export const treeBulkChangeListeners = defineExtensionPoint<(connectionId: string) => void>();

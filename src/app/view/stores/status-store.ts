@@ -24,7 +24,7 @@ export type { EnsembleHealth, EnsembleHealthVerdict } from '../../../core/model/
 export type { ServerAvailability } from '../../core/cluster/ensemble-status.ts';
 
 /** A firing alert, reduced to the fields that affect the ensemble's displayed status. */
-export interface StatusAlarm {
+export interface FiringHealthAlert {
   /** Whether the alert is critical. A critical alert turns the status red, and any other alert turns it yellow. */
   readonly isCritical: boolean;
   /** Whether the quorum status already reports this problem. If so, the alert is left out of the alert count. */
@@ -34,11 +34,11 @@ export interface StatusAlarm {
 }
 
 /** Functions that each list the firing alerts of a connection. */
-export const alarmSources = defineExtensionPoint<(connectionId: string) => readonly StatusAlarm[]>();
+export const firingAlertProviders = defineExtensionPoint<(connectionId: string) => readonly FiringHealthAlert[]>();
 
 export interface EnsembleHealthSummary extends EnsembleStatus {
   /** The firing alerts, except those whose servers have already recovered. */
-  readonly alarms: readonly StatusAlarm[];
+  readonly alarms: readonly FiringHealthAlert[];
   /** The colour of the status, based on both the quorum and the alerts. `health.tone` is based only on the quorum. */
   readonly tone: EnsembleHealth['tone'];
   /** The time of the last poll if the status is stale because polling has stopped, or null if it is current. */
@@ -49,7 +49,7 @@ export interface EnsembleHealthSummary extends EnsembleStatus {
 const STALE_AFTER_MS = 60_000;
 
 /** Returns the tone that colours an ensemble's status. It is never green while an alert is firing. */
-function rateTone({ tone }: EnsembleHealth, active: readonly StatusAlarm[]): EnsembleHealth['tone'] {
+function getStatusTone({ tone }: EnsembleHealth, active: readonly FiringHealthAlert[]): EnsembleHealth['tone'] {
   if (tone === 'bad' || active.length === 0) return tone;
   return active.some(({ isCritical }) => isCritical) ? 'bad' : 'warning';
 }
@@ -66,18 +66,18 @@ export const useEnsembleStatusStore = defineStore('health', () => {
     for (const { connectionId, profileId } of connections.list) {
       const { status, receivedAtMs } = cluster.of(connectionId);
       if (status === null) continue;
-      const facts = toEnsemblePollResult(
+      const pollResult = toEnsemblePollResult(
         status,
         listLocalEnsembles().find((localEnsemble) => localEnsemble.profileId === profileId),
       );
-      const ensemble = deriveEnsembleStatus(facts);
-      const alerts = alarmSources.items
-        .flatMap((listAlarms) => listAlarms(connectionId))
+      const ensemble = deriveEnsembleStatus(pollResult);
+      const alerts = firingAlertProviders.items
+        .flatMap((listAlerts) => listAlerts(connectionId))
         .filter((alert) => !alert.hasRecovered(ensemble));
       summaries.set(connectionId, {
         ...ensemble,
         alarms: alerts,
-        tone: rateTone(ensemble.health, alerts),
+        tone: getStatusTone(ensemble.health, alerts),
         oldSinceMs: app.nowMs - receivedAtMs > STALE_AFTER_MS ? status.atMs : null,
       });
     }
@@ -100,11 +100,11 @@ export const useEnsembleStatusStore = defineStore('health', () => {
    * is running.
    */
   function ofLocalEnsemble(localEnsemble: LocalEnsembleInfo): EnsembleHealthSummary | null {
-    const facts = app.link.kind === 'open' ? toLocalEnsemblePollResult(localEnsemble) : null;
-    if (facts === null) return null;
-    const ensemble = deriveEnsembleStatus(facts);
+    const pollResult = app.link.kind === 'open' ? toLocalEnsemblePollResult(localEnsemble) : null;
+    if (pollResult === null) return null;
+    const ensemble = deriveEnsembleStatus(pollResult);
     const alerts = ofProfile(localEnsemble.profileId)?.alarms.filter((alert) => !alert.hasRecovered(ensemble)) ?? [];
-    return { ...ensemble, alarms: alerts, tone: rateTone(ensemble.health, alerts), oldSinceMs: null };
+    return { ...ensemble, alarms: alerts, tone: getStatusTone(ensemble.health, alerts), oldSinceMs: null };
   }
 
   /** Returns the state of one server of an open connection. */

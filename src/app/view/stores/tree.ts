@@ -105,8 +105,8 @@ export const useTreeStore = defineStore('tree', () => {
   }
 
   /** Opens the znode at a path that the user entered, and reveals it in the tree. */
-  async function goTo(connectionId: string, given: string): Promise<void> {
-    const path = await resolveTypedPath(connectionId, connections.byId.get(connectionId)?.chroot ?? '', given);
+  async function goTo(connectionId: string, typedPath: string): Promise<void> {
+    const path = await resolveTypedPath(connectionId, connections.byId.get(connectionId)?.chroot ?? '', typedPath);
     workbench.openNode(connectionId, path);
     await of(connectionId).reveal(path);
   }
@@ -129,7 +129,7 @@ export const useTreeStore = defineStore('tree', () => {
   /** Subscribes to the host's events that affect the trees. */
   function start(): void {
     const api = getBackend();
-    api.on('tree.stale', ({ connectionId, path, what }) => sessions.get(connectionId)?.tree.stale({ path, what }));
+    api.on('tree.stale', ({ connectionId, path, what }) => sessions.get(connectionId)?.tree.handleWatchEvent({ path, what }));
     let opened = api.linkState.opened;
     api.onLinkState((link) => {
       if (link.kind !== 'open') return;

@@ -13,14 +13,14 @@ import { useNodeStore } from './node.ts';
 import { useWorkbenchStore } from './workbench.ts';
 
 /** The views in which the user can edit znodes. Closing the tab of such a view can lose unsaved edits. */
-export const editingViews = defineExtensionPoint<{
+export const viewsWithUnsavedEdits = defineExtensionPoint<{
   readonly view: string;
   readonly listUnsavedPaths: (connectionId: string) => readonly string[];
 }>();
 
 /** Returns the paths with unsaved edits in a view's tab, or undefined if the tab is not a view that edits znodes. */
 const listUnsavedInView = (connectionId: string, tab: string): readonly string[] | undefined =>
-  editingViews.items.find(({ view }) => view === tab)?.listUnsavedPaths(connectionId);
+  viewsWithUnsavedEdits.items.find(({ view }) => view === tab)?.listUnsavedPaths(connectionId);
 
 export const useUnsavedEditsStore = defineStore('unsaved', () => {
   const nodes = useNodeStore();

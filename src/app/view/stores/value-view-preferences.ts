@@ -14,6 +14,7 @@ export type ValueLayout = (typeof VALUE_LAYOUTS)[number];
 /** The user's choices for viewing a value. A field that is omitted is detected from the value. */
 export interface ValueViewPreference {
   readonly mode?: ValueViewMode | undefined;
+  /** The layout of the value. Version 1 of the stored format names this field `look`. */
   readonly look?: ValueLayout | undefined;
   readonly layers?: readonly ValueLayerName[] | undefined;
   readonly reader?: BinaryFormatName | undefined;
@@ -30,7 +31,7 @@ const ID_PATTERN = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|[\da-f]{16,}|\d+/gi
  * Reduces a path to a pattern. Paths share a pattern if they have the same first segment, the same depth, and the same
  * last segment apart from numbers and IDs.
  */
-export const toPathPattern = (path: string): string =>
+export const toSimilarPathPattern = (path: string): string =>
   path
     .split('/')
     .map((name, at, all) => (at === all.length - 1 ? name.replace(ID_PATTERN, '*') : at <= 1 ? name : '*'))
@@ -67,7 +68,7 @@ export const loadValueViewPreference = (
   profileId: string,
   path: string,
   storage: PreferenceStorage = localStorage,
-): ValueViewPreference => parsePreference(load(profileId, storage).get(toPathPattern(path)));
+): ValueViewPreference => parsePreference(load(profileId, storage).get(toSimilarPathPattern(path)));
 
 /** Saves a preference for a path's pattern. The oldest preferences are dropped when the limit is reached. */
 export function saveValueViewPreference(
@@ -77,8 +78,8 @@ export function saveValueViewPreference(
   storage: PreferenceStorage = localStorage,
 ): void {
   const kinds = load(profileId, storage);
-  kinds.delete(toPathPattern(path));
-  kinds.set(toPathPattern(path), preference);
+  kinds.delete(toSimilarPathPattern(path));
+  kinds.set(toSimilarPathPattern(path), preference);
   try {
     storage.setItem(
       STORAGE_KEY_PREFIX + profileId,

@@ -3,13 +3,13 @@
 import { defineStore } from 'pinia';
 import type { WatchInfo } from '../../contract/watches.ts';
 import { getBackend } from './backend.ts';
-import { useConnectionState } from './connection-state.ts';
+import { usePerConnectionState } from './connection-state.ts';
 
 export { WATCH_KINDS } from '../../contract/watches.ts';
 export type UserWatchKind = WatchInfo['kind'];
 
 export const useWatchesStore = defineStore('watches', () => {
-  const { byConnection, of, set: put } = useConnectionState<readonly WatchInfo[]>([]);
+  const { byConnection, of, set: put } = usePerConnectionState<readonly WatchInfo[]>([]);
 
   getBackend().on('watches.changed', ({ connectionId, watches }) => put(connectionId, watches));
 

@@ -73,16 +73,16 @@ export class LockContender implements Lock {
   readonly #namePrefix: string;
   readonly #listeners = new Set<(hold: LockState) => void>();
   readonly #unsubscribe: () => void;
-  #hold: LockState = 'held';
+  #state: LockState = 'held';
   /** Counts connection state changes, so that a check from an earlier connection is ignored. */
   #generation = 0;
   #revalidation: Promise<void> = Promise.resolve();
 
-  private constructor(deps: RecipeDeps, folder: string, namePrefix: string, { path, czxid }: CreatedNodeInfo) {
+  private constructor(deps: RecipeDeps, parentPath: string, namePrefix: string, { path, czxid }: CreatedNodeInfo) {
     this.path = path;
     this.fence = czxid;
     this.#deps = deps;
-    this.#parentPath = folder;
+    this.#parentPath = parentPath;
     this.#namePrefix = namePrefix;
     this.#unsubscribe = deps.client.stateChanges.on((change) => this.#onStateChange(change));
   }
@@ -94,7 +94,7 @@ export class LockContender implements Lock {
    */
   static async join(
     deps: RecipeDeps,
-    folder: string,
+    parentPath: string,
     namePrefix: string,
     { signal, data = null }: LockOptions,
   ): Promise<LockContender> {
@@ -102,18 +102,18 @@ export class LockContender implements Lock {
     try {
       return new LockContender(
         deps,
-        folder,
+        parentPath,
         namePrefix,
-        await createProtectedNode(deps, folder, id, namePrefix, data, CreateMode.EPHEMERAL_SEQUENTIAL, signal),
+        await createProtectedNode(deps, parentPath, id, namePrefix, data, CreateMode.EPHEMERAL_SEQUENTIAL, signal),
       );
     } catch (error) {
-      if (error instanceof CancelledError) void deleteOrphanInBackground(deps, folder, id);
+      if (error instanceof CancelledError) void deleteOrphanInBackground(deps, parentPath, id);
       throw error;
     }
   }
 
   get hold(): LockState {
-    return this.#hold;
+    return this.#state;
   }
 
   onChange(listener: (hold: LockState) => void): () => void {
@@ -142,7 +142,7 @@ export class LockContender implements Lock {
       }
       await this.#watchOwnNode();
       await this.#revalidation;
-      if (this.#hold === 'lost') throw this.#markLost();
+      if (this.#state === 'lost') throw this.#markLost();
     } catch (error) {
       void this.release().catch(() => undefined);
       throw error;
@@ -156,7 +156,7 @@ export class LockContender implements Lock {
   }
 
   async release(): Promise<void> {
-    if (this.#hold === 'released' || this.#hold === 'lost') return;
+    if (this.#state === 'released' || this.#state === 'lost') return;
     this.#setState('released');
     try {
       await deleteNodeWithRetry(this.#deps, this.path);
@@ -202,7 +202,7 @@ export class LockContender implements Lock {
    */
   async #watchOwnNode(): Promise<void> {
     const watch = (event: WatchedEvent): void => {
-      if (this.#hold === 'released' || this.#hold === 'lost' || event.path === null) return;
+      if (this.#state === 'released' || this.#state === 'lost' || event.path === null) return;
       if (event.type === EventType.NodeDeleted) this.#setState('lost');
       else this.#watchOwnNode().catch(() => undefined);
     };
@@ -228,7 +228,7 @@ export class LockContender implements Lock {
   }
 
   #markLost(): UsageError {
-    if (this.#hold === 'released')
+    if (this.#state === 'released')
       return new UsageError('PlaceLost', `${this.path}: this place in the line was given back`);
     this.#setState('lost');
     return new UsageError(
@@ -238,7 +238,7 @@ export class LockContender implements Lock {
   }
 
   #onStateChange({ state }: StateChange): void {
-    if (this.#hold === 'released' || this.#hold === 'lost') return;
+    if (this.#state === 'released' || this.#state === 'lost') return;
     this.#generation++;
     if (state === 'connected') this.#revalidation = this.#revalidate(this.#generation);
     else this.#setState(state === 'connecting' || state === 'connectedReadOnly' ? 'unsure' : 'lost');
@@ -253,7 +253,7 @@ export class LockContender implements Lock {
       // Sync first, because the new server may lag behind the leader.
       await this.#deps.client.sync(this.path);
       const exists = await this.#exists(this.path, {});
-      if (generation === this.#generation && this.#hold === 'unsure') this.#setState(exists ? 'held' : 'lost');
+      if (generation === this.#generation && this.#state === 'unsure') this.#setState(exists ? 'held' : 'lost');
     } catch (error) {
       // The connection was lost again. The check is repeated on the next connection.
       if (generation !== this.#generation || error instanceof ConnectionLostError) return;
@@ -262,8 +262,8 @@ export class LockContender implements Lock {
   }
 
   #setState(hold: LockState): void {
-    if (hold === this.#hold) return;
-    this.#hold = hold;
+    if (hold === this.#state) return;
+    this.#state = hold;
     if (hold === 'released' || hold === 'lost') this.#unsubscribe();
     for (const listener of this.#listeners) {
       try {

@@ -13,7 +13,7 @@ import { joinPath, splitSequenceSuffix } from '../../model/znode-path.ts';
 import { waitForNodeChange } from './wait-for-change.ts';
 import { commitOnce } from './receipt.ts';
 import {
-  toAclOption,
+  toRecipeAclOption,
   ensureRecipePath,
   createEphemeralOp,
   createRandomUuid,
@@ -61,11 +61,11 @@ export function openQueue(deps: RecipeDeps, path: string): DistributedQueue {
   const taken = joinPath(path, 'taken');
   return {
     async put(data, { priority = DEFAULT_PRIORITY, signal } = {}) {
-      const rank = Math.min(Math.max(0, Math.trunc(priority)), MAX_PRIORITY)
+      const paddedPriority = Math.min(Math.max(0, Math.trunc(priority)), MAX_PRIORITY)
         .toString()
         .padStart(3, '0');
-      const prefix = joinPath(entries, `_c_${createRandomUuid(deps.random)}-entry-${rank}-`);
-      const create = Op.create(prefix, data, { mode: CreateMode.PERSISTENT_SEQUENTIAL, ...toAclOption(deps) });
+      const prefix = joinPath(entries, `_c_${createRandomUuid(deps.random)}-entry-${paddedPriority}-`);
+      const create = Op.create(prefix, data, { mode: CreateMode.PERSISTENT_SEQUENTIAL, ...toRecipeAclOption(deps) });
       for (;;) {
         try {
           // Use a receipt znode to detect success after a lost reply. Checking for the entry would not work, because a
@@ -113,8 +113,8 @@ function listUnclaimedEntries(
 }
 
 function parseSortKey(name: string): { readonly rank: number; readonly sequence: number } {
-  const [, rank = String(DEFAULT_PRIORITY)] = /entry-(\d{3})-/.exec(name) ?? [];
-  return { rank: Number(rank), sequence: splitSequenceSuffix(name)?.sequence ?? 0 };
+  const [, paddedPriority = String(DEFAULT_PRIORITY)] = /entry-(\d{3})-/.exec(name) ?? [];
+  return { rank: Number(paddedPriority), sequence: splitSequenceSuffix(name)?.sequence ?? 0 };
 }
 
 /** Claims an entry by creating its marker znode. Returns null if another worker has claimed or finished the entry. */

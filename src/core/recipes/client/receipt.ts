@@ -16,7 +16,7 @@ import {
   type RecipeDeps,
 } from './retry.ts';
 
-export interface ReceiptOptions {
+export interface WriteReceiptOptions {
   /** The znode under which the receipt is created. */
   readonly parent: string;
   /** The end of the receipt's name, which identifies the recipe to anyone who browses the tree. */
@@ -37,7 +37,7 @@ const undeletableParents = new WeakMap<ZooKeeper, Set<string>>();
  * @throws KeeperError if the operation fails.
  * @throws ConnectionLostError if a reply was lost and no receipt was allowed.
  */
-export async function commitOnce(deps: RecipeDeps, operation: MultiOp, options: ReceiptOptions): Promise<void> {
+export async function commitOnce(deps: RecipeDeps, operation: MultiOp, options: WriteReceiptOptions): Promise<void> {
   if (undeletableParents.get(deps.client)?.has(options.parent) !== true) {
     try {
       return await commitWithReceipt(deps, operation, options);
@@ -48,7 +48,7 @@ export async function commitOnce(deps: RecipeDeps, operation: MultiOp, options: 
   await commitWithoutReceipt(deps, operation, options.signal);
 }
 
-async function commitWithReceipt(deps: RecipeDeps, operation: MultiOp, options: ReceiptOptions): Promise<void> {
+async function commitWithReceipt(deps: RecipeDeps, operation: MultiOp, options: WriteReceiptOptions): Promise<void> {
   const { client } = deps;
   const { parent, suffix, signal } = options;
   const receipt = joinPath(parent, `_c_${createRandomUuid(deps.random)}-${suffix}`);

@@ -7,7 +7,7 @@ import type { WatchedEvent, ZooKeeper } from '../../client/api.ts';
 import { Op } from '../../client/op.ts';
 import { CreateMode } from '../../model/create-mode.ts';
 import { joinPath, parentPath } from '../../model/znode-path.ts';
-import { toAclOption, ensureRecipePath, createEphemeralOp, retryOnConnectionLoss, type RecipeDeps } from './retry.ts';
+import { toRecipeAclOption, ensureRecipePath, createEphemeralOp, retryOnConnectionLoss, type RecipeDeps } from './retry.ts';
 
 export interface ServiceInstanceOptions {
   /**
@@ -138,7 +138,7 @@ async function tryCreate(deps: RecipeDeps, path: string, data: Uint8Array, signa
   for (;;) {
     try {
       await retryOnConnectionLoss(deps, signal, () =>
-        deps.client.create(path, data, { mode: CreateMode.EPHEMERAL, signal, ...toAclOption(deps) }),
+        deps.client.create(path, data, { mode: CreateMode.EPHEMERAL, signal, ...toRecipeAclOption(deps) }),
       );
       return true;
     } catch (error) {

@@ -24,11 +24,11 @@ export interface RecipeDeps {
   readonly logger?: Logger;
 }
 
-export const toAclOption = ({ acl }: RecipeDeps): { acl?: readonly Acl[] } => (acl === undefined ? {} : { acl });
+export const toRecipeAclOption = ({ acl }: RecipeDeps): { acl?: readonly Acl[] } => (acl === undefined ? {} : { acl });
 
 /** Returns a `multi` operation that creates an ephemeral znode. */
 export const createEphemeralOp = (deps: RecipeDeps, path: string, data: Uint8Array | null): MultiOp =>
-  Op.create(path, data, { mode: CreateMode.EPHEMERAL, ...toAclOption(deps) });
+  Op.create(path, data, { mode: CreateMode.EPHEMERAL, ...toRecipeAclOption(deps) });
 
 /** Retries an idempotent request after each connection loss. Any other error is rethrown. */
 export async function retryOnConnectionLoss<T>(
@@ -107,7 +107,7 @@ export async function createProtectedNode(
     const { path, stat } = await client.create(joinPath(folder, `_c_${id}-${namePrefix}`), data, {
       mode,
       signal,
-      ...toAclOption(deps),
+      ...toRecipeAclOption(deps),
     });
     return { path, czxid: stat.czxid };
   };
@@ -156,7 +156,7 @@ export async function ensureRecipePath(
   const parent = parentPath(path);
   try {
     await retryOnConnectionLoss(deps, signal, () =>
-      client.create(path, null, { mode: parent === null ? CreateMode.PERSISTENT : mode, signal, ...toAclOption(deps) }),
+      client.create(path, null, { mode: parent === null ? CreateMode.PERSISTENT : mode, signal, ...toRecipeAclOption(deps) }),
     );
   } catch (error) {
     if (isKeeperError(error, 'NodeExists')) return;

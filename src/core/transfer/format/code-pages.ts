@@ -12,7 +12,7 @@ const HIGH_BYTES = Uint8Array.from({ length: 128 }, (_, index) => 0x80 + index);
  * For each single-byte code page, the characters of the bytes 0x80 to 0xFF. Some are listed here because TextDecoder
  * lacks 437 and 850, and some Node releases get 1252 wrong.
  */
-const SINGLE_BYTE: Readonly<Record<number, () => string>> = {
+const SINGLE_BYTE_CODE_PAGES: Readonly<Record<number, () => string>> = {
   437: () =>
     'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑªº¿⌐¬½¼¡«»░▒▓│┤╡╢╖╕╣║╗╝╜╛┐└┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█▄▌▐▀αßΓπΣσµτΦΘΩδ∞φε∩≡±≥≤⌠⌡÷≈°∙·√ⁿ²■\u00a0',
   850: () =>
@@ -22,13 +22,13 @@ const SINGLE_BYTE: Readonly<Record<number, () => string>> = {
   1252: () =>
     `€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008dŽ\u008f\u0090‘’“”•–—˜™š›œ\u009džŸ${String.fromCharCode(...HIGH_BYTES.subarray(32))}`,
 };
-const DOUBLE_BYTE: Readonly<Record<number, string>> = { 936: 'gbk', 932: 'shift_jis', 949: 'euc-kr', 950: 'big5' };
+const DOUBLE_BYTE_CODE_PAGES: Readonly<Record<number, string>> = { 936: 'gbk', 932: 'shift_jis', 949: 'euc-kr', 950: 'big5' };
 
 /**
  * The fraction of the non-ASCII bytes that must form valid UTF-8 after re-encoding with a double-byte code page. It is
  * below 1 because such a code page loses the bytes that it cannot decode.
  */
-const DOUBLE_BYTE_SHARE_MIN = 0.7;
+const MIN_RESTORED_SHARE = 0.7;
 
 type ByteTable = ReadonlyMap<string, readonly number[]>;
 
@@ -57,7 +57,7 @@ function buildDoubleByteTable(label: string): ByteTable {
  * Encodes the text with a code page, and decodes the bytes as UTF-8. Returns the valid non-ASCII characters, and the
  * fraction of the non-ASCII bytes that they cover.
  */
-function restore(text: string, table: ByteTable): { readonly characters: string[]; readonly share: number } {
+function restoreUtf8(text: string, table: ByteTable): { readonly characters: string[]; readonly share: number } {
   const INVALID = [0xff];
   const bytes = [...text].flatMap((char) =>
     char < '\x80' ? [char.charCodeAt(0)] : ((char === '\ufffd' ? null : table.get(char)) ?? INVALID),
@@ -73,14 +73,14 @@ function restore(text: string, table: ByteTable): { readonly characters: string[
  * garbled.
  */
 export function findWrongCodePage(text: string): number | null {
-  for (const [page, listCharacters] of Object.entries(SINGLE_BYTE)) {
+  for (const [page, listCharacters] of Object.entries(SINGLE_BYTE_CODE_PAGES)) {
     const table = getTable(page, () => new Map([...listCharacters()].map((char, index) => [char, [0x80 + index]])));
-    if (restore(text, table).share === 1) return Number(page);
+    if (restoreUtf8(text, table).share === 1) return Number(page);
   }
-  const candidates = Object.entries(DOUBLE_BYTE)
+  const candidates = Object.entries(DOUBLE_BYTE_CODE_PAGES)
     .map(([page, label]) => ({
       page: Number(page),
-      ...restore(
+      ...restoreUtf8(
         text,
         getTable(page, () => buildDoubleByteTable(label)),
       ),
@@ -88,6 +88,6 @@ export function findWrongCodePage(text: string): number | null {
     // Require more than a few two-byte characters, because one in five ordinary Chinese characters is also valid UTF-8
     // by chance.
     .filter(({ characters }) => characters.length >= 3 || characters.some((char) => char >= '\u0800'))
-    .filter(({ share }) => share >= DOUBLE_BYTE_SHARE_MIN);
+    .filter(({ share }) => share >= MIN_RESTORED_SHARE);
   return candidates.sort((a, b) => b.share - a.share)[0]?.page ?? null;
 }

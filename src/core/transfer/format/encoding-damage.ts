@@ -8,7 +8,7 @@ import { decodeUtf8Strict } from '../../base/utf8.ts';
 import { UsageError } from '../../model/errors.ts';
 import { findWrongCodePage } from './code-pages.ts';
 
-const SAMPLE_LENGTH_MAX = 500;
+const MAX_SAMPLE_LENGTH = 500;
 /**
  * Matches a question mark inside a word, where it may have replaced a non-ASCII letter. URL queries and regular
  * expression groups are excluded.
@@ -33,7 +33,7 @@ function createError(kind: keyof typeof EXPLANATIONS, line: number): UsageError 
   return new UsageError('BadExport', `line ${line}: ${EXPLANATIONS[kind]}`, reason);
 }
 
-export class EncodingDamage {
+export class EncodingDamageDetector {
   /** A sample of the non-ASCII text, taken from the first lines that contain any. */
   #sample = '';
   #firstNonAsciiLine = 0;
@@ -51,8 +51,8 @@ export class EncodingDamage {
     if (text.includes('\ufffd') && decodeUtf8Strict(bytes) === null) this.#firstInvalidLine ||= line;
     if (text.length !== bytes.length - 1) {
       this.#firstNonAsciiLine ||= line;
-      if (this.#sample.length < SAMPLE_LENGTH_MAX)
-        this.#sample += `${text.replace(/[\0-\x7f]+/g, ' ').slice(0, SAMPLE_LENGTH_MAX)} `;
+      if (this.#sample.length < MAX_SAMPLE_LENGTH)
+        this.#sample += `${text.replace(/[\0-\x7f]+/g, ' ').slice(0, MAX_SAMPLE_LENGTH)} `;
     } else if (this.#firstNonAsciiLine === 0 && text.includes('?')) {
       this.#questionMarks += text.split('?').length - 1;
       if (text.includes('??')) this.#firstDoubleMarkLine ||= line;

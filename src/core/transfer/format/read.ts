@@ -10,7 +10,7 @@ import { compareInTraversalOrder, isInRelativeSubtree, getRelativeParent } from 
 import type { ExportInput, Sha256Hasher, TransferPlatformUtils } from '../ports.ts';
 import type { NodeRecord } from '../record.ts';
 import { normalizeTextStream } from './normalize-text.ts';
-import { EncodingDamage } from './encoding-damage.ts';
+import { EncodingDamageDetector } from './encoding-damage.ts';
 import {
   createBadExportError,
   TRAILER_CHECKSUM_PREFIX,
@@ -76,7 +76,7 @@ export class ExportReader {
   readonly #edited: boolean;
   readonly #collect: NodeCollector | null;
   readonly #lines = new LineSplitter();
-  readonly #damage = new EncodingDamage();
+  readonly #damage = new EncodingDamageDetector();
   #line = 0;
   #header: ExportHeader | null = null;
   #last: string | null = null;

@@ -3,14 +3,14 @@
  * parents.
  */
 
-import { findExclusions } from '../../model/path-exclusions.ts';
+import { findExcludedAncestors } from '../../model/path-exclusions.ts';
 import type { LiveSubtreeRef, JobSpec } from '../api.ts';
 import type { JobCheckpoint } from '../job-log.ts';
 import { toAbsolutePath } from '../relative-path.ts';
 import { openSubtree, type SubtreeReadOptions } from '../read-subtree.ts';
 import { throwIfRootPath, throwIfSystemPath } from '../path-guards.ts';
 import type { JobRunContext } from '../run.ts';
-import { toOneSidedPairs } from '../walk/pairs.ts';
+import { pairEntriesWithNull } from '../walk/pairs.ts';
 import { executeWritePlan } from '../write/execute-plan.ts';
 import { createSetAclStrategy, createDeleteStrategy, type NodeWriteStrategy } from '../write/strategy.ts';
 
@@ -40,7 +40,7 @@ export async function runSetAclJob(
   const strategy = createSetAclStrategy(spec.acl, spec.mode, session, spec.onlyIfAcl);
   const excluded = new Set(spec.excludePaths);
   const choose: NodeWriteStrategy['choose'] = (path, a, b, isOwnChange) =>
-    findExclusions(excluded, toAbsolutePath(spec.at.path, path)).length > 0
+    findExcludedAncestors(excluded, toAbsolutePath(spec.at.path, path)).length > 0
       ? null
       : strategy.choose(path, a, b, isOwnChange);
   await applyToSubtree(run, spec.at, { ...strategy, choose }, checkpoint, true);
@@ -63,7 +63,7 @@ async function applyToSubtree(
     needsRoot: run.resumed ? false : root,
   });
   run.begin('running', nodesTotal, checkpoint?.nodes ?? 0);
-  await executeWritePlan(run, toOneSidedPairs(source.read(checkpoint?.at ?? null), 'b'), {
+  await executeWritePlan(run, pairEntriesWithNull(source.read(checkpoint?.at ?? null), 'b'), {
     target: at,
     strategy,
     acls: acl,

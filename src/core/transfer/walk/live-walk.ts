@@ -18,7 +18,7 @@ import {
   type ChildNamesResult,
 } from './node-reader.ts';
 import { resolveNodeKind, toNodeRecord, type NodeRecordOptions } from './slot-record.ts';
-import { findResumeIndex, ChildListCursor, ReadAheadSlot, ReadAheadList } from './slots.ts';
+import { findResumeChildIndex, ChildListCursor, ReadAheadSlot, ReadAheadList } from './slots.ts';
 
 export interface LiveWalkOptions extends NodeRecordOptions {
   readonly ephemerals: boolean;
@@ -194,16 +194,16 @@ export class LiveSubtreeWalker implements NodeRecordSource {
    *
    * @returns The number of slots created.
    */
-  #expandChildren(marker: ChildListCursor, maxCount: number): number {
+  #expandChildren(cursor: ChildListCursor, maxCount: number): number {
     let created = 0;
-    const { names, slot } = marker;
-    while (created < maxCount && marker.nextIndex < names.count && this.#endpoint.pace.hasRoom) {
-      const index = marker.nextIndex++;
+    const { names, slot } = cursor;
+    while (created < maxCount && cursor.nextIndex < names.count && this.#endpoint.pace.hasRoom) {
+      const index = cursor.nextIndex++;
       const name = names.at(index);
       const relative = slot.relative === '' ? name : `${slot.relative}/${name}`;
       if (this.#options.within?.(relative) === false) continue;
-      const child = this.#createSlot(relative, joinPath(slot.path, name), marker, index);
-      this.#list.insertAfter(child, marker.prev);
+      const child = this.#createSlot(relative, joinPath(slot.path, name), cursor, index);
+      this.#list.insertAfter(child, cursor.prev);
       if (child.left === null) this.#requestMetadata(child);
       created++;
     }
@@ -338,21 +338,21 @@ export class LiveSubtreeWalker implements NodeRecordSource {
     slot.namesPart = 'have';
     const { names, bytes } = result;
     slot.listed = names.count;
-    slot.marker = new ChildListCursor(slot, names, bytes, findResumeIndex(this.#after, slot, names));
-    this.#list.insertAfter(slot.marker, slot);
+    slot.cursor = new ChildListCursor(slot, names, bytes, findResumeChildIndex(this.#after, slot, names));
+    this.#list.insertAfter(slot.cursor, slot);
     this.#planSoon();
   }
 
   /** Drops the descendants of a skipped znode, because no znode may appear without its parent. */
   #dropDescendants(slot: ReadAheadSlot): void {
-    const { marker } = slot;
-    if (marker === null) return;
-    slot.marker = null;
+    const { cursor } = slot;
+    if (cursor === null) return;
+    slot.cursor = null;
     for (let entry = slot.next; entry !== null;) {
       const { next } = entry;
       if (entry.isSlot) this.#drop(entry);
       else this.#list.remove(entry);
-      entry = entry === marker ? null : next;
+      entry = entry === cursor ? null : next;
     }
   }
 
@@ -371,19 +371,19 @@ export class LiveSubtreeWalker implements NodeRecordSource {
       list.count > READ_AHEAD_NODES * EVICTION_FACTOR ||
       (this.#dataBytes > READ_AHEAD_DATA_BYTES * EVICTION_FACTOR && list.count > 1)
     ) {
-      let marker = list.last;
-      if (marker === null || marker.isSlot) return;
+      let cursor = list.last;
+      if (cursor === null || cursor.isSlot) return;
       // The list ends with the child cursors of nested parents. Find the innermost cursor, which owns the last slot.
-      while (marker.prev !== null && !marker.prev.isSlot && marker.prev.prev !== marker.prev.slot) marker = marker.prev;
-      const last = marker.prev;
-      if (last === null || last === list.first || (last.isSlot && last.from !== marker)) return;
+      while (cursor.prev !== null && !cursor.prev.isSlot && cursor.prev.prev !== cursor.prev.slot) cursor = cursor.prev;
+      const last = cursor.prev;
+      if (last === null || last === list.first || (last.isSlot && last.from !== cursor)) return;
       if (last.isSlot) {
         this.#drop(last);
         // Rewind to the slot's own index instead of by one, because filtered names have no slots.
-        marker.nextIndex = last.index;
+        cursor.nextIndex = last.index;
       } else {
         last.slot.namesPart = 'none';
-        last.slot.marker = null;
+        last.slot.cursor = null;
         list.remove(last);
       }
     }

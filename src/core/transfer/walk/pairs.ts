@@ -88,7 +88,7 @@ function takeNext(a: Cursor, b: Cursor): NodeEntryPair {
 }
 
 /** Pairs each entry with null, as if the other side were empty. */
-export async function* toOneSidedPairs(
+export async function* pairEntriesWithNull(
   entries: NodeEntryStream,
   side: 'a' | 'b',
 ): AsyncGenerator<readonly NodeEntryPair[]> {

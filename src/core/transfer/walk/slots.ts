@@ -51,7 +51,7 @@ export class ReadAheadSlot {
   /** The number of children that the server listed. */
   listed = 0;
   /** The cursor over this znode's children, which follows it in the list. Null until the children are listed. */
-  marker: ChildListCursor | null = null;
+  cursor: ChildListCursor | null = null;
   changed = false;
   /** How often the znode was read again because it changed between two replies. */
   retries = 0;
@@ -80,7 +80,7 @@ export class ReadAheadSlot {
 }
 
 /** Returns the index of the first child to visit in a walk that resumes after the relative path `after`. */
-export function findResumeIndex(after: string | null, slot: ReadAheadSlot, names: SortedChildNames): number {
+export function findResumeChildIndex(after: string | null, slot: ReadAheadSlot, names: SortedChildNames): number {
   if (after === null || after === slot.relative || !isInRelativeSubtree(after, slot.relative)) return 0;
   const rest = slot.relative === '' ? after : after.slice(slot.relative.length + 1);
   const slash = rest.indexOf('/');

@@ -26,14 +26,14 @@ const FLUSH_BELOW_IN_FLIGHT = 16;
 /** Records whether a target znode exists, so that the lookups of its descendants can be skipped if it does not. */
 interface NodeExistence {
   readonly relative: string;
-  there: 'unknown' | 'yes' | 'no';
+  exists: 'unknown' | 'yes' | 'no';
 }
 
 /** The lookup of one znode. */
 interface Query {
   readonly a: NodeStreamEntry;
   readonly path: string;
-  readonly place: NodeExistence;
+  readonly existence: NodeExistence;
   readonly parent: NodeExistence | null;
   state: 'new' | 'asked' | 'headed' | 'wanted' | 'done';
   head: NodeMetadataResult | null;
@@ -126,18 +126,18 @@ export class TargetNodeLookup {
       !isInRelativeSubtree(a.path, (ancestors[ancestors.length - 1] as NodeExistence).relative)
     )
       ancestors.pop();
-    const place: NodeExistence = { relative: a.path, there: 'unknown' };
+    const existence: NodeExistence = { relative: a.path, exists: 'unknown' };
     const path = toAbsolutePath(this.#root, a.path);
     const query: Query = {
       a,
       path,
-      place,
+      existence,
       parent: ancestors[ancestors.length - 1] ?? null,
       state: 'new',
       head: null,
       b: null,
     };
-    ancestors.push(place);
+    ancestors.push(existence);
     this.#queue.push(query);
     this.#bytes += getEntryDataBytes(a);
   }
@@ -186,8 +186,8 @@ export class TargetNodeLookup {
     const { a, parent } = query;
     if (isSkippedEntry(a) && a.left !== 'vanished') this.#finish(query, null);
     else if (this.#isSystem(query.path)) this.#finish(query, createSkippedEntry(query, 'system', null));
-    else if (parent?.there === 'no') this.#finish(query, null);
-    else if (hasRoom && parent?.there !== 'unknown') this.#requestMetadata(query);
+    else if (parent?.exists === 'no') this.#finish(query, null);
+    else if (hasRoom && parent?.exists !== 'unknown') this.#requestMetadata(query);
   }
 
   #requestMetadata(query: Query): void {
@@ -196,7 +196,7 @@ export class TargetNodeLookup {
       if (head.absent !== null) this.#onUnavailable(query, head);
       else {
         query.head = head;
-        query.place.there = 'yes';
+        query.existence.exists = 'yes';
         if (head.stat.ephemeralOwner !== 0n || !this.#options.data) this.#finish(query, this.#toRecord(query, null));
         else query.state = 'headed';
       }
@@ -242,7 +242,7 @@ export class TargetNodeLookup {
   #finish(query: Query, b: NodeStreamEntry | null): void {
     query.b = b;
     query.state = 'done';
-    query.place.there = b === null || (isSkippedEntry(b) && b.left !== 'unreadable') ? 'no' : 'yes';
+    query.existence.exists = b === null || (isSkippedEntry(b) && b.left !== 'unreadable') ? 'no' : 'yes';
   }
 
   #track<T>(request: Promise<T>, onReply: (reply: T) => void): void {

@@ -18,12 +18,12 @@ import { buildCreatedStat, type NodeWriteOperation } from './perform-write.ts';
 export function createBeforeImages(
   tools: TransferPlatformUtils,
   path: string,
-  act: NodeWriteOperation,
+  operation: NodeWriteOperation,
   current: NodeRecord,
   again = false,
 ): BeforeImage[] {
   const { data, acl, aclMasked, kind, ttlMs, stat } = current;
-  if (stat === null || act.kind === 'create') return [];
+  if (stat === null || operation.kind === 'create') return [];
   const image = (action: BeforeImage['action'], after: string | null): BeforeImage => ({
     path,
     action,
@@ -36,10 +36,10 @@ export function createBeforeImages(
     after,
     ...(again ? { again } : {}),
   });
-  if (act.kind === 'remove') return [image('delete', null)];
+  if (operation.kind === 'remove') return [image('delete', null)];
   const out: BeforeImage[] = [];
-  if (act.data !== null) out.push(image('setData', hashNodeData(tools, act.data.value)));
-  if (act.acl !== null) out.push(image('setAcl', hashAcl(tools, act.acl.value)));
+  if (operation.data !== null) out.push(image('setData', hashNodeData(tools, operation.data.value)));
+  if (operation.acl !== null) out.push(image('setAcl', hashAcl(tools, operation.acl.value)));
   return out;
 }
 
@@ -76,11 +76,11 @@ export function createUnreadableNodeImage(path: string, { kind, stat }: NodeReco
 export function createRetryBeforeImages(
   tools: TransferPlatformUtils,
   step: WriteStep,
-  act: NodeWriteOperation,
+  operation: NodeWriteOperation,
   current: NodeRecord,
 ): BeforeImage[] {
   const planned = step.act;
-  const images = createBeforeImages(tools, step.path, act, current, true);
+  const images = createBeforeImages(tools, step.path, operation, current, true);
   if (planned.kind === 'create' || (step.czxid !== null && step.czxid !== current.stat?.czxid)) return images;
   if (planned.kind === 'remove') return step.imaged === getNodeStateKey(current) ? [] : images;
   return images.filter(({ action, stat }) =>

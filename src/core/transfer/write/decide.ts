@@ -154,9 +154,9 @@ function describeDifferences(differences: readonly NodeDifference[]): string {
 }
 
 /** Whether the target znode is the one that was exported, and has not been modified since. */
-function isUnchangedSinceExport({ stat: then }: NodeRecord, { stat: current }: NodeRecord): boolean {
-  if (then === null || current === null) return false;
-  return then.czxid === current.czxid && then.mzxid === current.mzxid && then.aversion === current.aversion;
+function isUnchangedSinceExport({ stat: exported }: NodeRecord, { stat: current }: NodeRecord): boolean {
+  if (exported === null || current === null) return false;
+  return exported.czxid === current.czxid && exported.mzxid === current.mzxid && exported.aversion === current.aversion;
 }
 
 export function createSkipDecision(reason: JobNodeReason, message: string | null, blocks: boolean): NodeWriteDecision {

@@ -17,7 +17,7 @@ export interface DeferredWrite {
   readonly version: number;
   readonly acl: readonly Acl[] | null;
   /** The znode's state when the write was planned. */
-  readonly former: NodeRecord | null;
+  readonly before: NodeRecord | null;
   readonly note: NodeWriteReport;
   /** Whether an earlier step has already counted the znode. */
   readonly second: boolean;
@@ -48,9 +48,9 @@ export class DeferredWriteStack {
         exists: true,
       };
       const id = parseHexId(czxid);
-      const former =
+      const before =
         id === null ? null : createPlaceholderRecord(relative, id, act === 'remove' ? version : 0, aversion);
-      stack.push({ relative, act, version, acl, former, note, second, blocked });
+      stack.push({ relative, act, version, acl, before, note, second, blocked });
     }
     return stack;
   }
@@ -88,12 +88,12 @@ export class DeferredWriteStack {
   }
 
   toCheckpointState(): DeferredNodeAction[] {
-    return this.#entries.map(({ relative, act, version, acl, former, second, blocked }) => ({
+    return this.#entries.map(({ relative, act, version, acl, before, second, blocked }) => ({
       depth: splitRelativePath(relative).length,
       act,
       version,
-      aversion: former?.stat?.aversion ?? 0,
-      czxid: former?.stat == null ? '' : formatHexId(former.stat.czxid),
+      aversion: before?.stat?.aversion ?? 0,
+      czxid: before?.stat == null ? '' : formatHexId(before.stat.czxid),
       acl,
       second,
       blocked,

@@ -11,7 +11,7 @@ import type { NodeEntryPair } from '../walk/pairs.ts';
 import { AncestorAclTracker } from './ancestor-acls.ts';
 import { CreateBatcher } from './create-batcher.ts';
 import { CreatedNodeJournal } from './created-journal.ts';
-import { createPipelineHooks } from './hooks.ts';
+import { createWritePipelineHooks } from './hooks.ts';
 import { WritePipeline } from './pipeline.ts';
 import type { WritePlanStep } from './plan.ts';
 import type { TargetNodeReadFn } from './planner-options.ts';
@@ -66,7 +66,7 @@ export async function executeWritePlan(
   const created = run.deps.before === null ? null : new CreatedNodeJournal(run.deps.before);
   const temporary = new TemporaryAclTracker();
   if (from !== null) temporary.restore(target.path, from.at, from.postponed);
-  const hooks = createPipelineHooks({ run, root: target.path, planner, created, temporary });
+  const hooks = createWritePipelineHooks({ run, root: target.path, planner, created, temporary });
   const pipeline = new WritePipeline(endpoint, hooks, new CreateBatcher(endpoint));
   try {
     for await (const steps of prefetchBatches(planner.steps(pairs))) {

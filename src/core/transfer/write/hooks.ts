@@ -4,13 +4,13 @@ import { toAbsolutePath } from '../relative-path.ts';
 import type { JobRunContext } from '../run.ts';
 import { createNewNodeImage } from './before-images.ts';
 import { MAX_RECORDED_CREATES, type CreatedNodeJournal } from './created-journal.ts';
-import type { PipelineHooks } from './pipeline.ts';
+import type { WritePipelineHooks } from './pipeline.ts';
 import type { NodeWriteReport, ReportOnlyStep, WriteStep } from './plan.ts';
 import type { WritePlanner } from './planner.ts';
 import type { JobWriteOutcome } from './perform-write.ts';
 import type { TemporaryAclTracker } from './temporary-acls.ts';
 
-export interface PipelineHookDeps {
+export interface WritePipelineHookDeps {
   readonly run: JobRunContext;
   /** The absolute path of the target. */
   readonly root: string;
@@ -20,7 +20,7 @@ export interface PipelineHookDeps {
   readonly temporary: TemporaryAclTracker;
 }
 
-export function createPipelineHooks(deps: PipelineHookDeps): PipelineHooks {
+export function createWritePipelineHooks(deps: WritePipelineHookDeps): WritePipelineHooks {
   const { run, root, planner } = deps;
   let creates = 0;
   return {
@@ -67,7 +67,7 @@ function isLockedOut(outcome: JobWriteOutcome): boolean {
 }
 
 function updateJournal(
-  { run, created }: PipelineHookDeps,
+  { run, created }: WritePipelineHookDeps,
   step: WriteStep,
   outcome: JobWriteOutcome,
   maybeApplied: boolean,

@@ -23,7 +23,7 @@ export function isSkippedByRule({ reason }: NodeWriteReport): boolean {
   return reason === 'ephemeral' || reason === 'system' || reason === 'unreadable' || reason === 'vanished';
 }
 
-export function toNodeReport(
+export function toNodeWriteReport(
   { action, differences, reason, message }: NodeWriteDecision,
   record: NodeRecord | null,
 ): NodeWriteReport {
@@ -39,7 +39,7 @@ export function toNodeReport(
   };
 }
 
-export function createReportStep(
+export function createReportOnlyStep(
   relative: string,
   note: NodeWriteReport,
   leftOut: boolean,

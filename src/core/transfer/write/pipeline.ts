@@ -39,7 +39,7 @@ interface PendingStep {
   readonly step: WritePlanStep;
   sent: boolean;
   outcome: JobWriteOutcome | null;
-  looks: number;
+  rereads: number;
   /** Whether a reply for this step was lost. */
   lost: boolean;
   /** Whether the step's data or its ACL has been written, but not both. */
@@ -54,7 +54,7 @@ interface PendingStep {
   alone: boolean;
 }
 
-export interface PipelineHooks {
+export interface WritePipelineHooks {
   /** Called when a znode is complete. */
   onSettled(step: WritePlanStep & { readonly kind: 'note' | 'write' }, note: NodeWriteReport): void;
   /**
@@ -76,7 +76,7 @@ export interface PipelineHooks {
 
 export class WritePipeline {
   readonly #endpoint: TransferEndpoint;
-  readonly #hooks: PipelineHooks;
+  readonly #hooks: WritePipelineHooks;
   readonly #batcher: CreateBatcher | null;
   #pending: PendingStep[] = [];
   #first = 0;
@@ -93,7 +93,7 @@ export class WritePipeline {
   readonly #waitingFollowUps = new Map<string, PendingStep>();
 
   /** @param batcher Null sends a separate request for each znode. */
-  constructor(endpoint: TransferEndpoint, hooks: PipelineHooks, batcher: CreateBatcher | null) {
+  constructor(endpoint: TransferEndpoint, hooks: WritePipelineHooks, batcher: CreateBatcher | null) {
     this.#endpoint = endpoint;
     this.#hooks = hooks;
     this.#batcher = batcher;
@@ -112,7 +112,7 @@ export class WritePipeline {
       step,
       sent: false,
       outcome: null,
-      looks: 0,
+      rereads: 0,
       lost: false,
       losses: 0,
       blamed: 0,
@@ -311,7 +311,7 @@ export class WritePipeline {
           look: { outcome: null, act: step.act, note: step.note, now: null, stops: null },
         };
       // Connection failures have their own limits, so they do not count as rechecks.
-      if (pending.outcome?.kind === 'again' && !isConnectionFailure(pending.outcome.error)) pending.looks++;
+      if (pending.outcome?.kind === 'again' && !isConnectionFailure(pending.outcome.error)) pending.rereads++;
       pending.lost ||=
         pending.outcome?.kind === 'again' &&
         isRetryableError(pending.outcome.error) &&
@@ -333,7 +333,7 @@ export class WritePipeline {
       pending.outcome = recheck.outcome;
     } else if (pending.lossesAlone >= MAX_ISOLATED_LOSSES) {
       pending.outcome = createConnectionKillerOutcome(step);
-    } else if (pending.looks > MAX_RECHECKS) {
+    } else if (pending.rereads > MAX_RECHECKS) {
       const message = 'it changed again and again while it was written';
       pending.outcome = {
         kind: 'refused',

@@ -24,8 +24,8 @@ import { createConflictError, type NodeWriteDecision } from './decide.ts';
 import {
   isSkippedByRule,
   MASKED_ACL_CREATE_REASON,
-  toNodeReport,
-  createReportStep,
+  toNodeWriteReport,
+  createReportOnlyStep,
   ACL_REPAIR_DECISION,
   DEFAULT_SKIP_REPORT,
   addReportWarnings,
@@ -70,13 +70,13 @@ export class WritePlanner {
 
   /** Yields the steps in batches. A batch's before-images and write intents are durable before it is yielded. */
   async *steps(pairs: AsyncIterable<readonly NodeEntryPair[]>): AsyncGenerator<readonly WritePlanStep[]> {
-    let held: NodeEntryPair | null = null;
+    let last: NodeEntryPair | null = null;
     for await (const batch of pairs) {
       const out: Batch = { steps: [], images: [], touches: [] };
       for (const pair of batch) {
-        if (held !== null && this.#lacksParentAcl(held)) await this.#loadParentAcl(held);
-        if (held !== null) this.#plan(out, held, pair);
-        held = pair;
+        if (last !== null && this.#lacksParentAcl(last)) await this.#loadParentAcl(last);
+        if (last !== null) this.#plan(out, last, pair);
+        last = pair;
         if (this.stopped !== null) break;
       }
       if (this.stopped !== null) this.#finishTemporaryAcls(out);
@@ -84,8 +84,8 @@ export class WritePlanner {
       if (this.stopped !== null) return;
     }
     const out: Batch = { steps: [], images: [], touches: [] };
-    if (held !== null && this.#lacksParentAcl(held)) await this.#loadParentAcl(held);
-    if (held !== null) this.#plan(out, held, null);
+    if (last !== null && this.#lacksParentAcl(last)) await this.#loadParentAcl(last);
+    if (last !== null) this.#plan(out, last, null);
     if (this.stopped === null) this.#pop(out, null);
     else this.#finishTemporaryAcls(out);
     yield await this.#commit(out);
@@ -114,11 +114,11 @@ export class WritePlanner {
 
   /** Saves the before-images and write intents for retries that differ from the planned writes. */
   async saveRetryImages(
-    looks: readonly { readonly step: WriteStep; readonly look: WriteRecheckResult }[],
+    checks: readonly { readonly step: WriteStep; readonly look: WriteRecheckResult }[],
   ): Promise<void> {
     const images: BeforeImage[] = [];
     const touches: JobWriteIntent[] = [];
-    for (const { step, look } of looks) {
+    for (const { step, look } of checks) {
       if (look.act === null || look.now === null || step.imaged === getNodeStateKey(look.now)) continue;
       images.push(...createRetryBeforeImages(this.#options.tools, step, look.act, look.now));
       step.imaged = getNodeStateKey(look.now);
@@ -142,7 +142,7 @@ export class WritePlanner {
     this.#pop(out, path);
     const before = out.steps.length;
     if (this.#skipBelow !== null && isInRelativeSubtree(path, this.#skipBelow)) {
-      out.steps.push(createReportStep(path, { ...DEFAULT_SKIP_REPORT, reason: 'below' }, true, true));
+      out.steps.push(createReportOnlyStep(path, { ...DEFAULT_SKIP_REPORT, reason: 'below' }, true, true));
       this.#stack.blockAll();
     } else {
       this.#skipBelow = null;
@@ -167,7 +167,7 @@ export class WritePlanner {
     const mayRepair = choice.decision.action !== 'change' && want !== null && now !== null && carried !== null;
     if (mayRepair && hasTemporaryAcl(now, carried, session)) {
       // An interrupted job left this temporary ACL, so always replace it. The conflict policy applies only to the data.
-      this.#change(out, path, toNodeReport(ACL_REPAIR_DECISION, want), want, now, hasChildren);
+      this.#change(out, path, toNodeWriteReport(ACL_REPAIR_DECISION, want), want, now, hasChildren);
       choice = strategy.choose(path, a, b !== null && isSkippedEntry(b) ? b : { ...now, acl: carried }, false);
       if (choice === null || choice.decision.action === 'same') return;
     }
@@ -203,7 +203,7 @@ export class WritePlanner {
     hasChildren: boolean,
   ): void {
     const now = b === null || isSkippedEntry(b) ? null : b;
-    const note = toNodeReport(decision, want ?? now);
+    const note = toNodeWriteReport(decision, want ?? now);
     const { action } = decision;
     if (action === 'remove' && b !== null) this.#remove(out, relative, note, b);
     else if (action === 'create' && want !== null) this.#create(out, relative, note, want, hasChildren);
@@ -211,7 +211,7 @@ export class WritePlanner {
       this.#change(out, relative, note, want, now, hasChildren);
     else {
       if (action !== 'same') this.#stack.blockAll();
-      out.steps.push(createReportStep(relative, note, decision.action === 'leave' && isSkippedByRule(note), false));
+      out.steps.push(createReportOnlyStep(relative, note, decision.action === 'leave' && isSkippedByRule(note), false));
     }
   }
 
@@ -222,7 +222,7 @@ export class WritePlanner {
     const path = toAbsolutePath(this.#options.root, relative);
     if (path === '/') {
       out.steps.push(
-        createReportStep(
+        createReportOnlyStep(
           relative,
           { ...note, action: 'leave', reason: 'system', message: 'the root stays' },
           true,
@@ -241,7 +241,7 @@ export class WritePlanner {
       act: 'remove',
       version,
       acl: null,
-      former: { ...now, data: null },
+      before: { ...now, data: null },
       second: false,
       blocked: false,
       note: addReportWarnings(note, isSkippedEntry(b) || now.aclMasked ? ['notUndoable'] : []),
@@ -267,12 +267,12 @@ export class WritePlanner {
     if (this.#isTooBig(out, relative, note, act)) return;
     if (hasChildren) ancestors.set(toAbsolutePath(root, relative), acl);
     if (dryRun) {
-      out.steps.push(createReportStep(relative, note, false, false));
+      out.steps.push(createReportOnlyStep(relative, note, false, false));
       return;
     }
     if (grant.final !== null) {
       out.touches.push(createWriteIntent(relative, null));
-      this.#stack.push({ relative, act: 'setAcl', version: 0, acl, former: null, note, second: true, blocked: false });
+      this.#stack.push({ relative, act: 'setAcl', version: 0, acl, before: null, note, second: true, blocked: false });
     }
     const role = grant.final === null ? {} : { leads: true, finalAcl: { value: acl, aversion: 0 } };
     out.steps.push(
@@ -301,7 +301,7 @@ export class WritePlanner {
     if (this.#isTooBig(out, relative, note, whole)) return;
     if (carriesAcl) ancestors.set(path, acl);
     if (dryRun) {
-      out.steps.push(createReportStep(relative, note, false, false));
+      out.steps.push(createReportOnlyStep(relative, note, false, false));
       return;
     }
     const blocksChildren = carriesAcl && hasChildren && getSessionPermissions(acl, session).create !== true;
@@ -315,7 +315,7 @@ export class WritePlanner {
         act: 'setAcl',
         version: postponed.aversion,
         acl: postponed.value,
-        former: predictRecordAfterUpdate(now, first),
+        before: predictRecordAfterUpdate(now, first),
         note,
         second: first !== null,
         blocked: false,
@@ -338,7 +338,7 @@ export class WritePlanner {
   #fail(out: Batch, relative: string, note: NodeWriteReport): void {
     this.#stack.blockAll();
     if (!note.exists) this.#skipBelow = relative;
-    out.steps.push(createReportStep(relative, note, false, false));
+    out.steps.push(createReportOnlyStep(relative, note, false, false));
   }
 
   /** Plans the deferred actions of the znodes that the walk has left. `path` is null at the end of the walk. */
@@ -347,7 +347,7 @@ export class WritePlanner {
   }
 
   #finish(out: Batch, waiting: DeferredWrite): void {
-    const { relative, note, former } = waiting;
+    const { relative, note, before } = waiting;
     if (waiting.act === 'setAcl') {
       if (waiting.acl === null) return;
       const act: NodeWriteOperation = {
@@ -355,17 +355,17 @@ export class WritePlanner {
         data: null,
         acl: { value: waiting.acl, aversion: waiting.version },
       };
-      out.steps.push(createWriteStep(this.#options, relative, act, note, former, { second: waiting.second }));
+      out.steps.push(createWriteStep(this.#options, relative, act, note, before, { second: waiting.second }));
       return;
     }
     if (waiting.blocked) {
       this.#stack.blockAll();
       const left = { ...note, action: 'leave' as const, reason: 'hasChildren', message: 'something below it is left' };
-      out.steps.push(createReportStep(relative, left, false, false));
-    } else if (this.#options.dryRun) out.steps.push(createReportStep(relative, note, false, false));
+      out.steps.push(createReportOnlyStep(relative, left, false, false));
+    } else if (this.#options.dryRun) out.steps.push(createReportOnlyStep(relative, note, false, false));
     else
       out.steps.push(
-        createWriteStep(this.#options, relative, { kind: 'remove', version: waiting.version }, note, former),
+        createWriteStep(this.#options, relative, { kind: 'remove', version: waiting.version }, note, before),
       );
   }
 

@@ -36,20 +36,20 @@ export interface PlannedWrite {
  * @param seen The znode's current state.
  */
 export function recheckWrite(
-  { act, note, former, redecide }: PlannedWrite,
+  { act: operation, note, former: plannedRecord, redecide }: PlannedWrite,
   lost: boolean,
   seen: NodeStreamEntry | null,
 ): WriteRecheckResult {
   const emptyResult = { outcome: null, act: null, note, now: null, stops: null };
-  const current = lost && seen !== null && isSkippedEntry(seen) ? (assumeOwnWrite(act, former, seen) ?? seen) : seen;
-  if (lost && wasApplied(act, former, current)) return { ...emptyResult, outcome: toDoneOutcome(act, current) };
-  if (act.kind === 'remove' && current !== null && (!isSkippedEntry(current) || current.left === 'unreadable')) {
+  const current = lost && seen !== null && isSkippedEntry(seen) ? (assumeOwnWrite(operation, plannedRecord, seen) ?? seen) : seen;
+  if (lost && wasApplied(operation, plannedRecord, current)) return { ...emptyResult, outcome: toDoneOutcome(operation, current) };
+  if (operation.kind === 'remove' && current !== null && (!isSkippedEntry(current) || current.left === 'unreadable')) {
     if (
       isSkippedEntry(current)
-        ? isSameNodeVersion(act.version, former, current.head?.stat ?? null)
-        : isSameNodeVersion(act.version, former, current.stat)
+        ? isSameNodeVersion(operation.version, plannedRecord, current.head?.stat ?? null)
+        : isSameNodeVersion(operation.version, plannedRecord, current.stat)
     ) {
-      return { ...emptyResult, act, now: isSkippedEntry(current) ? null : current };
+      return { ...emptyResult, act: operation, now: isSkippedEntry(current) ? null : current };
     }
     return {
       ...emptyResult,
@@ -66,7 +66,7 @@ export function recheckWrite(
     lost &&
     current !== null &&
     !isSkippedEntry(current) &&
-    (former === null ? hasInitialAcl(act, current) : isExplainedByOwnWrite(act, former, current));
+    (plannedRecord === null ? hasInitialAcl(operation, current) : isExplainedByOwnWrite(operation, plannedRecord, current));
   const revised = redecide(current, ours);
   if (revised.decision === null || revised.decision.action === 'same')
     return { ...emptyResult, outcome: WRITE_SUCCEEDED, note: reportAsMatching(note, revised.decision, lost) };
@@ -78,7 +78,7 @@ export function recheckWrite(
       stops: stops ? differences : null,
     };
   }
-  if (lost && mayBeOverwritten(act, former, current)) {
+  if (lost && mayBeOverwritten(operation, plannedRecord, current)) {
     const outcome = { action: 'leave', reason: 'changed', message: OVERWRITTEN, blocks: false } as const;
     return { ...emptyResult, outcome: { kind: 'refused', ...outcome } };
   }
@@ -94,34 +94,34 @@ const OVERWRITTEN = 'the reply was lost and another client has changed it since,
 
 /** Whether the lost write may have been applied and then overwritten by another client. */
 function mayBeOverwritten(
-  act: NodeWriteOperation,
-  former: NodeRecord | null,
+  operation: NodeWriteOperation,
+  plannedRecord: NodeRecord | null,
   current: NodeStreamEntry | null,
 ): boolean {
-  if (current === null || isSkippedEntry(current) || current.stat === null || act.kind === 'remove') return false;
+  if (current === null || isSkippedEntry(current) || current.stat === null || operation.kind === 'remove') return false;
   const { czxid, version, aversion } = current.stat;
-  if (act.kind === 'create') return version > 0 || aversion > 0;
-  if (former !== null && former.stat?.czxid !== czxid) return false;
-  return version > (act.data?.version ?? version) + 1 || aversion > (act.acl?.aversion ?? aversion) + 1;
+  if (operation.kind === 'create') return version > 0 || aversion > 0;
+  if (plannedRecord !== null && plannedRecord.stat?.czxid !== czxid) return false;
+  return version > (operation.data?.version ?? version) + 1 || aversion > (operation.acl?.aversion ?? aversion) + 1;
 }
 
 /** Reconstructs an unreadable znode from its stat. The ACL that the job wrote may be what made it unreadable. */
-function assumeOwnWrite(act: NodeWriteOperation, former: NodeRecord | null, seen: SkippedNodeEntry): NodeRecord | null {
-  if (act.kind === 'create') return toRecordWithAssumedData(seen, act.want.data);
+function assumeOwnWrite(operation: NodeWriteOperation, plannedRecord: NodeRecord | null, seen: SkippedNodeEntry): NodeRecord | null {
+  if (operation.kind === 'create') return toRecordWithAssumedData(seen, operation.want.data);
   const stat = seen.head?.stat;
-  if (act.kind === 'remove' || stat === undefined) return null;
-  if (act.data === null) return stat.aversion === (act.acl?.aversion ?? 0) + 1 ? toUnreadableNodeRecord(seen) : null;
-  if (stat.version === act.data.version + 1) return toRecordWithAssumedData(seen, act.data.value);
+  if (operation.kind === 'remove' || stat === undefined) return null;
+  if (operation.data === null) return stat.aversion === (operation.acl?.aversion ?? 0) + 1 ? toUnreadableNodeRecord(seen) : null;
+  if (stat.version === operation.data.version + 1) return toRecordWithAssumedData(seen, operation.data.value);
   // An unchanged version means that the data was not written. The old data is unreadable, so use any placeholder that
   // differs from the new data.
-  const isUnwritten = stat.version === act.data.version && stat.czxid === former?.stat?.czxid;
+  const isUnwritten = stat.version === operation.data.version && stat.czxid === plannedRecord?.stat?.czxid;
   return isUnwritten
-    ? { ...toUnreadableNodeRecord(seen), data: act.data.value === null ? new Uint8Array(0) : null }
+    ? { ...toUnreadableNodeRecord(seen), data: operation.data.value === null ? new Uint8Array(0) : null }
     : null;
 }
 
-const toDoneOutcome = (act: NodeWriteOperation, current: NodeStreamEntry | null): WriteRecheckResult['outcome'] =>
-  act.kind === 'create' && current !== null && !isSkippedEntry(current) && current.stat !== null
+const toDoneOutcome = (operation: NodeWriteOperation, current: NodeStreamEntry | null): WriteRecheckResult['outcome'] =>
+  operation.kind === 'create' && current !== null && !isSkippedEntry(current) && current.stat !== null
     ? toCreatedOutcome(current.stat)
     : WRITE_SUCCEEDED;
 
@@ -130,9 +130,9 @@ const toDoneOutcome = (act: NodeWriteOperation, current: NodeStreamEntry | null)
  *
  * @param stat Null if the session cannot read the stat. The server's version check then decides.
  */
-function isSameNodeVersion(version: number, former: NodeRecord | null, stat: Stat | null): boolean {
+function isSameNodeVersion(version: number, plannedRecord: NodeRecord | null, stat: Stat | null): boolean {
   if (version === ANY_VERSION || stat === null) return true;
-  return former !== null && stat.czxid === former.stat?.czxid && stat.version === version;
+  return plannedRecord !== null && stat.czxid === plannedRecord.stat?.czxid && stat.version === version;
 }
 
 /** Builds a record without data from whatever is known about an unreadable znode. */
@@ -166,16 +166,16 @@ function reportAsMatching(note: NodeWriteReport, decision: NodeWriteDecision | n
   return lost || decision === null ? note : { ...note, action: 'same', differences: [] };
 }
 
-function wasApplied(act: NodeWriteOperation, former: NodeRecord | null, current: NodeStreamEntry | null): boolean {
-  if (act.kind === 'remove') return current === null;
+function wasApplied(operation: NodeWriteOperation, plannedRecord: NodeRecord | null, current: NodeStreamEntry | null): boolean {
+  if (operation.kind === 'remove') return current === null;
   if (current === null || isSkippedEntry(current) || current.stat === null) return false;
-  if (act.kind === 'create') {
+  if (operation.kind === 'create') {
     return (
-      current.stat.version === 0 && isSameNodeData(current.data, act.want.data) && matchesWrittenAcl(current, act.acl)
+      current.stat.version === 0 && isSameNodeData(current.data, operation.want.data) && matchesWrittenAcl(current, operation.acl)
     );
   }
-  if (former !== null && current.stat.czxid !== former.stat?.czxid) return false;
-  const { data, acl } = act;
+  if (plannedRecord !== null && current.stat.czxid !== plannedRecord.stat?.czxid) return false;
+  const { data, acl } = operation;
   const dataSet =
     data === null || (current.stat.version === data.version + 1 && isSameNodeData(current.data, data.value));
   const aclSet = acl === null || (current.stat.aversion === acl.aversion + 1 && matchesWrittenAcl(current, acl.value));
@@ -183,25 +183,25 @@ function wasApplied(act: NodeWriteOperation, former: NodeRecord | null, current:
 }
 
 /** Whether a znode that the job created still has its temporary ACL. */
-function hasInitialAcl(act: NodeWriteOperation, { stat }: NodeRecord): boolean {
-  return act.kind === 'change' && stat?.aversion === 0;
+function hasInitialAcl(operation: NodeWriteOperation, { stat }: NodeRecord): boolean {
+  return operation.kind === 'change' && stat?.aversion === 0;
 }
 
 /**
  * Whether the job's own request alone can explain the znode's current state. Any other change must come from another
  * client.
  */
-function isExplainedByOwnWrite(act: NodeWriteOperation, former: NodeRecord, current: NodeRecord): boolean {
+function isExplainedByOwnWrite(operation: NodeWriteOperation, plannedRecord: NodeRecord, current: NodeRecord): boolean {
   if (
-    act.kind !== 'change' ||
-    former.stat === null ||
+    operation.kind !== 'change' ||
+    plannedRecord.stat === null ||
     current.stat === null ||
-    former.stat.czxid !== current.stat.czxid
+    plannedRecord.stat.czxid !== current.stat.czxid
   )
     return false;
-  const data = current.stat.version - former.stat.version;
-  const acl = current.stat.aversion - former.stat.aversion;
-  if (data > 1 || acl > 1 || (data === 1 && (act.data === null || !isSameNodeData(current.data, act.data.value))))
+  const data = current.stat.version - plannedRecord.stat.version;
+  const acl = current.stat.aversion - plannedRecord.stat.aversion;
+  if (data > 1 || acl > 1 || (data === 1 && (operation.data === null || !isSameNodeData(current.data, operation.data.value))))
     return false;
-  return acl !== 1 || (act.acl !== null && matchesWrittenAcl(current, act.acl.value));
+  return acl !== 1 || (operation.acl !== null && matchesWrittenAcl(current, operation.acl.value));
 }

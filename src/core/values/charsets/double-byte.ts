@@ -69,28 +69,28 @@ function listOriginalCodes(outer: Uint8Array, charset: Charset): Map<string, num
   const codes = listNonAsciiCodes(outer, charset);
   const distinct = [...new Set(codes)];
   const characters = new Map(decodeCodes(distinct, charset).map((char, at) => [distinct[at], char]));
-  const own = new Map<string, number[]>();
+  const originalCodes = new Map<string, number[]>();
   for (const code of codes) {
     const char = characters.get(code) ?? '';
-    const list = own.get(char) ?? [];
+    const list = originalCodes.get(char) ?? [];
     list.push(code);
-    own.set(char, list);
+    originalCodes.set(char, list);
   }
-  return own;
+  return originalCodes;
 }
 
 /**
  * Returns a function that looks up the original code for each character of an edited text. It must be called in text
  * order. Characters in the unchanged end of the text are matched from the end, and all others from the start.
  */
-function matchOriginalCodes(own: ReadonlyMap<string, readonly number[]>, original: string, edited: string) {
+function matchOriginalCodes(originalCodes: ReadonlyMap<string, readonly number[]>, original: string, edited: string) {
   let suffix = 0;
   while (suffix < edited.length && edited.at(-1 - suffix) === original.at(-1 - suffix)) suffix++;
   const remaining = new Map<string, number>();
   for (const char of edited) if (char >= '\x80') remaining.set(char, (remaining.get(char) ?? 0) + 1);
   const seen = new Map<string, number>();
   return (char: string, offset: number): number | undefined => {
-    const codes = own.get(char);
+    const codes = originalCodes.get(char);
     if (codes === undefined) return undefined;
     const index = seen.get(char) ?? 0;
     seen.set(char, index + 1);
@@ -109,13 +109,13 @@ function createDoubleByteCodec(charset: Charset): ValueLayerCodec {
   const standardCode = (char: string): number | undefined =>
     (table ??= buildEncodingTable(allCodes(), charset)).get(char);
 
-  function write(inner: Uint8Array, own: ReadonlyMap<string, readonly number[]>, original: string): Uint8Array {
+  function write(inner: Uint8Array, originalCodes: ReadonlyMap<string, readonly number[]>, original: string): Uint8Array {
     const out = new ByteOutput();
     const text = decodeUtf8OrThrow(inner);
-    const ownCode = matchOriginalCodes(own, original, text);
+    const findOriginalCode = matchOriginalCodes(originalCodes, original, text);
     let offset = 0;
     for (const char of text) {
-      const code = char < '\x80' ? char.charCodeAt(0) : (ownCode(char, offset) ?? standardCode(char));
+      const code = char < '\x80' ? char.charCodeAt(0) : (findOriginalCode(char, offset) ?? standardCode(char));
       offset += char.length;
       if (code === undefined) throw new ValueError('character', char);
       out.writeUintBE(code, getCodeWidth(code));
@@ -142,10 +142,10 @@ function createDoubleByteCodec(charset: Charset): ValueLayerCodec {
     unwrap(outer) {
       const text = tryDecodeText(charset.decoder, outer);
       assertWellFormed(text !== null);
-      let own: Map<string, number[]> | undefined;
+      let originalCodes: Map<string, number[]> | undefined;
       return {
         inner: toUtf8Bytes(text),
-        wrap: (inner) => write(inner, (own ??= listOriginalCodes(outer, charset)), text),
+        wrap: (inner) => write(inner, (originalCodes ??= listOriginalCodes(outer, charset)), text),
       };
     },
     wrap: (inner) => write(inner, new Map(), ''),

@@ -39,7 +39,7 @@ export function decodeFrameSequence(
     } else {
       const wrapFrame = readFrame(input, out);
       wrapData ??= wrapFrame;
-      if (announcesSize(skipped.at(-1), input.at - start)) skipped.pop();
+      if (isPzstdSizeFrame(skipped.at(-1), input.at - start)) skipped.pop();
     }
   }
   assertWellFormed(wrapData !== undefined);
@@ -53,5 +53,5 @@ const isSeekTable = (frame: Uint8Array): boolean =>
   frame[0] === 0x5e && hasMagicBytes(frame, SEEK_TABLE_FOOTER, frame.length - SEEK_TABLE_FOOTER.length);
 
 /** Whether a skippable frame only holds the compressed size of the next data frame, as pzstd writes it. */
-const announcesSize = (frame: Uint8Array | undefined, size: number): boolean =>
+const isPzstdSizeFrame = (frame: Uint8Array | undefined, size: number): boolean =>
   frame?.[0] === 0x50 && frame.length === HEADER_BYTES + 4 && new ByteInput(frame, HEADER_BYTES).readUintLE(4) === size;

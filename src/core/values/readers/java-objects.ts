@@ -7,7 +7,7 @@ import { ByteInput, hasMagicBytes, toMagicBytes } from '../byte-streams.ts';
 import { ValueError, assertWellFormed } from '../value-error.ts';
 import { decodeJavaBlockData, simplifyJavaObject } from './java-library.ts';
 import { readJavaUtf } from './java-utf.ts';
-import { MAX_DECODE_DEPTH, toShortestFloat32, type DecodedDatum, type BinaryFormatReader } from './reader.ts';
+import { MAX_DECODE_DEPTH, toShortestFloat32, type DecodedBinaryDatum, type BinaryFormatReader } from './reader.ts';
 
 const STREAM_MAGIC = toMagicBytes('\xac\xed\x00\x05');
 const END_BLOCK_DATA = Uint8Array.of(0x78);
@@ -39,14 +39,14 @@ interface JavaClass {
 
 /** The target of a later back-reference in the stream. */
 interface Handle {
-  datum: DecodedDatum;
+  datum: DecodedBinaryDatum;
   described?: JavaClass;
 }
 
 /** Data that a class writes in addition to its fields: an object, or a block of primitives. */
-type Content = { readonly block: Uint8Array } | { readonly datum: DecodedDatum };
+type Content = { readonly block: Uint8Array } | { readonly datum: DecodedBinaryDatum };
 
-const toDatum = (content: Content): DecodedDatum =>
+const toDatum = (content: Content): DecodedBinaryDatum =>
   'block' in content ? decodeJavaBlockData(content.block) : content.datum;
 
 class ObjectStream {
@@ -57,9 +57,9 @@ class ObjectStream {
     this.#input = new ByteInput(bytes);
   }
 
-  readAll(): DecodedDatum {
+  readAll(): DecodedBinaryDatum {
     assertWellFormed(this.#input.skipMagic(STREAM_MAGIC));
-    const all: DecodedDatum[] = [];
+    const all: DecodedBinaryDatum[] = [];
     while (this.#input.remaining > 0) {
       if (this.#input.skipMagic(RESET)) this.#handles = [];
       else all.push(toDatum(this.#content(0)));
@@ -79,13 +79,13 @@ class ObjectStream {
     return contents;
   }
 
-  #newHandle(datum: DecodedDatum): Handle {
+  #newHandle(datum: DecodedBinaryDatum): Handle {
     const handle = { datum };
     this.#handles.push(handle);
     return handle;
   }
 
-  #object(depth: number, tag = this.#input.byte()): DecodedDatum {
+  #object(depth: number, tag = this.#input.byte()): DecodedBinaryDatum {
     switch (tag) {
       case TC.null:
         return null;
@@ -111,7 +111,7 @@ class ObjectStream {
   /**
    * Objects may form cycles, so a reference to an earlier object is shown as `@ref` instead of repeating the object.
    */
-  #reference(): DecodedDatum {
+  #reference(): DecodedBinaryDatum {
     const id = this.#input.readUintBE(4) - BASE_WIRE_HANDLE;
     const datum = this.#handles[id]?.datum;
     assertWellFormed(datum !== undefined);
@@ -162,10 +162,10 @@ class ObjectStream {
     return { name: `Proxy(${interfaces.join(', ')})`, flags: 0, fields: [] };
   }
 
-  #instance(depth: number, tag: number): DecodedDatum {
+  #instance(depth: number, tag: number): DecodedBinaryDatum {
     const described = this.#class(depth);
     assertWellFormed(described !== null);
-    const members = new Map<string, DecodedDatum>([['@class', described.name]]);
+    const members = new Map<string, DecodedBinaryDatum>([['@class', described.name]]);
     const handle = this.#newHandle(members);
     if (tag === TC.class) handle.datum = `${described.name}.class`;
     else if (tag === TC.enum) handle.datum = this.#object(depth + 1);
@@ -178,15 +178,15 @@ class ObjectStream {
     return datum;
   }
 
-  #array(type: string, depth: number): DecodedDatum {
+  #array(type: string, depth: number): DecodedBinaryDatum {
     const length = this.#input.readUintBE(4);
     if (type === 'B') return this.#input.take(length);
-    const items: DecodedDatum[] = [];
+    const items: DecodedBinaryDatum[] = [];
     while (items.length < length) items.push(this.#field(type, depth));
     return items;
   }
 
-  #members(described: JavaClass, members: Map<string, DecodedDatum>, depth: number): DecodedDatum {
+  #members(described: JavaClass, members: Map<string, DecodedBinaryDatum>, depth: number): DecodedBinaryDatum {
     const external = (described.flags & SC.externalizable) !== 0;
     assertWellFormed(!external || (described.flags & SC.blockData) !== 0);
     const written = (external ? [described] : [...described.ancestors, described]).flatMap((owner) => {
@@ -202,7 +202,7 @@ class ObjectStream {
     );
   }
 
-  #field(type: string, depth: number): DecodedDatum {
+  #field(type: string, depth: number): DecodedBinaryDatum {
     const input = this.#input;
     switch (type) {
       case 'B':

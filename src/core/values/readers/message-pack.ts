@@ -10,7 +10,7 @@ import {
   MAX_DECODE_DEPTH,
   toMapDatum,
   toShortestFloat32,
-  type DecodedDatum,
+  type DecodedBinaryDatum,
   type BinaryFormatReader,
 } from './reader.ts';
 
@@ -21,20 +21,20 @@ const signed = (bytes: Uint8Array): bigint => BigInt.asIntN(8 * bytes.length, un
 /**
  * Decodes a string, or returns its bytes if they are not UTF-8. Older encoders use the string type for binary data too.
  */
-const decodeStringOrBytes = (bytes: Uint8Array): DecodedDatum => tryDecodeUtf8(bytes) ?? bytes;
+const decodeStringOrBytes = (bytes: Uint8Array): DecodedBinaryDatum => tryDecodeUtf8(bytes) ?? bytes;
 
-function readItems(input: ByteInput, count: number, depth: number): DecodedDatum[] {
+function readItems(input: ByteInput, count: number, depth: number): DecodedBinaryDatum[] {
   assertWellFormed(depth < MAX_DECODE_DEPTH);
-  const items: DecodedDatum[] = [];
+  const items: DecodedBinaryDatum[] = [];
   while (items.length < count) items.push(readItem(input, depth + 1));
   return items;
 }
 
-function readExtension(input: ByteInput, length: number): DecodedDatum {
+function readExtension(input: ByteInput, length: number): DecodedBinaryDatum {
   const type = input.view(1).getInt8(0);
   const data = input.take(length);
   if (type !== TIMESTAMP || ![4, 8, 12].includes(length))
-    return new Map<string, DecodedDatum>([
+    return new Map<string, DecodedBinaryDatum>([
       ['@extension', type],
       ['data', data],
     ]);
@@ -48,7 +48,7 @@ function readExtension(input: ByteInput, length: number): DecodedDatum {
 }
 
 /** Dispatches on the range of the first byte, in the order of the table in the specification. */
-function readItem(input: ByteInput, depth: number): DecodedDatum {
+function readItem(input: ByteInput, depth: number): DecodedBinaryDatum {
   const tag = input.byte();
   assertWellFormed(tag !== 0xc1);
   if (tag <= 0x7f) return tag;

@@ -4,7 +4,7 @@ import { toDataView } from '../../base/bytes.ts';
 import { ByteInput, hasMagicBytes, toMagicBytes } from '../byte-streams.ts';
 import { tryDecodePlainText } from '../charsets/unicode.ts';
 import { nullOnValueError, assertWellFormed } from '../value-error.ts';
-import { MAX_DECODE_DEPTH, toShortestFloat32, type DecodedDatum, type BinaryFormatReader } from './reader.ts';
+import { MAX_DECODE_DEPTH, toShortestFloat32, type DecodedBinaryDatum, type BinaryFormatReader } from './reader.ts';
 
 /** A field in its wire representation. Numeric values are unsigned. */
 export type ProtobufField =
@@ -69,16 +69,16 @@ function parsePlausibleFields(bytes: Uint8Array): ProtobufField[] | null {
 }
 
 /** Shows a fixed-width field as both an integer and a float, because the wire format does not say which it is. */
-function describeFixedField(type: 'fixed32' | 'fixed64', value: bigint): DecodedDatum {
+function describeFixedField(type: 'fixed32' | 'fixed64', value: bigint): DecodedBinaryDatum {
   const view = new DataView(new ArrayBuffer(8));
   view.setBigUint64(0, value);
-  return new Map<string, DecodedDatum>([
+  return new Map<string, DecodedBinaryDatum>([
     [type, value],
     type === 'fixed64' ? ['double', view.getFloat64(0)] : ['float', toShortestFloat32(view.getFloat32(4))],
   ]);
 }
 
-function decodeField(field: ProtobufField, depth: number): DecodedDatum {
+function decodeField(field: ProtobufField, depth: number): DecodedBinaryDatum {
   if (field.type === 'varint') return BigInt.asIntN(64, field.value);
   if (field.type !== 'bytes') return describeFixedField(field.type, field.value);
   const text = tryDecodePlainText(field.value);
@@ -88,8 +88,8 @@ function decodeField(field: ProtobufField, depth: number): DecodedDatum {
   return fields === null ? (text ?? field.value) : decodeMessage(fields, depth + 1);
 }
 
-function decodeMessage(fields: readonly ProtobufField[], depth: number): DecodedDatum {
-  const message = new Map<string, DecodedDatum>();
+function decodeMessage(fields: readonly ProtobufField[], depth: number): DecodedBinaryDatum {
+  const message = new Map<string, DecodedBinaryDatum>();
   for (const field of fields) {
     const key = String(field.number);
     const datum = decodeField(field, depth);

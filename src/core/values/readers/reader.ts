@@ -4,8 +4,8 @@ import { toHex } from '../../base/bytes.ts';
 import { ValueError } from '../value-error.ts';
 
 /** A JSON value, extended with 64-bit integers, byte arrays and ordered maps. */
-export type DecodedDatum =
-  null | boolean | number | bigint | string | Uint8Array | DecodedDatum[] | Map<string, DecodedDatum>;
+export type DecodedBinaryDatum =
+  null | boolean | number | bigint | string | Uint8Array | DecodedBinaryDatum[] | Map<string, DecodedBinaryDatum>;
 
 export interface BinaryFormatReader {
   /** The display name, which is not translated. */
@@ -18,7 +18,7 @@ export interface BinaryFormatReader {
    */
   readonly mayBe?: (bytes: Uint8Array) => boolean;
   /** @throws ValueError unless the whole input is valid in this format. */
-  readonly read: (bytes: Uint8Array) => DecodedDatum;
+  readonly read: (bytes: Uint8Array) => DecodedBinaryDatum;
 }
 
 /** The maximum nesting depth that readers decode. */
@@ -34,7 +34,7 @@ export const toShortestFloat32 = (value: number): number =>
   [6, 7, 8, 9].map((digits) => Number(value.toPrecision(digits))).find((short) => Math.fround(short) === value) ??
   value;
 
-function formatScalar(datum: Exclude<DecodedDatum, DecodedDatum[] | Map<string, DecodedDatum>>): string {
+function formatScalar(datum: Exclude<DecodedBinaryDatum, DecodedBinaryDatum[] | Map<string, DecodedBinaryDatum>>): string {
   if (datum instanceof Uint8Array) return `"0x${toHex(datum)}"`;
   if (typeof datum === 'number' && !Number.isFinite(datum)) return `"${datum}"`;
   return typeof datum === 'string' ? JSON.stringify(datum) : String(datum);
@@ -45,9 +45,9 @@ function formatScalar(datum: Exclude<DecodedDatum, DecodedDatum[] | Map<string, 
  *
  * @throws ValueError if the output is too long.
  */
-export function formatDatumAsJson(root: DecodedDatum): string {
+export function formatDatumAsJson(root: DecodedBinaryDatum): string {
   let text = '';
-  function write(datum: DecodedDatum, margin: string): void {
+  function write(datum: DecodedBinaryDatum, margin: string): void {
     if (text.length > MAX_JSON_LENGTH) throw new ValueError('tooLarge');
     if (!(datum instanceof Map) && !Array.isArray(datum)) {
       text += formatScalar(datum);
@@ -70,10 +70,10 @@ export function formatDatumAsJson(root: DecodedDatum): string {
 /**
  * Converts alternating keys and values to a map. If the keys are not distinct scalars, returns a list of pairs instead.
  */
-export function toMapDatum(items: readonly DecodedDatum[]): DecodedDatum {
+export function toMapDatum(items: readonly DecodedBinaryDatum[]): DecodedBinaryDatum {
   const pairs = Array.from(
     { length: items.length >> 1 },
-    (_, at) => items.slice(2 * at, 2 * at + 2) as [DecodedDatum, DecodedDatum],
+    (_, at) => items.slice(2 * at, 2 * at + 2) as [DecodedBinaryDatum, DecodedBinaryDatum],
   );
   const members = new Map(
     pairs.flatMap(([key, value]) => (typeof key === 'object' ? [] : [[String(key), value] as const])),

@@ -1,10 +1,10 @@
 import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
-import { manyCommands } from '../contract.ts';
+import { bulkEditCommands } from '../contract.ts';
 import { createBulkEditHandlers } from './bulk-edit-handlers.ts';
 
 export function createBulkEditFeature(): BackendFeature {
   return defineFeature({
-    commands: manyCommands,
+    commands: bulkEditCommands,
     activate: createBulkEditHandlers,
   });
 }

@@ -22,7 +22,7 @@ import { mayWriteHaveApplied } from '../../../app/service/history/write-recorder
 import type { UndoJournal, OpenJournalOperation } from '../../../app/service/history/journal.ts';
 import { readAfterLostReply } from '../../../app/service/nodes/after-lost-reply.ts';
 import { readNodeValue } from '../../../app/service/nodes/read-write.ts';
-import { readFullNode } from '../../../app/service/nodes/full-node.ts';
+import { readNodeWithDataAndAcl } from '../../../app/service/nodes/full-node.ts';
 
 export interface WriteValuesDeps {
   readonly connection: OpenConnection;
@@ -51,18 +51,18 @@ const MAX_TRANSACTION_NODES = 500;
  * @throws UsageError (FileFailed, for the journal), KeeperError or a transient error, but only if nothing was written.
  */
 export async function writeValues(
-  parts: WriteValuesDeps,
+  deps: WriteValuesDeps,
   changes: readonly BulkValueChange[],
   signal: CancelSignal,
 ): Promise<BulkWriteOutcome> {
-  const { connection, journal, tools } = parts;
+  const { connection, journal, tools } = deps;
   const commonAncestor = findCommonAncestor(changes.map(({ path }) => path));
   const images = await mapWithConcurrency(
     changes,
     MAX_CONCURRENT_READS,
     signal,
     async ({ path, data }): Promise<BeforeImage | null> => {
-      const node = await readFullNode(connection.client, path, signal);
+      const node = await readNodeWithDataAndAcl(connection.client, path, signal);
       return node && { path, action: 'setData', ...node, after: hashNodeData(tools, data) };
     },
   );
@@ -79,7 +79,7 @@ export async function writeValues(
     path: commonAncestor,
     ...below,
   });
-  const run = new BatchWriter(connection, operation, parts.clock);
+  const run = new BatchWriter(connection, operation, deps.clock);
   try {
     for (const batch of splitIntoTransactions(
       changes.map((change, index) => ({ change, image: images[index] as BeforeImage })),

@@ -73,7 +73,7 @@ const layers = computed(
 );
 const nodes = computed(() =>
   state.nodes.map((node) =>
-    previewValueEdit(node, awaitsReplacement.value ? null : edit.value, access.value.dataBytesMax, decode),
+    previewValueEdit(node, awaitsReplacement.value ? null : edit.value, access.value.maxDataBytes, decode),
   ),
 );
 /** The znodes that might match, but whose values cannot be edited as text. */

@@ -68,14 +68,14 @@ export function createCachingValueDecoder(): (node: ValueNode) => DecodedValue {
   return (node) => {
     const stored = node.data ?? new Uint8Array();
     const bytesMax = Math.max(stored.length, Math.min(remainingBytes, MAX_BULK_DECODED_VALUE_BYTES));
-    const opened = cache.get(node) ?? decodeValueLayers(stored, { bytesMax });
+    const decoded = cache.get(node) ?? decodeValueLayers(stored, { bytesMax });
     if (!cache.has(node))
-      remainingBytes -= opened.layers.reduce(
+      remainingBytes -= decoded.layers.reduce(
         (sum, { inner }) => sum + inner.length,
-        opened.stopped?.fault === 'tooLarge' ? bytesMax : 0,
+        decoded.stopped?.fault === 'tooLarge' ? bytesMax : 0,
       );
-    cache.set(node, opened);
-    return opened;
+    cache.set(node, decoded);
+    return decoded;
   };
 }
 
@@ -92,10 +92,10 @@ export function previewValueEdit(
 ): ValueChangePreview | SkippedNodePreview {
   const { path } = node;
   if (node.kind !== 'value') return { path, stays: node.kind === 'acl' ? null : node.kind };
-  const opened = decode(node);
-  if (opened.stopped?.fault === 'tooLarge') return { path, stays: 'packed' };
-  const decodedPreview = previewContentEdit(node, opened, edit, bytesMax);
-  const [outermost] = opened.layers;
+  const decoded = decode(node);
+  if (decoded.stopped?.fault === 'tooLarge') return { path, stays: 'packed' };
+  const decodedPreview = previewContentEdit(node, decoded, edit, bytesMax);
+  const [outermost] = decoded.layers;
   if (isNodeChangePreview(decodedPreview) || decodedPreview.stays !== 'notThere' || outermost?.name !== 'base64')
     return decodedPreview;
   // A base64 token can also be replaced in its encoded form, but only as a whole. A match on part of the encoded text
@@ -128,11 +128,11 @@ function createLazyEncoder(
 
 function previewContentEdit(
   { path, stat }: ValueNode,
-  opened: DecodedValue,
+  decoded: DecodedValue,
   edit: ValueEditFn | null,
   bytesMax: number,
 ): ValueChangePreview | SkippedNodePreview {
-  const form = decodeUtf8Text(opened.bytes);
+  const form = decodeUtf8Text(decoded.bytes);
   // Binary formats such as Protobuf are often valid UTF-8, but become corrupt when the length of a field changes.
   if (form === null || /[\u0000-\u0008\u000e-\u001f]/.test(form.text)) return { path, stays: 'binary' };
   const { text, bom } = form;
@@ -144,10 +144,10 @@ function previewContentEdit(
     (sum, { start, end, text: replacement }) => sum + replacement.length - (end - start),
     text.length,
   );
-  if (newLength > (opened.layers.length === 0 ? bytesMax : MAX_BULK_DECODED_VALUE_BYTES))
+  if (newLength > (decoded.layers.length === 0 ? bytesMax : MAX_BULK_DECODED_VALUE_BYTES))
     return { path, stays: 'tooLarge' };
   const stored = createLazyEncoder(
-    opened,
+    decoded,
     encodeUtf8Text(applyTextSplices(text, splices), bom),
     bytesMax - 3 * path.length,
   );

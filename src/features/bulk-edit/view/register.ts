@@ -2,8 +2,8 @@
 
 import { KeyRound, Replace } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
-import { withProps } from '../../../app/view/base/bound-component.ts';
-import { selectionActions } from '../../../app/view/components/node/use-bulk-node-commands.ts';
+import { bindComponentProps } from '../../../app/view/base/bound-component.ts';
+import { nodeSelectionActions } from '../../../app/view/components/node/use-bulk-node-commands.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { registerDialog, useDialogsStore } from '../../../app/view/stores/dialogs.ts';
 import './messages.ts';
@@ -22,15 +22,15 @@ const ValuesDialog = defineAsyncComponent(() => import('./BulkValueDialog.vue'))
 const AclsDialog = defineAsyncComponent(() => import('./BulkAclDialog.vue'));
 
 registerDialog('changeValues', ({ connectionId, paths, found }) =>
-  withProps(ValuesDialog, { connectionId, paths, sought: found?.sought }),
+  bindComponentProps(ValuesDialog, { connectionId, paths, sought: found?.sought }),
 );
-registerDialog('changeAcls', ({ connectionId, paths }) => withProps(AclsDialog, { connectionId, paths }));
+registerDialog('changeAcls', ({ connectionId, paths }) => bindComponentProps(AclsDialog, { connectionId, paths }));
 
 for (const [kind, icon, order] of [
   ['changeValues', Replace, 10],
   ['changeAcls', KeyRound, 20],
 ] as const) {
-  selectionActions.add(({ connectionId, paths, readOnly, supportsWrites, found }) => {
+  nodeSelectionActions.add(({ connectionId, paths, readOnly, supportsWrites, found }) => {
     if (!supportsWrites) return undefined;
     const run = (): void => useDialogsStore().open({ kind, connectionId, paths, found: found?.() });
     return { id: kind, icon, label: useText().t(`bulkEdit.${kind}`), disabled: readOnly, run };

@@ -3,14 +3,14 @@
  * possible time.
  */
 
-import type { ProtocolLeaderFault, CommitProtocolName, ProtocolSimulationResult } from '../contract.ts';
+import type { SimulatedLeaderFault, CommitProtocolName, ProtocolSimulationResult } from '../contract.ts';
 import { paxosProtocol } from './protocols/paxos.ts';
 import { threePhaseCommitProtocol } from './protocols/three-phase-commit.ts';
 import { twoPhaseCommitProtocol } from './protocols/two-phase-commit.ts';
 import { zabProtocol } from './protocols/zab.ts';
 import { runSimulation, type SimulationResult } from './simulation.ts';
 
-const RUNS: Readonly<Record<CommitProtocolName, (fault: ProtocolLeaderFault, moment: number) => SimulationResult>> = {
+const RUNS: Readonly<Record<CommitProtocolName, (fault: SimulatedLeaderFault, moment: number) => SimulationResult>> = {
   twoPhase: (fault, moment) => runSimulation(twoPhaseCommitProtocol, fault, moment),
   threePhase: (fault, moment) => runSimulation(threePhaseCommitProtocol, fault, moment),
   paxos: (fault, moment) => runSimulation(paxosProtocol, fault, moment),
@@ -32,7 +32,7 @@ function verdictOf({ finally: decisions, blocked }: SimulationResult): ProtocolS
  */
 export function simulateProtocolUnderFault(
   protocol: CommitProtocolName,
-  fault: ProtocolLeaderFault,
+  fault: SimulatedLeaderFault,
   requestedMoment: number | null,
 ): ProtocolSimulationResult {
   const { acts: moments } = RUNS[protocol]('none', 0);

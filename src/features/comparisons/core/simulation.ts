@@ -6,8 +6,8 @@
 
 import { invariant } from '../../../core/base/invariant.ts';
 import type {
-  ProtocolDecision,
-  ProtocolLeaderFault,
+  CommitDecision,
+  SimulatedLeaderFault,
   ProtocolEventKind,
   ProtocolSimulationResult,
   ProtocolStep,
@@ -22,12 +22,12 @@ const DELAY_MS = 10;
 /** The length of each of the three phases: before the write, during the fault, and after the leader returns. */
 const PHASE_MS = 5_000;
 
-export interface MachineEnvironment<Message> {
+export interface SimulatedMachineEnvironment<Message> {
   readonly id: number;
   readonly others: readonly number[];
   readonly nowMs: number;
   /** This machine's decision, which survives a crash. Null while it is undecided. */
-  readonly decision: ProtocolDecision | null;
+  readonly decision: CommitDecision | null;
   /**
    * Sends a message to another machine.
    *
@@ -36,7 +36,7 @@ export interface MachineEnvironment<Message> {
    */
   send(to: number, label: string | null, message: Message): void;
   note(what: ProtocolEventKind): void;
-  decide(decision: ProtocolDecision): void;
+  decide(decision: CommitDecision): void;
   /** Sets the machine's only timer, replacing any previous one. Killing the machine cancels it. */
   setTimer(delayMs: number, callback: () => void): void;
 }
@@ -56,7 +56,7 @@ export interface SimulatedMachine<Message> {
   readonly waits: boolean;
 }
 
-export type SimulatedProtocol<Message> = (world: MachineEnvironment<Message>) => SimulatedMachine<Message>;
+export type SimulatedProtocol<Message> = (env: SimulatedMachineEnvironment<Message>) => SimulatedMachine<Message>;
 export type SimulationResult = Pick<ProtocolSimulationResult, 'steps' | 'meanwhile' | 'finally' | 'blocked'> & {
   readonly acts: number;
 };
@@ -65,10 +65,10 @@ export type SimulationResult = Pick<ProtocolSimulationResult, 'steps' | 'meanwhi
 class Killed extends Error {}
 
 class Simulation<Message> {
-  readonly #fault: ProtocolLeaderFault;
+  readonly #fault: SimulatedLeaderFault;
   readonly #moment: number;
   readonly #machines: SimulatedMachine<Message>[];
-  readonly #decisions: (ProtocolDecision | null)[] = MACHINE_IDS.map(() => null);
+  readonly #decisions: (CommitDecision | null)[] = MACHINE_IDS.map(() => null);
   readonly #timers = new Map<number, () => void>();
   readonly #eventQueue: { readonly atMs: number; readonly run: () => void }[] = [];
   /** The recorded steps. Null until the write is requested. */
@@ -77,7 +77,7 @@ class Simulation<Message> {
   #leaderActions = 0;
   #leaderFaulted = false;
 
-  constructor(protocol: SimulatedProtocol<Message>, fault: ProtocolLeaderFault, moment: number) {
+  constructor(protocol: SimulatedProtocol<Message>, fault: SimulatedLeaderFault, moment: number) {
     this.#fault = fault;
     this.#moment = moment;
     this.#machines = MACHINE_IDS.map((id) => protocol(this.#createEnvironment(id)));
@@ -155,7 +155,7 @@ class Simulation<Message> {
     if (label !== null) this.#recordStep(from, step);
   }
 
-  #createEnvironment(id: number): MachineEnvironment<Message> {
+  #createEnvironment(id: number): SimulatedMachineEnvironment<Message> {
     const decisions = this.#decisions;
     const now = (): number => this.#nowMs;
     const note = (what: ProtocolEventKind): void => this.#recordStep(id, { kind: 'happening', machine: id, what });
@@ -192,7 +192,7 @@ class Simulation<Message> {
  */
 export const runSimulation = <Message>(
   protocol: SimulatedProtocol<Message>,
-  fault: ProtocolLeaderFault,
+  fault: SimulatedLeaderFault,
   moment: number,
 ): SimulationResult => new Simulation(protocol, fault, moment).run();
 
@@ -200,10 +200,10 @@ export const runSimulation = <Message>(
  * Calls `callback` if the machine is still undecided after its timeout. Machines with lower ids wait longer, so that
  * only one reacts at a time.
  */
-export function setUndecidedTimeout<Message>(world: MachineEnvironment<Message>, callback: () => void): void {
-  world.setTimer(MACHINE_TIMEOUT_MS * (LEADER_MACHINE_ID + 1 - world.id), () => {
-    if (world.decision !== null) return;
-    world.note('timeout');
+export function setUndecidedTimeout<Message>(env: SimulatedMachineEnvironment<Message>, callback: () => void): void {
+  env.setTimer(MACHINE_TIMEOUT_MS * (LEADER_MACHINE_ID + 1 - env.id), () => {
+    if (env.decision !== null) return;
+    env.note('timeout');
     callback();
   });
 }

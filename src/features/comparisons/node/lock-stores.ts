@@ -9,7 +9,7 @@ import { devNull, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { UsageError } from '../../../core/model/errors.ts';
-import type { LockStore, LockStoreFactory } from '../service/lock-store.ts';
+import type { DatabaseLockStore, DatabaseLockStoreFactory } from '../service/lock-store.ts';
 
 const COMMAND_TIMEOUT_MS = 5_000;
 const MAX_START_ATTEMPTS = 100;
@@ -27,7 +27,7 @@ const runProgram = (folder: string, program: string, ...args: readonly string[])
     );
   });
 
-async function openSqlite(folder: string): Promise<LockStore> {
+async function openSqlite(folder: string): Promise<DatabaseLockStore> {
   const sql = (text: string): Promise<string> =>
     runProgram(
       folder,
@@ -44,14 +44,14 @@ async function openSqlite(folder: string): Promise<LockStore> {
   const quoteSqlString = (text: string): string => `'${text.replaceAll("'", "''")}'`;
   return {
     program: `SQLite ${version}`,
-    tryTake: async (owner) =>
+    tryAcquire: async (owner) =>
       (await sql(`INSERT OR IGNORE INTO locks VALUES ('job', ${quoteSqlString(owner)}); SELECT changes()`)) === '1',
     release: async (owner) => void (await sql(`DELETE FROM locks WHERE owner = ${quoteSqlString(owner)}`)),
     close: () => Promise.resolve(),
   };
 }
 
-async function openRedis(folder: string): Promise<LockStore | null> {
+async function openRedis(folder: string): Promise<DatabaseLockStore | null> {
   if (process.platform === 'win32') return null;
   const [, name, version] = /^(\w+).* v=(\S+)/.exec(await runProgram(folder, 'redis-server', '--version')) ?? [];
   const server = spawn('/bin/sh', ['-c', REDIS_UNTIL_EOF], { cwd: folder, stdio: ['pipe', 'ignore', 'ignore'] });
@@ -68,12 +68,12 @@ async function openRedis(folder: string): Promise<LockStore | null> {
   return {
     close,
     program: `${name ?? 'Redis'} ${version ?? ''}`,
-    tryTake: async (owner, leaseMs) => (await redis('SET', 'job', owner, 'NX', 'PX', String(leaseMs))) === 'OK',
+    tryAcquire: async (owner, leaseMs) => (await redis('SET', 'job', owner, 'NX', 'PX', String(leaseMs))) === 'OK',
     release: async (owner) => void (await redis('EVAL', DELETE_IF_OWNER_SCRIPT, '1', 'job', owner)),
   };
 }
 
-export const openExternalLockStore: LockStoreFactory = async (kind) => {
+export const openExternalLockStore: DatabaseLockStoreFactory = async (kind) => {
   const folder = await mkdtemp(join(tmpdir(), 'zooscope-locks-'));
   const remove = (): Promise<void> => rm(folder, { recursive: true, force: true, maxRetries: 3 });
   const store = await (kind === 'table' ? openSqlite(folder) : openRedis(folder)).catch(() => null);

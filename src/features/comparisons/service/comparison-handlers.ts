@@ -14,10 +14,10 @@ import { listDigestIds } from '../../../app/service/connections/own-digests.ts';
 import type { HandlersOf, EmitEvent } from '../../../app/service/context.ts';
 import { readInheritedAcl } from '../../../app/service/nodes/ancestors.ts';
 import type { PlatformPorts } from '../../../app/service/ports.ts';
-import { createJobEndpointSource, type JobSessionDeps } from '../../../app/service/jobs/job-sessions.ts';
+import { createJobSessionProvider, type JobSessionDeps } from '../../../app/service/jobs/job-sessions.ts';
 import { createRandomId } from '../../../app/service/util/ids.ts';
-import { runLockRace, type LockRaceDeps } from './lock-race.ts';
-import { createInMemoryLockStore, type LockStore, type LockStoreKind, type LockStoreFactory } from './lock-store.ts';
+import { runLockComparison, type LockComparisonDeps } from './lock-race.ts';
+import { createInMemoryLockStore, type DatabaseLockStore, type DatabaseLockStoreKind, type DatabaseLockStoreFactory } from './lock-store.ts';
 
 /**
  * The requested session timeout. It is deliberately too short, so that the servers grant their minimum timeout instead.
@@ -27,7 +27,7 @@ const REPLY_TIMEOUT_MS = 5_000;
 
 interface ComparisonDeps extends JobSessionDeps {
   readonly ports: PlatformPorts;
-  readonly openLockStore: LockStoreFactory | undefined;
+  readonly openLockStore: DatabaseLockStoreFactory | undefined;
   readonly connections: ConnectionsService;
   readonly emit: EmitEvent;
 }
@@ -68,14 +68,14 @@ async function compareLocks(
     throw new UsageError('NotLocal', 'locks are compared on local ensembles alone');
   if (connection.client.state !== 'connected') throw new ConnectionLostError('the ensemble does not serve', false);
   const toClose: (() => Promise<void>)[] = [];
-  const openStore = async (kind: LockStoreKind): Promise<LockStore> => {
+  const openStore = async (kind: DatabaseLockStoreKind): Promise<DatabaseLockStore> => {
     const store = (await openLockStore?.(kind)) ?? createInMemoryLockStore(kind, clock);
     toClose.push(() => store.close());
     return store;
   };
-  const openSession: LockRaceDeps['openSession'] = async (session) => {
+  const openSession: LockComparisonDeps['openSession'] = async (session) => {
     const sessionOptions = { sessionTimeoutMs: SESSION_TIMEOUT_MS, ...(session === undefined ? {} : { session }) };
-    const source = await createJobEndpointSource(
+    const source = await createJobSessionProvider(
       { ...deps, openClient: (options) => deps.openClient({ ...options, ...sessionOptions }) },
       connection,
     );
@@ -88,7 +88,7 @@ async function compareLocks(
   const acl = await readInheritedAcl(connection.client, '/', identities, signal);
   try {
     const stores = { table: await openStore('table'), redis: await openStore('redis') };
-    return await runLockRace(
+    return await runLockComparison(
       {
         clock,
         random,

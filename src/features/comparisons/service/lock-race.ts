@@ -14,7 +14,7 @@ import { SessionExpiredError } from '../../../core/model/errors.ts';
 import { acquireLock } from '../../../core/recipes/client/lock.ts';
 import type { Lock } from '../../../core/recipes/client/lock-contender.ts';
 import { cancellableSleep, createCancelSource } from '../../../core/tasks/cancel.ts';
-import type { LockStore, LockStoreKind } from './lock-store.ts';
+import type { DatabaseLockStore, DatabaseLockStoreKind } from './lock-store.ts';
 
 const POLL_INTERVAL_MS = 250;
 /**
@@ -26,7 +26,7 @@ const RACE_TIME_IN_LEASES = 2;
 /** Extra time added to the hold time and the total time, to allow for delays on a busy machine. */
 const SLACK_MS = 700;
 
-export interface LockRaceDeps {
+export interface LockComparisonDeps {
   readonly clock: Clock;
   readonly random: Random;
   /**
@@ -34,14 +34,14 @@ export interface LockRaceDeps {
    * comparison closes these sessions.
    */
   readonly openSession: (session?: ClientOptions['session']) => Promise<ZooKeeper>;
-  readonly stores: Readonly<Record<LockStoreKind, LockStore>>;
+  readonly stores: Readonly<Record<DatabaseLockStoreKind, DatabaseLockStore>>;
   readonly path: string;
   /** The ACL of the lock's znodes. Defaults to the open ACL. */
   readonly acl?: readonly Acl[];
   readonly onProgress: (race: LockComparisonResult) => void;
 }
 
-interface RaceContext extends LockRaceDeps {
+interface RaceContext extends LockComparisonDeps {
   readonly fate: LockHolderFault;
   readonly race: LockComparisonResult;
   /** Aborts when the race ends. */
@@ -51,7 +51,7 @@ interface RaceContext extends LockRaceDeps {
 
 async function raceInStore(
   { clock, fate, race, signal, elapsedMs }: RaceContext,
-  store: LockStore,
+  store: DatabaseLockStore,
   trial: LockTrialResult,
 ): Promise<void> {
   async function hold(): Promise<void> {
@@ -61,7 +61,7 @@ async function raceInStore(
     await store.release('A');
   }
   async function wait(): Promise<void> {
-    for (trial.requests++; !(await store.tryTake('B', race.totalMs)); trial.requests++)
+    for (trial.requests++; !(await store.tryAcquire('B', race.totalMs)); trial.requests++)
       await cancellableSleep(clock, POLL_INTERVAL_MS, signal);
     trial.enteredMs = elapsedMs();
   }
@@ -108,22 +108,22 @@ async function raceInZooKeeper(
  *
  * @throws CancelledError, or KeeperError if the servers reject a request.
  */
-export async function runLockRace(
-  parts: LockRaceDeps,
+export async function runLockComparison(
+  deps: LockComparisonDeps,
   fate: LockHolderFault,
   signal: CancelSignal,
 ): Promise<LockComparisonResult> {
-  const { clock, random, openSession, stores, path, acl, onProgress } = parts;
+  const { clock, random, openSession, stores, path, acl, onProgress } = deps;
   const [holder, waiter] = await Promise.all([openSession(), openSession()]);
   const [held] = await Promise.all([
     acquireLock({ client: holder, random, acl }, path, { signal, data: encodeUtf8('A') }),
     waiter.ready({ signal }),
   ]);
   const leaseMs = holder.sessionTimeoutMs;
-  await stores.table.tryTake('A', leaseMs);
+  await stores.table.tryAcquire('A', leaseMs);
   // The lease and the session timeout both start counting here.
   const startMs = clock.monotonicMs();
-  await Promise.all([stores.redis.tryTake('A', leaseMs), holder.exists(path, { signal })]);
+  await Promise.all([stores.redis.tryAcquire('A', leaseMs), holder.exists(path, { signal })]);
 
   const createTrial = (kind: LockBackend, program: string | null): LockTrialResult => ({
     kind,
@@ -144,7 +144,7 @@ export async function runLockRace(
     trials: [table, redis, zookeeper],
   };
   const raceEnd = createCancelSource(signal);
-  const context = { ...parts, fate, race, signal: raceEnd.signal, elapsedMs: () => clock.monotonicMs() - startMs };
+  const context = { ...deps, fate, race, signal: raceEnd.signal, elapsedMs: () => clock.monotonicMs() - startMs };
   const takeSnapshot = (): LockComparisonResult => ({
     ...race,
     elapsedMs: Math.min(race.totalMs, context.elapsedMs()),

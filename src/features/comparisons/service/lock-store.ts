@@ -6,7 +6,7 @@
 import type { Clock } from '../../../core/base/clock.ts';
 import type { LockBackend } from '../contract.ts';
 
-export interface LockStore {
+export interface DatabaseLockStore {
   /** The name and version of the database program, or null for the in-memory model. */
   readonly program: string | null;
   /**
@@ -14,27 +14,27 @@ export interface LockStore {
    *
    * @returns Whether `owner` now holds the lock.
    */
-  tryTake(owner: string, leaseMs: number): Promise<boolean>;
+  tryAcquire(owner: string, leaseMs: number): Promise<boolean>;
   /** Releases the lock if `owner` still holds it. */
   release(owner: string): Promise<void>;
   close(): Promise<void>;
 }
 
-export type LockStoreKind = Exclude<LockBackend, 'zookeeper'>;
+export type DatabaseLockStoreKind = Exclude<LockBackend, 'zookeeper'>;
 
 /**
  * Starts the real database program with its own temporary data.
  *
  * @returns Null if the program is not installed or fails to start.
  */
-export type LockStoreFactory = (kind: LockStoreKind) => Promise<LockStore | null>;
+export type DatabaseLockStoreFactory = (kind: DatabaseLockStoreKind) => Promise<DatabaseLockStore | null>;
 
 /** Creates an in-memory store that behaves like the real database program. */
-export function createInMemoryLockStore(kind: LockStoreKind, clock: Clock): LockStore {
+export function createInMemoryLockStore(kind: DatabaseLockStoreKind, clock: Clock): DatabaseLockStore {
   let entry: { readonly owner: string; readonly untilMs: number } | null = null;
   return {
     program: null,
-    tryTake(owner, leaseMs) {
+    tryAcquire(owner, leaseMs) {
       const nowMs = clock.monotonicMs();
       if (entry === null || nowMs > entry.untilMs)
         entry = { owner, untilMs: kind === 'redis' ? nowMs + leaseMs : Infinity };

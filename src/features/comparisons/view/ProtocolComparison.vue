@@ -4,7 +4,7 @@
  * diagram below.
  */
 import { computed, ref } from 'vue';
-import type { ProtocolLeaderFault, CommitProtocolName, ProtocolSimulationResult } from '../contract.ts';
+import type { SimulatedLeaderFault, CommitProtocolName, ProtocolSimulationResult } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useProtocolComparison } from './store.ts';
 import Badge from '../../../app/view/components/base/Badge.vue';
@@ -13,7 +13,7 @@ import SegmentedSwitch from '../../../app/view/components/base/SegmentedSwitch.v
 import ProtocolSequenceDiagram from './ProtocolSequenceDiagram.vue';
 
 const { t } = useText();
-const fault = ref<ProtocolLeaderFault>('killed');
+const fault = ref<SimulatedLeaderFault>('killed');
 const faultOptions = computed(() =>
   (['killed', 'cut', 'none'] as const).map((value) => ({ value, label: t(`comparisons.faults.${value}`) })),
 );

@@ -5,7 +5,7 @@ import {
   COMMIT_PROTOCOL_NAMES,
   type LockHolderFault,
   type LockComparisonResult,
-  type ProtocolLeaderFault,
+  type SimulatedLeaderFault,
   type CommitProtocolName,
   type ProtocolSimulationResult,
 } from '../contract.ts';
@@ -13,7 +13,7 @@ import type { Failure } from '../../../app/contract/shapes.ts';
 import { randomId } from '../../../app/view/base/random-id.ts';
 import { getBackend, toUiFailure } from '../../../app/view/stores/backend.ts';
 
-export function useProtocolComparison(fault: () => ProtocolLeaderFault) {
+export function useProtocolComparison(fault: () => SimulatedLeaderFault) {
   const state = shallowReactive<{
     runs: Partial<Record<CommitProtocolName, ProtocolSimulationResult>>;
     failure: Failure | null;

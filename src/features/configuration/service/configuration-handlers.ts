@@ -2,10 +2,10 @@
 
 import { SERVER_TRAITS } from '../../../core/model/capabilities.ts';
 import type { HandlersOf } from '../../../app/service/context.ts';
-import { createSourceNodeReads } from '../../../app/service/scan/budgeted-reader.ts';
+import { createNodeSourceReadOperations } from '../../../app/service/scan/budgeted-reader.ts';
 import type { PlatformPorts } from '../../../app/service/ports.ts';
 import type { NodeSourceRegistry } from '../../../app/service/sources/source-registry.ts';
-import { readSettings } from './read-settings.ts';
+import { readConfigEntries } from './read-settings.ts';
 
 export interface ConfigurationDeps {
   readonly ports: Pick<PlatformPorts, 'clock'>;
@@ -19,7 +19,7 @@ export const createConfigurationHandlers = ({
   'configuration.read': async ({ connectionId, path, nodesMax }, { signal }) => {
     const source = sources.get(connectionId);
     const { systemPath } = source.getTraits?.() ?? SERVER_TRAITS.zookeeper;
-    const settings = await readSettings(createSourceNodeReads(source, signal), path, nodesMax, systemPath, signal);
+    const settings = await readConfigEntries(createNodeSourceReadOperations(source, signal), path, nodesMax, systemPath, signal);
     return { ...settings, atMs: ports.clock.wallMs() };
   },
 });

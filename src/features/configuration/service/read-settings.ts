@@ -26,10 +26,10 @@ type SettingsScanResult = Pick<ConfigEntriesReport, 'settings' | 'nodes' | 'requ
  * @param systemPath The server's own subtree, which holds no settings.
  * @throws KeeperError (NoNode) if `root` does not exist, a transient error, or CancelledError.
  */
-export async function readSettings(
+export async function readConfigEntries(
   nodes: NodeReadOperations,
   root: string,
-  nodesMax: number,
+  maxNodes: number,
   systemPath: string,
   signal: CancelSignal,
 ): Promise<SettingsScanResult> {
@@ -37,11 +37,11 @@ export async function readSettings(
   let more = false;
   let visitedCount = 0;
   for (let level: string[] = [root]; level.length > 0;) {
-    const batch = level.slice(0, nodesMax - visitedCount);
+    const batch = level.slice(0, maxNodes - visitedCount);
     more ||= batch.length < level.length;
     visitedCount += batch.length;
     const children = await mapWithConcurrency(batch, MAX_CONCURRENCY, signal, (path) =>
-      collector.visit(path, nodesMax),
+      collector.visit(path, maxNodes),
     );
     level = children.flat().filter((path) => path !== systemPath);
     if (visitedCount === 1 && collector.gone === 1) throw new KeeperError(ErrorCode.NoNode, root);

@@ -25,7 +25,7 @@ const { t } = useText();
 const store = useConfigurationStore();
 const connections = useConnectionsStore();
 
-const reading = computed(() => store.of(connectionId).beside);
+const comparedSubtree = computed(() => store.of(connectionId).beside);
 const options = computed(() => connections.list.map(({ connectionId: value, name }) => ({ value, label: name })));
 const getEquivalentPath = (id: string): string =>
   translatePathBetweenChroots(root, connections.byId.get(connectionId), connections.byId.get(id));
@@ -42,7 +42,7 @@ const path = computed(() => normalizeTypedPath(pathInput.value));
 function compare(): void {
   const isItself = selectedConnectionId.value === connectionId && path.value === root;
   const isAlreadyCompared =
-    reading.value?.connectionId === selectedConnectionId.value && reading.value.path === path.value;
+    comparedSubtree.value?.connectionId === selectedConnectionId.value && comparedSubtree.value.path === path.value;
   if (pathInput.value.trim().startsWith('/') && !isItself && !isAlreadyCompared)
     store.compare(connectionId, { connectionId: selectedConnectionId.value, path: path.value });
 }
@@ -74,15 +74,15 @@ onMounted(compare);
     />
     <Checkbox v-model="onlyDiffering" :label="t('configuration.onlyDiffering')" />
     <div class="about">
-      <ConfigLoadStatus v-if="reading" :reading="reading" @read="store.read(connectionId, 'beside', $event)" />
+      <ConfigLoadStatus v-if="comparedSubtree" :reading="comparedSubtree" @read="store.read(connectionId, 'beside', $event)" />
       <IconButton class="end" size="small" :icon="X" :label="t('configuration.endCompare')" @click="emit('end')" />
     </div>
   </div>
   <ErrorNote
-    v-if="reading?.failure"
+    v-if="comparedSubtree?.failure"
     compact
-    :failure="reading.failure"
-    :title="t('configuration.failed', { path: reading.path })"
+    :failure="comparedSubtree.failure"
+    :title="t('configuration.failed', { path: comparedSubtree.path })"
   />
 </template>
 

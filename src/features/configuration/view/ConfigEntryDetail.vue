@@ -152,7 +152,7 @@ const metadata = computed(() => {
         wrap
         :language="language"
         :read-only="!access.canWrite"
-        :read-only-reason="access.whyReadOnly"
+        :read-only-reason="access.readOnlyReason"
         :label="t('configuration.detail.label', { path })"
       />
       <p v-if="hasJsonError" class="problem">{{ t('configuration.detail.badJson') }}</p>
@@ -169,7 +169,7 @@ const metadata = computed(() => {
       <Button v-if="canCopy" size="small" @click="copyFromCompared">{{ t('configuration.detail.copyNode') }}</Button>
     </DetailSection>
     <DetailSection v-if="metadata.length > 0" :facts="metadata" />
-    <ConfigEntryWatchers v-if="row.here && access.can.servers" :connection-id="connectionId" :path="path" />
+    <ConfigEntryWatchers v-if="row.here && access.capabilities.servers" :connection-id="connectionId" :path="path" />
   </DetailPane>
 </template>
 

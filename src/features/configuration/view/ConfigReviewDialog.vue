@@ -14,7 +14,7 @@ import Button from '../../../app/view/components/base/Button.vue';
 import Dialog from '../../../app/view/components/base/Dialog.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
-import { useAttempt } from '../../../app/view/components/base/use-attempt.ts';
+import { useAsyncActionState } from '../../../app/view/components/base/use-attempt.ts';
 import { useUndoToastAction } from '../../../app/view/components/history/use-undo-action.ts';
 import { useNodeAccess } from '../../../app/view/components/node/use-node-access.ts';
 import ConfigEditDiff from './ConfigEditDiff.vue';
@@ -35,7 +35,7 @@ const access = useNodeAccess(
 const name = computed(() => nodeName(root.value) || '/');
 const hasConflicts = computed(() => edits.value.some(({ theirs }) => theirs !== undefined));
 const typedName = ref<string>('');
-const { busy, failure, attempt } = useAttempt();
+const { busy, failure, attempt } = useAsyncActionState();
 const hadConcurrentChange = ref<boolean>(false);
 const unconfirmedCount = ref<number>(0);
 const canApply = computed(

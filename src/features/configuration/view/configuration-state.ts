@@ -6,7 +6,7 @@ import { shallowRef } from 'vue';
 import type { ConfigEntriesReport } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import type { PendingConfigEdits } from './config-edits.ts';
-import { deleteEntry, setEntry } from '../../../app/view/stores/map-ref.ts';
+import { deleteMapRefEntry, setMapRefEntry } from '../../../app/view/stores/map-ref.ts';
 
 /** The result of the latest read of one subtree. */
 export interface ConfigSubtreeState {
@@ -48,11 +48,11 @@ export function createConfigViewStateRegistry(
     all: () => all.value,
     of,
     update(connectionId, patch) {
-      setEntry(all, connectionId, { ...of(connectionId), ...patch });
+      setMapRefEntry(all, connectionId, { ...of(connectionId), ...patch });
       if (patch.edits !== undefined) onEdited(connectionId, patch.edits);
     },
     remove(connectionId) {
-      deleteEntry(all, connectionId);
+      deleteMapRefEntry(all, connectionId);
     },
   };
 }

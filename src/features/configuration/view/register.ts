@@ -2,12 +2,12 @@
 
 import { SlidersHorizontal } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
-import { onNode } from '../../../app/view/base/app-commands.ts';
+import { hasTargetNode } from '../../../app/view/base/app-commands.ts';
 import { registerNodeCommand } from '../../../app/view/base/commands.ts';
 import { registerView } from '../../../app/view/base/views.ts';
-import { nodeWatchSlot } from '../../../app/view/components/node/extensions.ts';
-import { sourceMovedListeners } from '../../../app/view/stores/source-events.ts';
-import { editingViews } from '../../../app/view/stores/unsaved.ts';
+import { nodeWatchTabSlot } from '../../../app/view/components/node/extensions.ts';
+import { pointInTimeChangedListeners } from '../../../app/view/stores/source-events.ts';
+import { viewsWithUnsavedEdits } from '../../../app/view/stores/unsaved.ts';
 import { useConfigurationStore } from './store.ts';
 import './messages.ts';
 
@@ -23,13 +23,13 @@ declare module '../../../app/view/base/commands.ts' {
   }
 }
 
-nodeWatchSlot.addLazy(() => import('./ConfigEntryWatchers.vue'));
-editingViews.add({
+nodeWatchTabSlot.addLazy(() => import('./ConfigEntryWatchers.vue'));
+viewsWithUnsavedEdits.add({
   view: 'configuration',
   listUnsavedPaths: (connectionId) => [...useConfigurationStore().of(connectionId).edits.keys()],
 });
 
-sourceMovedListeners.add((connectionId) => {
+pointInTimeChangedListeners.add((connectionId) => {
   const configuration = useConfigurationStore();
   if (configuration.of(connectionId).here !== null) void configuration.read(connectionId, 'here');
 });
@@ -52,6 +52,6 @@ registerNodeCommand('asConfiguration', {
   icon: SlidersHorizontal,
   menu: 'node:subtree',
   order: 80,
-  when: onNode,
+  when: hasTargetNode,
   run: ({ connectionId, path }) => useConfigurationStore().show(connectionId, path),
 });

@@ -11,7 +11,7 @@ import { onTabClosed } from '../../../app/view/stores/closed-tabs.ts';
 import { onConnectionClosed } from '../../../app/view/stores/connection-state.ts';
 import { createConfigViewStateRegistry } from './configuration-state.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
-import { configurationPathSources } from './extensions.ts';
+import { configRootPathProviders } from './extensions.ts';
 import { createConfigLoader, createUnloadedConfigSubtree } from './config-loader.ts';
 import { createConfigWriter } from './config-writer.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
@@ -67,7 +67,7 @@ export const useConfigurationStore = defineStore('configuration', () => {
 
   /** Returns the paths of the configuration subtrees that the Overview has detected on this connection. */
   const getConfigRoots = (connectionId: string): readonly string[] =>
-    configurationPathSources.items.flatMap((listPaths) => listPaths(connectionId));
+    configRootPathProviders.items.flatMap((listPaths) => listPaths(connectionId));
 
   /**
    * Returns the path to show when the view opens: the one shown last, or else the only detected configuration subtree.

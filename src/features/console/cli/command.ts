@@ -3,14 +3,14 @@
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { hasConnectionOption } from '../../../app/cli/access/access-options.ts';
 import type { EnvironmentVariables } from '../../../app/cli/access/passwords.ts';
-import { SAVED } from '../../../app/cli/arguments.ts';
+import { SAVED_CONNECTION_PLACEHOLDER } from '../../../app/cli/arguments.ts';
 import {
-  lookTextOf,
+  parseEnsembleTarget,
   createEnsembleTargetOptions,
   type EnsembleTargetArguments,
 } from '../../../app/cli/one-ensemble-options.ts';
 
-export interface ShCommand {
+export interface ParsedShCommand {
   readonly kind: 'sh';
   readonly at: EnsembleTargetArguments;
   /** The values of the `-c` options. */
@@ -86,7 +86,7 @@ const createOptions = (): Option[] => [
 ];
 
 /** Returns a hint to use `zooscope sh` if the argument is a zkCli command, as in `zooscope ls`. */
-export const suggestConsole = (argument: string): string | undefined =>
+export const suggestShCommandForZkCliName = (argument: string): string | undefined =>
   CONSOLE_COMMANDS.includes(argument) ? `the console has it: zooscope sh <connect> ${argument}` : undefined;
 
 /**
@@ -99,10 +99,10 @@ export function normalizeShArguments(argv: readonly string[]): string[] {
   );
   const words: string[] = [];
   let remainingPositionals = hasConnectionOption(argv) ? 1 : 2;
-  for (const [at, argument] of argv.entries()) {
+  for (const [index, argument] of argv.entries()) {
     if (optionsWithValue.has(words.at(-1) ?? '')) words.push(argument);
-    else if (argument === '--') return [...words, ...argv.slice(at)];
-    else if (!argument.startsWith('-') && remainingPositionals-- === 0) return [...words, '--', ...argv.slice(at)];
+    else if (argument === '--') return [...words, ...argv.slice(index)];
+    else if (!argument.startsWith('-') && remainingPositionals-- === 0) return [...words, '--', ...argv.slice(index)];
     else words.push(...(OPTION_ALIASES.get(argument) ?? [argument]));
   }
   return words;
@@ -115,7 +115,7 @@ export function normalizeShArguments(argv: readonly string[]): string[] {
  */
 export function addShCommand(
   program: Command,
-  onParsed: (command: ShCommand) => void,
+  onParsed: (command: ParsedShCommand) => void,
   argv: readonly string[],
   env: EnvironmentVariables,
 ): void {
@@ -125,7 +125,7 @@ export function addShCommand(
     .addHelpText('after', HELP_FOOTER);
   for (const option of createOptions()) sh.addOption(option);
   sh.action(() => {
-    const [connect = DEFAULT_CONNECT, ...words] = hasConnectionOption(argv) ? [SAVED, ...sh.args] : sh.args;
+    const [connect = DEFAULT_CONNECT, ...words] = hasConnectionOption(argv) ? [SAVED_CONNECTION_PLACEHOLDER, ...sh.args] : sh.args;
     const {
       command: texts = [],
       file = null,
@@ -133,16 +133,16 @@ export function addShCommand(
       yes = false,
       dryRun = false,
       keepGoing = false,
-    } = sh.opts<Partial<ShCommand> & { command?: string[] }>();
+    } = sh.opts<Partial<ParsedShCommand> & { command?: string[] }>();
     try {
       if ([texts.length > 0, words.length > 0, file !== null].filter(Boolean).length > 1) {
         throw new InvalidArgumentError(
           'commands come from one of -c, -f and the arguments. Put the whole text of -c in quotes.',
         );
       }
-      const at = lookTextOf(connect, sh.opts(), env);
+      const index = parseEnsembleTarget(connect, sh.opts(), env);
       const zkcli = sh.opts()['zkcli'] === true;
-      onParsed({ kind: 'sh', at, texts, words, file, readOnly, yes, dryRun, keepGoing, zkcli });
+      onParsed({ kind: 'sh', at: index, texts, words, file, readOnly, yes, dryRun, keepGoing, zkcli });
     } catch (error) {
       if (error instanceof InvalidArgumentError) sh.error(`error: ${error.message}`);
       throw error;

@@ -9,15 +9,15 @@ import { addAbortSignal } from 'node:stream';
 import { encodeUtf8 } from '../../../core/base/utf8.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { escapeControlCharacters, toSingleLine, escapeForDisplay } from '../../../core/model/display-escape.ts';
-import { createNodeConsoleMachine, readStreamWithLimit } from '../node/console-machine.ts';
+import { createNodeConsoleEnvironment, readStreamWithLimit } from '../node/console-machine.ts';
 import { createMultiProcessLogFolder } from '../node/shared-log.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
-import { nodeHash } from '../../../platform/runtime/node-hash.ts';
+import { nodeSha1Hasher } from '../../../platform/runtime/node-hash.ts';
 import { nodeRandom } from '../../../platform/runtime/node-random.ts';
-import { installNodeTextRoutines } from '../../../platform/runtime/node-text.ts';
+import { installNodeUtf8Codec } from '../../../platform/runtime/node-text.ts';
 import { createNodeExportFiles } from '../../../platform/transfer/export-files.ts';
 import { toFileError } from '../../../platform/files/file-error.ts';
-import { nodeTransferTools } from '../../../platform/transfer/tools.ts';
+import { nodeTransferPlatformUtils } from '../../../platform/transfer/tools.ts';
 import { describeCommandError, type CommandOutcome } from '../service/console-error.ts';
 import type { ConsoleHost } from '../service/ports.ts';
 import { ConsoleShell } from '../service/shell.ts';
@@ -26,7 +26,7 @@ import { EXIT_USAGE, signalExitCode } from '../../../app/node/exit-codes.ts';
 import type { OpenEnsembleDeps } from '../../../app/cli/ensemble-connection.ts';
 import { checkPipedInput } from '../../../app/cli/windows-pipes.ts';
 import { checkArgumentEncoding, hasReplacementCharacter, REPLACEMENT_CHARACTER_WARNING } from './argument-encoding.ts';
-import type { ShCommand } from './command.ts';
+import type { ParsedShCommand } from './command.ts';
 import { createExternalEditor } from './editor.ts';
 import { readScriptCommands, readInteractiveCommands } from './input.ts';
 import { createConsoleSessionOpener } from './sessions.ts';
@@ -44,16 +44,16 @@ const EXIT_CODES: Readonly<Record<CommandOutcome, number>> = {
 const EXIT_BROKEN_PIPE = 141;
 
 export interface RunShOptions extends Omit<OpenEnsembleDeps, 'signal'> {
-  readonly command: ShCommand;
+  readonly command: ParsedShCommand;
   readonly version: string;
 }
 
-const readsCommandsFromStdin = ({ texts, words, file }: ShCommand): boolean =>
+const readsCommandsFromStdin = ({ texts, words, file }: ParsedShCommand): boolean =>
   texts.length + words.length === 0 && (file ?? '-') === '-';
 
 function createConsoleHost(options: RunShOptions, output: TerminalOutput, signal: AbortSignal): ConsoleHost {
   const { command, version, dataDirectory, logger, terminal, stderr } = options;
-  const machine = createNodeConsoleMachine({ dataDirectory, folder: process.cwd(), writesToDevices: true });
+  const machine = createNodeConsoleEnvironment({ dataDirectory, folder: process.cwd(), writesToDevices: true });
   let input: Promise<Uint8Array> | undefined;
   const readInput = (maxBytes: number): Promise<Uint8Array> =>
     (input ??= readsCommandsFromStdin(command)
@@ -69,7 +69,7 @@ function createConsoleHost(options: RunShOptions, output: TerminalOutput, signal
       join(dataDirectory, 'console', 'history'),
       (name) => name === HISTORY_INDEX_FILE,
     ),
-    base64: nodeTransferTools.base64,
+    base64: nodeTransferPlatformUtils.base64,
     clock: nodeClock,
     random: nodeRandom,
     logger,
@@ -80,8 +80,8 @@ function createConsoleHost(options: RunShOptions, output: TerminalOutput, signal
     version,
     journal,
     clock: nodeClock,
-    hash: nodeHash,
-    tools: nodeTransferTools,
+    hash: nodeSha1Hasher,
+    tools: nodeTransferPlatformUtils,
     exports: createNodeExportFiles(process.cwd()),
     machine: {
       ...machine,
@@ -211,7 +211,7 @@ async function runScript(
 /** Runs `zooscope sh` and returns the exit code. */
 export async function runShCommand(options: RunShOptions): Promise<number> {
   const { command, terminal, stderr } = options;
-  installNodeTextRoutines();
+  installNodeUtf8Codec();
   const interrupts = new InterruptHandler();
   const { signal } = interrupts;
   const output = new TerminalOutput(terminal);

@@ -7,21 +7,21 @@ import { createHash } from 'node:crypto';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { tryParseConnectString } from '../../../core/model/connect-string.ts';
 import { isLoopback } from '../../../core/model/server-address.ts';
-import { areHostsInEnsemble, createSessionEndpointSource } from '../service/session-source.ts';
+import { areHostsInEnsemble, createBorrowedSessionProvider } from '../service/session-source.ts';
 import type { ConsoleHost } from '../service/ports.ts';
 import { createCancelSource } from '../../../core/tasks/cancel.ts';
 import { checkProductionTarget } from '../../../app/cli/access/production-warning.ts';
 import { toTransferEndpoint } from '../../../app/cli/session-endpoint.ts';
 import type { CliEnsembleConnection, OpenEnsembleDeps } from '../../../app/cli/ensemble-connection.ts';
 import { computeDigestIdentities } from '../../../app/cli/ensemble-source.ts';
-import { SAVED } from '../../../app/cli/arguments.ts';
+import { SAVED_CONNECTION_PLACEHOLDER } from '../../../app/cli/arguments.ts';
 import type { EnsembleTargetArguments } from '../../../app/cli/one-ensemble-options.ts';
-import { connectEnsembleOrFiles, type EnsembleOrFiles } from '../../data-dir/cli/ensemble-or-files.ts';
-import type { ShCommand } from './command.ts';
+import { connectEnsembleOrDataDir, type EnsembleOrDataDir } from '../../data-dir/cli/ensemble-or-files.ts';
+import type { ParsedShCommand } from './command.ts';
 
 /** Returns an id for the ensemble and chroot that does not depend on the order of the servers. */
-function computeEnsembleId({ asking, client }: CliEnsembleConnection): string {
-  const servers = asking.servers
+function computeEnsembleId({ serverQueries, client }: CliEnsembleConnection): string {
+  const servers = serverQueries.servers
     .map(({ host, port }) => `${isLoopback(host) ? 'localhost' : host.toLowerCase()}:${port}`)
     .sort();
   return createHash('sha256')
@@ -31,7 +31,7 @@ function computeEnsembleId({ asking, client }: CliEnsembleConnection): string {
 }
 
 export function createConsoleSessionOpener(
-  command: ShCommand,
+  command: ParsedShCommand,
   deps: Omit<OpenEnsembleDeps, 'signal'>,
 ): ConsoleHost['open'] {
   const { at, readOnly, texts, words, file } = command;
@@ -44,14 +44,14 @@ export function createConsoleSessionOpener(
    * Connects to an ensemble. Ctrl+C cancels the attempt, but after the session is established it cancels only the
    * running command.
    */
-  async function open(text: EnsembleTargetArguments, signal: CancelSignal): Promise<EnsembleOrFiles> {
+  async function open(text: EnsembleTargetArguments, signal: CancelSignal): Promise<EnsembleOrDataDir> {
     const opening = createCancelSource(signal);
-    return connectEnsembleOrFiles(text, { ...deps, signal: opening.signal }).finally(opening.release);
+    return connectEnsembleOrDataDir(text, { ...deps, signal: opening.signal }).finally(opening.release);
   }
 
   return async (hosts, signal) => {
     // A saved connection must be opened to find out which servers it has and whether it is read-only.
-    if (hosts !== null && first === undefined && at.connect === SAVED) await (first = await open(at, signal)).close();
+    if (hosts !== null && first === undefined && at.connect === SAVED_CONNECTION_PLACEHOLDER) await (first = await open(at, signal)).close();
     const parsed = tryParseConnectString(first?.connect ?? at.connect);
     const isInitialEnsemble = hosts === null || (parsed.ok && areHostsInEnsemble(hosts, parsed.target.servers));
     const ensemble = await open(
@@ -59,18 +59,18 @@ export function createConsoleSessionOpener(
       signal,
     );
     if (hosts === null) first ??= ensemble;
-    const { client, asking, profile, connect } = ensemble;
-    const source = createSessionEndpointSource(client, {
+    const { client, serverQueries, profile, connect } = ensemble;
+    const source = createBorrowedSessionProvider(client, {
       ...toTransferEndpoint(ensemble, signal).source,
       identities: isInitialEnsemble ? await computeDigestIdentities(at.auth) : [],
     });
     const check = await checkProductionTarget(deps.dataDirectory, ensemble, deps.stderr);
-    const isRemote = !asking.servers.every(({ host }) => isLoopback(host));
+    const isRemote = !serverQueries.servers.every(({ host }) => isLoopback(host));
     const isTunneled = isInitialEnsemble && at.access?.connection === null && at.access.ssh !== null;
     const isProduction = profile === undefined ? isTunneled || isRemote : profile.environment === 'production';
     return {
       client,
-      asking,
+      asking: serverQueries,
       source,
       close: () => ensemble.close(),
       name: profile?.name ?? connect,
@@ -81,7 +81,7 @@ export function createConsoleSessionOpener(
       production: isProduction || (isInteractive && check.isProduction),
       beforeWrite: check.warn,
       getConnectError: () =>
-        ensemble.stands || (client.sessionId !== 0n && client.state !== 'authFailed')
+        ensemble.isSessionEstablished || (client.sessionId !== 0n && client.state !== 'authFailed')
           ? null
           : (ensemble.describeFailure() ?? 'no server answered'),
     };

@@ -63,7 +63,7 @@ export class TerminalOutput implements ConsoleOutput {
   }
 
   ask(question: string, signal: CancelSignal): Promise<string | null> {
-    return this.#terminal.ask(`${question} `, signal);
+    return this.#terminal.prompt(`${question} `, signal);
   }
 
   drain(): Promise<void> {

@@ -16,7 +16,7 @@ const JAVA_LINE_TERMINATOR = /[\u0085\u2028\u2029]/;
 
 /** Splits one line into arguments. `offset` is the position of the line in a longer text. */
 export function splitZkCliLine(line: string, offset = 0): CommandToken[] {
-  const words: CommandToken[] = [];
+  const tokens: CommandToken[] = [];
   let at = 0;
   while (at < line.length) {
     let start = skipSpaces(line, at);
@@ -36,10 +36,10 @@ export function splitZkCliLine(line: string, offset = 0): CommandToken[] {
     const source = line.slice(start, end);
     const isUnquoted = closing < 0 || JAVA_LINE_TERMINATOR.test(source);
     const text = isUnquoted ? source : source.slice(1, -1);
-    words.push({ text, plain: isPlain(text, isUnquoted), start: offset + start, end: offset + end });
+    tokens.push({ text, plain: isPlain(text, isUnquoted), start: offset + start, end: offset + end });
     at = skipSpaces(line, end);
   }
-  return words;
+  return tokens;
 }
 
 /** Splits a text into one command per line. Blank lines and `#` lines, which zkCli rejects, are skipped. */

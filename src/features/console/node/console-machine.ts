@@ -13,7 +13,7 @@ import { openRegularFile, resolveWriteTarget } from '../../../platform/transfer/
 import { isDeviceOrPipe, saveFileSafely } from '../../../platform/files/save-file.ts';
 import { createMultiProcessLogFolder } from './shared-log.ts';
 
-interface ConsoleMachineOptions {
+interface ConsoleEnvironmentOptions {
   readonly dataDirectory: string;
   /** The directory against which relative file names are resolved. */
   readonly folder: string;
@@ -52,7 +52,7 @@ export async function readStreamWithLimit(
   return concatBytes(parts);
 }
 
-export function createNodeConsoleMachine(options: ConsoleMachineOptions): ConsoleEnvironment {
+export function createNodeConsoleEnvironment(options: ConsoleEnvironmentOptions): ConsoleEnvironment {
   const { dataDirectory, folder, confined = false, writesToDevices = false } = options;
   const locate = (name: string): string => {
     const file = resolve(folder, name.replace(/^~(?=[/\\])/, homedir));

@@ -4,7 +4,7 @@
  */
 
 import type { CommandToken } from '../../../core/model/command-tokenizer.ts';
-import { dropPrefix } from '../../../core/model/windows-words.ts';
+import { dropTokenPrefix } from '../../../core/model/windows-words.ts';
 import { createUsageError } from './console-error.ts';
 
 export interface CommandUsage {
@@ -64,15 +64,15 @@ export class CommandArguments {
    *
    * @throws ConsoleError if a flag is unknown or there are too many arguments.
    */
-  constructor({ flags, slots }: CommandSyntax, words: readonly CommandToken[]) {
+  constructor({ flags, slots }: CommandSyntax, tokens: readonly CommandToken[]) {
     this.#slots = [...slots];
     let flagsEnded = false;
-    for (let index = 0; index < words.length; index++) {
-      const word = words[index] as CommandToken;
-      if (flagsEnded) this.#addPositional({ ...word, plain: false });
-      else if (!word.plain || (!/^-[a-zA-Z?-]/.test(word.text) && !flags.has(word.text))) this.#addPositional(word);
-      else if (word.text === '--') flagsEnded = true;
-      else index += this.#addFlag(flags, word, words[index + 1]);
+    for (let index = 0; index < tokens.length; index++) {
+      const token = tokens[index] as CommandToken;
+      if (flagsEnded) this.#addPositional({ ...token, plain: false });
+      else if (!token.plain || (!/^-[a-zA-Z?-]/.test(token.text) && !flags.has(token.text))) this.#addPositional(token);
+      else if (token.text === '--') flagsEnded = true;
+      else index += this.#addFlag(flags, token, tokens[index + 1]);
     }
   }
 
@@ -124,27 +124,27 @@ export class CommandArguments {
   integer(minimum: number, ...names: readonly string[]): number | undefined {
     const name = names.find((each) => this.has(each));
     if (name === undefined) return undefined;
-    const word = this.text(name);
-    if (!/^-?\d{1,15}$/.test(word) || Number(word) < minimum)
-      throw createUsageError('notInteger', { name, word, least: minimum });
-    return Number(word);
+    const token = this.text(name);
+    if (!/^-?\d{1,15}$/.test(token) || Number(token) < minimum)
+      throw createUsageError('notInteger', { name, word: token, least: minimum });
+    return Number(token);
   }
 
-  #add(name: string, word: CommandToken): void {
-    const words = this.#given.get(name) ?? [];
-    words.push(word);
-    this.#given.set(name, words);
+  #add(name: string, token: CommandToken): void {
+    const tokens = this.#given.get(name) ?? [];
+    tokens.push(token);
+    this.#given.set(name, tokens);
   }
 
-  #addPositional(word: CommandToken): void {
+  #addPositional(token: CommandToken): void {
     const next = this.nextSlot;
-    if (word.plain && /^(?:\|\|?|>>?|<|&&)$/.test(word.text) && next?.name !== 'filter')
-      throw createUsageError('noPipes', { word: word.text });
-    if (next === undefined) throw createUsageError('extraWord', { word: word.text });
-    const mayBeLabelled = word.plain && !next.required && !next.many && !FREE_TEXT_PARAMETERS.has(next.name);
-    const labelled = mayBeLabelled ? this.#slots.find(({ name }) => word.text.startsWith(`${name}=`)) : undefined;
+    if (token.plain && /^(?:\|\|?|>>?|<|&&)$/.test(token.text) && next?.name !== 'filter')
+      throw createUsageError('noPipes', { word: token.text });
+    if (next === undefined) throw createUsageError('extraWord', { word: token.text });
+    const mayBeLabelled = token.plain && !next.required && !next.many && !FREE_TEXT_PARAMETERS.has(next.name);
+    const labelled = mayBeLabelled ? this.#slots.find(({ name }) => token.text.startsWith(`${name}=`)) : undefined;
     const slot = labelled ?? next;
-    this.#add(slot.name, labelled === undefined ? word : dropPrefix(word, slot.name.length + 1));
+    this.#add(slot.name, labelled === undefined ? token : dropTokenPrefix(token, slot.name.length + 1));
     if (!slot.many) this.#slots.splice(this.#slots.indexOf(slot), 1);
   }
 
@@ -153,17 +153,17 @@ export class CommandArguments {
    *
    * @returns The number of following arguments that were consumed as its value.
    */
-  #addFlag(flags: CommandSyntax['flags'], word: CommandToken, following: CommandToken | undefined): number {
-    const [, flag = '', value] = /^([^=]+)(?:=([^]*))?$/.exec(word.text) ?? [];
+  #addFlag(flags: CommandSyntax['flags'], token: CommandToken, following: CommandToken | undefined): number {
+    const [, flag = '', value] = /^([^=]+)(?:=([^]*))?$/.exec(token.text) ?? [];
     if (flags.get(flag) === true) {
-      const given = value === undefined ? following : dropPrefix(word, flag.length + 1);
+      const given = value === undefined ? following : dropTokenPrefix(token, flag.length + 1);
       if (given === undefined) throw createUsageError('flagNeedsValue', { flag });
       this.#add(flag, given);
       return value === undefined ? 1 : 0;
     }
-    const combinedFlags = flags.has(word.text) ? [word.text] : [...word.text.slice(1)].map((letter) => `-${letter}`);
+    const combinedFlags = flags.has(token.text) ? [token.text] : [...token.text.slice(1)].map((letter) => `-${letter}`);
     if (combinedFlags.some((each) => flags.get(each) !== false)) throw createUsageError('unknownFlag', { flag });
-    for (const each of combinedFlags) this.#add(each, word);
+    for (const each of combinedFlags) this.#add(each, token);
     return 0;
   }
 }

@@ -2,7 +2,7 @@
 
 import { splitByQuotingMode, type QuotingMode } from './quoting.ts';
 
-export interface PartialArgument {
+export interface PartlyTypedArgument {
   /** The argument as it was typed, with its quotes. */
   readonly source: string;
   /** The argument after quotes and escapes have been removed. */
@@ -13,12 +13,12 @@ export interface PartialArgument {
 }
 
 /** Extends a partial argument so that it parses as `candidate`. Returns null if no extension does. */
-export function quoteCompletion(word: PartialArgument, candidate: string): string | null {
-  const spellings = quoteSuffix(word, candidate.slice(word.text.length)).map((rest) => word.source + rest);
-  return spellings.find((spelling) => parsesAs(spelling, candidate, word.quoting)) ?? null;
+export function quoteCompletion(argument: PartlyTypedArgument, candidate: string): string | null {
+  const spellings = quoteSuffix(argument, candidate.slice(argument.text.length)).map((rest) => argument.source + rest);
+  return spellings.find((spelling) => parsesAs(spelling, candidate, argument.quoting)) ?? null;
 }
 
-function quoteSuffix({ text, open, quoting }: PartialArgument, rest: string): string[] {
+function quoteSuffix({ text, open, quoting }: PartlyTypedArgument, rest: string): string[] {
   if (quoting === 'zkcli') return text === '' ? [rest, `"${rest}"`, `'${rest}'`] : [rest];
   if (open === '"') return [`${rest.replace(/["\\]/g, '\\$&')}"`];
   // The open quote is either '…' or $'…'.

@@ -8,7 +8,7 @@ import type { CommandToken } from '../../../core/model/command-tokenizer.ts';
 import { formatJsonLine } from '../../../core/model/report-json.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
-import { toFileName } from '../../../core/model/windows-words.ts';
+import { tokenToLocalFileName } from '../../../core/model/windows-words.ts';
 import type { CommandArguments, CommandUsage } from './arguments.ts';
 import { formatZkCliStat } from './formats.ts';
 import { resolveConsolePath, resolveConsoleWritePath } from './paths.ts';
@@ -134,7 +134,7 @@ export class CommandInvocation {
   /** Returns an argument as a local file name. On Windows, its backslashes are separators and not escapes. */
   fileName(name: string): string {
     const word = this.args.word(name);
-    return word === undefined ? '' : toFileName(word, this.host.machine.platform);
+    return word === undefined ? '' : tokenToLocalFileName(word, this.host.machine.platform);
   }
 
   /** In zkCli quoting mode, escapes the path so that `\uXXXX` stays literal text. zkCli has no such escapes. */
@@ -149,8 +149,8 @@ export class CommandInvocation {
   /**
    * Prints one result: `fields` with `--json`, otherwise `textForm`. Nothing is printed if the selected form is null.
    */
-  printResult(printed: PrintableLine | null, fields: JsonResultFields | null, kind: 'data' | 'event' = 'data'): void {
-    const line = this.scope.flags.json ? fields && formatJsonLine(fields) : printed;
+  printResult(textForm: PrintableLine | null, fields: JsonResultFields | null, kind: 'data' | 'event' = 'data'): void {
+    const line = this.scope.flags.json ? fields && formatJsonLine(fields) : textForm;
     if (line !== null) this.print(kind, line);
   }
 
@@ -159,10 +159,10 @@ export class CommandInvocation {
     if (wanted) this.printResult(formatZkCliStat(stat, this.host.machine), null);
   }
 
-  print(kind: ConsoleLine['kind'], printed: PrintableLine): void {
+  print(kind: ConsoleLine['kind'], textForm: PrintableLine): void {
     this.output.line({
       kind,
-      parts: (typeof printed === 'string' ? [printed] : printed).map((part) =>
+      parts: (typeof textForm === 'string' ? [textForm] : textForm).map((part) =>
         typeof part === 'string' ? { text: part } : part,
       ),
     });

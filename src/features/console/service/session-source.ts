@@ -10,7 +10,7 @@ import { UsageError } from '../../../core/model/errors.ts';
 import { isLoopback, isSameServer } from '../../../core/model/server-address.ts';
 import type { JobSessionProvider } from '../../../core/transfer/endpoint.ts';
 
-export const createSessionEndpointSource = (client: ZooKeeper, source: JobSessionProvider): JobSessionProvider => ({
+export const createBorrowedSessionProvider = (client: ZooKeeper, source: JobSessionProvider): JobSessionProvider => ({
   ...source,
   open: () =>
     client.failure === null && client.state !== 'closed'

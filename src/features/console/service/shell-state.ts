@@ -20,7 +20,7 @@ import type { CommandHistory } from './command-history.ts';
 const CONNECT_TIMEOUT_MS = 10_000;
 const MAX_SEEN_NODES = 10_000;
 
-export interface ConsoleCreatedNode extends NodeToDelete {
+export interface NodeCreatedByConsole extends NodeToDelete {
   /** The hash of the value that the znode was created with, if known. */
   readonly print?: string;
 }
@@ -32,7 +32,7 @@ export interface ConsoleWriteRecord {
   /** The id of the History operation that holds the before-images, or null if the write was not recorded. */
   readonly operationId: string | null;
   /** The znodes that the command created, parents before children. */
-  readonly created: readonly ConsoleCreatedNode[];
+  readonly created: readonly NodeCreatedByConsole[];
 }
 
 /** A watch that stays active until the user stops it, with the number of events for each path. */

@@ -20,7 +20,7 @@ import { ConsoleShellState } from './shell-state.ts';
 import { isConsoleTextKey, formatConsoleText, type ConsoleTextKey, type ConsoleTextParams } from './texts/texts.ts';
 import { CommandHistory } from './command-history.ts';
 import { throwIfSessionReadOnly } from './writing/confirm-write.ts';
-import { findZkCliDifferences, type ZkCliDifference } from './zkcli-differences.ts';
+import { findZkCliParsingDifferences, type ZkCliParsingDifference } from './zkcli-differences.ts';
 import { findArgumentsIgnoredByZkCli } from './zkcli-syntax.ts';
 
 /** Limits how deeply `loop`, `time`, `echo` and `redo` can be nested. */
@@ -58,8 +58,8 @@ export class ConsoleShell implements CommandInterpreter {
   runArguments(texts: readonly string[], signal: CancelSignal): Promise<CommandOutcome> {
     const { output, flags } = this.state;
     const isZkCli = this.state.quoting === 'zkcli';
-    const words = texts.map((text) => (isZkCli ? toZkCliToken(text) : { text, plain: true, start: 0, end: 0 }));
-    return this.#runAndReportErrors(() => this.runCommand(words, { signal, output, flags, depth: 0 }));
+    const tokens = texts.map((text) => (isZkCli ? toZkCliToken(text) : { text, plain: true, start: 0, end: 0 }));
+    return this.#runAndReportErrors(() => this.runCommand(tokens, { signal, output, flags, depth: 0 }));
   }
 
   complete(text: string, signal: CancelSignal): Promise<ConsoleCompletions> {
@@ -75,7 +75,7 @@ export class ConsoleShell implements CommandInterpreter {
     const { quoting } = this.state;
     const { commands, open } = splitByQuotingMode(text, quoting);
     const warns = quoting === 'default' && scope.depth === 0;
-    const differences = warns ? findZkCliDifferences(text, scriptLine !== null) : [];
+    const differences = warns ? findZkCliParsingDifferences(text, scriptLine !== null) : [];
     const firstLine = scriptLine ?? (text.includes('\n') ? 1 : null);
     // Reject an unclosed quote, unless the text starts with a `quoting` command. That command may switch to rules under
     // which the quote is valid.
@@ -85,21 +85,21 @@ export class ConsoleShell implements CommandInterpreter {
     }
     if (scope.depth > MAX_NESTING_DEPTH) throw createUsageError('tooDeep', { most: MAX_NESTING_DEPTH });
     const differenceAt = new Map(differences.map((difference) => [difference.start, difference]));
-    for (const words of commands) {
-      if (words.length === 0 || this.state.ended) continue;
-      const difference = differenceAt.get(words[0]?.start ?? -1);
+    for (const tokens of commands) {
+      if (tokens.length === 0 || this.state.ended) continue;
+      const difference = differenceAt.get(tokens[0]?.start ?? -1);
       if (difference !== undefined) this.#warnOfDifference(difference, firstLine);
-      await this.runCommand(words, scope);
-      const rest = (): string => text.slice(words.at(-1)?.end).replace(/^[ \t]*;/, '');
+      await this.runCommand(tokens, scope);
+      const rest = (): string => text.slice(tokens.at(-1)?.end).replace(/^[ \t]*;/, '');
       if (this.state.quoting !== quoting) return this.execute(rest(), scope, scriptLine);
       if (open !== null) throw createUsageError('unclosed', { quote: open });
     }
   }
 
-  async prepare([first, ...words]: readonly CommandToken[], scope: CommandScope): Promise<CommandInvocation> {
+  async prepare([first, ...tokens]: readonly CommandToken[], scope: CommandScope): Promise<CommandInvocation> {
     const { name, command } = getConsoleCommand(first?.text ?? '');
     this.#lastCommandName = name;
-    const args = new CommandArguments(parseUsage(command), words);
+    const args = new CommandArguments(parseUsage(command), tokens);
     if (args.missing !== undefined) throw createUsageError('missingWord', { name: args.missing });
     const session = command.needs === 'nothing' ? null : await this.state.session(scope.signal);
     if (session !== null && command.needs === 'write') throwIfSessionReadOnly(session);
@@ -110,10 +110,10 @@ export class ConsoleShell implements CommandInterpreter {
   async runCommand(typed: readonly CommandToken[], scope: CommandScope): Promise<void> {
     throwIfCancelled(scope.signal);
     this.state.writeStarted = false;
-    const words = this.state.quoting === 'zkcli' ? this.#dropIgnoredArguments(typed) : typed;
-    const [first, second] = words;
+    const tokens = this.state.quoting === 'zkcli' ? this.#dropIgnoredArguments(typed) : typed;
+    const [first, second] = tokens;
     const wantsHelp = first !== undefined && second?.plain === true && ['-?', '-h', '--help'].includes(second.text);
-    const call = await this.prepare(wantsHelp ? [{ ...first, text: 'help' }, first] : words, scope);
+    const call = await this.prepare(wantsHelp ? [{ ...first, text: 'help' }, first] : tokens, scope);
     try {
       await getConsoleCommand(call.name).command.run(call);
     } catch (error) {
@@ -126,14 +126,14 @@ export class ConsoleShell implements CommandInterpreter {
     await scope.output.drain();
   }
 
-  #dropIgnoredArguments(words: readonly CommandToken[]): readonly CommandToken[] {
-    const ignored = new Set(findArgumentsIgnoredByZkCli(words));
-    if (ignored.size === 0) return words;
-    this.#warn('zkcliIgnored', { command: words[0]?.text ?? '', count: ignored.size });
-    return words.filter((word) => !ignored.has(word));
+  #dropIgnoredArguments(tokens: readonly CommandToken[]): readonly CommandToken[] {
+    const ignored = new Set(findArgumentsIgnoredByZkCli(tokens));
+    if (ignored.size === 0) return tokens;
+    this.#warn('zkcliIgnored', { command: tokens[0]?.text ?? '', count: ignored.size });
+    return tokens.filter((word) => !ignored.has(word));
   }
 
-  #warnOfDifference({ key, values, line }: ZkCliDifference, firstLine: number | null): void {
+  #warnOfDifference({ key, values, line }: ZkCliParsingDifference, firstLine: number | null): void {
     const difference = formatConsoleText(this.state.language, key, values);
     if (firstLine === null) this.#warn('zkcliWarning', { difference });
     else this.#warn('zkcliWarningAtLine', { difference, line: String(firstLine + line) });

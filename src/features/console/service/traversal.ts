@@ -1,7 +1,7 @@
 /** Traverses many znodes for console commands, with limited concurrency and no faster than the output is consumed. */
 
 import { onCancel } from '../../../core/base/signal.ts';
-import { noCounts, type ScanCounts } from '../../../app/contract/scan.ts';
+import { createEmptyScanCounts, type ScanCounts } from '../../../app/contract/scan.ts';
 import { CancelledError, isKeeperError } from '../../../core/model/errors.ts';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { joinPath } from '../../../core/model/znode-path.ts';
@@ -33,7 +33,7 @@ export async function runConsoleScan(
   const { clock } = call.host;
   const control = new JobController(clock, call.args.integer(1, '--rate') ?? null, () => undefined);
   const stop = onCancel(call.signal, () => control.cancel());
-  const counts = noCounts();
+  const counts = createEmptyScanCounts();
   const onStep = (): Promise<void> => {
     call.reportProgress(counts.nodes);
     return call.output.drain();
@@ -103,7 +103,7 @@ export async function* readInOrderedBatches<T, R>(
   }
 }
 
-export interface NodeListing {
+export interface NodeWithChildNames {
   readonly path: string;
   /** The sorted child names, or null if they could not be listed. */
   readonly children: readonly string[] | null;
@@ -119,14 +119,14 @@ export interface NodeListing {
  *
  * @param levels The maximum depth, or 0 for no limit.
  */
-export async function forEachNodeListing(
+export async function forEachNodeWithChildNames(
   call: CommandInvocation,
   root: string,
   levels: number,
-  visit: (node: NodeListing) => void,
+  visit: (node: NodeWithChildNames) => void,
 ): Promise<void> {
-  const counts = noCounts();
-  const list = async (path: string): Promise<Omit<NodeListing, 'lasts'>> => {
+  const counts = createEmptyScanCounts();
+  const list = async (path: string): Promise<Omit<NodeWithChildNames, 'lasts'>> => {
     try {
       return { path, children: (await call.client.getChildren(path, call.readOptions)).children.toSorted() };
     } catch (error) {
@@ -135,7 +135,7 @@ export async function forEachNodeListing(
       return { path, children: null };
     }
   };
-  const descend = async (node: NodeListing): Promise<void> => {
+  const descend = async (node: NodeWithChildNames): Promise<void> => {
     visit(node);
     call.reportProgress(++counts.nodes);
     if (node.children === null || (levels > 0 && node.lasts.length >= levels)) return;

@@ -12,7 +12,7 @@ import { findArgumentsIgnoredByZkCli, parseZkCliWriteArguments, type ZkCliWriteA
  * Describes a command that zkCli would parse differently from the console. It never includes znode data, because the
  * data may be secret and warnings end up in logs.
  */
-export interface ZkCliDifference {
+export interface ZkCliParsingDifference {
   /** The position of the first affected command in the text. */
   readonly start: number;
   /** The line of that command, counted from 0. */
@@ -36,8 +36,8 @@ interface LineGroup {
  *
  * @param isScript False for `-c` and interactive input, where `@file` and `a; b` are assumed to be deliberate.
  */
-export function findZkCliDifferences(text: string, isScript: boolean): ZkCliDifference[] {
-  const differences: ZkCliDifference[] = [];
+export function findZkCliParsingDifferences(text: string, isScript: boolean): ZkCliParsingDifference[] {
+  const differences: ZkCliParsingDifference[] = [];
   let line = 0;
   let counted = 0;
   for (const group of groupByLines(text)) {
@@ -53,15 +53,15 @@ const countLineBreaks = (text: string): number => text.split('\n').length - 1;
 
 function groupByLines(text: string): LineGroup[] {
   const groups: LineGroup[] = [];
-  for (const words of tokenizeCommands(text).commands) {
-    const first = words[0];
-    const last = words.at(-1);
+  for (const tokens of tokenizeCommands(text).commands) {
+    const first = tokens[0];
+    const last = tokens.at(-1);
     if (first === undefined || last === undefined) continue;
     const previous = groups.at(-1);
     const continues = previous !== undefined && first.start < previous.end;
     const group = continues ? previous : { start: first.start, end: 0, commands: [] };
     if (!continues) groups.push(group);
-    group.commands.push(words);
+    group.commands.push(tokens);
     if (last.end <= group.end) continue;
     const lineEnd = text.indexOf('\n', last.end);
     group.end = lineEnd < 0 ? text.length : lineEnd;
@@ -69,7 +69,7 @@ function groupByLines(text: string): LineGroup[] {
   return groups;
 }
 
-type Finding = Pick<ZkCliDifference, 'key' | 'values'>;
+type Finding = Pick<ZkCliParsingDifference, 'key' | 'values'>;
 
 function compareGroup(source: string, commands: readonly Command[], isScript: boolean): Finding | null {
   const lines = splitZkCliCommands(source).commands;
@@ -77,18 +77,18 @@ function compareGroup(source: string, commands: readonly Command[], isScript: bo
   if (theirs === undefined) return null;
   const lineCount = countLineBreaks(source.trimEnd()) + 1;
   if (lineCount > 1) return { key: 'zkcliLines', values: { lines: lineCount } };
-  const [words = [], second] = commands;
+  const [tokens = [], second] = commands;
   const startsCommand = CONSOLE_COMMAND_NAMES.includes(second?.[0]?.text ?? '');
   if (!isScript && startsCommand) return compareEach(source, commands);
-  return compareWrite(words, theirs, { isScript, isUnclosed: tokenizeCommands(source).open !== null });
+  return compareWrite(tokens, theirs, { isScript, isUnclosed: tokenizeCommands(source).open !== null });
 }
 
 /** Compares each command of `a; b` as if it had its own line. */
 function compareEach(source: string, commands: readonly Command[]): Finding | null {
   const offset = commands[0]?.[0]?.start ?? 0;
-  for (const words of commands) {
-    const own = source.slice((words[0]?.start ?? 0) - offset, (words.at(-1)?.end ?? 0) - offset);
-    const finding = compareGroup(own, [words], false);
+  for (const tokens of commands) {
+    const own = source.slice((tokens[0]?.start ?? 0) - offset, (tokens.at(-1)?.end ?? 0) - offset);
+    const finding = compareGroup(own, [tokens], false);
     if (finding !== null) return finding;
   }
   return null;
@@ -106,15 +106,15 @@ interface Context {
   readonly isUnclosed: boolean;
 }
 
-function compareWrite(words: Command, theirs: ZkCliWriteArguments, { isScript, isUnclosed }: Context): Finding | null {
-  const ours = parseZkCliWriteArguments(words);
+function compareWrite(tokens: Command, theirs: ZkCliWriteArguments, { isScript, isUnclosed }: Context): Finding | null {
+  const ours = parseZkCliWriteArguments(tokens);
   const otherArguments: Finding = { key: 'zkcliArguments', values: { command: theirs.command } };
   if (ours === null || isUnclosed || ours.flags.join(' ') !== theirs.flags.join(' ')) return otherArguments;
   for (const name of new Set([...theirs.operands.keys(), ...ours.operands.keys()])) {
-    const word = ours.operands.get(name);
-    const ourText = name === 'path' && word !== undefined ? unescapeDisplayText(word.text) : word?.text;
+    const token = ours.operands.get(name);
+    const ourText = name === 'path' && token !== undefined ? unescapeDisplayText(token.text) : token?.text;
     const theirText = theirs.operands.get(name)?.text;
-    const namesFile = name === 'data' && word?.plain === true && /^@./.test(word.text);
+    const namesFile = name === 'data' && token?.plain === true && /^@./.test(token.text);
     if (namesFile && isScript) return otherArguments;
     if (namesFile || ourText === theirText) continue;
     if (name !== 'data') return otherArguments;
@@ -124,5 +124,5 @@ function compareWrite(words: Command, theirs: ZkCliWriteArguments, { isScript, i
   }
   // Warn about extra arguments only in a script. Interactive input may deliberately use the console's extended forms,
   // such as `deleteall /a /b`.
-  return isScript && findArgumentsIgnoredByZkCli(words).length > 0 ? otherArguments : null;
+  return isScript && findArgumentsIgnoredByZkCli(tokens).length > 0 ? otherArguments : null;
 }

@@ -40,7 +40,7 @@ export interface ZkCliWriteArguments {
 /**
  * Sorts the arguments of a command into flags and operands. Returns null unless it is one of zkCli's write commands.
  */
-export function parseZkCliWriteArguments([name, ...words]: readonly CommandToken[]): ZkCliWriteArguments | null {
+export function parseZkCliWriteArguments([name, ...tokens]: readonly CommandToken[]): ZkCliWriteArguments | null {
   const command = name?.text ?? '';
   const syntax = WRITE_SYNTAX.get(command);
   if (syntax === undefined) return null;
@@ -49,25 +49,25 @@ export function parseZkCliWriteArguments([name, ...words]: readonly CommandToken
   let knowsFlags = true;
   let flagsEnded = false;
   let expectsValue = false;
-  for (const word of words) {
+  for (const token of tokens) {
     if (expectsValue) {
-      flags.push(word.text);
+      flags.push(token.text);
       expectsValue = false;
-    } else if (flagsEnded || !word.plain || !/^-[^]/.test(word.text)) {
+    } else if (flagsEnded || !token.plain || !/^-[^]/.test(token.text)) {
       const isOperand = positional.length < syntax.operands.length;
-      positional.push(flagsEnded && isOperand ? { ...word, plain: false } : word);
-    } else if (word.text === '--') {
+      positional.push(flagsEnded && isOperand ? { ...token, plain: false } : token);
+    } else if (token.text === '--') {
       flagsEnded = true;
     } else {
-      flags.push(word.text);
-      expectsValue = word.text.length === 2 && syntax.valued.includes(word.text.charAt(1));
-      knowsFlags &&= expectsValue || [...word.text.slice(1)].every((letter) => syntax.switches.includes(letter));
+      flags.push(token.text);
+      expectsValue = token.text.length === 2 && syntax.valued.includes(token.text.charAt(1));
+      knowsFlags &&= expectsValue || [...token.text.slice(1)].every((letter) => syntax.switches.includes(letter));
     }
   }
   const operands = new Map<string, CommandToken>();
   for (const [index, operand] of syntax.operands.entries()) {
-    const word = positional[index];
-    if (word !== undefined) operands.set(operand, word);
+    const token = positional[index];
+    if (token !== undefined) operands.set(operand, token);
   }
   const valid = knowsFlags && !expectsValue && positional.length >= syntax.required;
   return { command, flags, operands, extra: positional.slice(syntax.operands.length), valid };
@@ -77,8 +77,8 @@ export function parseZkCliWriteArguments([name, ...words]: readonly CommandToken
  * Returns the arguments that zkCli would ignore. A trailing version, as in zkCli 3.4's `set /a x 3`, is not ignored, so
  * the console still checks it.
  */
-export function findArgumentsIgnoredByZkCli(words: readonly CommandToken[]): readonly CommandToken[] {
-  const write = parseZkCliWriteArguments(words);
+export function findArgumentsIgnoredByZkCli(tokens: readonly CommandToken[]): readonly CommandToken[] {
+  const write = parseZkCliWriteArguments(tokens);
   if (write === null || !write.valid) return [];
   const takesVersion = write.command === 'set' || write.command === 'delete';
   const isVersion = takesVersion && write.extra.length === 1 && /^\d+$/.test(write.extra[0]?.text ?? '');

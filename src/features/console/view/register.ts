@@ -2,7 +2,7 @@
 
 import { Terminal } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
-import { hasServers, registerView } from '../../../app/view/base/views.ts';
+import { hasLiveServers, registerView } from '../../../app/view/base/views.ts';
 import './messages.ts';
 
 declare module '../../../app/view/base/views.ts' {
@@ -18,6 +18,6 @@ registerView('console', {
   icon: Terminal,
   place: 'panel',
   keys: ['Mod+Shift+Y'],
-  isAvailable: hasServers,
+  isAvailable: hasLiveServers,
   component: defineAsyncComponent(() => import('./ConsolePanel.vue')),
 });

@@ -3,7 +3,7 @@
 import { Option, type Command } from 'commander';
 import type { EnvironmentVariables } from '../../../app/cli/access/passwords.ts';
 import { parsePathArgument, parseRateArgument } from '../../../app/cli/arguments.ts';
-import type { EnsembleTargetArguments, OneEnsembleOptions } from '../../../app/cli/one-ensemble-options.ts';
+import type { EnsembleTargetArguments, RawEnsembleTargetOptions } from '../../../app/cli/one-ensemble-options.ts';
 import { addQueryCommand } from '../../../app/cli/query-command.ts';
 
 /**
@@ -21,17 +21,17 @@ export interface LocksCommand {
   readonly at: EnsembleTargetArguments;
 }
 
-interface Options extends OneEnsembleOptions {
+interface Options extends RawEnsembleTargetOptions {
   readonly rate?: number;
 }
 
 export function addLocksCommand(
   program: Command,
-  choose: (command: LocksCommand) => void,
+  onParsed: (command: LocksCommand) => void,
   argv: readonly string[],
   env: EnvironmentVariables,
 ): void {
-  addQueryCommand<Options, LocksTask>(program, (task, at) => choose({ kind: 'locks', task, at }), argv, env, {
+  addQueryCommand<Options, LocksTask>(program, (task, at) => onParsed({ kind: 'locks', task, at }), argv, env, {
     name: 'locks',
     argument: '[path]',
     description:
@@ -39,6 +39,6 @@ export function addLocksCommand(
     page: 'locks.md',
     options: [new Option('--rate <nodes>', 'with a path: nodes a second at most').argParser(parseRateArgument)],
     acceptsFiles: true,
-    readTask: (word, { rate }) => ({ path: word === '' ? null : parsePathArgument(word), rate: rate ?? null }),
+    readTask: (argument, { rate }) => ({ path: argument === '' ? null : parsePathArgument(argument), rate: rate ?? null }),
   });
 }

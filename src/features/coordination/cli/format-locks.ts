@@ -11,7 +11,7 @@ import { nodeName } from '../../../core/model/znode-path.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { formatCount, formatCoarseDuration } from '../../../app/cli/text-format.ts';
 import { describeConnectionListGap } from '../../sessions/cli/format-sessions.ts';
-import { table } from '../../../app/cli/table.ts';
+import { formatTextTable } from '../../../app/cli/table.ts';
 
 const KIND_LABELS: Readonly<Record<DetectedRecipe['kind'], string>> = {
   lock: 'lock',
@@ -48,13 +48,13 @@ const PARTICIPANT_FIELDS = [
   'sinceMs',
   'mode',
 ] as const;
-const toParticipantJson = (one: RecipeParticipantInfo): Record<string, unknown> => ({
-  ...Object.fromEntries(PARTICIPANT_FIELDS.map((name) => [name, one[name]])),
-  ...(one.instance === null ? {} : { at: one.instance.address, enabled: one.instance.enabled }),
+const toParticipantJson = (item: RecipeParticipantInfo): Record<string, unknown> => ({
+  ...Object.fromEntries(PARTICIPANT_FIELDS.map((name) => [name, item[name]])),
+  ...(item.instance === null ? {} : { at: item.instance.address, enabled: item.instance.enabled }),
 });
 
 /** Converts one lock or other recipe to the object that `--json` prints. */
-export function toLockJson(one: DetectedRecipe, findings: readonly Finding[]): Record<string, unknown> {
+export function toLockJson(item: DetectedRecipe, findings: readonly Finding[]): Record<string, unknown> {
   const {
     path,
     kind,
@@ -67,9 +67,9 @@ export function toLockJson(one: DetectedRecipe, findings: readonly Finding[]): R
     untilMs,
     usualMs,
     nextNumber = null,
-  } = one;
+  } = item;
   const [first] = holders;
-  const related = findings.filter((each) => isFindingAbout(each, one));
+  const related = findings.filter((each) => isFindingAbout(each, item));
   return {
     path,
     kind,
@@ -84,9 +84,9 @@ export function toLockJson(one: DetectedRecipe, findings: readonly Finding[]): R
     nextNumber,
     madeBy,
     findings: related.map(({ code }) => code),
-    confidence: one.confidence,
-    product: one.product,
-    ...(one.dubbo && { applications: one.dubbo.applications, applicationInstances: one.dubbo.instances }),
+    confidence: item.confidence,
+    product: item.product,
+    ...(item.dubbo && { applications: item.dubbo.applications, applicationInstances: item.dubbo.instances }),
     findingDetails: related.map(({ code, tone, confidence }) => ({ code, tone, confidence })),
   };
 }
@@ -110,18 +110,18 @@ const formatParticipantAge = ({ sinceMs }: RecipeParticipantInfo, nowMs: number)
   sinceMs === null ? '' : formatCoarseDuration(nowMs - sinceMs);
 
 export function formatLocksTable({ found, atMs }: Pick<RecipeReport, 'found' | 'atMs'>): string {
-  return table(
+  return formatTextTable(
     ['PATH', 'KIND', 'HOLDER', 'CLIENT', 'FOR', 'WAITING', 'LONGEST'],
-    found.map((one) => {
-      const { path, kind, holders, holdersTotal, waiting, waitingTotal } = one;
+    found.map((item) => {
+      const { path, kind, holders, holdersTotal, waiting, waitingTotal } = item;
       const [first] = holders;
       // The consumers of a service are listed in `waiting`, but they do not wait for anything.
       const [next] = kind === 'service' ? [] : waiting;
       const others = holdersTotal > 1 ? ` and ${formatCount(holdersTotal - 1)} more` : '';
       return [
         escapeForDisplay(path),
-        formatKind(one),
-        first === undefined ? formatApplications(one) : `${formatParticipant(first)}${others}`,
+        formatKind(item),
+        first === undefined ? formatApplications(item) : `${formatParticipant(first)}${others}`,
         first === undefined ? '' : formatClientAddress(first),
         first === undefined ? '' : formatParticipantAge(first, atMs),
         next === undefined ? '' : formatCount(waitingTotal),
@@ -136,27 +136,27 @@ export function formatLockQueueTable(recipe: DetectedRecipe, nowMs: number): str
   const { path, kind, holders, waiting, holdersTotal, waitingTotal, limit, nextNumber } = recipe;
   const row =
     (position: string) =>
-    (one: RecipeParticipantInfo): string[] => [
+    (item: RecipeParticipantInfo): string[] => [
       position,
-      formatParticipant(one),
-      one.mode ?? '',
-      formatClientAddress(one),
-      one.session === null ? '' : formatHexId(one.session),
-      formatParticipantAge(one, nowMs),
-      escapeForDisplay(one.node),
+      formatParticipant(item),
+      item.mode ?? '',
+      formatClientAddress(item),
+      item.session === null ? '' : formatHexId(item.session),
+      formatParticipantAge(item, nowMs),
+      escapeForDisplay(item.node),
     ];
   const rows = [
     ...holders.map(row(HOLDER_ROLE_LABELS[kind] ?? 'has it')),
-    ...waiting.map((one, at) => row(kind === 'service' ? 'calls' : String(at + 1))(one)),
+    ...waiting.map((item, at) => row(kind === 'service' ? 'calls' : String(at + 1))(item)),
   ];
   const omitted = holdersTotal + waitingTotal - rows.length;
-  const places =
+  const capacityText =
     limit !== null && limit > 1
       ? `, ${formatCount(limit)} places`
       : nextNumber === undefined
         ? ''
         : `, next number ${nextNumber}`;
-  return `${escapeForDisplay(path)}: ${formatKind(recipe)}${places}\n${table(['PLACE', 'WHO', 'MODE', 'CLIENT', 'SESSION', 'FOR', 'NODE'], rows)}${omitted > 0 ? `and ${formatCount(omitted)} more\n` : ''}`;
+  return `${escapeForDisplay(path)}: ${formatKind(recipe)}${capacityText}\n${formatTextTable(['PLACE', 'WHO', 'MODE', 'CLIENT', 'SESSION', 'FOR', 'NODE'], rows)}${omitted > 0 ? `and ${formatCount(omitted)} more\n` : ''}`;
 }
 
 type FindingValues = Finding['facts'];
@@ -203,10 +203,10 @@ const FINDING_FORMATTERS: Readonly<Record<string, (facts: FindingValues, finding
   };
 
 /** Describes what a report on the whole tree may have missed. */
-function describeCoverage({ coverage, places }: RecipeReport): string[] {
+function describeCoverage({ coverage, places: capacityText }: RecipeReport): string[] {
   if (coverage === null || coverage === 'tree') return [];
   const searched = [
-    ...(places.length === 0 ? [] : [places.map(escapeForDisplay).join(', ')]),
+    ...(capacityText.length === 0 ? [] : [capacityText.map(escapeForDisplay).join(', ')]),
     ...(coverage === 'ephemerals' ? ['the parents of all ephemeral znodes'] : []),
   ].join(' and ');
   return [

@@ -12,18 +12,18 @@ import {
   scanForAllRecipes,
   type RecipeSearchContext,
 } from '../service/recipe-finder.ts';
-import { createEndpointNodeReads } from '../../../app/service/scan/budgeted-reader.ts';
+import { createEndpointReadOperations } from '../../../app/service/scan/budgeted-reader.ts';
 import { loadLenses } from '../../lenses/service/lens-registry.ts';
 import { listEphemeralPaths } from '../../sessions/service/client-registry.ts';
 import { lookUpSessions } from '../../sessions/service/find-sessions.ts';
 import type { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
 import { formatCount } from '../../../app/cli/text-format.ts';
 import { toTransferEndpoint } from '../../../app/cli/session-endpoint.ts';
-import { jsonLine } from '../../../app/cli/json.ts';
+import { toJsonOutputLine } from '../../../app/cli/json.ts';
 import { toLockJson, formatLocksNotes, formatLocksTable, formatLockQueueTable } from './format-locks.ts';
 import { describeSessionFailure } from '../../../app/cli/ensemble-connection.ts';
-import { EXIT_UNKNOWN, runQuery, type QueryDeps } from '../../../app/cli/run-query.ts';
-import { openEnsembleOrFiles, type EnsembleOrFiles } from '../../data-dir/cli/ensemble-or-files.ts';
+import { EXIT_QUERY_FAILED, runQueryCommand, type QueryCommandDeps } from '../../../app/cli/run-query.ts';
+import { openEnsembleOrDataDir, type EnsembleOrDataDir } from '../../data-dir/cli/ensemble-or-files.ts';
 import type { LocksCommand } from './command.ts';
 
 /** The exit code if the search did not cover every znode, or if some znodes were not readable. */
@@ -47,24 +47,24 @@ interface ListLocksOptions {
 }
 
 /** Runs `zooscope locks` and returns the exit code. */
-export function runLocks(options: QueryDeps & { readonly command: LocksCommand }): Promise<number> {
+export function runLocksCommand(options: QueryCommandDeps & { readonly command: LocksCommand }): Promise<number> {
   const { command, dataDirectory, stdout, stderr, signal } = options;
   const { task, at } = command;
-  return runQuery(options, {
+  return runQueryCommand(options, {
     path: task.path,
     readsNodes: true,
-    open: () => openEnsembleOrFiles(at, options),
-    async answer(ensemble, say) {
-      if (ensemble.stands)
+    open: () => openEnsembleOrDataDir(at, options),
+    async answer(ensemble, printMessage) {
+      if (ensemble.isSessionEstablished)
         return listLocks(ensemble, { ...task, json: at.json, dataDirectory, stdout, stderr, signal });
-      say(describeSessionFailure(ensemble));
-      return EXIT_UNKNOWN;
+      printMessage(describeSessionFailure(ensemble));
+      return EXIT_QUERY_FAILED;
     },
   });
 }
 
 /** Finds and prints the locks, and returns the exit code. Throws the same errors as an export. */
-async function listLocks(ensemble: EnsembleOrFiles, options: ListLocksOptions): Promise<number> {
+async function listLocks(ensemble: EnsembleOrDataDir, options: ListLocksOptions): Promise<number> {
   const { path, json, stdout, stderr, signal } = options;
   const endpoint = toTransferEndpoint(ensemble, signal);
   const { lenses } = await loadLenses(createCustomLensFolder(options.dataDirectory));
@@ -74,24 +74,24 @@ async function listLocks(ensemble: EnsembleOrFiles, options: ListLocksOptions): 
           signal,
           lenses,
           nowMs: nodeClock.wallMs(),
-          findPlaces: (sessions, own) => lookUpSessions(ensemble.asking, sessions, own),
+          findSessionLocations: (sessions, own) => lookUpSessions(ensemble.serverQueries, sessions, own),
         }
       : {
           signal,
           lenses,
           nowMs: ensemble.past.atMs,
-          findPlaces: () => Promise.resolve({ at: new Map(), setting: null }),
+          findSessionLocations: () => Promise.resolve({ at: new Map(), setting: null }),
         };
   const listEphemerals = (): Promise<string[] | null> =>
-    listEphemeralPaths(ensemble.asking, ensemble.client.chroot, signal);
+    listEphemeralPaths(ensemble.serverQueries, ensemble.client.chroot, signal);
   const singleReport =
-    path === null ? null : await readRecipeAtPath(createEndpointNodeReads(endpoint), path, false, context);
+    path === null ? null : await readRecipeAtPath(createEndpointReadOperations(endpoint), path, false, context);
   const report =
     singleReport ??
     (path === null
-      ? await findRecipesWithinBudget(createEndpointNodeReads(endpoint), null, context, { listEphemerals })
+      ? await findRecipesWithinBudget(createEndpointReadOperations(endpoint), null, context, { listEphemerals })
       : await searchSubtree(endpoint, path, options, context));
-  if (json) for (const found of report.found) stdout(jsonLine(toLockJson(found, report.findings)));
+  if (json) for (const found of report.found) stdout(toJsonOutputLine(toLockJson(found, report.findings)));
   else if (singleReport?.found[0] !== undefined) stdout(formatLockQueueTable(singleReport.found[0], report.atMs));
   else if (report.found.length > 0) stdout(formatLocksTable(report));
   stderr(formatLocksNotes(report));

@@ -1,7 +1,7 @@
 /** Registers `zooscope locks`. */
 
 import { HELP_GROUPS, type CliRegistration } from '../../../app/cli/registration.ts';
-import { createClientDeps, endSignal } from '../../../app/cli/run-context.ts';
+import { createClientCommandDeps, createTerminationSignal } from '../../../app/cli/run-context.ts';
 import { addLocksCommand, type LocksCommand } from './command.ts';
 
 export const coordinationCli: CliRegistration<LocksCommand> = {
@@ -11,7 +11,7 @@ export const coordinationCli: CliRegistration<LocksCommand> = {
   order: 310,
   define: addLocksCommand,
   async run(command, context) {
-    const { runLocks } = await import('./locks.ts');
-    return runLocks({ ...createClientDeps(context), command, signal: endSignal() });
+    const { runLocksCommand } = await import('./locks.ts');
+    return runLocksCommand({ ...createClientCommandDeps(context), command, signal: createTerminationSignal() });
   },
 };

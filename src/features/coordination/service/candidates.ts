@@ -9,7 +9,7 @@ import { isServiceParentPath } from './well-known-paths.ts';
 const NESTED_PARENT = /\/(?:leases|locks|entries|taken|providers|consumers)$/;
 
 /** Returns the paths of the recipes that this znode may belong to, outermost first. */
-export function findRecipeCandidates(path: string, isEphemeral: boolean): string[] {
+export function listCandidateRecipePaths(path: string, isEphemeral: boolean): string[] {
   const parent = parentPath(path);
   if (parent === null || !(isEphemeral || hasRecipeName(path, parent))) return [];
   if (LEADER_NODE_PATTERNS.some((each) => each.path.test(path))) return [path];

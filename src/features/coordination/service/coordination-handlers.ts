@@ -17,7 +17,7 @@ import { createServerQueryContext } from '../../../app/service/server-queries/se
 import { listEphemeralPaths } from '../../sessions/service/client-registry.ts';
 import { lookUpSessions } from '../../sessions/service/find-sessions.ts';
 import type { NodeSourceRegistry } from '../../../app/service/sources/source-registry.ts';
-import { createJobEndpointSource, type JobSessionDeps } from '../../../app/service/jobs/job-sessions.ts';
+import { createJobSessionProvider, type JobSessionDeps } from '../../../app/service/jobs/job-sessions.ts';
 import {
   findAllRecipesInMemory,
   findRecipesWithinBudget,
@@ -25,7 +25,7 @@ import {
   scanForAllRecipes,
   type RecipeSearchContext,
 } from './recipe-finder.ts';
-import { createSourceNodeReads, type NodeReadOperations } from '../../../app/service/scan/budgeted-reader.ts';
+import { createNodeSourceReadOperations, type NodeReadOperations } from '../../../app/service/scan/budgeted-reader.ts';
 
 const PROGRESS_INTERVAL_MS = 250;
 
@@ -55,7 +55,7 @@ export function createCoordinationHandlers(deps: CoordinationDeps): HandlersOf<C
       lenses: (await loadLenses(lensFolder)).lenses,
       nowMs: sources.files.find(connectionId)?.pointInTime?.atMs ?? clock.wallMs(),
       // An opened file has no servers, so the sessions' addresses cannot be looked up.
-      findPlaces: (sessions, lookupSignal) =>
+      findSessionLocations: (sessions, lookupSignal) =>
         connection === undefined
           ? Promise.resolve({ at: new Map(), setting: null })
           : lookUpSessions(createServerQueryContext(connection, askServer, clock, askAdmin), sessions, lookupSignal),
@@ -63,7 +63,7 @@ export function createCoordinationHandlers(deps: CoordinationDeps): HandlersOf<C
   };
   const openNodes = (connectionId: string, signal: CancelSignal): NodeReadOperations => {
     const connection = connections.find(connectionId);
-    const nodes = createSourceNodeReads(sources.get(connectionId), signal);
+    const nodes = createNodeSourceReadOperations(sources.get(connectionId), signal);
     return connection === undefined ? nodes : { ...nodes, getTraits: () => connection.client.capabilities };
   };
   return {
@@ -105,7 +105,7 @@ async function search(
     ports: { clock },
     emit,
   } = deps;
-  const endpoint = new TransferEndpoint(await createJobEndpointSource(deps, connection), clock, searchContext.signal);
+  const endpoint = new TransferEndpoint(await createJobSessionProvider(deps, connection), clock, searchContext.signal);
   const progress = { searchId, nodes: 0, found: 0 };
   const throttle = createThrottle(clock, PROGRESS_INTERVAL_MS, () => emit('coordination.progress', { ...progress }));
   const onProgress = (nodes: number, found: number): void => {

@@ -9,7 +9,7 @@ import type { ProductOwnershipResolver } from '../../lenses/core/ownership.ts';
 import type { RecipeMatch } from './inspect-recipe.ts';
 
 /** Marks the recipes that a product owns, and corrects or removes those that were only guessed. */
-export async function applyLensOwnership(
+export async function assignRecipesToProducts(
   found: readonly RecipeMatch[],
   ownership: ProductOwnershipResolver,
 ): Promise<RecipeMatch[]> {

@@ -7,7 +7,7 @@ import type { DetectedRecipe, RecipeParticipantInfo } from '../contract.ts';
 import type { Finding } from '../../../app/contract/finding.ts';
 import { allowsDestructiveAdvice } from '../../../core/model/confidence.ts';
 import { nodeName, parentPath } from '../../../core/model/znode-path.ts';
-import { findDeadlocks, type LockSessions, type DeadlockEdge } from '../../../core/recipes/deadlock.ts';
+import { findDeadlocks, type LockHoldersAndWaiters, type DeadlockEdge } from '../../../core/recipes/deadlock.ts';
 import { pathSuggestsLock } from '../../../core/recipes/recognize-lock.ts';
 import type { RecipeMatch } from './inspect-recipe.ts';
 import { collectServiceFindings } from './service-findings.ts';
@@ -65,11 +65,11 @@ export function collectRecipeFindings({ found, empty, nowMs }: RecipeFindingsInp
   const generic = found.filter(({ coordination }) => coordination.product === null);
   const all = [
     ...found.flatMap(({ coordination }) => findDisconnectedHolders(coordination)),
-    ...generic.flatMap((one) => [
-      ...findPersistentParticipants(one),
-      ...findRivalHolders(one),
-      ...findTwoLeaders(one),
-      ...findLongHolds(one.coordination, nowMs),
+    ...generic.flatMap((match) => [
+      ...findPersistentParticipants(match),
+      ...findRivalHolders(match),
+      ...findTwoLeaders(match),
+      ...findLongHolds(match.coordination, nowMs),
     ]),
     ...reportDeadlocks(
       generic.map(({ coordination }) => coordination),
@@ -136,14 +136,14 @@ function findPersistentParticipants({ recipe, coordination }: RecipeMatch): Find
  * clients believe that they hold the lock.
  */
 function findRivalHolders({ recipe, coordination: { path, holders } }: RecipeMatch): Finding[] {
-  const [one, other] = holders;
-  if (!recipe.rivals || one === undefined || other === undefined) return [];
+  const [match, other] = holders;
+  if (!recipe.rivals || match === undefined || other === undefined) return [];
   return [
     createFinding(
       'twoHolders',
       'wrong',
       path,
-      { path, who: formatParticipantName(one), other: formatParticipantName(other), madeBy: recipe.madeBy ?? '' },
+      { path, who: formatParticipantName(match), other: formatParticipantName(other), madeBy: recipe.madeBy ?? '' },
       { paths: holders.map(({ node }) => node) },
     ),
   ];
@@ -193,7 +193,7 @@ function reportDeadlocks(all: readonly DetectedRecipe[], nowMs: number): Finding
     ({ kind, holders }) =>
       kind === 'lock' || kind === 'readWriteLock' || (kind === 'semaphore' && holders.length === 1),
   );
-  const held = locks.map(({ path, holders, waiting }): LockSessions => ({
+  const held = locks.map(({ path, holders, waiting }): LockHoldersAndWaiters => ({
     path,
     holders: sessions(holders),
     waiting: sessions(waiting),

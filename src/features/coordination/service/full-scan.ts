@@ -11,7 +11,7 @@ import type { JobController } from '../../../core/transfer/control.ts';
 import type { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
 import { isSkippedEntry, type NodeStreamEntry } from '../../../core/transfer/source.ts';
 import { LiveSubtreeWalker } from '../../../core/transfer/walk/live-walk.ts';
-import { findRecipeCandidates } from './candidates.ts';
+import { listCandidateRecipePaths } from './candidates.ts';
 import type { RecipeScanResult } from './find-below.ts';
 import { inspectRecipeNode, type RecipeMatch, type RecipeInspectOptions } from './inspect-recipe.ts';
 import type { BudgetedNodeReader } from '../../../app/service/scan/budgeted-reader.ts';
@@ -25,7 +25,7 @@ const MAX_CONCURRENCY = 16;
 export interface RecipeScanDeps {
   readonly endpoint: TransferEndpoint;
   readonly reader: BudgetedNodeReader;
-  readonly wish: RecipeInspectOptions;
+  readonly inspectOptions: RecipeInspectOptions;
   readonly control: JobController;
   readonly onProgress: (nodes: number, found: number) => void;
 }
@@ -37,7 +37,7 @@ export interface RecipeScanDeps {
  */
 export async function scanSubtreeForRecipes(
   root: string,
-  { endpoint, reader, wish: options, control, onProgress }: RecipeScanDeps,
+  { endpoint, reader, inspectOptions: options, control, onProgress }: RecipeScanDeps,
   signal: CancelSignal,
 ): Promise<RecipeScanResult> {
   await endpoint.prepare();
@@ -95,7 +95,7 @@ class CandidateTracker {
   takeNewCandidates(path: string, entry: NodeStreamEntry): string[] {
     this.#open = this.#open.filter(({ scope }) => isInSubtree(path, scope));
     const isEphemeral = !isSkippedEntry(entry) && entry.stat !== null && entry.stat.ephemeralOwner !== 0n;
-    const candidates = findRecipeCandidates(path, isEphemeral);
+    const candidates = listCandidateRecipePaths(path, isEphemeral);
     const [scope = path] = candidates;
     const fresh = candidates.filter((folder) => !this.#open.some((each) => each.folder === folder));
     this.#open.push(...fresh.map((folder) => ({ folder, scope })));

@@ -41,7 +41,7 @@ export interface RecipeMatch {
   readonly coordination: DetectedRecipe;
   readonly recipe: RecognizedRecipe;
   /** The paths of other znodes that are part of this recipe, and so are not reported as separate locks. */
-  readonly covers: readonly string[];
+  readonly coveredPaths: readonly string[];
   /** For a Dubbo interface, the details that the Dubbo lens has read. */
   readonly dubbo?: DubboService;
 }
@@ -89,8 +89,8 @@ export async function inspectRecipeNode(
     names: listOtherChildren(recipe, folder),
     found: {
       recipe,
-      covers: Object.keys(folder.beside ?? {}).map((suffix) => appendToPath(path, suffix)),
-      coordination: toDetectedRecipe({ path, stat, made: reader.countCreatedChildren(stat) }, recipe, read, options),
+      coveredPaths: Object.keys(folder.beside ?? {}).map((suffix) => appendToPath(path, suffix)),
+      coordination: toDetectedRecipe({ path, stat, createdCount: reader.countCreatedChildren(stat) }, recipe, read, options),
     },
   };
 }
@@ -202,11 +202,11 @@ interface Parent {
   readonly path: string;
   readonly stat: Stat;
   /** The number of children ever created, if it is known. */
-  readonly made: number | null;
+  readonly createdCount: number | null;
 }
 
 function toDetectedRecipe(
-  { path, stat, made: createdCount }: Parent,
+  { path, stat, createdCount: createdCount }: Parent,
   recipe: RecognizedRecipe,
   read: NodeValues,
   options: RecipeInspectOptions,

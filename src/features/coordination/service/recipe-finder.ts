@@ -9,12 +9,12 @@ import { parseRecipeNodeName } from '../../../core/recipes/node-names.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import { JobController } from '../../../core/transfer/control.ts';
 import type { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
-import { findRecipeCandidates } from './candidates.ts';
+import { listCandidateRecipePaths } from './candidates.ts';
 import { findRecipesBelow, type RecipeScanResult } from './find-below.ts';
 import { inspectRecipeNode, type RecipeInspectOptions } from './inspect-recipe.ts';
 import {
   BudgetedNodeReader,
-  createEndpointNodeReads,
+  createEndpointReadOperations,
   type NodeReadOperations,
 } from '../../../app/service/scan/budgeted-reader.ts';
 import { findWellKnownRecipePaths } from './well-known-paths.ts';
@@ -37,7 +37,7 @@ const MAX_LISTED_HOLDERS = 50;
 const MAX_LISTED_WAITERS = 20;
 
 export interface RecipeSearchContext {
-  readonly findPlaces: SessionLocator;
+  readonly findSessionLocations: SessionLocator;
   /** The lenses that identify the znodes of known products. The default is the built-in lenses. */
   readonly lenses?: readonly Lens[];
   /** The current wall-clock time, in milliseconds since the epoch. */
@@ -106,7 +106,7 @@ async function findElsewhere(
   // Inspect the znodes that are named like locks first. A service registry may have thousands of parent znodes, which
   // could use up the request budget.
   const toCandidates = (paths: readonly string[]): string[] =>
-    paths.flatMap((path) => findRecipeCandidates(path, true));
+    paths.flatMap((path) => listCandidateRecipePaths(path, true));
   const listed = [...toCandidates(ephemerals?.filter(isLockName) ?? []), ...toCandidates(ephemerals ?? [])];
   // A Curator semaphore has a `leases` child, so the parent of a path such as /app/leases may be a semaphore.
   const semaphores = roots.filter((root) => root.endsWith('/leases')).map((root) => parentPath(root) ?? '/');
@@ -190,10 +190,10 @@ export async function scanForAllRecipes(
   const control = new JobController(endpoint.clock, nodesPerSecondMax, () => undefined);
   const stop = onCancel(context.signal, () => control.cancel());
   try {
-    const reader = new BudgetedNodeReader(createEndpointNodeReads(endpoint), Infinity);
+    const reader = new BudgetedNodeReader(createEndpointReadOperations(endpoint), Infinity);
     const found = await scanSubtreeForRecipes(
       path,
-      { endpoint, reader, wish: createInspectOptions(context.nowMs), control, onProgress },
+      { endpoint, reader, inspectOptions: createInspectOptions(context.nowMs), control, onProgress },
       context.signal,
     );
     return { ...(await buildRecipeReport(found, { ...context, reader, places: [path] })), requests: endpoint.requests };

@@ -1,12 +1,12 @@
 import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
 import { coordinationCommands, coordinationEvents } from '../contract.ts';
-import { LENS_FOLDER } from '../../lenses/service/lens-registry.ts';
+import { CUSTOM_LENS_FOLDER_KEY } from '../../lenses/service/lens-registry.ts';
 import { createCoordinationHandlers } from './coordination-handlers.ts';
 
 export function createCoordinationFeature(): BackendFeature {
   return defineFeature({
     commands: coordinationCommands,
     events: coordinationEvents,
-    activate: (app) => createCoordinationHandlers({ ...app, lensFolder: app.registry.get(LENS_FOLDER) }),
+    activate: (app) => createCoordinationHandlers({ ...app, lensFolder: app.registry.get(CUSTOM_LENS_FOLDER_KEY) }),
   });
 }

@@ -6,10 +6,10 @@ import { BUILT_IN_LENSES } from '../../lenses/core/built-in.ts';
 import type { Lens } from '../../lenses/core/kit/lens.ts';
 import { ProductOwnershipResolver } from '../../lenses/core/ownership.ts';
 import { parentPath } from '../../../core/model/znode-path.ts';
-import { RECIPE_DEFAULTS } from '../../../core/recipes/types.ts';
+import { RECOGNIZED_RECIPE_DEFAULTS } from '../../../core/recipes/types.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import type { SessionLocation, SessionLookupResult } from '../../sessions/service/find-sessions.ts';
-import { applyLensOwnership } from './defer-to-lenses.ts';
+import { assignRecipesToProducts } from './defer-to-lenses.ts';
 import { isDubboInterface, resolveDubboServices } from './dubbo-services.ts';
 import type { RecipeScanResult } from './find-below.ts';
 import { collectRecipeFindings } from './findings.ts';
@@ -38,7 +38,7 @@ export interface RecipeReportDeps {
   readonly reader: BudgetedNodeReader;
   readonly places: readonly string[];
   readonly coverage?: RecipeReport['coverage'];
-  readonly findPlaces: SessionLocator;
+  readonly findSessionLocations: SessionLocator;
   /** The lenses that identify the znodes of known products. The default is the built-in lenses. */
   readonly lenses?: readonly Lens[];
   /** The current wall-clock time, in milliseconds since the epoch. */
@@ -48,26 +48,26 @@ export interface RecipeReportDeps {
 
 export async function buildRecipeReport(
   { found: all, empty, more }: RecipeScanResult,
-  parts: RecipeReportDeps,
+  deps: RecipeReportDeps,
 ): Promise<RecipeReport> {
-  const { reader, places, coverage = null, lenses = BUILT_IN_LENSES, nowMs } = parts;
-  const covered = new Set(all.flatMap(({ covers }) => covers));
+  const { reader, places, coverage = null, lenses = BUILT_IN_LENSES, nowMs } = deps;
+  const covered = new Set(all.flatMap(({ coveredPaths }) => coveredPaths));
   const outermost = all.filter(({ coordination }) => !covered.has(coordination.path));
   const unspent = reader.remaining;
   const lensRequests = unspent === Infinity ? MAX_LENS_REQUESTS_UNBOUNDED : MAX_LENS_REQUESTS;
-  const lensReader = openLensReader(reader, parts, lensRequests);
+  const lensReader = openLensReader(reader, deps, lensRequests);
   // Do not report empty services for an export without ephemeral znodes, because every service would appear empty.
   const services = lensReader.source.hasEphemerals ? findEmptyServices(outermost, empty) : [];
   const idle = new Set(services.map(({ coordination }) => coordination.path));
-  const owned = await applyLensOwnership([...outermost, ...services], new ProductOwnershipResolver(lensReader, lenses));
+  const owned = await assignRecipesToProducts([...outermost, ...services], new ProductOwnershipResolver(lensReader, lenses));
   // Dubbo interfaces get the requests that the search and the lenses have left over.
   const dubboRequests =
     Math.min(unspent, owned.filter(isDubboInterface).length * REQUESTS_PER_DUBBO_INTERFACE) +
     (lensRequests - lensReader.requests);
-  const recipes = await resolveDubboServices(owned, openLensReader(reader, parts, dubboRequests));
-  const { at, setting, gap = null } = await locateSessions(recipes, parts);
+  const recipes = await resolveDubboServices(owned, openLensReader(reader, deps, dubboRequests));
+  const { at: locations, setting, gap = null } = await locateSessions(recipes, deps);
   const found = recipes
-    .map((match): RecipeMatch => ({ ...match, coordination: withSessionLocations(match.coordination, at) }))
+    .map((match): RecipeMatch => ({ ...match, coordination: withSessionLocations(match.coordination, locations) }))
     .sort((a, b) => (a.coordination.path < b.coordination.path ? -1 : 1));
   return {
     found: found.map(({ coordination }) => coordination),
@@ -94,7 +94,7 @@ export async function buildRecipeReport(
  */
 async function locateSessions(
   found: readonly RecipeMatch[],
-  { reader, findPlaces, signal }: RecipeReportDeps,
+  { reader, findSessionLocations, signal }: RecipeReportDeps,
 ): Promise<SessionLookupResult> {
   // Put holders first, because the request budget may not allow every znode to be read again.
   const participants = [
@@ -104,20 +104,20 @@ async function locateSessions(
   const znodes = new Map(
     participants.flatMap(({ session, node }) => (session === null ? [] : [[session, node] as const])),
   );
-  const located = await findPlaces([...znodes.keys()], signal);
-  const at = new Map(located.at);
+  const located = await findSessionLocations([...znodes.keys()], signal);
+  const locations = new Map(located.at);
   const recheck = reader.fork(reader.remaining === Infinity ? Infinity : MAX_RECHECK_REQUESTS);
   await mapWithConcurrency([...znodes], MAX_CONCURRENCY, signal, async ([session, path]) => {
-    const location = at.get(session);
+    const location = locations.get(session);
     if (location?.connected !== false) return;
-    if ((await recheck.list(path))?.stat.ephemeralOwner !== session) at.set(session, { ...location, connected: null });
+    if ((await recheck.list(path))?.stat.ephemeralOwner !== session) locations.set(session, { ...location, connected: null });
   });
-  return { ...located, at };
+  return { ...located, at: locations };
 }
 
-function withSessionLocations(coordination: DetectedRecipe, at: ReadonlyMap<bigint, SessionLocation>): DetectedRecipe {
+function withSessionLocations(coordination: DetectedRecipe, locations: ReadonlyMap<bigint, SessionLocation>): DetectedRecipe {
   const withLocation = (participant: RecipeParticipantInfo): RecipeParticipantInfo => {
-    const found = participant.session === null ? undefined : at.get(participant.session);
+    const found = participant.session === null ? undefined : locations.get(participant.session);
     if (found === undefined) return participant;
     const { address, server, connected, expiresAtMs } = found;
     return { ...participant, address, server, connected, expiresAtMs };
@@ -147,8 +147,8 @@ function findEmptyServices(found: readonly RecipeMatch[], empty: readonly string
     };
     return [
       {
-        covers: [],
-        recipe: { ...RECIPE_DEFAULTS, kind: 'service', madeBy },
+        coveredPaths: [],
+        recipe: { ...RECOGNIZED_RECIPE_DEFAULTS, kind: 'service', madeBy },
         coordination: { ...none, path, kind: 'service', confidence: 'inferred', product: null, madeBy },
       },
     ];

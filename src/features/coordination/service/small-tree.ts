@@ -3,7 +3,7 @@
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { joinPath } from '../../../core/model/znode-path.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
-import { findRecipeCandidates } from './candidates.ts';
+import { listCandidateRecipePaths } from './candidates.ts';
 import type { BudgetedNodeReader } from '../../../app/service/scan/budgeted-reader.ts';
 
 const MAX_CONCURRENCY = 16;
@@ -33,7 +33,7 @@ export async function scanSmallTreeForRecipes(
   const visit = async (path: string): Promise<void> => {
     const listed = await reader.list(path, false, reader.remaining);
     if (listed === null) return;
-    for (const each of findRecipeCandidates(path, listed.stat.ephemeralOwner !== 0n)) candidates.add(each);
+    for (const each of listCandidateRecipePaths(path, listed.stat.ephemeralOwner !== 0n)) candidates.add(each);
     if (listed.names === null) isTooLarge = true;
     else pending.push(...listed.names.map((name) => joinPath(path, name)).filter((child) => !skipped.has(child)));
   };

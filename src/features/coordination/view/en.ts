@@ -245,7 +245,7 @@ export const coordinationFindingMessages = {
   repair: { delete: 'Delete…', open: 'Show' },
 };
 
-export const coordination = {
+export const coordinationMessages = {
   locks: lockMessages,
   services: serviceRegistryMessages,
   finding: coordinationFindingMessages,

@@ -6,4 +6,4 @@ import { defineLazySlot } from '../../../app/view/base/lazy-slot.ts';
  * A slot in which other features add buttons to the toolbar of the Locks and Services views. `recipe` identifies the
  * view.
  */
-export const recipeToolsSlot = defineLazySlot<{ connectionId: string; recipe: 'lock' | 'service' }>();
+export const locksAndServicesToolbarSlot = defineLazySlot<{ connectionId: string; recipe: 'lock' | 'service' }>();

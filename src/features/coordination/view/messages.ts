@@ -1,8 +1,8 @@
 /** Registers the messages of this feature as `coordination.*`. */
 
 import { registerMessages } from '../../../app/view/i18n/messages.ts';
-import { coordination as en } from './en.ts';
-import { coordination as zhCn } from './zh-cn.ts';
+import { coordinationMessages as en } from './en.ts';
+import { coordinationMessages as zhCn } from './zh-cn.ts';
 
 declare module '../../../app/view/i18n/messages.ts' {
   interface FeatureMessages {

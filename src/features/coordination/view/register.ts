@@ -3,8 +3,8 @@
 import { Lock, Server } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
 import { registerView } from '../../../app/view/base/views.ts';
-import { sourceMovedListeners } from '../../../app/view/stores/source-events.ts';
-import { recipeToolsSlot } from './extensions.ts';
+import { pointInTimeChangedListeners } from '../../../app/view/stores/source-events.ts';
+import { locksAndServicesToolbarSlot } from './extensions.ts';
 import { useCoordinationStore } from './store.ts';
 import './messages.ts';
 
@@ -15,7 +15,7 @@ declare module '../../../app/view/base/views.ts' {
   }
 }
 
-sourceMovedListeners.add((connectionId) => {
+pointInTimeChangedListeners.add((connectionId) => {
   const coordination = useCoordinationStore();
   if (coordination.of(connectionId).report !== null) coordination.clearSearch(connectionId);
 });
@@ -26,7 +26,7 @@ registerView('locks', {
   order: 60,
   icon: Lock,
   place: 'tab',
-  component: defineAsyncComponent(() => recipeToolsSlot.loadWith(import('./locks/LocksView.vue'))),
+  component: defineAsyncComponent(() => locksAndServicesToolbarSlot.loadWith(import('./locks/LocksView.vue'))),
 });
 
 registerView('services', {
@@ -35,5 +35,5 @@ registerView('services', {
   order: 70,
   icon: Server,
   place: 'tab',
-  component: defineAsyncComponent(() => recipeToolsSlot.loadWith(import('./services/ServicesView.vue'))),
+  component: defineAsyncComponent(() => locksAndServicesToolbarSlot.loadWith(import('./services/ServicesView.vue'))),
 });

@@ -12,7 +12,7 @@ import { isInSubtree } from '../../../core/model/znode-path.ts';
 import { randomId } from '../../../app/view/base/random-id.ts';
 import { isWindowVisible } from '../../../app/view/base/window-visibility.ts';
 import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
-import { useConnectionState } from '../../../app/view/stores/connection-state.ts';
+import { usePerConnectionState } from '../../../app/view/stores/connection-state.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 
 export type { DetectedRecipe, RecipeReport, RecipeParticipantInfo } from '../contract.ts';
@@ -41,7 +41,7 @@ const LOCAL_POLL_DELAY_PER_REQUEST_MS = 20;
 
 export const useCoordinationStore = defineStore('coordination', () => {
   const connections = useConnectionsStore();
-  const { of, put: update } = useConnectionState(EMPTY_STATE, (connectionId) => {
+  const { of, put: update } = usePerConnectionState(EMPTY_STATE, (connectionId) => {
     stopSearch(connectionId);
     poller.end(connectionId);
   });

@@ -2,7 +2,7 @@
 
 import type { TranslationOf } from '../../../app/view/i18n/message-types.ts';
 import type {
-  coordination as en,
+  coordinationMessages as en,
   coordinationFindingMessages as enFinding,
   lockMessages as enLocks,
   serviceRegistryMessages as enServices,
@@ -228,7 +228,7 @@ const coordinationFindingMessages: TranslationOf<typeof enFinding> = {
   repair: { delete: '删除…', open: '显示' },
 };
 
-export const coordination: TranslationOf<typeof en> = {
+export const coordinationMessages: TranslationOf<typeof en> = {
   locks: lockMessages,
   services: serviceRegistryMessages,
   finding: coordinationFindingMessages,

@@ -14,7 +14,7 @@ import type { ServerQueryContext } from '../../../app/service/server-queries/ser
 import type { ReplayedTree } from '../core/replayed-tree.ts';
 import type { OpenDataDirDeps } from './open-data-dir.ts';
 
-export interface EnsembleOrFiles extends CliEnsembleConnection {
+export interface EnsembleOrDataDir extends CliEnsembleConnection {
   /**
    * The replayed tree, if the command reads a server's data files instead of a live ensemble. In that case there are no
    * servers, and writes fail with NotReadOnly.
@@ -23,26 +23,26 @@ export interface EnsembleOrFiles extends CliEnsembleConnection {
 }
 
 /** Like `openEnsemble`, but also opens a data directory. */
-export const openEnsembleOrFiles = (at: EnsembleTargetArguments, deps: OpenEnsembleDeps): Promise<EnsembleOrFiles> =>
-  isDataDirSource(at.connect) ? openFiles(at, deps) : openEnsemble(at, deps);
+export const openEnsembleOrDataDir = (at: EnsembleTargetArguments, deps: OpenEnsembleDeps): Promise<EnsembleOrDataDir> =>
+  isDataDirSource(at.connect) ? openDataDirAsEnsemble(at, deps) : openEnsemble(at, deps);
 
 /** Like `connectEnsemble`, but also opens a data directory. */
-export const connectEnsembleOrFiles = (
+export const connectEnsembleOrDataDir = (
   at: EnsembleTargetArguments,
   deps: OpenEnsembleDeps,
-): Promise<EnsembleOrFiles> => (isDataDirSource(at.connect) ? openFiles(at, deps) : connectEnsemble(at, deps));
+): Promise<EnsembleOrDataDir> => (isDataDirSource(at.connect) ? openDataDirAsEnsemble(at, deps) : connectEnsemble(at, deps));
 
-async function openFiles(
+async function openDataDirAsEnsemble(
   { connect, moment }: EnsembleTargetArguments,
   deps: OpenDataDirDeps,
-): Promise<EnsembleOrFiles> {
+): Promise<EnsembleOrDataDir> {
   const { readTreeFromDataDir, toReplayedSubtreeRef } = await import('./open-data-dir.ts');
   const past = await readTreeFromDataDir(connect, moment, deps);
   const { source } = toReplayedSubtreeRef(connect, past, '/');
   const client = await source.open();
   await client.ready();
   const ask = (): Promise<string> => Promise.reject(new UsageError('NoServers', 'files have no servers to ask'));
-  const asking: ServerQueryContext = {
+  const serverQueries: ServerQueryContext = {
     clock: nodeClock,
     servers: [],
     ask,
@@ -54,8 +54,8 @@ async function openFiles(
     connect,
     client,
     past,
-    asking,
-    stands: true,
+    serverQueries,
+    isSessionEstablished: true,
     requestBytesMax: source.requestBytesMax,
     openSession: () => source.open(),
     describeFailure: () => null,

@@ -12,8 +12,8 @@ import { SUSPECT_LOG_TEXTS, type SuspectTxnLog } from '../core/suspect-logs.ts';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { formatByteSize, formatCount, formatNodeCount } from '../../../app/cli/text-format.ts';
-import { table } from '../../../app/cli/table.ts';
-import { formatZxidWithTime, formatLogSpans } from './format-log.ts';
+import { formatTextTable } from '../../../app/cli/table.ts';
+import { formatZxidWithTime, formatContiguousTxnRanges } from './format-log.ts';
 
 const MAX_SKIPPED_FILES_SHOWN = 20;
 
@@ -80,7 +80,7 @@ export function formatDataDirInspection(inspection: DataDirInspection, spans: re
     formatVerdict(inspection),
     ...problems.map(formatProblem),
     formatSkippedFiles(skipped),
-    `\n${table(['FILE', 'SIZE', 'CONTENT', 'LAST ZXID', 'CHECKSUMS'], rows)}\n${formatLogSpans(spans)}`,
+    `\n${formatTextTable(['FILE', 'SIZE', 'CONTENT', 'LAST ZXID', 'CHECKSUMS'], rows)}\n${formatContiguousTxnRanges(spans)}`,
     whole === null
       ? 'The files give no recoverable state.\n'
       : `The last recoverable state is ${formatZxidWithTime(whole)}, with ${formatNodeCount(whole.nodes)}.\n`,

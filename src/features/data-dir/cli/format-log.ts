@@ -6,7 +6,7 @@ import { formatHexId } from '../../../core/model/zxid.ts';
 import { formatLocalIsoTime } from '../../../platform/runtime/local-time.ts';
 import { quoteFileArgument, quoteZnodePath } from '../../../app/cli/shell-quoting.ts';
 import { formatCount, formatElapsedTime } from '../../../app/cli/text-format.ts';
-import { table } from '../../../app/cli/table.ts';
+import { formatTextTable } from '../../../app/cli/table.ts';
 
 /** Formats a zxid, followed by its time if the time is known. */
 export const formatZxidWithTime = ({ zxid, atMs }: { readonly zxid: bigint; readonly atMs: number }): string =>
@@ -19,7 +19,7 @@ export const formatClientIdentity = ({ who, address }: ClientIdentity): string =
   escapeForDisplay([who, address].filter((each) => each !== null).join(', '));
 
 /** Formats one line for each range of transactions that has no gaps. */
-export const formatLogSpans = (spans: readonly ContiguousTxnRange[]): string =>
+export const formatContiguousTxnRanges = (spans: readonly ContiguousTxnRange[]): string =>
   spans
     .map(
       ({ firstZxid, firstMs, lastZxid, lastMs, count }) =>
@@ -31,19 +31,19 @@ export const formatLogSpans = (spans: readonly ContiguousTxnRange[]): string =>
  * Formats a table of deletions. The BEFORE column shows the last zxid at which all the deleted znodes still existed.
  */
 export const formatDeletionsTable = (
-  runs: readonly (DeletionBurst & ClientIdentity & { readonly suspectLog?: string })[],
+  bursts: readonly (DeletionBurst & ClientIdentity & { readonly suspectLog?: string })[],
 ): string =>
-  table(
+  formatTextTable(
     ['NODES', 'AT OR BELOW', 'WHEN', 'TOOK', 'SESSION', 'CLIENT', 'BEFORE', 'NOTE'],
-    runs.map((run) => [
-      formatCount(run.nodes),
-      escapeForDisplay(run.path),
-      formatLocalIsoTime(run.firstMs),
-      formatElapsedTime(run.lastMs - run.firstMs),
-      formatHexId(run.session),
-      formatClientIdentity(run),
-      formatHexId(run.firstZxid - 1n),
-      run.suspectLog === undefined ? '' : `${escapeForDisplay(run.suspectLog)} may be foreign [inferred]`,
+    bursts.map((burst) => [
+      formatCount(burst.nodes),
+      escapeForDisplay(burst.path),
+      formatLocalIsoTime(burst.firstMs),
+      formatElapsedTime(burst.lastMs - burst.firstMs),
+      formatHexId(burst.session),
+      formatClientIdentity(burst),
+      formatHexId(burst.firstZxid - 1n),
+      burst.suspectLog === undefined ? '' : `${escapeForDisplay(burst.suspectLog)} may be foreign [inferred]`,
     ]),
   );
 

@@ -7,10 +7,10 @@ import { countTransactionsAfter } from '../core/inspect.ts';
 import { rebuildLatestTree, rebuildTreeAtZxid, findZxidAtTime } from '../core/point-in-time.ts';
 import type { ReplayedTree } from '../core/replayed-tree.ts';
 import type { DataDirReadOptions } from '../core/ports.ts';
-import { createTreeJobSource } from '../core/tree-session.ts';
+import { exposeReplayedTreeAsLiveSubtree } from '../core/tree-session.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../../platform/runtime/node-random.ts';
-import { nodeTransferTools } from '../../../platform/transfer/tools.ts';
+import { nodeTransferPlatformUtils } from '../../../platform/transfer/tools.ts';
 import type { LiveSubtreeRef } from '../../../core/transfer/api.ts';
 import { createAppDataDirFileSystem } from '../node/app-data-dir-file-system.ts';
 import { formatNodeCount } from '../../../app/cli/text-format.ts';
@@ -100,8 +100,8 @@ export function readTreeFromDataDir(
 
 /** Wraps a subtree of a replayed tree so that transfer jobs can read it like a live ensemble. */
 export const toReplayedSubtreeRef = (name: string, tree: ReplayedTree, path: string): LiveSubtreeRef =>
-  createTreeJobSource(name, tree, path, {
+  exposeReplayedTreeAsLiveSubtree(name, tree, path, {
     clock: nodeClock,
     random: nodeRandom,
-    yieldToEventLoop: nodeTransferTools.yieldToEventLoop,
+    yieldToEventLoop: nodeTransferPlatformUtils.yieldToEventLoop,
   });

@@ -1,7 +1,7 @@
 /** Registers `zooscope log` and `inspect`. */
 
 import type { CliRegistration } from '../../../app/cli/registration.ts';
-import { endSignal } from '../../../app/cli/run-context.ts';
+import { createTerminationSignal } from '../../../app/cli/run-context.ts';
 import { addDataDirCommands, DATA_DIR_COMMAND_NAMES, type DataDirCommand } from './command.ts';
 
 export const dataDirCli: CliRegistration<DataDirCommand> = {
@@ -12,6 +12,6 @@ export const dataDirCli: CliRegistration<DataDirCommand> = {
   define: addDataDirCommands,
   async run(command, { deps }) {
     const { runDataDirCommand } = await import('./run-data-dir.ts');
-    return runDataDirCommand({ ...deps, command, stdout: process.stdout, signal: endSignal() });
+    return runDataDirCommand({ ...deps, command, stdout: process.stdout, signal: createTerminationSignal() });
   },
 };

@@ -16,26 +16,26 @@ import { formatHexId } from '../../../core/model/zxid.ts';
 import { searchTxnLogs, toLoggedChangeHeader } from '../core/log-search.ts';
 import { MAX_ZXID, type DataDir } from '../core/data-dir.ts';
 import { countTransactionsAfter, inspectDataDir } from '../core/inspect.ts';
-import { createsEphemeral, type TxnOperation } from '../core/log/txn-operations.ts';
+import { isEphemeralCreateTxn, type TxnOperation } from '../core/log/txn-operations.ts';
 import { rebuildLatestTree } from '../core/point-in-time.ts';
 import { createRepairedDataDirFiles } from '../core/new-data-dir.ts';
 import type { DataDirReadOptions } from '../core/ports.ts';
 import {
-  findLargestDeletionRuns,
-  listContiguousLogSpans,
+  findLargestDeletionBursts,
+  listContiguousTxnRanges,
   summarizeTxnLogs,
   summarizeSessionChanges,
 } from '../core/summary.ts';
 import { formatLocalIsoTime } from '../../../platform/runtime/local-time.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../../platform/runtime/node-random.ts';
-import { installNodeTextRoutines } from '../../../platform/runtime/node-text.ts';
+import { installNodeUtf8Codec } from '../../../platform/runtime/node-text.ts';
 import { createNodeLogFolder } from '../../../platform/transfer/log-folder.ts';
 import { PastSessionResolver } from '../service/past-sessions.ts';
 import { SessionHistory } from '../../sessions/service/session-history.ts';
 import { createAppDataDirFileSystem } from '../node/app-data-dir-file-system.ts';
 import { EXIT_USAGE, signalExitCode } from '../../../app/node/exit-codes.ts';
-import { jsonLine } from '../../../app/cli/json.ts';
+import { toJsonOutputLine } from '../../../app/cli/json.ts';
 import type { DataDirCommand, InspectDataDirTask, TxnLogSearchTask } from './command.ts';
 import { formatDataDirInspection, formatInspectionRemedies, formatSuspectLog } from './format-inspection.ts';
 import { withDataDir, type OpenDataDirDeps } from './open-data-dir.ts';
@@ -43,7 +43,7 @@ import {
   formatClientIdentity,
   formatDeletionsTable,
   formatRestoreHint,
-  formatLogSpans,
+  formatContiguousTxnRanges,
   formatSessionChangeCounts,
 } from './format-log.ts';
 
@@ -63,7 +63,7 @@ export interface RunDataDirOptions extends OpenDataDirDeps {
 
 interface CommandContext extends RunDataDirOptions {
   readonly dir: DataDir;
-  readonly watch: DataDirReadOptions;
+  readonly readOptions: DataDirReadOptions;
   readonly sessions: PastSessionResolver;
   /**
    * Writes to standard output.
@@ -83,7 +83,7 @@ export async function runDataDirCommand(options: RunDataDirOptions): Promise<num
     stderr,
     signal,
   } = options;
-  installNodeTextRoutines();
+  installNodeUtf8Codec();
   const print = (text: string): Promise<void> =>
     new Promise((done, fail) =>
       stdout.write(escapeControlCharacters(text), (error) => (error ? fail(new CancelledError()) : done())),
@@ -104,7 +104,7 @@ export async function runDataDirCommand(options: RunDataDirOptions): Promise<num
       const run = {
         ...options,
         dir,
-        watch: readOptions,
+        readOptions: readOptions,
         print,
         sessions: new PastSessionResolver(dir, rememberedSessions),
       };
@@ -117,7 +117,7 @@ export async function runDataDirCommand(options: RunDataDirOptions): Promise<num
       const found = await (task.deletions ? listDeletions(task, run) : listChanges(task, run));
       if (found === 0)
         stderr(
-          `nothing found in\n${formatLogSpans(await listContiguousLogSpans(dir, readOptions)) || '0 transactions\n'}`,
+          `nothing found in\n${formatContiguousTxnRanges(await listContiguousTxnRanges(dir, readOptions)) || '0 transactions\n'}`,
         );
       if (found < task.limit) await reportLogGaps(task.query, run);
       return 0;
@@ -151,7 +151,7 @@ function describeOrigin({ suspectLogs }: DataDir, firstZxid: bigint, lastZxid = 
 /** Reports gaps in the transaction logs, because changes that the search did not find may be in those gaps. */
 async function reportLogGaps(
   { firstZxid = 0n, lastZxid = MAX_ZXID }: TxnSearchFilter,
-  { dir, watch: readOptions, stderr }: CommandContext,
+  { dir, readOptions: readOptions, stderr }: CommandContext,
 ): Promise<void> {
   let lastSeenZxid: bigint | null = null;
   for await (const [block] of dir.blocks(firstZxid, lastZxid, false, readOptions)) {
@@ -165,11 +165,11 @@ async function reportLogGaps(
 
 async function inspect(
   { repairTo, juteMaxBuffer }: InspectDataDirTask,
-  { command, dir, watch: readOptions, print, stderr, dataDirectory }: CommandContext,
+  { command, dir, readOptions: readOptions, print, stderr, dataDirectory }: CommandContext,
 ): Promise<number> {
   const report = await inspectDataDir(dir, readOptions, juteMaxBuffer);
-  const spans = await listContiguousLogSpans(dir, readOptions);
-  await print(command.json ? jsonLine({ ...report, spans }) : formatDataDirInspection(report, spans));
+  const spans = await listContiguousTxnRanges(dir, readOptions);
+  await print(command.json ? toJsonOutputLine({ ...report, spans }) : formatDataDirInspection(report, spans));
   if (repairTo === null) {
     if (report.remedies.length > 0) stderr(formatInspectionRemedies(report));
     return report.starts ? 0 : EXIT_DOES_NOT_START;
@@ -189,11 +189,11 @@ async function inspect(
 
 async function listDeletions(
   { query, limit }: TxnLogSearchTask,
-  { command, dir, watch: readOptions, sessions, print, stderr }: CommandContext,
+  { command, dir, readOptions: readOptions, sessions, print, stderr }: CommandContext,
 ): Promise<number> {
   const hasFilter = Object.values(query).some((value) => value !== undefined && value !== false);
   const all = hasFilter
-    ? await findLargestDeletionRuns(dir, query, readOptions)
+    ? await findLargestDeletionBursts(dir, query, readOptions)
     : (await summarizeTxnLogs(dir, readOptions)).deletions;
   const runs = [];
   for (const run of all.slice(0, limit === Infinity && !command.json ? DEFAULT_DELETIONS_SHOWN : limit))
@@ -205,7 +205,7 @@ async function listDeletions(
   if (runs[0] === undefined) return 0;
   await print(
     command.json
-      ? runs.map((run, index) => jsonLine({ ...run, ...(index === 0 && describeFiles(dir)) })).join('')
+      ? runs.map((run, index) => toJsonOutputLine({ ...run, ...(index === 0 && describeFiles(dir)) })).join('')
       : formatDeletionsTable(runs),
   );
   if (runs[0].toldBy === null)
@@ -227,7 +227,7 @@ async function listDeletions(
 
 async function listChanges(
   { query, values, reverse, limit }: TxnLogSearchTask,
-  { command: { json }, dir, watch: readOptions, sessions, print, stderr }: CommandContext,
+  { command: { json }, dir, readOptions: readOptions, sessions, print, stderr }: CommandContext,
 ): Promise<number> {
   const seen = new Set<bigint>();
   let text = '';
@@ -236,7 +236,7 @@ async function listChanges(
     const fields = toLoggedChangeHeader(header);
     const head = `${formatLocalIsoTime(fields.atMs)}  ${formatHexId(fields.zxid)}  ${formatHexId(fields.session)}  ${multi ? 'multi ' : ''}`;
     text += json
-      ? jsonLine({
+      ? toJsonOutputLine({
           ...fields,
           multi,
           parts: parts.map((part) => toChangeJson(part, values)),
@@ -267,7 +267,7 @@ function toChangeJson({ kind, path, body }: TxnOperation, values: boolean): Reco
     kind,
     path,
     ...('version' in body && { version: body.version }),
-    ...(createsEphemeral(body) && { ephemeral: true }),
+    ...(isEphemeralCreateTxn(body) && { ephemeral: true }),
     ...('acl' in body && (values || kind === 'setACL') && { acl: body.acl.map(formatAcl) }),
     ...('timeoutMs' in body && { timeoutMs: body.timeoutMs }),
     ...('err' in body && { error: new KeeperError(body.err).code }),

@@ -17,7 +17,7 @@ import {
   type DataDirCatalog,
   type SnapshotFile,
 } from './catalog.ts';
-import type { LogBlock } from './log/index-format.ts';
+import type { TxnLogBlock } from './log/index-format.ts';
 import { readDataFileRange, type IndexedTxnLog } from './log/indexed-log.ts';
 import type { DataDirFileSet, DataDirReadOptions } from './ports.ts';
 
@@ -85,7 +85,7 @@ export class DataDir implements DataDirCatalog {
     lastZxid: bigint,
     newestFirst: boolean,
     { signal, onPart }: DataDirReadOptions,
-  ): AsyncGenerator<readonly [LogBlock, IndexedTxnLog]> {
+  ): AsyncGenerator<readonly [TxnLogBlock, IndexedTxnLog]> {
     const logs = this.logsFrom(firstZxid).filter(({ zxid }) => zxid <= lastZxid);
     for (const [done, log] of (newestFirst ? logs.reverse() : logs).entries()) {
       onPart?.(done / logs.length);

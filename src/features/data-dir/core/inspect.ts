@@ -13,10 +13,10 @@ import { checkRecordSizes } from './inspect/max-buffer.ts';
 import { checkMyidAndEpochFiles } from './inspect/member-files.ts';
 import { createDataDirProblem, type DataDirCheckContext, type DataDirCheckProblem } from './inspect/problem.ts';
 import { checkSnapshots } from './inspect/snapshots.ts';
-import { decideStartupVerdict, mayLackDataDirFiles } from './inspect/verdict.ts';
+import { predictServerStartup, mayLackDataDirFiles } from './inspect/verdict.ts';
 import { rebuildLatestTree } from './point-in-time.ts';
 import type { DataDirReadOptions } from './ports.ts';
-import { listContiguousLogSpans } from './summary.ts';
+import { listContiguousTxnRanges } from './summary.ts';
 
 /**
  * Checks every snapshot and log, and predicts whether a server would start from them.
@@ -31,7 +31,7 @@ export async function inspectDataDir(
   readOptions: DataDirReadOptions,
   maxBuffer: number | null = null,
 ): Promise<DataDirInspection> {
-  const spans = await listContiguousLogSpans(dir, readOptions);
+  const spans = await listContiguousTxnRanges(dir, readOptions);
   const past = await rebuildLatestTree(dir, { signal: readOptions.signal }).catch((error: unknown) => {
     if (error instanceof UsageError && error.code === 'BadDataDirectory') return null;
     throw error;
@@ -61,7 +61,7 @@ export async function inspectDataDir(
   return {
     files: [...snapshots.files, ...logs.files],
     problems: problems.map(({ castsDoubt: _internal, ...problem }) => problem),
-    ...decideStartupVerdict(context, problems, whole),
+    ...predictServerStartup(context, problems, whole),
     whole,
     skipped: [...dir.skipped],
   };

@@ -10,8 +10,8 @@ import { OpCode } from '../../../core/wire/operations.ts';
 import { MAX_ZXID, type DataDir } from './data-dir.ts';
 import { BloomKeyRole, bloomMayContain, toPathBloomKey, toSessionBloomKey } from './log/bloom.ts';
 import { getChangeKindBit } from './log/index-builder.ts';
-import type { LogBlock } from './log/index-format.ts';
-import { createsEphemeral, listTxnOperations, type TxnOperation } from './log/txn-operations.ts';
+import type { TxnLogBlock } from './log/index-format.ts';
+import { isEphemeralCreateTxn, listTxnOperations, type TxnOperation } from './log/txn-operations.ts';
 import type { DataDirReadOptions } from './ports.ts';
 
 export interface MatchedTransaction {
@@ -80,7 +80,7 @@ export async function findFirstTransaction(
 /** Whether an operation matches the kinds and the path of the query. */
 export function operationMatchesQuery({ kind, path, body }: TxnOperation, query: TxnLogSearchOptions): boolean {
   if (query.kinds?.includes(kind) === false) return false;
-  if (query.introductions === true && kind !== 'createSession' && kind !== 'closeSession' && !createsEphemeral(body))
+  if (query.introductions === true && kind !== 'createSession' && kind !== 'closeSession' && !isEphemeralCreateTxn(body))
     return false;
   if (query.path === undefined) return true;
   return path !== null && (query.exact === true ? path === query.path : isInSubtree(path, query.path));
@@ -92,7 +92,7 @@ function createBlockFilter({
   session,
   kinds = [...TXN_CHANGE_KINDS],
   introductions,
-}: TxnLogSearchOptions): (block: LogBlock) => boolean {
+}: TxnLogSearchOptions): (block: TxnLogBlock) => boolean {
   const bits = kinds.reduce((all, kind) => all | getChangeKindBit(kind), 0);
   // A block can match only if its Bloom filter contains at least one key from each list.
   const needed: number[][] = [];

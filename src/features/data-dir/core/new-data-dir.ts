@@ -18,27 +18,27 @@ import type { NewDataDirFiles } from './ports.ts';
  *
  * @throws UsageError NoSuchMoment if the tree is incomplete.
  */
-export function createDataDirFiles(past: ReplayedTree): Map<string, ByteChunks> {
-  throwIfPartialTree(past);
+export function createDataDirFiles(replayed: ReplayedTree): Map<string, ByteChunks> {
+  throwIfPartialTree(replayed);
   // The server must not reuse a zxid that a znode already has.
-  if (past.horizon > past.zxid) past.tree.lastZxid = past.horizon;
-  const source = past.database.snapshot();
+  if (replayed.horizon > replayed.zxid) replayed.tree.lastZxid = replayed.horizon;
+  const source = replayed.database.snapshot();
   // Omit the digest if the original files had none. With digests switched off, ZooKeeper 3.9 mistakes a digest for the
   // last zxid and rejects the snapshot.
-  const chunks = serializeSnapshotFile(past.hasDigests ? source : { ...source, digest: () => null });
-  return new Map([[`version-2/${formatSnapshotFileName(past.zxid)}`, chunks]]);
+  const chunks = serializeSnapshotFile(replayed.hasDigests ? source : { ...source, digest: () => null });
+  return new Map([[`version-2/${formatSnapshotFileName(replayed.zxid)}`, chunks]]);
 }
 
 /** Like `createDataDirFiles`, but adds the files of an ensemble member: `myid` and consistent epoch files. */
-export async function createRepairedDataDirFiles(dir: DataDir, past: ReplayedTree): Promise<NewDataDirFiles> {
-  const files = createDataDirFiles(past);
+export async function createRepairedDataDirFiles(dir: DataDir, replayed: ReplayedTree): Promise<NewDataDirFiles> {
+  const files = createDataDirFiles(replayed);
   const [myid, current, accepted] = await Promise.all(
     ['myid', 'currentEpoch', 'acceptedEpoch'].map(async (name) => (await dir.readSmallFile(name))?.trim()),
   );
   if (myid != null) files.set('myid', [encodeUtf8(`${myid}\n`)]);
   if (current == null && accepted == null) return files;
   // If currentEpoch were newer than the data, this server would win elections against members that have more data.
-  const epoch = getZxidEpoch(past.zxid);
+  const epoch = getZxidEpoch(replayed.zxid);
   files.set('version-2/currentEpoch', [encodeUtf8(String(epoch))]);
   files.set('version-2/acceptedEpoch', [
     encodeUtf8(String(Math.max(epoch, Number(current) || 0, Number(accepted) || 0))),

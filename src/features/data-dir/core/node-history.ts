@@ -17,9 +17,9 @@ import {
   type TxnLogSearchOptions,
 } from './log-search.ts';
 import type { DataDir } from './data-dir.ts';
-import { createsEphemeral, type TxnOperation } from './log/txn-operations.ts';
+import { isEphemeralCreateTxn, type TxnOperation } from './log/txn-operations.ts';
 import type { DataDirReadOptions } from './ports.ts';
-import { listContiguousLogSpans } from './summary.ts';
+import { listContiguousTxnRanges } from './summary.ts';
 
 const MAX_CHANGED_FIELDS = 4;
 
@@ -50,7 +50,7 @@ export async function* searchNodeChanges(
       lastZxid,
     };
     const closing: MatchedTransaction | null =
-      createsEphemeral(last.body) && !ended ? await findFirstTransaction(dir, query, readOptions) : null;
+      isEphemeralCreateTxn(last.body) && !ended ? await findFirstTransaction(dir, query, readOptions) : null;
     if (closing !== null) yield closing;
     yield* searchTxnLogs(dir, { path, exact: true, firstZxid: header.zxid, lastZxid, back: true }, readOptions);
     ended = parts[0]?.kind !== 'create';
@@ -124,7 +124,7 @@ export async function readNodeAtZxid(
   zxid: bigint,
   readOptions: DataDirReadOptions,
 ): Promise<TransferNode | null> {
-  const span = (await listContiguousLogSpans(dir, readOptions, zxid + 1n)).at(-1);
+  const span = (await listContiguousTxnRanges(dir, readOptions, zxid + 1n)).at(-1);
   const firstZxid = span?.firstZxid ?? 0n;
   const last = async (...kinds: TxnChangeKind[]): Promise<{ header: TxnHeader; body: TxnBody } | null> => {
     const found = await findFirstTransaction(

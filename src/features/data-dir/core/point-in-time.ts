@@ -6,7 +6,7 @@ import { findFirstTransaction } from './log-search.ts';
 import { MAX_ZXID, type DataDir } from './data-dir.ts';
 import { ReplayedTree } from './replayed-tree.ts';
 import type { DataDirReadOptions } from './ports.ts';
-import { listContiguousLogSpans } from './summary.ts';
+import { listContiguousTxnRanges } from './summary.ts';
 
 /** Returns the last zxid at or before `zxid` that the files contain, or null if there is none. */
 async function findZxidAtOrBefore(dir: DataDir, zxid: bigint, readOptions: DataDirReadOptions): Promise<bigint | null> {
@@ -40,20 +40,20 @@ export async function findZxidAtTime(dir: DataDir, atMs: number, readOptions: Da
  * @throws CancelledError if the signal is cancelled.
  */
 export async function rebuildLatestTree(dir: DataDir, readOptions: DataDirReadOptions): Promise<ReplayedTree> {
-  let past: ReplayedTree | null = null;
+  let replayed: ReplayedTree | null = null;
   for (const snapshot of dir.snapshots.toReversed())
-    past ??= await ReplayedTree.fromSnapshot(dir, snapshot, readOptions);
-  if (past === null) {
+    replayed ??= await ReplayedTree.fromSnapshot(dir, snapshot, readOptions);
+  if (replayed === null) {
     const first = await dir.blocks(0n, MAX_ZXID, false, readOptions).next();
     if (first.done === true)
       throw new UsageError(
         'BadDataDirectory',
         `${dir.files.path}: there is no valid snapshot and no readable transaction; run zooscope inspect to see what is wrong with each file`,
       );
-    past = ReplayedTree.createEmptyBefore(first.value[0].firstZxid);
+    replayed = ReplayedTree.createEmptyBefore(first.value[0].firstZxid);
   }
-  await past.advance(dir, MAX_ZXID, readOptions);
-  return past;
+  await replayed.advance(dir, MAX_ZXID, readOptions);
+  return replayed;
 }
 
 /**
@@ -76,17 +76,17 @@ export async function rebuildTreeAtZxid(
   if (zxid === null || (zxid !== wanted && !beginsEpoch)) throw createZxidNotFoundError(wanted, zxid);
   let inexact: ReplayedTree | null = null;
   for (const snapshot of dir.snapshots.filter((each) => each.zxid <= zxid).reverse()) {
-    const past = await ReplayedTree.fromSnapshot(dir, snapshot, readOptions);
-    if (past === null) continue;
-    await past.advance(dir, zxid, readOptions);
-    if (past.zxid !== zxid) break;
-    if (past.precision === 'exact') return past;
+    const replayed = await ReplayedTree.fromSnapshot(dir, snapshot, readOptions);
+    if (replayed === null) continue;
+    await replayed.advance(dir, zxid, readOptions);
+    if (replayed.zxid !== zxid) break;
+    if (replayed.precision === 'exact') return replayed;
     // Two snapshots have given an inexact tree. The older one was complete before the target zxid, so even older
     // snapshots would give the same result.
     if (inexact !== null) return inexact;
-    inexact = past;
+    inexact = replayed;
   }
-  const span = (await listContiguousLogSpans(dir, readOptions, zxid)).find(({ lastZxid }) => lastZxid >= zxid);
+  const span = (await listContiguousTxnRanges(dir, readOptions, zxid)).find(({ lastZxid }) => lastZxid >= zxid);
   const fromLogsOnly = span === undefined ? null : ReplayedTree.createEmptyBefore(span.firstZxid);
   if (inexact !== null && fromLogsOnly?.precision !== 'exact') return inexact;
   if (fromLogsOnly === null) throw createZxidNotFoundError(wanted, null);

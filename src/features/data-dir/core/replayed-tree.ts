@@ -55,8 +55,8 @@ export class ReplayedTree {
     snapshot: SnapshotFile,
     readOptions: DataDirReadOptions,
   ): Promise<ReplayedTree | null> {
-    const past = new ReplayedTree();
-    const { database } = past;
+    const replayed = new ReplayedTree();
+    const { database } = replayed;
     let newest = snapshot.zxid;
     let mtime = 0n;
     const problem = await dir.readSnapshot(
@@ -71,21 +71,21 @@ export class ReplayedTree {
         },
         finish(zxid, digest) {
           database.finish(zxid, null);
-          past.horizon = maxBigInt(newest, digest?.zxid ?? 0n);
+          replayed.horizon = maxBigInt(newest, digest?.zxid ?? 0n);
           // A snapshot named after the start of an epoch was taken while no writes were in progress.
-          past.#bounded = digest !== null || getZxidCounter(zxid) === 0;
-          past.#snapshotHasDigest = digest !== null;
+          replayed.#bounded = digest !== null || getZxidCounter(zxid) === 0;
+          replayed.#snapshotHasDigest = digest !== null;
           const isRenamed = parseZxidFromFileName(snapshot.file.name, 'snapshot') === null;
-          past.#mayLackChanges = isRenamed && digest?.digest !== database.tree.digest && digest?.zxid !== 0n;
+          replayed.#mayLackChanges = isRenamed && digest?.digest !== database.tree.digest && digest?.zxid !== 0n;
         },
       },
       readOptions,
     );
     database.setFuzzy(true);
-    past.atMs = Number(mtime);
-    past.snapshot = snapshot;
-    past.#baseZxid = snapshot.zxid;
-    return problem === null ? past : null;
+    replayed.atMs = Number(mtime);
+    replayed.snapshot = snapshot;
+    replayed.#baseZxid = snapshot.zxid;
+    return problem === null ? replayed : null;
   }
 
   /**
@@ -93,11 +93,11 @@ export class ReplayedTree {
    * transaction, as they can in 3.4.
    */
   static createEmptyBefore(firstZxid: bigint): ReplayedTree {
-    const past = new ReplayedTree();
-    past.tree.lastZxid = firstZxid - 1n;
-    past.#baseZxid = firstZxid - 1n;
-    past.#partial = getZxidCounter(firstZxid) !== 1 || getZxidEpoch(firstZxid) > 1;
-    return past;
+    const replayed = new ReplayedTree();
+    replayed.tree.lastZxid = firstZxid - 1n;
+    replayed.#baseZxid = firstZxid - 1n;
+    replayed.#partial = getZxidCounter(firstZxid) !== 1 || getZxidEpoch(firstZxid) > 1;
+    return replayed;
   }
 
   get tree(): DataTree {

@@ -14,7 +14,7 @@ import { parseRecipeNodeName } from '../../../core/recipes/node-names.ts';
 import { OpCode } from '../../../core/wire/operations.ts';
 import { searchTxnLogs, toLoggedChangeHeader } from './log-search.ts';
 import { MAX_ZXID, type DataDir } from './data-dir.ts';
-import { getCommonAncestorPath, DeletionRunCollector } from './log/deletion-runs.ts';
+import { getCommonAncestorPath, DeletionBurstCollector } from './log/deletion-runs.ts';
 import { listTxnOperations } from './log/txn-operations.ts';
 import type { DataDirReadOptions } from './ports.ts';
 
@@ -27,7 +27,7 @@ const MAX_COUNTED_TXNS = 100_000;
  * @throws UsageError FileFailed if a log cannot be read.
  * @throws CancelledError if the signal is cancelled.
  */
-export async function listContiguousLogSpans(
+export async function listContiguousTxnRanges(
   dir: DataDir,
   readOptions: DataDirReadOptions,
   upTo = MAX_ZXID,
@@ -51,19 +51,19 @@ export async function listContiguousLogSpans(
  * `listContiguousTxnRanges`.
  */
 export async function summarizeTxnLogs(dir: DataDir, readOptions: DataDirReadOptions): Promise<TxnLogSummary> {
-  const spans = await listContiguousLogSpans(dir, readOptions);
-  const runs = new DeletionRunCollector();
+  const spans = await listContiguousTxnRanges(dir, readOptions);
+  const bursts = new DeletionBurstCollector();
   const electionsMs: number[] = [];
   for (const log of dir.logs) {
     const { blocks, deletions: own } = await log.index(readOptions.signal);
-    for (const run of own) runs.add(run);
+    for (const run of own) bursts.add(run);
     for (const { firstZxid, firstMs } of blocks)
       if (getZxidCounter(firstZxid) === 1 && getZxidEpoch(firstZxid) > 1) electionsMs.push(firstMs);
   }
   // Omit single deletes of znodes that are named like locks. If such a znode was created in an earlier log, the index
   // does not know that it was ephemeral.
-  const deletions = runs
-    .getLargestRuns()
+  const deletions = bursts
+    .getLargestBursts()
     .filter(({ nodes, path }) => nodes > 1 || parseRecipeNodeName(nodeName(path))?.row == null);
   return { spans, deletions, electionsMs };
 }
@@ -72,18 +72,18 @@ export async function summarizeTxnLogs(dir: DataDir, readOptions: DataDirReadOpt
  * Returns the largest deletion bursts that match a query. It reads the logs themselves, because the indexes omit small
  * bursts.
  */
-export async function findLargestDeletionRuns(
+export async function findLargestDeletionBursts(
   dir: DataDir,
   query: TxnSearchFilter,
   readOptions: DataDirReadOptions,
 ): Promise<DeletionBurst[]> {
-  const runs = new DeletionRunCollector();
+  const bursts = new DeletionBurstCollector();
   for await (const { header, parts } of searchTxnLogs(dir, { ...query, kinds: ['delete'] }, readOptions)) {
     const { zxid, atMs, session } = toLoggedChangeHeader(header);
     for (const { path } of parts)
-      runs.add({ session, path: path ?? '/', nodes: 1, firstZxid: zxid, lastZxid: zxid, firstMs: atMs, lastMs: atMs });
+      bursts.add({ session, path: path ?? '/', nodes: 1, firstZxid: zxid, lastZxid: zxid, firstMs: atMs, lastMs: atMs });
   }
-  return runs.getLargestRuns();
+  return bursts.getLargestBursts();
 }
 
 /** Counts a session's changes by kind, so that a single overwritten value stands out among thousands of deletes. */

@@ -25,18 +25,18 @@ import type { ReplayedTree } from './replayed-tree.ts';
 /** The in-process connection cannot fail, so the session never needs to time out. */
 const SESSION_TIMEOUT_MS = 86_400_000;
 
-export interface TreeSessionDeps {
+export interface ReplayedTreeSessionDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly yieldToEventLoop: () => Promise<void>;
 }
 
 /** Exposes the subtree at `path` as a source for jobs and searches. The tree must not change while they run. */
-export function createTreeJobSource(
+export function exposeReplayedTreeAsLiveSubtree(
   name: string,
   { tree, atMs }: ReplayedTree,
   path: string,
-  { clock, random, yieldToEventLoop }: TreeSessionDeps,
+  { clock, random, yieldToEventLoop }: ReplayedTreeSessionDeps,
 ): LiveSubtreeRef {
   const transport = createTreeTransport(tree, yieldToEventLoop);
   return {
@@ -65,14 +65,14 @@ export function createTreeJobSource(
   };
 }
 
-function createTreeTransport(tree: DataTree, breathe: () => Promise<void>): Transport {
+function createTreeTransport(tree: DataTree, yieldToEventLoop: () => Promise<void>): Transport {
   return {
     connect(_address, events) {
       const decoder = new FrameDecoder();
       const replies: Uint8Array[] = [];
       let connected = false;
       let closed = false;
-      const defer = (callback: () => void): void => void breathe().then(() => (closed ? undefined : callback()));
+      const defer = (callback: () => void): void => void yieldToEventLoop().then(() => (closed ? undefined : callback()));
       defer(() => events.onOpen());
       return {
         write: (bytes) =>

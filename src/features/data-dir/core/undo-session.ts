@@ -12,7 +12,7 @@ import type { NodeSelection } from '../../../core/transfer/api.ts';
 import { toRelativePath } from '../../../core/transfer/relative-path.ts';
 import { findFirstTransaction, operationMatchesQuery, type TxnLogSearchOptions } from './log-search.ts';
 import { MAX_ZXID, type DataDir } from './data-dir.ts';
-import { createsEphemeral, listTxnOperations } from './log/txn-operations.ts';
+import { isEphemeralCreateTxn, listTxnOperations } from './log/txn-operations.ts';
 import { throwIfPartialTree, rebuildTreeAtZxid } from './point-in-time.ts';
 import { ReplayedTree } from './replayed-tree.ts';
 import type { DataDirReadOptions } from './ports.ts';
@@ -20,7 +20,7 @@ import type { DataDirReadOptions } from './ports.ts';
 /** The maximum number of znodes that one restore job can list individually. */
 export const MAX_SESSION_UNDO_NODES = 100_000;
 
-export interface SessionUndoState {
+export interface StateBeforeSessionChanges {
   /** The znodes that existed before the session changed them, and their ancestors. */
   readonly past: ReplayedTree;
   /** The paths that the session changed or created, excluding ephemeral znodes. */
@@ -38,7 +38,7 @@ export async function rebuildStateBeforeSession(
   dir: DataDir,
   sessionChanges: SessionChangeSelector,
   readOptions: DataDirReadOptions,
-): Promise<SessionUndoState> {
+): Promise<StateBeforeSessionChanges> {
   const query: TxnLogSearchOptions = {
     ...sessionChanges,
     kinds: sessionChanges.onlyDeletions ? ['delete'] : ['create', 'setData', 'setACL', 'delete'],
@@ -65,7 +65,7 @@ export async function rebuildStateBeforeSession(
         path === null ||
         touched.has(path) ||
         !operationMatchesQuery(part, query) ||
-        createsEphemeral(part.body) ||
+        isEphemeralCreateTxn(part.body) ||
         (running.tree.stat(path)?.ephemeralOwner ?? 0n) !== 0n
       )
         continue;

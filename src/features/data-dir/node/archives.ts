@@ -20,7 +20,7 @@ import {
   detectFileType,
   detectFileTypeFromBytes,
   FILE_TYPE_PROBE_BYTES,
-  toFileContent,
+  toNonArchiveFileType,
 } from '../../../platform/files/file-content.ts';
 import { isServerFileName, MAX_UNRECOGNIZED_FILES_TO_EXAMINE, type DataDirFileEntry } from './find-files.ts';
 
@@ -78,13 +78,13 @@ export async function unpackServerArchive(
     shouldUnpack: (name) => toDisplayPath(name).startsWith(join(within, '/')),
     async unpack(name, bytes, stream) {
       const { head, all } = await peek(stream);
-      const content = toFileContent(detectFileTypeFromBytes(head));
+      const content = toNonArchiveFileType(detectFileTypeFromBytes(head));
       const file = join(folder, String(found.length));
-      const place = toDisplayPath(name);
+      const displayPath = toDisplayPath(name);
       const isUsed =
         content.kind !== 'other' || isServerFileName(basename(name)) || /^(?:log|snapshot)\./.test(basename(name));
       if (!isUsed && found.length >= MAX_UNRECOGNIZED_FILES_TO_EXAMINE) return;
-      if (found.push({ place, file, bytes, modifiedMs, content }) > MAX_ARCHIVE_FILES)
+      if (found.push({ displayPath, file, bytes, modifiedMs, content }) > MAX_ARCHIVE_FILES)
         throw new UsageError('BadDataDirectory', `${archive} has more than ${MAX_ARCHIVE_FILES} files`);
       if (!isUsed) return;
       const { bavail, bsize } = await statfs(folder);

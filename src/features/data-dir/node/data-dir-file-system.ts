@@ -13,7 +13,7 @@ import { nodeGzip } from '../../../platform/runtime/node-gzip.ts';
 import { openNodeStorage } from '../../../platform/server/node-storage.ts';
 import { toFileError } from '../../../platform/files/file-error.ts';
 import { createFileIndexCache, removeStaleDataDirCache, createUnpackFolder } from './cache.ts';
-import { detectFileType, isServerDataOrArchiveFile } from '../../../platform/files/file-content.ts';
+import { detectFileType, isSnapshotLogOrArchiveFile } from '../../../platform/files/file-content.ts';
 import {
   SNAPSHOT_OR_LOG_NAME_PATTERN,
   statDataDirFile,
@@ -68,12 +68,12 @@ export function createNodeDataDirFileSystem(
     const configured = await readConfiguredFolders(path);
     const all = (await Promise.all(configured.map(findServerFiles))).flat();
     // dataLogDir may be inside dataDir, and is then listed twice.
-    return { scope: 'config', found: [...new Map(all.map((file) => [file.place, file])).values()], configured };
+    return { scope: 'config', found: [...new Map(all.map((file) => [file.displayPath, file])).values()], configured };
   }
   return {
     recognises: async (path) =>
       hasKnownFileName(path) ||
-      isServerDataOrArchiveFile(path) ||
+      isSnapshotLogOrArchiveFile(path) ||
       (await stat(path).catch(() => null))?.isDirectory() === true,
     async open(inputPath, signal) {
       const path = resolve(inputPath);
@@ -94,8 +94,8 @@ export function createNodeDataDirFileSystem(
         return {
           path,
           scope,
-          elsewhere: elsewhere.map(({ place }) => (scope === 'config' ? place : relative(path, place))),
-          misplaced: misplaced.map(({ place }) => place),
+          elsewhere: elsewhere.map(({ displayPath }) => (scope === 'config' ? displayPath : relative(path, displayPath))),
+          misplaced: misplaced.map(({ displayPath }) => displayPath),
           files: files.map((file) => toDataFile(file, cacheFolder)),
           texts: texts.map((file) => toDataFile(file, cacheFolder)),
           gzip: nodeGzip,
@@ -125,13 +125,13 @@ export function createNodeDataDirFileSystem(
   };
 }
 
-function toDataFile({ place, file, bytes, modifiedMs, content }: DataDirFileEntry, cacheFolder: string): DataDirFile {
-  const stamp = `${place} ${bytes} ${modifiedMs}`;
+function toDataFile({ displayPath, file, bytes, modifiedMs, content }: DataDirFileEntry, cacheFolder: string): DataDirFile {
+  const stamp = `${displayPath} ${bytes} ${modifiedMs}`;
   return {
-    name: basename(place),
+    name: basename(displayPath),
     bytes,
     content: content ?? { kind: 'other', compression: null },
-    ...createFileIndexCache(cacheFolder, place, stamp),
+    ...createFileIndexCache(cacheFolder, displayPath, stamp),
     async *chunks(from = 0, to = bytes) {
       if (from >= to) return;
       try {
@@ -143,10 +143,10 @@ function toDataFile({ place, file, bytes, modifiedMs, content }: DataDirFileEntr
           yield new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length);
         }
       } catch (error) {
-        throw toFileError(place, error);
+        throw toFileError(displayPath, error);
       }
     },
-    hasChanged: async () => file === place && (await statDataDirFile(file))[0]?.modifiedMs !== modifiedMs,
+    hasChanged: async () => file === displayPath && (await statDataDirFile(file))[0]?.modifiedMs !== modifiedMs,
   };
 }
 

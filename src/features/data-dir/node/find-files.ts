@@ -5,11 +5,11 @@ import { basename, dirname, join } from 'node:path';
 import { getSystemErrorCode } from '../../../core/base/error-info.ts';
 import type { DataFileFormat } from '../core/ports.ts';
 import { toFileError } from '../../../platform/files/file-error.ts';
-import { detectFileType, toFileContent } from '../../../platform/files/file-content.ts';
+import { detectFileType, toNonArchiveFileType } from '../../../platform/files/file-content.ts';
 
 export interface DataDirFileEntry {
   /** The path shown to the user. For a file in an archive, this is the archive's path followed by the entry's path. */
-  readonly place: string;
+  readonly displayPath: string;
   /** The path on disk from which the file can be read. */
   readonly file: string;
   readonly bytes: number;
@@ -50,12 +50,12 @@ export async function statDataDirFile(file: string): Promise<DataDirFileEntry[]>
     if (getSystemErrorCode(error) === 'ENOENT') return null;
     throw toFileError(file, error);
   });
-  return found?.isFile() === true ? [{ place: file, file, bytes: found.size, modifiedMs: found.mtimeMs }] : [];
+  return found?.isFile() === true ? [{ displayPath: file, file, bytes: found.size, modifiedMs: found.mtimeMs }] : [];
 }
 
 /** Works like `statDataDirFile`, and also detects the file type from the content. */
 export const examineDataDirFile = async (file: string): Promise<DataDirFileEntry[]> =>
-  (await statDataDirFile(file)).map((found) => ({ ...found, content: toFileContent(detectFileType(file)) }));
+  (await statDataDirFile(file)).map((found) => ({ ...found, content: toNonArchiveFileType(detectFileType(file)) }));
 
 /**
  * Finds the files that may belong to a server in a directory and up to `MAX_DEPTH` levels below it.
@@ -82,9 +82,9 @@ export async function findServerFiles(root: string): Promise<DataDirFileEntry[]>
   }
   // If both snapshots and logs were found under their usual names, examine only the other files in the same
   // directories.
-  const named = found.filter(({ place }) => SNAPSHOT_OR_LOG_NAME_PATTERN.test(basename(place)));
-  const dataFolders = new Set(named.map(({ place }) => dirname(place)));
-  const hasBothKinds = new Set(named.map(({ place }) => basename(place).split('.')[0])).size > 1;
+  const named = found.filter(({ displayPath }) => SNAPSHOT_OR_LOG_NAME_PATTERN.test(basename(displayPath)));
+  const dataFolders = new Set(named.map(({ displayPath }) => dirname(displayPath)));
+  const hasBothKinds = new Set(named.map(({ displayPath }) => basename(displayPath).split('.')[0])).size > 1;
   const examined = others.filter((path) => !hasBothKinds || dataFolders.has(dirname(path)));
   for (const path of examined.slice(0, MAX_UNRECOGNIZED_FILES_TO_EXAMINE))
     found.push(...(await examineDataDirFile(path).catch(() => [])));
@@ -96,7 +96,7 @@ export async function findServerFiles(root: string): Promise<DataDirFileEntry[]>
  * to zoo.cfg, or next to the directory of zoo.cfg. Never rejects.
  */
 export async function findNearbyTextLogs(files: readonly string[]): Promise<DataDirFileEntry[]> {
-  const homes = files.flatMap((file) =>
+  const installDirs = files.flatMap((file) =>
     basename(dirname(file)) === 'version-2'
       ? [join(file, '../../..')]
       : isConfigFileName(file)
@@ -104,7 +104,7 @@ export async function findNearbyTextLogs(files: readonly string[]): Promise<Data
         : [],
   );
   const found: DataDirFileEntry[] = [];
-  for (const folder of new Set(homes.map((home) => join(home, 'logs')))) {
+  for (const folder of new Set(installDirs.map((installDir) => join(installDir, 'logs')))) {
     const names = await readdir(folder).catch(() => []);
     for (const name of names.filter((each) => TEXT_LOG_NAME_PATTERN.test(each)))
       found.push(...(await statDataDirFile(join(folder, name)).catch(() => [])));

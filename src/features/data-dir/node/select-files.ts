@@ -22,10 +22,10 @@ export interface SelectedServerFiles {
 const KINDS = ['snapshot', 'log'] as const;
 type Kind = (typeof KINDS)[number];
 
-const hasName = (pattern: RegExp, { place }: DataDirFileEntry): boolean => pattern.test(basename(place));
-const hasPrefix = (kind: Kind, { place }: DataDirFileEntry): boolean => basename(place).startsWith(`${kind}.`);
+const hasName = (pattern: RegExp, { displayPath }: DataDirFileEntry): boolean => pattern.test(basename(displayPath));
+const hasPrefix = (kind: Kind, { displayPath }: DataDirFileEntry): boolean => basename(displayPath).startsWith(`${kind}.`);
 const listFolders = (files: readonly DataDirFileEntry[]): string[] => [
-  ...new Set(files.map(({ place }) => dirname(place))),
+  ...new Set(files.map(({ displayPath }) => dirname(displayPath))),
 ];
 
 /**
@@ -69,11 +69,11 @@ export function selectServerFiles(
     );
   const result: SelectedServerFiles = { files: [], texts: [], elsewhere: [], misplaced: [] };
   for (const file of found) {
-    const folder = dirname(file.place);
+    const folder = dirname(file.displayPath);
     const kind = KINDS.find((each) => each === file.content?.kind) ?? KINDS.find((each) => hasPrefix(each, file));
     const isOwnMyid =
       hasName(MYID_OR_EPOCH_NAME_PATTERN, file) &&
-      selected.some((preferred) => file.place === join(preferred, '..', 'myid'));
+      selected.some((preferred) => file.displayPath === join(preferred, '..', 'myid'));
     if (kind === undefined && hasName(TEXT_LOG_NAME_PATTERN, file)) result.texts.push(file);
     else if (kind === undefined ? isOwnMyid || selected.includes(folder) : folder === (folders[kind] ?? selected[0]))
       result.files.push(file);

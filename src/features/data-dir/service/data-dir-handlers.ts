@@ -18,8 +18,8 @@ import type { ConnectionsService } from '../../../app/service/connections/connec
 import type { HandlersOf, EmitEvent } from '../../../app/service/context.ts';
 import type { LocalEnsembleService } from '../../local-ensemble/service/local-ensemble-service.ts';
 import type { NodeSourceRegistry } from '../../../app/service/sources/source-registry.ts';
-import type { OpenDataDir } from './open-data-dir.ts';
-import { planRestore } from './plan-restore.ts';
+import type { OpenedDataDir } from './open-data-dir.ts';
+import { planRestoreFromDataDir } from './plan-restore.ts';
 import { DataDirProvider, type DataDirProviderPorts } from './data-dir-provider.ts';
 
 const PAGE_SIZE = 200;
@@ -38,7 +38,7 @@ export interface DataDirDeps {
   readonly ports: DataDirProviderPorts;
   readonly sources: NodeSourceRegistry;
   readonly connections: ConnectionsService;
-  readonly lab: LocalEnsembleService;
+  readonly localEnsembles: LocalEnsembleService;
   readonly emit: EmitEvent;
 }
 
@@ -50,7 +50,7 @@ export function createDataDirHandlers(deps: DataDirDeps): HandlersOf<keyof typeo
   const { ports, sources, connections, emit } = deps;
   const provider = new DataDirProvider(ports, sources.files);
   sources.files.registerProvider(provider);
-  const getOpenDataDir = (connectionId: string): OpenDataDir => {
+  const getOpenDataDir = (connectionId: string): OpenedDataDir => {
     const open = provider.find(connectionId);
     if (open === undefined) throw new UsageError('UnknownConnection', 'no such data directory is open');
     return open;
@@ -93,7 +93,7 @@ export function createDataDirHandlers(deps: DataDirDeps): HandlersOf<keyof typeo
     'dataDir.inspect': ({ connectionId }, { signal }) =>
       inspectDataDir(getOpenDataDir(connectionId).dir.withoutIndexes(), withProgress(connectionId, signal)),
     'dataDir.planPutBack': ({ connectionId, targetId, wish: request }, call) =>
-      planRestore(
+      planRestoreFromDataDir(
         getOpenDataDir(connectionId),
         request,
         { connectionId: targetId, client: connections.get(targetId).client },
@@ -105,9 +105,9 @@ export function createDataDirHandlers(deps: DataDirDeps): HandlersOf<keyof typeo
 
 /** Creates the handlers that write a new data directory from an open one. */
 function createNewDataDirHandlers(
-  { ports, sources: { files }, lab: localEnsembles }: DataDirDeps,
+  { ports, sources: { files }, localEnsembles: localEnsembles }: DataDirDeps,
   provider: DataDirProvider,
-  getOpenDataDir: (connectionId: string) => OpenDataDir,
+  getOpenDataDir: (connectionId: string) => OpenedDataDir,
 ): HandlersOf<'dataDir.repair' | 'dataDir.startLocal'> {
   return {
     async 'dataDir.repair'({ connectionId, folder }, call) {

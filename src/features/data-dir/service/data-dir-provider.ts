@@ -4,7 +4,7 @@ import type { ConnectionState } from '../../../app/contract/connections.ts';
 import type { SessionChangeSelector } from '../../../app/contract/jobs.ts';
 import type { LogFolder, PlatformPorts } from '../../../app/service/ports.ts';
 import type { OpenFileRegistry } from '../../../app/service/sources/opened-files.ts';
-import type { HistoricalTree, PointInTime, SourceProvider } from '../../../app/service/sources/source-provider.ts';
+import type { HistoricalTree, DisplayedPointInTime, SourceProvider } from '../../../app/service/sources/source-provider.ts';
 import { createRandomId } from '../../../app/service/util/ids.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { UsageError } from '../../../core/model/errors.ts';
@@ -15,7 +15,7 @@ import type { ReplayedTree } from '../core/replayed-tree.ts';
 import type { DataDirFileSystem, DataDirReadOptions } from '../core/ports.ts';
 import { describeDataDirSource, createDataDirSource } from './data-dir-source.ts';
 import { toHistoricalTree } from './historical-tree.ts';
-import { OpenDataDir, loadTreeForJob } from './open-data-dir.ts';
+import { OpenedDataDir, loadTreeForJob } from './open-data-dir.ts';
 import { PastSessionResolver } from './past-sessions.ts';
 
 export interface DataDirProviderPorts extends Pick<PlatformPorts, 'transfer' | 'clock' | 'random' | 'logger'> {
@@ -27,7 +27,7 @@ export class DataDirProvider implements SourceProvider {
   readonly #ports: DataDirProviderPorts;
   readonly #files: OpenFileRegistry;
   /** The open directories, by connection id. */
-  readonly #open = new Map<string, OpenDataDir>();
+  readonly #open = new Map<string, OpenedDataDir>();
 
   constructor(ports: DataDirProviderPorts, files: OpenFileRegistry) {
     this.#ports = ports;
@@ -45,7 +45,7 @@ export class DataDirProvider implements SourceProvider {
     return this.#ports.dataDisk;
   }
 
-  find(connectionId: string): OpenDataDir | undefined {
+  find(connectionId: string): OpenedDataDir | undefined {
     return this.#open.get(connectionId);
   }
 
@@ -61,24 +61,24 @@ export class DataDirProvider implements SourceProvider {
    * Opens a data directory. If it is already open, it is reloaded under the same id, because its server may have
    * written more.
    */
-  async open(file: string, watch: DataDirReadOptions): Promise<ConnectionState> {
+  async open(file: string, readOptions: DataDirReadOptions): Promise<ConnectionState> {
     const { clock, random, logger, sessionsFolder } = this.#ports;
-    const dir = await DataDir.open(await this.dataDisk.open(file, watch.signal), watch.signal);
-    const shown = await rebuildLatestTree(dir, watch).catch(async (error: unknown) => {
+    const dir = await DataDir.open(await this.dataDisk.open(file, readOptions.signal), readOptions.signal);
+    const tree = await rebuildLatestTree(dir, readOptions).catch(async (error: unknown) => {
       await dir.files.close();
       throw error;
     });
-    const [formerId, former] = this.#dataDirAt(dir.files.path) ?? [];
-    void former?.dir.files.close();
+    const [previousId, previous] = this.#dataDirAt(dir.files.path) ?? [];
+    void previous?.dir.files.close();
     const sessions = new PastSessionResolver(
       dir,
       new SessionHistory({ folder: sessionsFolder, clock, random, logger }),
     );
-    return this.showDataDir(formerId ?? createRandomId(random), new OpenDataDir(dir, shown, sessions, clock.wallMs()));
+    return this.showDataDir(previousId ?? createRandomId(random), new OpenedDataDir(dir, tree, sessions, clock.wallMs()));
   }
 
   /** Registers a data directory at its selected point in time, and emits the new state to all renderers. */
-  showDataDir(connectionId: string, dataDir: OpenDataDir): ConnectionState {
+  showDataDir(connectionId: string, dataDir: OpenedDataDir): ConnectionState {
     this.#open.set(connectionId, dataDir);
     return this.#files.publish(connectionId, {
       info: describeDataDirSource(dataDir),
@@ -104,7 +104,7 @@ export class DataDirProvider implements SourceProvider {
     return (await loadTreeForJob(await DataDir.open(files, signal), at, { signal }).finally(() => files.close())).past;
   }
 
-  #dataDirAt(file: string): readonly [connectionId: string, dataDir: OpenDataDir] | undefined {
+  #dataDirAt(file: string): readonly [connectionId: string, dataDir: OpenedDataDir] | undefined {
     return [...this.#open].find(([, { dir }]) => dir.files.path === file);
   }
 }
@@ -113,7 +113,7 @@ export class DataDirProvider implements SourceProvider {
  * Returns a live view of the data directory's selected point in time. The properties are getters, because the user can
  * select another time.
  */
-function trackPointInTime(dataDir: OpenDataDir): PointInTime {
+function trackPointInTime(dataDir: OpenedDataDir): DisplayedPointInTime {
   return {
     get atMs() {
       return dataDir.shown.atMs;

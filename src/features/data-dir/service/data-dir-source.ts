@@ -7,9 +7,9 @@ import { KeeperError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import type { ReplayedTree } from '../core/replayed-tree.ts';
 import { toRelativePath } from '../../../core/transfer/relative-path.ts';
-import type { OpenDataDir } from './open-data-dir.ts';
+import type { OpenedDataDir } from './open-data-dir.ts';
 import { asContractData } from '../../../app/service/util/plain-bytes.ts';
-import { encodeChildNames, UNKNOWN_RIGHTS } from '../../../app/service/sources/file-source.ts';
+import { encodeChildNames, UNKNOWN_PERMISSIONS } from '../../../app/service/sources/file-source.ts';
 import type { NodeSource } from '../../../app/service/sources/node-source.ts';
 
 /**
@@ -17,16 +17,16 @@ import type { NodeSource } from '../../../app/service/sources/node-source.ts';
  *
  * @param name The name that each read result shows instead of a server address.
  */
-export function createDataDirSource(name: string, open: OpenDataDir): NodeSource {
+export function createDataDirSource(name: string, open: OpenedDataDir): NodeSource {
   const toReadInfo = ({ zxid, atMs }: ReplayedTree): ReadOrigin => ({ server: name, zxid, atMs });
   const withNode = <T>(
     path: string,
     toReply: (found: { stat: Stat; read: ReadOrigin }, tree: ReplayedTree['tree']) => T,
   ): Promise<T> =>
-    open.runExclusive((past) => {
-      const stat = past.tree.stat(path);
+    open.runExclusive((replayed) => {
+      const stat = replayed.tree.stat(path);
       if (stat === undefined) throw new KeeperError(ErrorCode.NoNode, path);
-      return toReply({ stat, read: toReadInfo(past) }, past.tree);
+      return toReply({ stat, read: toReadInfo(replayed) }, replayed.tree);
     });
   return {
     children: (path, { wideAbove }) =>
@@ -36,7 +36,7 @@ export function createDataDirSource(name: string, open: OpenDataDir): NodeSource
           ? { kind: 'wide', count, ...found }
           : { kind: 'listed', count, names: encodeChildNames(tree.children(path) ?? []), ...found };
       }),
-    rows: (paths) =>
+    readRowStats: (paths) =>
       open.runExclusive(({ tree }) =>
         paths.map((path) => {
           const stat = tree.stat(path);
@@ -48,20 +48,20 @@ export function createDataDirSource(name: string, open: OpenDataDir): NodeSource
     read: (path) =>
       withNode(path, (found, tree) => ({ path, data: asContractData(tree.node(path)?.data ?? null), ...found })),
     stat: (path) =>
-      open.runExclusive((past) => {
-        const stat = past.tree.stat(path);
-        return stat === undefined ? null : { stat, read: toReadInfo(past) };
+      open.runExclusive((replayed) => {
+        const stat = replayed.tree.stat(path);
+        return stat === undefined ? null : { stat, read: toReadInfo(replayed) };
       }),
     acl: (path) =>
       withNode(path, (found, tree) => ({
         path,
         acl: [...(tree.summary(path)?.acl ?? [])],
-        rights: UNKNOWN_RIGHTS,
+        rights: UNKNOWN_PERMISSIONS,
         identities: null,
         masked: false,
         ...found,
       })),
-    side: (path) => ({
+    toTransferSide: (path) => ({
       kind: 'file',
       file: open.dir.files.path,
       below: toRelativePath('/', path),
@@ -71,7 +71,7 @@ export function createDataDirSource(name: string, open: OpenDataDir): NodeSource
 }
 
 /** Describes an open data directory for the UI. */
-export function describeDataDirSource({ dir, shown, openedMs }: OpenDataDir): FileSourceInfo {
+export function describeDataDirSource({ dir, shown, openedMs }: OpenedDataDir): FileSourceInfo {
   const { nodes, atMs, zxid, precision } = shown;
   return {
     kind: 'file',

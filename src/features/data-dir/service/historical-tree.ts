@@ -6,17 +6,17 @@ import type { HistoricalTree } from '../../../app/service/sources/source-provide
 import { getNodeKindFromOwner } from '../core/node-history.ts';
 import { throwIfPartialTree } from '../core/point-in-time.ts';
 import type { ReplayedTree } from '../core/replayed-tree.ts';
-import { createTreeJobSource } from '../core/tree-session.ts';
-import { createTreeScanSource } from './tree-scan-source.ts';
+import { exposeReplayedTreeAsLiveSubtree } from '../core/tree-session.ts';
+import { createReplayedTreeScanSource } from './tree-scan-source.ts';
 
 export function toHistoricalTree(
   file: string,
-  past: ReplayedTree,
+  replayed: ReplayedTree,
   { clock, random, transfer: { tools } }: Pick<PlatformPorts, 'clock' | 'random' | 'transfer'>,
 ): HistoricalTree {
   return {
     readNode(path) {
-      const node = past.tree.node(path);
+      const node = replayed.tree.node(path);
       return node === undefined
         ? null
         : toTransferNode({
@@ -25,12 +25,12 @@ export function toHistoricalTree(
             path,
             aclMasked: false,
             changed: false,
-            stat: past.tree.stat(path) ?? null,
+            stat: replayed.tree.stat(path) ?? null,
           });
     },
-    requireComplete: () => throwIfPartialTree(past),
+    requireComplete: () => throwIfPartialTree(replayed),
     toJobSide: (path) =>
-      createTreeJobSource(file, past, path, { clock, random, yieldToEventLoop: tools.yieldToEventLoop }),
-    toScanSource: () => createTreeScanSource(past, tools),
+      exposeReplayedTreeAsLiveSubtree(file, replayed, path, { clock, random, yieldToEventLoop: tools.yieldToEventLoop }),
+    toScanSource: () => createReplayedTreeScanSource(replayed, tools),
   };
 }

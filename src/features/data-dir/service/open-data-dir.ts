@@ -10,7 +10,7 @@ import { MAX_ZXID, type DataDir } from '../core/data-dir.ts';
 import { rebuildLatestTree, rebuildTreeAtZxid, findZxidAtTime } from '../core/point-in-time.ts';
 import type { ReplayedTree } from '../core/replayed-tree.ts';
 import type { DataDirReadOptions } from '../core/ports.ts';
-import { rebuildStateBeforeSession, type SessionUndoState } from '../core/undo-session.ts';
+import { rebuildStateBeforeSession, type StateBeforeSessionChanges } from '../core/undo-session.ts';
 import { createCancelSource, throwIfCancelled } from '../../../core/tasks/cancel.ts';
 import type { PastSessionResolver } from './past-sessions.ts';
 
@@ -20,7 +20,7 @@ import type { PastSessionResolver } from './past-sessions.ts';
  */
 const MAX_IN_PLACE_REPLAY_TXNS = 100_000n;
 
-export class OpenDataDir {
+export class OpenedDataDir {
   readonly dir: DataDir;
   readonly sessions: PastSessionResolver;
   readonly openedMs: number;
@@ -31,7 +31,7 @@ export class OpenDataDir {
    * The tree that was last loaded for a job. It is cached because the preview, its diffs and the job itself all read
    * the same tree.
    */
-  #cachedTree: { readonly key: string; readonly found: SessionUndoState } | null = null;
+  #cachedTree: { readonly key: string; readonly found: StateBeforeSessionChanges } | null = null;
 
   constructor(dir: DataDir, shown: ReplayedTree, sessions: PastSessionResolver, openedMs: number) {
     this.dir = dir;
@@ -79,7 +79,7 @@ export class OpenDataDir {
    *
    * @throws The same errors as `loadTreeForJob`.
    */
-  borrowTree(at: bigint | SessionChangeSelector, readOptions: DataDirReadOptions): Promise<SessionUndoState> {
+  borrowTree(at: bigint | SessionChangeSelector, readOptions: DataDirReadOptions): Promise<StateBeforeSessionChanges> {
     return this.runExclusive(async (shown) => {
       if (at === shown.zxid) {
         this.#isTreeShared = true;
@@ -124,7 +124,7 @@ export async function loadTreeForJob(
   dir: DataDir,
   at: bigint | SessionChangeSelector,
   readOptions: DataDirReadOptions,
-): Promise<SessionUndoState> {
+): Promise<StateBeforeSessionChanges> {
   return typeof at === 'bigint'
     ? { past: await rebuildTreeAtZxid(dir, at, readOptions), touched: new Set() }
     : rebuildStateBeforeSession(dir, at, readOptions);

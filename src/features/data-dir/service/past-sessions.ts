@@ -35,12 +35,12 @@ const SESSION_LOG_PATTERNS = [
 
 export class PastSessionResolver {
   readonly #dir: DataDir;
-  readonly #memory: SessionHistory;
+  readonly #sessionHistory: SessionHistory;
   #logged: Promise<ReadonlyMap<bigint, SessionIdentity>> | null = null;
 
-  constructor(dir: DataDir, memory: SessionHistory) {
+  constructor(dir: DataDir, sessionHistory: SessionHistory) {
     this.#dir = dir;
-    this.#memory = memory;
+    this.#sessionHistory = sessionHistory;
   }
 
   /**
@@ -73,7 +73,7 @@ export class PastSessionResolver {
   async identify(session: bigint, readOptions: DataDirReadOptions): Promise<SessionIdentity> {
     const logged = (await (this.#logged ??= readServerLogs(this.#dir.files.texts))).get(session);
     if (logged !== undefined) return logged;
-    const seen = await this.#memory.findAnywhere(session);
+    const seen = await this.#sessionHistory.findAnywhere(session);
     if (seen !== null) return { address: seen.address, who: seen.who, toldBy: 'seen' };
     const body = (
       await findFirstTransaction(this.#dir, { session, introductions: true, kinds: ['create'] }, readOptions)

@@ -15,7 +15,7 @@ import { throwIfPartialTree } from '../core/point-in-time.ts';
 import type { DataDirReadOptions } from '../core/ports.ts';
 import { toRestoreSelections, MAX_SESSION_UNDO_NODES } from '../core/undo-session.ts';
 import { toRelativePath } from '../../../core/transfer/relative-path.ts';
-import type { OpenDataDir } from './open-data-dir.ts';
+import type { OpenedDataDir } from './open-data-dir.ts';
 
 /**
  * Returns the specification of a transfer job that performs the requested restore.
@@ -23,8 +23,8 @@ import type { OpenDataDir } from './open-data-dir.ts';
  * @throws UsageError (NoSuchMoment, NothingToPutBack, TooManyNodes, or BadPath if the znodes are outside the target's
  *   chroot).
  */
-export async function planRestore(
-  open: OpenDataDir,
+export async function planRestoreFromDataDir(
+  open: OpenedDataDir,
   request: RestoreRequest,
   target: { readonly connectionId: string; readonly client: ZooKeeper },
   readOptions: DataDirReadOptions,

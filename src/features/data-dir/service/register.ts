@@ -1,7 +1,7 @@
 import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
 import { dataDirCommands, dataDirEvents, dataDirFailures } from '../contract.ts';
-import { LOCAL_ENSEMBLES } from '../../local-ensemble/service/local-ensemble-service.ts';
-import { SESSIONS_FOLDER } from '../../sessions/service/session-history.ts';
+import { LOCAL_ENSEMBLE_SERVICE_KEY } from '../../local-ensemble/service/local-ensemble-service.ts';
+import { SESSION_HISTORY_FOLDER_KEY } from '../../sessions/service/session-history.ts';
 import type { DataDirFileSystem } from '../core/ports.ts';
 import { createDataDirHandlers } from './data-dir-handlers.ts';
 
@@ -12,8 +12,8 @@ export function createDataDirFeature(dataDisk: DataDirFileSystem | undefined): B
     events: dataDirEvents,
     failures: dataDirFailures,
     activate(app) {
-      const ports = { ...app.ports, dataDisk, sessionsFolder: app.registry.get(SESSIONS_FOLDER) };
-      return createDataDirHandlers({ ...app, ports, lab: app.registry.get(LOCAL_ENSEMBLES) });
+      const ports = { ...app.ports, dataDisk, sessionsFolder: app.registry.get(SESSION_HISTORY_FOLDER_KEY) };
+      return createDataDirHandlers({ ...app, ports, localEnsembles: app.registry.get(LOCAL_ENSEMBLE_SERVICE_KEY) });
     },
   });
 }

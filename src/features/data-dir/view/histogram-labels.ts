@@ -74,11 +74,11 @@ export function computeHistogramMarkers(
     ),
   ];
   const marks: TxnHistogramMarker[] = [];
-  for (const mark of candidates.filter(({ place }) => place >= 0 && place <= 1)) {
+  for (const mark of candidates.filter(({ place: position }) => position >= 0 && position <= 1)) {
     if (
       !marks.some(
-        ({ kind, place }) =>
-          (kind === 'deleted') === (mark.kind === 'deleted') && Math.abs(place - mark.place) < MIN_MARKER_DISTANCE,
+        ({ kind, place: position }) =>
+          (kind === 'deleted') === (mark.kind === 'deleted') && Math.abs(position - mark.place) < MIN_MARKER_DISTANCE,
       )
     )
       marks.push(mark);

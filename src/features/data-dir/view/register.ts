@@ -2,13 +2,13 @@
 
 import { Clock } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
-import { withProps } from '../../../app/view/base/bound-component.ts';
-import { isDataDir, registerView } from '../../../app/view/base/views.ts';
-import { nodeTabs } from '../../../app/view/components/node/extensions.ts';
+import { bindComponentProps } from '../../../app/view/base/bound-component.ts';
+import { isDataDirSource, registerView } from '../../../app/view/base/views.ts';
+import { nodeViewTabExtensions } from '../../../app/view/components/node/extensions.ts';
 import { treeDecorators } from '../../../app/view/components/tree/decorations.ts';
-import { homePages, sourceBars } from '../../../app/view/components/workbench/extensions.ts';
+import { connectionHomePageProviders, fileSourceBarSlot } from '../../../app/view/components/workbench/extensions.ts';
 import { fileOpenedListeners } from '../../../app/view/stores/source-events.ts';
-import { useSinceThenDecorations } from './use-live-node-status.ts';
+import { useLiveStatusTreeDecorations } from './use-live-node-status.ts';
 import { useDataDirStore } from './store.ts';
 import './messages.ts';
 
@@ -18,14 +18,14 @@ declare module '../../../app/view/base/views.ts' {
   }
 }
 
-nodeTabs.add({
+nodeViewTabExtensions.add({
   id: 'life',
   label: 'dataDir.life.tab',
   component: defineAsyncComponent(() => import('./NodeHistoryTab.vue')),
   when: ({ source }) => source?.dataDir !== undefined,
   isPreferred: true,
 });
-treeDecorators.add(useSinceThenDecorations);
+treeDecorators.add(useLiveStatusTreeDecorations);
 
 fileOpenedListeners.add(({ connectionId, source }, from) => {
   // By default, znodes from a data directory are restored to the connection that the user was viewing before.
@@ -38,12 +38,12 @@ registerView('changes', {
   order: 40,
   icon: Clock,
   place: 'tab',
-  isAvailable: isDataDir,
+  isAvailable: isDataDirSource,
   component: defineAsyncComponent(() => import('./TxnLogSearchView.vue')),
 });
 
 const DataDirView = defineAsyncComponent(() => import('./DataDirView.vue'));
-const TimeLine = defineAsyncComponent(() => import('./DataDirTimeline.vue'));
+const DataDirTimeline = defineAsyncComponent(() => import('./DataDirTimeline.vue'));
 
-homePages.add(({ connectionId, source }) => source && withProps(DataDirView, { connectionId, source }));
-sourceBars.add(TimeLine, { when: ({ source }) => source.dataDir !== undefined });
+connectionHomePageProviders.add(({ connectionId, source }) => source && bindComponentProps(DataDirView, { connectionId, source }));
+fileSourceBarSlot.add(DataDirTimeline, { when: ({ source }) => source.dataDir !== undefined });

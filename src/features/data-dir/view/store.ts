@@ -21,7 +21,7 @@ import { onConnectionClosed } from '../../../app/view/stores/connection-state.ts
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { useDialogsStore } from '../../../app/view/stores/dialogs.ts';
 import { useProfilesStore } from '../../../app/view/stores/profiles.ts';
-import { sourceMovedListeners } from '../../../app/view/stores/source-events.ts';
+import { pointInTimeChangedListeners } from '../../../app/view/stores/source-events.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
 import { useTreeStore } from '../../../app/view/stores/tree.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
@@ -46,7 +46,7 @@ export function useDataDirQuery<N extends DataDirCallName>(
   getParams: () => CommandParams<N> | null,
 ): DataDirQueryState<CommandResult<N>> {
   const connections = useConnectionsStore();
-  const asked = shallowReactive({
+  const queried = shallowReactive({
     value: null as CommandResult<N> | null,
     failure: null as Failure | null,
     busy: false,
@@ -59,7 +59,7 @@ export function useDataDirQuery<N extends DataDirCallName>(
     [currentParams, openedMs],
     async (_now, _before, onCleanup) => {
       const params = openedMs.value === undefined ? null : currentParams.value;
-      Object.assign(asked, { failure: null, busy: params !== null, ...(params === null && { value: null }) });
+      Object.assign(queried, { failure: null, busy: params !== null, ...(params === null && { value: null }) });
       if (params === null) return;
       const abort = new AbortController();
       onCleanup(() => abort.abort());
@@ -69,11 +69,11 @@ export function useDataDirQuery<N extends DataDirCallName>(
           (value) => ({ value }),
           (thrown: unknown) => ({ value: null, failure: toUiFailure(thrown) }),
         );
-      if (!abort.signal.aborted) Object.assign(asked, outcome, { busy: false });
+      if (!abort.signal.aborted) Object.assign(queried, outcome, { busy: false });
     },
     { immediate: true },
   );
-  return asked;
+  return queried;
 }
 
 export interface DataDirViewState {
@@ -95,24 +95,24 @@ export interface DataDirViewState {
  * hundreds of sessions.
  */
 function createSessionCache(connectionId: string): DataDirViewState['session'] {
-  const known = shallowReactive(new Map<bigint, PastSessionInfo>());
-  const asked = new Set<bigint>();
+  const cached = shallowReactive(new Map<bigint, PastSessionInfo>());
+  const queried = new Set<bigint>();
   let queue: Promise<unknown> = Promise.resolve();
   watch(
     () => useConnectionsStore().byId.get(connectionId)?.sinceMs,
     () => {
-      asked.clear();
-      known.clear();
+      queried.clear();
+      cached.clear();
     },
   );
   return (session) => {
     // If the query fails, the UI shows only the session ID.
-    if (!asked.has(session))
+    if (!queried.has(session))
       queue = queue
-        .then(async () => known.set(session, await getBackend().call('dataDir.session', { connectionId, session })))
+        .then(async () => cached.set(session, await getBackend().call('dataDir.session', { connectionId, session })))
         .catch(() => undefined);
-    asked.add(session);
-    return known.get(session);
+    queried.add(session);
+    return cached.get(session);
   };
 }
 
@@ -122,7 +122,7 @@ function createSessionCache(connectionId: string): DataDirViewState['session'] {
  */
 function refreshViewsAfterSeek(connectionId: string): void {
   void useTreeStore().of(connectionId).refreshAll();
-  for (const listener of sourceMovedListeners.items) listener(connectionId);
+  for (const listener of pointInTimeChangedListeners.items) listener(connectionId);
 }
 
 function createViewState(connectionId: string): DataDirViewState {
@@ -168,19 +168,19 @@ const repair = (connectionId: string, folder: string): Promise<null> =>
 export const useDataDirStore = defineStore('dataDir', () => {
   const connections = useConnectionsStore();
   const workbench = useWorkbenchStore();
-  const states = new Map<string, { readonly desk: DataDirViewState; readonly scope: EffectScope }>();
+  const states = new Map<string, { readonly state: DataDirViewState; readonly scope: EffectScope }>();
   onConnectionClosed((connectionId) => {
-    states.get(connectionId)?.desk.moving?.abort();
+    states.get(connectionId)?.state.moving?.abort();
     states.get(connectionId)?.scope.stop();
     states.delete(connectionId);
   });
 
   function of(connectionId: string): DataDirViewState {
-    const known = states.get(connectionId);
-    if (known !== undefined) return known.desk;
+    const cached = states.get(connectionId);
+    if (cached !== undefined) return cached.state;
     const scope = effectScope(true);
     const state = scope.run(() => createViewState(connectionId)) as DataDirViewState;
-    states.set(connectionId, { desk: state, scope });
+    states.set(connectionId, { state: state, scope });
     return state;
   }
 

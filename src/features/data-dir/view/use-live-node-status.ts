@@ -82,15 +82,15 @@ function useNodeChangesSinceSnapshot(connectionId: string): (path: string) => No
  * Adds a badge to each row of a data directory's tree whose znode has since been changed or deleted in the live
  * ensemble.
  */
-export function useSinceThenDecorations({ connectionId, source }: ConnectionState): TreeDecorations {
+export function useLiveStatusTreeDecorations({ connectionId, source }: ConnectionState): TreeDecorations {
   if (source?.dataDir === undefined) return {};
   const { t } = useText();
-  const sinceThen = useNodeChangesSinceSnapshot(connectionId);
+  const getLiveStatus = useNodeChangesSinceSnapshot(connectionId);
   return {
     badgeOf(path) {
-      const since = sinceThen(path);
-      if (since === null) return undefined;
-      return { text: t(`dataDir.since.${since}`), tooltip: t('dataDir.since.text'), isAlert: since === 'gone' };
+      const status = getLiveStatus(path);
+      if (status === null) return undefined;
+      return { text: t(`dataDir.since.${status}`), tooltip: t('dataDir.since.text'), isAlert: status === 'gone' };
     },
   };
 }

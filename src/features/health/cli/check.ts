@@ -12,13 +12,13 @@ import {
   getHealthCheckDocsUrl,
 } from '../core/messages/format-findings.ts';
 import { runHealthCheck } from '../service/run-health-check.ts';
-import { jsonLine } from '../../../app/cli/json.ts';
+import { toJsonOutputLine } from '../../../app/cli/json.ts';
 import type { HealthCommandOptions } from './command.ts';
 import type { MonitoredEnsemble } from './monitored-ensemble.ts';
 
 const EXIT_CODES = { fine: 0, risky: 1, wrong: 3, unreachable: 4 };
 
-export interface HealthCheckDeps {
+export interface HealthCheckCommandDeps {
   readonly rules: AlertRulesConfig;
   readonly options: HealthCommandOptions;
   readonly json: boolean;
@@ -26,8 +26,8 @@ export interface HealthCheckDeps {
   readonly signal: CancelSignal;
 }
 
-const formatPointJson = ({ point, state, confidence, reason, needs, findings }: HealthCheckResult): string =>
-  jsonLine({
+const formatCheckResultJson = ({ point, state, confidence, reason, needs, findings }: HealthCheckResult): string =>
+  toJsonOutputLine({
     point,
     state,
     confidence,
@@ -42,9 +42,9 @@ const formatPointJson = ({ point, state, confidence, reason, needs, findings }: 
  *
  * @throws CancelledError if the signal is aborted.
  */
-export async function check(
+export async function runCheckCommand(
   ensemble: MonitoredEnsemble,
-  { rules, options: { skip = [], failOn }, json, stdout, signal }: HealthCheckDeps,
+  { rules, options: { skip = [], failOn }, json, stdout, signal }: HealthCheckCommandDeps,
 ): Promise<number> {
   const checkup = await runHealthCheck(
     { target: ensemble, rules, round: () => ensemble.round(), requests: () => ensemble.requests },
@@ -60,7 +60,7 @@ export async function check(
   const visiblePoints = points.filter(({ state }) => !isUnreachable || state !== 'unknown');
   stdout.write(
     json
-      ? points.map(formatPointJson).join('')
+      ? points.map(formatCheckResultJson).join('')
       : `${formatHealthCheckReport({ ...checkup, points: visiblePoints })}\n${summary}; ${checkup.requests} requests\n`,
   );
   if (isUnreachable) return EXIT_CODES.unreachable;

@@ -5,11 +5,11 @@ import { splitAddress, type HostPort } from '../../../core/model/server-address.
 import { HEALTH_CHECK_NAMES } from '../core/messages/health-checks.ts';
 import { hasConnectionOption } from '../../../app/cli/access/access-options.ts';
 import { looksLikeDataDirPath } from '../../../app/cli/server-files/data-dir-arguments.ts';
-import { parseByteLimitArgument, parsePathArgument, SAVED } from '../../../app/cli/arguments.ts';
+import { parseByteLimitArgument, parsePathArgument, SAVED_CONNECTION_PLACEHOLDER } from '../../../app/cli/arguments.ts';
 import { WEBHOOK_FORMATS, type WebhookFormat } from '../core/webhooks/webhook.ts';
 import type { EnvironmentVariables } from '../../../app/cli/access/passwords.ts';
 import {
-  lookTextOf,
+  parseEnsembleTarget,
   createEnsembleTargetOptions,
   type EnsembleTargetArguments,
 } from '../../../app/cli/one-ensemble-options.ts';
@@ -136,14 +136,14 @@ export function addHealthCommands(
     ])
       if (option.long !== '--at') command.addOption(option);
     command.action(() => {
-      const options = command.opts<HealthCommandOptions & Parameters<typeof lookTextOf>[1]>();
+      const options = command.opts<HealthCommandOptions & Parameters<typeof parseEnsembleTarget>[1]>();
       try {
         if (looksLikeDataDirPath(command.args[0] ?? ''))
           throw new InvalidArgumentError(`${verb} asks running servers; zooscope inspect checks their files.`);
         onParsed({
           kind: 'monitoring',
           options,
-          ...(verb === 'rules' ? { verb } : { verb, at: lookTextOf(command.args[0] ?? SAVED, options, env) }),
+          ...(verb === 'rules' ? { verb } : { verb, at: parseEnsembleTarget(command.args[0] ?? SAVED_CONNECTION_PLACEHOLDER, options, env) }),
         });
       } catch (error) {
         if (error instanceof InvalidArgumentError) command.error(`error: ${error.message}`);

@@ -21,7 +21,7 @@ import { SERVER_STATE_LABELS } from '../../../app/core/server-states.ts';
 import { formatLocalDateTime } from '../../../platform/runtime/local-time.ts';
 import type { HealthPollResult } from '../service/health-monitor.ts';
 import { toAlertMessage, type AlertMessage } from '../service/alert-outbox.ts';
-import { jsonLine } from '../../../app/cli/json.ts';
+import { toJsonOutputLine } from '../../../app/cli/json.ts';
 
 const CLEAR_LINE = '\r\u001b[K';
 /**
@@ -132,13 +132,13 @@ export class HealthMonitorOutput {
    *
    * @param printEverySample Whether to print a separate status line for every sample.
    */
-  print(outcome: HealthPollResult, alarms: AlertTracker, printEverySample: boolean): void {
+  print(outcome: HealthPollResult, alerts: AlertTracker, printEverySample: boolean): void {
     if (this.#stdout.writableLength > MAX_BUFFERED_OUTPUT_BYTES) return;
     const messages = outcome.news.map((change) => toAlertMessage(this.#ensemble.name, change));
     this.#stdout.write(
       this.#json
-        ? this.#formatJson(outcome, messages, alarms)
-        : this.#formatText(outcome, messages, alarms, printEverySample),
+        ? this.#formatJson(outcome, messages, alerts)
+        : this.#formatText(outcome, messages, alerts, printEverySample),
     );
   }
 
@@ -151,7 +151,7 @@ export class HealthMonitorOutput {
   #formatText(
     { evidence, events }: HealthPollResult,
     messages: readonly AlertMessage[],
-    alarms: AlertTracker,
+    alerts: AlertTracker,
     printEverySample: boolean,
   ): string {
     const { atMs } = evidence.sample;
@@ -161,19 +161,19 @@ export class HealthMonitorOutput {
     ]
       .map((line) => `${formatLocalDateTime(atMs)} ${line}\n`)
       .join('');
-    const standing = formatEnsembleState(evidence, alarms);
-    const status = toSingleLine(`${formatLocalDateTime(atMs)} ${standing}${formatMetrics(evidence)}`);
+    const stateSummary = formatEnsembleState(evidence, alerts);
+    const status = toSingleLine(`${formatLocalDateTime(atMs)} ${stateSummary}${formatMetrics(evidence)}`);
     if (this.#stdout.isTTY && !printEverySample) {
       this.#lineOpen = true;
       return CLEAR_LINE + lines + status.slice(11).slice(0, (this.#stdout.columns || 80) - 1);
     }
     if (
       !printEverySample &&
-      standing === this.#lastPrinted.standing &&
+      stateSummary === this.#lastPrinted.standing &&
       Math.abs(atMs - this.#lastPrinted.atMs) < MS_PER_MINUTE
     )
       return lines;
-    this.#lastPrinted = { standing, atMs };
+    this.#lastPrinted = { standing: stateSummary, atMs };
     return `${lines}${status}\n`;
   }
 
@@ -205,7 +205,7 @@ export class HealthMonitorOutput {
     };
     const eventRecords = events.filter((event) => !('finding' in event)).map((event) => ({ type: 'event', ...event }));
     return [sampleRecord, ...eventRecords, ...messages.map((message) => ({ type: 'alarm', ...message }))]
-      .map(jsonLine)
+      .map(toJsonOutputLine)
       .join('');
   }
 }

@@ -8,7 +8,7 @@ import { formatAddress, type HostPort } from '../../../core/model/server-address
 import { formatHealthMetricsPage } from '../core/exports/metrics-page.ts';
 import { createHealthFinding, tagKeeperFinding, type AlertRuleInput } from '../core/rules/violations.ts';
 import { formatHealthFinding, KEEPER_MONITORING_COMMANDS } from '../core/messages/format-findings.ts';
-import { WHITELIST } from '../../../app/core/cluster/whitelist.ts';
+import { FOUR_LETTER_WHITELIST_CONFIG_LINE } from '../../../app/core/cluster/whitelist.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { listenExclusively } from '../../../platform/network/listen-exclusively.ts';
 import { createNodeAlertSender, runProgramWithStdin } from '../node/alert-sender.ts';
@@ -22,13 +22,13 @@ import {
   type AlertReceiver,
 } from '../service/alert-outbox.ts';
 import { cancellableSleep } from '../../../core/tasks/cancel.ts';
-import type { HealthCheckDeps } from './check.ts';
+import type { HealthCheckCommandDeps } from './check.ts';
 import { HealthMonitorOutput } from './monitor-output.ts';
 import type { MonitoredEnsemble } from './monitored-ensemble.ts';
 
 const DEFAULT_POLL_INTERVAL_MS = 5_000;
 
-export interface HealthMonitorCommandDeps extends HealthCheckDeps {
+export interface HealthMonitorCommandDeps extends HealthCheckCommandDeps {
   readonly dataDirectory: string;
   readonly logger: Logger;
   /** Prints one line on standard error. */
@@ -125,7 +125,7 @@ function findMonitoringGaps(
   { status }: AlertRuleInput,
 ): HealthFinding[] {
   const { members, servers } = status;
-  const setting = status.isKeeper === true ? KEEPER_MONITORING_COMMANDS : WHITELIST;
+  const setting = status.isKeeper === true ? KEEPER_MONITORING_COMMANDS : FOUR_LETTER_WHITELIST_CONFIG_LINE;
   return [
     ...(serversWithoutMetrics.length > 0
       ? [tagKeeperFinding(createHealthFinding('words', 'note', serversWithoutMetrics, { setting }), status)]

@@ -15,14 +15,14 @@ import {
   createClusterPollState,
   type ClusterPollState,
 } from '../../../app/service/cluster/cluster-poll.ts';
-import { isClientConnected, type MonitorTarget } from '../service/monitor-target.ts';
+import { isClientConnected, type HealthMonitorTarget } from '../service/monitor-target.ts';
 import type { ServerCommandSender } from '../../../app/service/ports.ts';
 import type { ServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
 import { createCancelSource } from '../../../core/tasks/cancel.ts';
 import type { CliEnsembleConnection } from '../../../app/cli/ensemble-connection.ts';
 import type { HealthCommandOptions } from './command.ts';
 
-export class MonitoredEnsemble implements MonitorTarget {
+export class MonitoredEnsemble implements HealthMonitorTarget {
   readonly name: string;
   readonly asking: ServerQueryContext;
   readonly readOnly: boolean;
@@ -38,7 +38,7 @@ export class MonitoredEnsemble implements MonitorTarget {
   #connectedMs: number;
 
   constructor(ensemble: CliEnsembleConnection, { name, requestBytesMax }: HealthCommandOptions, signal: CancelSignal) {
-    const { asking, profile, connect } = ensemble;
+    const { serverQueries, profile, connect } = ensemble;
     const withRequestCount =
       (query: ServerCommandSender): ServerCommandSender =>
       (...args) => {
@@ -47,16 +47,16 @@ export class MonitoredEnsemble implements MonitorTarget {
       };
     this.#ensemble = ensemble;
     this.#pollState = createClusterPollState(createCancelSource(signal));
-    this.#connectedMs = asking.clock.monotonicMs();
+    this.#connectedMs = serverQueries.clock.monotonicMs();
     this.name = name ?? profile?.name ?? connect;
     this.readOnly = profile?.readOnly ?? false;
     this.lacksLogin = ensemble.lacksLogin ?? false;
     this.packetBytesMax = requestBytesMax ?? ensemble.requestBytesMax;
     this.client = this.#countRequests(ensemble.client);
     this.asking = {
-      ...asking,
-      ask: withRequestCount(asking.ask),
-      askAdmin: withRequestCount(asking.askAdmin),
+      ...serverQueries,
+      ask: withRequestCount(serverQueries.ask),
+      askAdmin: withRequestCount(serverQueries.askAdmin),
       config: () => this.#readConfig(),
     };
   }

@@ -1,7 +1,7 @@
 /** Registers `zooscope check`, `watch` and `rules`. */
 
 import type { CliRegistration } from '../../../app/cli/registration.ts';
-import { createClientDeps, endSignal } from '../../../app/cli/run-context.ts';
+import { createClientCommandDeps, createTerminationSignal } from '../../../app/cli/run-context.ts';
 import { addHealthCommands, HEALTH_COMMAND_NAMES, type HealthCommand } from './command.ts';
 
 export const healthCli: CliRegistration<HealthCommand> = {
@@ -12,6 +12,6 @@ export const healthCli: CliRegistration<HealthCommand> = {
   define: addHealthCommands,
   async run(command, context) {
     const { runHealthCommand } = await import('./run-health.ts');
-    return runHealthCommand({ ...createClientDeps(context), command, stdout: process.stdout, signal: endSignal() });
+    return runHealthCommand({ ...createClientCommandDeps(context), command, stdout: process.stdout, signal: createTerminationSignal() });
   },
 };

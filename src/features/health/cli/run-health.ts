@@ -15,12 +15,12 @@ import {
 } from '../core/rules/rules-file.ts';
 import { DEFAULT_ALERT_RULES, type AlertRulesConfig } from '../core/rules/rules.ts';
 import { formatWebhook, isWebhookUrl } from '../core/webhooks/webhook.ts';
-import { installNodeTextRoutines } from '../../../platform/runtime/node-text.ts';
+import { installNodeUtf8Codec } from '../../../platform/runtime/node-text.ts';
 import { toFileError } from '../../../platform/files/file-error.ts';
 import { DEFAULT_JUTE_MAX_BUFFER } from '../../../core/wire/framing.ts';
 import { EXIT_USAGE, signalExitCode } from '../../../app/node/exit-codes.ts';
 import { openEnsemble, type OpenEnsembleDeps } from '../../../app/cli/ensemble-connection.ts';
-import { check } from './check.ts';
+import { runCheckCommand } from './check.ts';
 import type { HealthCommand, HealthCommandOptions } from './command.ts';
 import { runHealthMonitor, sendTestAlert } from './monitor.ts';
 import { MonitoredEnsemble } from './monitored-ensemble.ts';
@@ -40,14 +40,14 @@ const RULE_EXAMPLES = `
 # webhook https://oapi.dingtalk.com/robot/send?access_token=TOKEN dingtalk secret KEY
 `;
 
-export interface RunHealthOptions extends OpenEnsembleDeps {
+export interface HealthCommandRunOptions extends OpenEnsembleDeps {
   readonly command: HealthCommand;
   readonly stdout: NodeJS.WriteStream;
   readonly signal: AbortSignal;
 }
 
 /** Runs `zooscope check`, `watch` or `rules` and returns the exit code. */
-export async function runHealthCommand(run: RunHealthOptions): Promise<number> {
+export async function runHealthCommand(run: HealthCommandRunOptions): Promise<number> {
   const {
     command,
     command: { options },
@@ -55,7 +55,7 @@ export async function runHealthCommand(run: RunHealthOptions): Promise<number> {
     stderr,
     signal,
   } = run;
-  installNodeTextRoutines();
+  installNodeUtf8Codec();
   setMaxListeners(MAX_SIGNAL_LISTENERS, signal);
   const printMessage = (message: string): void => stderr(`zooscope: ${toSingleLine(message)}\n`);
   try {
@@ -69,9 +69,9 @@ export async function runHealthCommand(run: RunHealthOptions): Promise<number> {
       return await sendTestAlert(options.name ?? command.at.access?.connection ?? command.at.connect, deps);
     const opened = await openEnsemble(command.at, run);
     const ensemble = new MonitoredEnsemble(opened, options, signal);
-    if (!opened.stands)
+    if (!opened.isSessionEstablished)
       printMessage(`no session, so no node can be read: ${opened.describeFailure() ?? 'no server took one in time'}`);
-    return await (command.verb === 'check' ? check : runHealthMonitor)(ensemble, deps).finally(() => ensemble.close());
+    return await (command.verb === 'check' ? runCheckCommand : runHealthMonitor)(ensemble, deps).finally(() => ensemble.close());
   } catch (error) {
     if (error instanceof CancelledError || (signal.aborted && error instanceof ZooError))
       return command.verb === 'watch' ? 0 : signalExitCode('SIGINT');

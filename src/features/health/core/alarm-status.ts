@@ -19,7 +19,7 @@ export function hasAlertRecovered({ rule, code, servers }: HealthAlert, { health
 }
 
 /** Returns whether an alert turns the status indicator of its ensemble red. */
-export function isCritical({ tone, rule }: HealthAlert): boolean {
+export function isCriticalAlert({ tone, rule }: HealthAlert): boolean {
   // The `down` rule is excluded, because the quorum status already shows how serious a stopped server is.
   return tone === 'wrong' && rule !== 'down';
 }
@@ -28,5 +28,5 @@ export function isCritical({ tone, rule }: HealthAlert): boolean {
  * Returns whether the ensemble's health verdict already reports an alert's problem, so that the alert need not be
  * counted again. This is true of every availability alert except the one about two leaders.
  */
-export const isInVerdict = ({ rule, code }: HealthAlert): boolean =>
+export const isAlertCoveredByVerdict = ({ rule, code }: HealthAlert): boolean =>
   code !== 'twoLeaders' && AVAILABILITY_RULE_NAMES.includes(rule);

@@ -13,7 +13,7 @@ import {
 } from '../../../app/core/cluster/ensemble-status.ts';
 import { HEALTH_METRIC_NAMES, roundMetricValue, type HealthMetricName, type HealthSample } from './metrics.ts';
 import { MS_PER_SECOND } from './units.ts';
-import { ERROR_METRICS, LATENCY_METRICS, SIZE_METRICS } from '../../../app/core/cluster/figures.ts';
+import { MNTR_ERROR_METRIC_NAMES, MNTR_LATENCY_METRIC_NAMES, MNTR_SIZE_METRIC_NAMES } from '../../../app/core/cluster/figures.ts';
 
 /**
  * If two polls are further apart than this, the samples are considered to have a gap. The slowest regular polling
@@ -55,10 +55,10 @@ function computeMetricValues(
   const getIncrease = (name: string): number => getCounterIncrease(getMetric(name), getMntrMetric(before, name));
   // Count a packet size only if it has changed since the previous poll. A server keeps reporting its maximum size until
   // it restarts, and its last size while it is idle.
-  const packets = SIZE_METRICS.flatMap((name) => [`max_${name}`, `last_${name}`])
+  const packets = MNTR_SIZE_METRIC_NAMES.flatMap((name) => [`max_${name}`, `last_${name}`])
     .filter((name) => before !== undefined && getMetric(name) !== getMntrMetric(before, name))
     .map(getMetric);
-  const latency = computeMean(LATENCY_METRICS, getIncrease);
+  const latency = computeMean(MNTR_LATENCY_METRIC_NAMES, getIncrease);
   const seconds = (now.atMs - (before?.atMs ?? NaN)) / MS_PER_SECOND;
   return {
     latency: Number.isNaN(latency) && before !== undefined ? (now.recentLatencyMs ?? NaN) : latency,
@@ -73,7 +73,7 @@ function computeMetricValues(
     descriptors: (100 * getMetric('open_file_descriptor_count')) / getMetric('max_file_descriptor_count'),
     packet: (100 * maxOrNaN(withoutNaN(packets))) / packetBytesMax,
     expired: getIncrease('stale_sessions_expired'),
-    errors: sumOrNaN(withoutNaN(ERROR_METRICS.map(getMetric))),
+    errors: sumOrNaN(withoutNaN(MNTR_ERROR_METRIC_NAMES.map(getMetric))),
     processor: (100 * getIncrease('process_cpu_seconds_total')) / seconds,
   };
 }
@@ -87,7 +87,7 @@ export function computeLifetimeMetrics(status: ServerStatus, packetBytesMax: num
     latency: status.latencyMs?.avg ?? NaN,
     fsync: computeMean(['fsynctime'], (name) => getMntrMetric(status, name)),
     packet:
-      (100 * maxOrNaN(withoutNaN(SIZE_METRICS.map((name) => getMntrMetric(status, `max_${name}`))))) / packetBytesMax,
+      (100 * maxOrNaN(withoutNaN(MNTR_SIZE_METRIC_NAMES.map((name) => getMntrMetric(status, `max_${name}`))))) / packetBytesMax,
   };
 }
 
@@ -103,7 +103,7 @@ export class HealthSampler {
   #leaderlessSinceMs: number | null = null;
 
   /** Returns the sample for a poll, and the events that have occurred since the previous poll. */
-  takeSample({ status, health, states, packetBytesMax, beside }: HealthSamplerInput): {
+  takeSample({ status, health, states, packetBytesMax, beside: extraMetrics }: HealthSamplerInput): {
     readonly sample: HealthSample;
     readonly events: HealthEvent[];
   } {
@@ -120,17 +120,17 @@ export class HealthSampler {
     }
     const newestFirst = servers.filter(({ zxid }) => zxid !== null).sort((a, b) => (b.epoch ?? 0) - (a.epoch ?? 0));
     const leader = newestFirst.find(({ role }) => role === 'leader' || role === 'standalone');
-    const witness = leader ?? newestFirst[0];
-    const election = this.#detectElection(atMs, witness, isEnsembleLeaderless(health));
+    const referenceServer = leader ?? newestFirst[0];
+    const election = this.#detectElection(atMs, referenceServer, isEnsembleLeaderless(health));
     const values = servers.flatMap((now) => {
       const before = this.#previousStatus?.servers.find(({ server, reach }) => server === now.server && reach === 'up');
-      const elected = election !== null && now === witness;
+      const elected = election !== null && now === referenceServer;
       const serverValues: ServerMetricValues =
         now.reach !== 'up'
           ? {}
           : {
               ...computeMetricValues(now, before, packetBytesMax),
-              ...beside.get(now.server),
+              ...extraMetrics.get(now.server),
               elections: elected ? 1 : 0,
               leaderless: elected ? (election.leaderlessMs ?? NaN) : 0,
             };
@@ -168,27 +168,27 @@ export class HealthSampler {
    */
   #detectElection(
     atMs: number,
-    witness: ServerStatus | undefined,
+    referenceServer: ServerStatus | undefined,
     leaderless: boolean,
   ): (HealthEvent & { kind: 'election' }) | null {
     if (leaderless) this.#leaderlessSinceMs ??= atMs;
-    if (!leaderless && witness?.product === 'keeper') return this.#detectKeeperElection(atMs, witness);
-    if (leaderless || witness?.epoch == null || witness.role === 'standalone') return null;
+    if (!leaderless && referenceServer?.product === 'keeper') return this.#detectKeeperElection(atMs, referenceServer);
+    if (leaderless || referenceServer?.epoch == null || referenceServer.role === 'standalone') return null;
     const epoch = this.#epoch;
     const sinceMs = this.#leaderlessSinceMs;
     // A follower reports the previous epoch until the first transaction of the new epoch.
-    this.#epoch = witness.role === 'leader' ? witness.epoch : Math.max(epoch ?? 0, witness.epoch);
+    this.#epoch = referenceServer.role === 'leader' ? referenceServer.epoch : Math.max(epoch ?? 0, referenceServer.epoch);
     this.#leaderlessSinceMs = null;
-    if (epoch === null || witness.epoch <= epoch) return null;
+    if (epoch === null || referenceServer.epoch <= epoch) return null;
     const reportedMs = getCounterIncrease(
-      getMntrMetric(witness, 'sum_leader_unavailable_time'),
-      getMntrMetric(this.#lastServingStatus.get(witness.server), 'sum_leader_unavailable_time'),
+      getMntrMetric(referenceServer, 'sum_leader_unavailable_time'),
+      getMntrMetric(this.#lastServingStatus.get(referenceServer.server), 'sum_leader_unavailable_time'),
     );
     // A leader that has just started has seen only the end of the leaderless period, so its value can be too low.
     const atLeastMs = sinceMs === null ? 0 : (this.#previousStatus?.atMs ?? atMs) - sinceMs;
     const leaderlessMs =
       reportedMs > atLeastMs ? reportedMs : sinceMs !== null && atLeastMs > 0 ? atMs - sinceMs : null;
-    return { kind: 'election', atMs, server: witness.role === 'leader' ? witness.server : '', leaderlessMs };
+    return { kind: 'election', atMs, server: referenceServer.role === 'leader' ? referenceServer.server : '', leaderlessMs };
   }
 
   /**

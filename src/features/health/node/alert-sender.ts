@@ -6,7 +6,7 @@
 import { spawn } from 'node:child_process';
 import { createHmac } from 'node:crypto';
 import { join } from 'node:path';
-import type { Messenger } from '../service/ports.ts';
+import type { AlertSender } from '../service/ports.ts';
 import { killChildProcess } from '../../../platform/processes/windows-command.ts';
 import { CRYPTO_RUNTIME_LABEL } from '../../../platform/runtime/crypto-library.ts';
 import { postJson } from '../../../platform/network/post-json.ts';
@@ -15,7 +15,7 @@ const POST_TIMEOUT_MS = 10_000;
 const RUN_TIMEOUT_MS = 30_000;
 const MAX_STDERR_CHARS = 200;
 
-class NotDelivered extends Error {}
+class AlertDeliveryError extends Error {}
 
 function describePostError({ code, message }: NodeJS.ErrnoException): string {
   if (/handshake.failure/i.test(message))
@@ -25,11 +25,11 @@ function describePostError({ code, message }: NodeJS.ErrnoException): string {
   return `it cannot be reached (${tlsReason ?? code ?? message})`;
 }
 
-async function post(address: string, json: string): ReturnType<Messenger['post']> {
-  if (!URL.canParse(address)) throw new NotDelivered('the URL is invalid');
+async function post(address: string, json: string): ReturnType<AlertSender['post']> {
+  if (!URL.canParse(address)) throw new AlertDeliveryError('the URL is invalid');
   const signal = AbortSignal.timeout(POST_TIMEOUT_MS);
   return postJson(new URL(address), json, signal).catch((error: unknown) => {
-    throw new NotDelivered(
+    throw new AlertDeliveryError(
       signal.aborted ? `it did not respond within ${POST_TIMEOUT_MS / 1000} s` : describePostError(error as Error),
     );
   });
@@ -58,7 +58,7 @@ export function runProgramWithStdin(
       clearTimeout(timer);
       child.stderr.destroy();
       if (problem === null) resolve();
-      else reject(new NotDelivered(problem));
+      else reject(new AlertDeliveryError(problem));
     };
     const timer = setTimeout(() => {
       killChildProcess(child, 'SIGKILL');
@@ -83,7 +83,7 @@ export function runProgramWithStdin(
  * Creates the sender for alerts. Rules can run only programs from the `alarm-commands` directory, so neither a shared
  * rules file nor a browser client can run arbitrary programs.
  */
-export function createNodeAlertSender(dataDirectory: string): Messenger {
+export function createNodeAlertSender(dataDirectory: string): AlertSender {
   return {
     post,
     hmacSha256: (key, message) => createHmac('sha256', key).update(message).digest('base64'),

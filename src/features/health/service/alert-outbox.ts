@@ -16,7 +16,7 @@ import { findWebhookDeliveryFailure } from '../core/webhooks/response.ts';
 import { formatWebhook, getWebhookHost, parseWebhook, type Webhook } from '../core/webhooks/webhook.ts';
 import { formatHealthFinding, getHealthCheckDocsUrl, getViewForFinding } from '../core/messages/format-findings.ts';
 import { createCancelSource, cancellableSleep, withTimeout } from '../../../core/tasks/cancel.ts';
-import type { Messenger } from './ports.ts';
+import type { AlertSender } from './ports.ts';
 
 const RETRY_DELAYS_MS = [5 * MS_PER_SECOND, 30 * MS_PER_SECOND, 2 * MS_PER_MINUTE];
 const MAX_QUEUE_LENGTH = 100;
@@ -27,9 +27,9 @@ class DeliveryError extends Error {}
 /**
  * Builds the documented JSON payload that receivers get for an alert. Slack and Mattermost display its `text` field.
  */
-export function toAlertMessage(ensemble: string, { state, atMs, alarm }: AlertTransition) {
-  const { key, rule, code, tone, confidence, servers, paths, facts, sinceMs } = alarm;
-  const { title, why, next } = formatHealthFinding(alarm);
+export function toAlertMessage(ensemble: string, { state, atMs, alarm: alert }: AlertTransition) {
+  const { key, rule, code, tone, confidence, servers, paths, facts, sinceMs } = alert;
+  const { title, why, next } = formatHealthFinding(alert);
   const duration = formatMetricValue(Math.max(0, atMs - sinceMs), 'ms');
   const summary =
     state === 'resolved'
@@ -54,7 +54,7 @@ export function toAlertMessage(ensemble: string, { state, atMs, alarm }: AlertTr
     title,
     why,
     next,
-    view: getViewForFinding(alarm),
+    view: getViewForFinding(alert),
     source: facts['product'] === 'keeper' ? null : getHealthCheckDocsUrl(rule),
     text,
   };
@@ -79,7 +79,7 @@ export function toAlertEnvironment({ ensemble, state, rule, tone, title, text }:
   );
 }
 
-function createWebhookReceiver(name: string, webhook: Webhook, messenger: Messenger, clock: Clock): AlertReceiver {
+function createWebhookReceiver(name: string, webhook: Webhook, messenger: AlertSender, clock: Clock): AlertReceiver {
   return {
     id: formatWebhook(webhook),
     name,
@@ -95,7 +95,7 @@ function createWebhookReceiver(name: string, webhook: Webhook, messenger: Messen
 /** Creates a receiver for each webhook and command in the rules. */
 export function createAlertReceivers(
   { webhooks, commands }: AlertRulesConfig,
-  messenger: Messenger,
+  messenger: AlertSender,
   clock: Clock,
 ): AlertReceiver[] {
   return [
@@ -135,14 +135,14 @@ export async function sendTestAlerts(
   ensemble: string,
   atMs: number,
 ): Promise<string[]> {
-  const alarm = {
+  const alert = {
     ...createHealthFinding('test', 'note'),
     key: 'test',
     rule: 'test',
     sinceMs: atMs,
     silentUntilMs: null,
   };
-  const message = toAlertMessage(ensemble, { state: 'firing', atMs, alarm });
+  const message = toAlertMessage(ensemble, { state: 'firing', atMs, alarm: alert });
   return (await Promise.all(receivers.map((receiver) => sendOnce(receiver, message)))).filter(
     (failure) => failure !== null,
   );

@@ -19,7 +19,7 @@ import { createCancelSource, cancellableSleep } from '../../../core/tasks/cancel
 import { WatchDeliveryProbe } from './delivery-probe.ts';
 import { checkPathRule, type PathRuleCheckResult } from './path-rules.ts';
 import { queryServingServers, type ServerDetailsQuery } from './server-details.ts';
-import { isClientConnected, type MonitorTarget } from './monitor-target.ts';
+import { isClientConnected, type HealthMonitorTarget } from './monitor-target.ts';
 
 const CHECK_INTERVAL_MS = {
   resources: MS_PER_MINUTE,
@@ -37,13 +37,13 @@ export class BackgroundHealthChecks {
   readonly paths = new Map<string, PathRuleCheckResult & { readonly dueMs: number }>();
   busiest: BusiestClient | null = null;
   #resources: ReadonlyMap<string, ServerMetricValues> = new Map();
-  readonly #target: () => MonitorTarget;
+  readonly #target: () => HealthMonitorTarget;
   readonly #logger: Logger;
   readonly #probe: WatchDeliveryProbe;
   readonly #dueMs = new Map<keyof typeof CHECK_INTERVAL_MS, number>();
   #cancel = createCancelSource();
 
-  constructor(target: () => MonitorTarget, logger: Logger) {
+  constructor(target: () => HealthMonitorTarget, logger: Logger) {
     this.#target = target;
     this.#logger = logger;
     this.#probe = new WatchDeliveryProbe(target);

@@ -16,7 +16,7 @@ import { joinPath } from '../../../core/model/znode-path.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import type { WriteProbeResult } from '../core/rules/violations.ts';
 import { throwIfCancelled, withTimeout } from '../../../core/tasks/cancel.ts';
-import type { MonitorTarget } from './monitor-target.ts';
+import type { HealthMonitorTarget } from './monitor-target.ts';
 
 /** The name prefix of the probe's ephemeral znodes. */
 export const PROBE_NODE_PREFIX = 'zooscope-probe-';
@@ -27,10 +27,10 @@ const EMPTY = new Uint8Array(0);
 
 /** Runs the probe, and keeps one session per server open between runs. */
 export class WatchDeliveryProbe {
-  readonly #target: () => MonitorTarget;
+  readonly #target: () => HealthMonitorTarget;
   readonly #sessions = new Map<string, Promise<ZooKeeper>>();
 
-  constructor(target: () => MonitorTarget) {
+  constructor(target: () => HealthMonitorTarget) {
     this.#target = target;
   }
 

@@ -14,7 +14,7 @@ import { createCancelSource, throwIfCancelled } from '../../../core/tasks/cancel
 import { mayHaveRestarted } from '../../../app/service/cluster/compare-polls.ts';
 import { addAdminServerMetrics } from './server-details.ts';
 import { BackgroundHealthChecks } from './background-checks.ts';
-import type { MonitorTarget } from './monitor-target.ts';
+import type { HealthMonitorTarget } from './monitor-target.ts';
 
 export interface HealthPollResult {
   readonly evidence: AlertRuleInput;
@@ -27,7 +27,7 @@ export interface HealthPollResult {
 /** Evaluates the status polls of one ensemble. Calls to `processPoll` must not overlap. */
 export class HealthMonitor {
   readonly alarms = new AlertTracker();
-  readonly #target: () => MonitorTarget;
+  readonly #target: () => HealthMonitorTarget;
   readonly #sampler = new HealthSampler();
   readonly #backgroundChecks: BackgroundHealthChecks;
   readonly #cancel = createCancelSource();
@@ -36,7 +36,7 @@ export class HealthMonitor {
   /** Whether the last sample includes memory and disk usage. */
   #hasResources = false;
 
-  constructor(target: () => MonitorTarget, rules: AlertRulesConfig, logger: Logger) {
+  constructor(target: () => HealthMonitorTarget, rules: AlertRulesConfig, logger: Logger) {
     this.#target = target;
     this.#rules = rules;
     this.#backgroundChecks = new BackgroundHealthChecks(target, logger);
@@ -78,12 +78,12 @@ export class HealthMonitor {
    *
    * @throws CancelledError after `close`.
    */
-  async processPoll(polledStatus: ClusterStatus): Promise<HealthPollResult> {
+  async processPoll(rawStatus: ClusterStatus): Promise<HealthPollResult> {
     const { asking, packetBytesMax, inLab = false, stopped = false } = this.#target();
     const backgroundChecks = this.#backgroundChecks;
-    for (const each of polledStatus.servers)
+    for (const each of rawStatus.servers)
       if (mayHaveRestarted(each, this.#last?.status.servers ?? [])) asking.refused.delete(each.server);
-    const status = await addAdminServerMetrics(asking, polledStatus, this.#cancel.signal);
+    const status = await addAdminServerMetrics(asking, rawStatus, this.#cancel.signal);
     throwIfCancelled(this.#cancel.signal);
     const { health, states } = deriveEnsembleStatus(toEnsemblePollResult(status, undefined));
     const serving = status.servers.filter(({ reach }) => reach === 'up').map(({ server }) => server);
@@ -100,7 +100,7 @@ export class HealthMonitor {
     ];
     const probes = new Map([...backgroundChecks.probes].filter(([server]) => serving.includes(server)));
     const previous = sample.joined ? (this.#last?.status.servers ?? []) : [];
-    const evidence = {
+    const ruleInput = {
       status,
       health,
       states,
@@ -111,11 +111,11 @@ export class HealthMonitor {
       paths: backgroundChecks.paths,
       busiest: backgroundChecks.busiest,
     };
-    this.#last = evidence;
+    this.#last = ruleInput;
     this.#hasResources = serving.some((server) => 'memory' in backgroundChecks.getMetrics(server));
     const { changes, news } = stopped
       ? this.alarms.resolveAll(sample.atMs)
-      : this.alarms.evaluate(this.#rules, evidence);
+      : this.alarms.evaluate(this.#rules, ruleInput);
     for (const {
       state,
       atMs,
@@ -123,7 +123,7 @@ export class HealthMonitor {
     } of changes)
       events.push({ kind: state, atMs, finding: { code, tone, confidence, servers, facts, paths } });
     backgroundChecks.startDueChecks(this.#rules, status, sample);
-    return { evidence, events, news };
+    return { evidence: ruleInput, events, news };
   }
 
   async close(): Promise<void> {

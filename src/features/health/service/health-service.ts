@@ -3,7 +3,7 @@
 import type { Event } from '../../../core/base/emitter.ts';
 import type { ClientOptions, ZooKeeper } from '../../../core/client/api.ts';
 import { formatConnectString } from '../../../core/client/connect-string.ts';
-import type { monitoringCommands } from '../contract.ts';
+import type { healthCommands } from '../contract.ts';
 import { getTransferJobKind, type TransferJob } from '../../../app/contract/jobs.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { parseAlertRules, formatRuleParseProblem } from '../core/rules/rules-file.ts';
@@ -21,13 +21,13 @@ import {
 } from '../../../app/service/server-queries/server-queries.ts';
 import { MonitoredConnection } from './monitored-connection.ts';
 import { createAlertReceivers, sendTestAlerts } from './alert-outbox.ts';
-import type { MonitoringPorts } from './ports.ts';
+import type { HealthPorts } from './ports.ts';
 import { runHealthCheck } from './run-health-check.ts';
-import type { MonitorTarget } from './monitor-target.ts';
+import type { HealthMonitorTarget } from './monitor-target.ts';
 
 export interface HealthServiceDeps {
   readonly ports: PlatformPorts;
-  readonly monitoring: MonitoringPorts | undefined;
+  readonly monitoring: HealthPorts | undefined;
   readonly openClient: (options: ClientOptions) => ZooKeeper;
   readonly askServer: ServerCommandSender;
   readonly askAdmin: ServerCommandSender;
@@ -53,33 +53,33 @@ function parseRulesOrThrow(text: string): AlertRulesConfig {
 
 /** Implements the `health.*` calls. */
 export class HealthService {
-  readonly #parts: HealthServiceDeps;
+  readonly #deps: HealthServiceDeps;
   readonly #monitored = new Map<string, MonitoredConnection>();
   readonly #runningJobs = new Set<string>();
   /** Resolves when all stopped monitors have finished closing. */
   #closing: Promise<unknown> = Promise.resolve();
   readonly #stopListening: () => void;
 
-  constructor(parts: HealthServiceDeps) {
-    this.#parts = parts;
-    this.#stopListening = parts.events.on((event) => {
+  constructor(deps: HealthServiceDeps) {
+    this.#deps = deps;
+    this.#stopListening = deps.events.on((event) => {
       if (event.name === 'connections.changed') this.#startMonitoring(event.payload.connectionId);
       else if (event.name === 'jobs.changed') this.#recordJobStart(event.payload);
     });
-    parts.connections.onClosed((connectionId) => this.#stopMonitoring(connectionId));
-    parts.profiles.changed.on(({ before, now }) => {
+    deps.connections.onClosed((connectionId) => this.#stopMonitoring(connectionId));
+    deps.profiles.changed.on(({ before, now }) => {
       if (before !== null && now === null) this.#deleteRules(before.id);
     });
   }
 
-  readonly handlers: HandlersOf<keyof typeof monitoringCommands> = {
+  readonly handlers: HandlersOf<keyof typeof healthCommands> = {
     'health.state': async ({ connectionId }) => (await this.#get(connectionId)).state(),
     'health.span': async ({ connectionId, fromMs, toMs, pointsMax }) =>
       (await this.#get(connectionId)).stored.timeline.getTimeSeries(fromMs, toMs, pointsMax),
     'health.saveRules': async ({ connectionId, rules }) =>
       (await this.#get(connectionId)).saveRules(parseRulesOrThrow(rules)).then(() => null),
     'health.check': async ({ connectionId }, { signal }) => {
-      const { connections, cluster } = this.#parts;
+      const { connections, cluster } = this.#deps;
       const { rules } = (await this.#get(connectionId)).monitor;
       const connection = connections.get(connectionId);
       const target = this.#createTarget(connection, new Map());
@@ -96,19 +96,19 @@ export class HealthService {
     'health.testDelivery': ({ connectionId, rules }) => {
       const {
         ports: { clock },
-        monitoring,
+        monitoring: healthPorts,
         connections,
-      } = this.#parts;
-      if (monitoring === undefined) throw createNotMonitoredError(connectionId);
+      } = this.#deps;
+      if (healthPorts === undefined) throw createNotMonitoredError(connectionId);
       return sendTestAlerts(
-        createAlertReceivers(parseRulesOrThrow(rules), monitoring.messenger, clock),
+        createAlertReceivers(parseRulesOrThrow(rules), healthPorts.messenger, clock),
         connections.get(connectionId).profile.name,
         clock.wallMs(),
       );
     },
     'health.silence': async ({ connectionId, key, forMs }) => {
       const monitored = await this.#get(connectionId);
-      monitored.monitor.alarms.silence(key, forMs === 0 ? null : this.#parts.ports.clock.wallMs() + forMs);
+      monitored.monitor.alarms.silence(key, forMs === 0 ? null : this.#deps.ports.clock.wallMs() + forMs);
       monitored.emitState();
       return null;
     },
@@ -131,24 +131,24 @@ export class HealthService {
   #startMonitoring(connectionId: string): void {
     const {
       ports: { clock, logger },
-      monitoring,
+      monitoring: healthPorts,
       connections,
       cluster,
       emit,
-    } = this.#parts;
+    } = this.#deps;
     const connection = connections.find(connectionId);
-    if (monitoring === undefined || connection === undefined || this.#monitored.has(connectionId)) return;
+    if (healthPorts === undefined || connection === undefined || this.#monitored.has(connectionId)) return;
     const refused: ServerQueryContext['refused'] = new Map();
-    const target = (): MonitorTarget => {
+    const target = (): HealthMonitorTarget => {
       const labId = connection.profile.labId ?? '';
       return {
         ...this.#createTarget(connection, refused),
-        inLab: this.#parts.isInLab(labId),
-        stopped: this.#parts.isStopped(labId),
+        inLab: this.#deps.isInLab(labId),
+        stopped: this.#deps.isStopped(labId),
       };
     };
     const monitored = new MonitoredConnection(
-      { ...monitoring, connectionId, key: toFilePrefix(connection.profile.id), target, clock, logger, emit },
+      { ...healthPorts, connectionId, key: toFilePrefix(connection.profile.id), target, clock, logger, emit },
       this.#closing,
     );
     this.#monitored.set(connectionId, monitored);
@@ -166,9 +166,9 @@ export class HealthService {
    * when they expire.
    */
   #deleteRules(profileId: string): void {
-    const { monitoring } = this.#parts;
-    const { logger } = this.#parts.ports;
-    monitoring?.folder
+    const { monitoring: healthPorts } = this.#deps;
+    const { logger } = this.#deps.ports;
+    healthPorts?.folder
       .remove(`${toFilePrefix(profileId)}.rules`)
       .catch((error: unknown) => logger.log('warn', String(error)));
   }
@@ -182,11 +182,11 @@ export class HealthService {
     this.#runningJobs.add(jobId);
     this.#monitored
       .get(work.connectionId)
-      ?.stored.addEvent({ kind: 'job', atMs: this.#parts.ports.clock.wallMs(), job: getTransferJobKind(work) });
+      ?.stored.addEvent({ kind: 'job', atMs: this.#deps.ports.clock.wallMs(), job: getTransferJobKind(work) });
   }
 
-  #createTarget(connection: OpenConnection, refused: ServerQueryContext['refused']): MonitorTarget {
-    const { ports, askServer, askAdmin, openClient } = this.#parts;
+  #createTarget(connection: OpenConnection, refused: ServerQueryContext['refused']): HealthMonitorTarget {
+    const { ports, askServer, askAdmin, openClient } = this.#deps;
     const { client, profile, transport, credentials, routeSettings } = connection;
     return {
       name: profile.name,

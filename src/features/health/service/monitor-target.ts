@@ -5,7 +5,7 @@ import type { ServerAddress } from '../../../core/client/transport.ts';
 import type { ServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
 
 /** The monitored ensemble. Fetch it again for each use, because its session, servers and settings may change. */
-export interface MonitorTarget {
+export interface HealthMonitorTarget {
   /** The name of the ensemble in alert messages. */
   readonly name: string;
   readonly client: ZooKeeper;

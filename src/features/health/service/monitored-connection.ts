@@ -14,22 +14,22 @@ import { DEFAULT_ALERT_RULES, type AlertRulesConfig } from '../core/rules/rules.
 import { MS_PER_MINUTE, MS_PER_SECOND } from '../core/units.ts';
 import type { ClusterMetricsConsumer } from '../../../app/service/cluster/cluster-service.ts';
 import type { EmitEvent } from '../../../app/service/context.ts';
-import type { MonitoringPorts } from './ports.ts';
+import type { HealthPorts } from './ports.ts';
 import { HealthMonitor } from './health-monitor.ts';
 import { toAlertMessage, AlertOutbox, createAlertReceivers } from './alert-outbox.ts';
 import { StoredHealthTimeline } from './stored-timeline.ts';
-import type { MonitorTarget } from './monitor-target.ts';
+import type { HealthMonitorTarget } from './monitor-target.ts';
 
 /** A poll that arrives sooner than this after the last one is ignored, which limits the number of samples per day. */
 const MIN_SAMPLE_INTERVAL_MS = 4 * MS_PER_SECOND;
 /** The poll interval while a rule is violated but its alert has not fired yet, so that the alert fires on time. */
 const PENDING_ALERT_POLL_MS = 10 * MS_PER_SECOND;
 
-export interface MonitoredConnectionDeps extends MonitoringPorts {
+export interface MonitoredConnectionDeps extends HealthPorts {
   readonly connectionId: string;
   /** The prefix of this connection's file names. */
   readonly key: string;
-  readonly target: () => MonitorTarget;
+  readonly target: () => HealthMonitorTarget;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly emit: EmitEvent;
@@ -42,17 +42,17 @@ export class MonitoredConnection implements ClusterMetricsConsumer {
   readonly stored: StoredHealthTimeline;
   /** Resolves when the stored rules and history have been loaded. It never rejects. */
   readonly loaded: Promise<unknown>;
-  readonly #parts: MonitoredConnectionDeps;
+  readonly #deps: MonitoredConnectionDeps;
   readonly #outbox: AlertOutbox;
   readonly #problems = new Map<string, MonitorProblem>();
   #busy = false;
 
   /** @param previousClosed Resolves when earlier monitors have closed. They may still be writing to the same files. */
-  constructor(parts: MonitoredConnectionDeps, previousClosed: Promise<unknown>) {
-    this.#parts = parts;
-    this.monitor = new HealthMonitor(parts.target, DEFAULT_ALERT_RULES, parts.logger);
-    this.stored = new StoredHealthTimeline(parts.folder, parts.key);
-    this.#outbox = new AlertOutbox(parts.clock, ({ id }, reason) => {
+  constructor(deps: MonitoredConnectionDeps, previousClosed: Promise<unknown>) {
+    this.#deps = deps;
+    this.monitor = new HealthMonitor(deps.target, DEFAULT_ALERT_RULES, deps.logger);
+    this.stored = new StoredHealthTimeline(deps.folder, deps.key);
+    this.#outbox = new AlertOutbox(deps.clock, ({ id }, reason) => {
       if (reason === null) this.#problems.delete(`to ${id}`);
       else this.#problems.set(`to ${id}`, { part: 'delivery', reason });
       this.emitState();
@@ -74,7 +74,7 @@ export class MonitoredConnection implements ClusterMetricsConsumer {
       unmeasured,
     } = this.monitor;
     return {
-      connectionId: this.#parts.connectionId,
+      connectionId: this.#deps.connectionId,
       atMs: last?.sample.atMs ?? null,
       alarms: firing,
       pending,
@@ -88,15 +88,15 @@ export class MonitoredConnection implements ClusterMetricsConsumer {
 
   /** Sends the current state to the renderer. */
   emitState(): void {
-    this.#parts.emit('health.changed', this.state());
+    this.#deps.emit('health.changed', this.state());
   }
 
-  everyMs(): number {
+  getMaxIntervalMs(): number {
     return this.monitor.alarms.pending.length > 0 ? PENDING_ALERT_POLL_MS : MS_PER_MINUTE;
   }
 
-  async take(status: ClusterStatus): Promise<void> {
-    const { connectionId, target, messenger, clock, logger, emit } = this.#parts;
+  async onStatus(status: ClusterStatus): Promise<void> {
+    const { connectionId, target, messenger, clock, logger, emit } = this.#deps;
     if (this.#busy || Math.abs(status.atMs - (this.monitor.last?.sample.atMs ?? -Infinity)) < MIN_SAMPLE_INTERVAL_MS)
       return;
     this.#busy = true;
@@ -127,7 +127,7 @@ export class MonitoredConnection implements ClusterMetricsConsumer {
    * @throws UsageError (FileFailed), in which case the old rules stay in effect.
    */
   async saveRules(rules: AlertRulesConfig): Promise<void> {
-    const { folder, key, clock } = this.#parts;
+    const { folder, key, clock } = this.#deps;
     // Back up a rules file that failed to parse, because its lines may come from a newer release.
     if (this.#problems.has('rules'))
       await folder.log(`${key}.rules-${clock.wallMs()}.bad`).replace(await this.#readRuleLines());
@@ -144,7 +144,7 @@ export class MonitoredConnection implements ClusterMetricsConsumer {
 
   async #readRuleLines(): Promise<string[]> {
     const lines: string[] = [];
-    for await (const line of this.#parts.folder.log(`${this.#parts.key}.rules`).read()) lines.push(line);
+    for await (const line of this.#deps.folder.log(`${this.#deps.key}.rules`).read()) lines.push(line);
     return lines;
   }
 

@@ -4,7 +4,7 @@
  */
 
 import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';
-import { noCounts } from '../../../app/contract/scan.ts';
+import { createEmptyScanCounts } from '../../../app/contract/scan.ts';
 import { listFilterConditions, type NodeFilter } from '../../../core/filter/filter.ts';
 import { CancelledError, isKeeperError, UsageError, ZooError } from '../../../core/model/errors.ts';
 import { nodeName } from '../../../core/model/znode-path.ts';
@@ -16,9 +16,9 @@ import { TransferEndpoint } from '../../../core/transfer/endpoint.ts';
 import { toAbsolutePath } from '../../../core/transfer/relative-path.ts';
 import { findMatchingNodes } from '../../search/service/find-nodes.ts';
 import { openLiveScanSource, type ScanSource } from '../../../app/service/scan/scan-source.ts';
-import { resolveFilterHostSessions } from '../../search/service/host-sessions.ts';
+import { findSessionsOfHostsInFilter } from '../../search/service/host-sessions.ts';
 import { PROBE_NODE_PREFIX } from './delivery-probe.ts';
-import { isClientConnected, type MonitorTarget } from './monitor-target.ts';
+import { isClientConnected, type HealthMonitorTarget } from './monitor-target.ts';
 
 export const MAX_NODES_PER_PATH_RULE = 10_000;
 const NODES_PER_SECOND = 2_000;
@@ -36,7 +36,7 @@ export type PathRuleCheckResult = PathRuleResult & { readonly nodes: number };
  * @throws CancelledError if `signal` aborts.
  */
 export async function checkPathRule(
-  target: MonitorTarget,
+  target: HealthMonitorTarget,
   rule: PathAlertRule,
   probe: string | null,
   signal: CancelSignal,
@@ -62,7 +62,7 @@ export async function checkPathRule(
 }
 
 async function scanForRule(
-  target: MonitorTarget,
+  target: HealthMonitorTarget,
   rule: PathAlertRule,
   result: { found: number; paths: string[]; unchecked: string | null; nodes: number },
   signal: CancelSignal,
@@ -84,7 +84,7 @@ async function scanForRule(
     on: 'all',
     of: [{ on: 'below', path: rule.path }, rule.demand === 'only' ? { on: 'not', of: [rule.filter] } : rule.filter],
   };
-  const counts = noCounts();
+  const counts = createEmptyScanCounts();
   const onStep = (): void => {
     result.nodes = counts.nodes;
     if (counts.nodes > MAX_NODES_PER_PATH_RULE + 1)
@@ -99,7 +99,7 @@ async function scanForRule(
     const filterContext = {
       nowMs: asking.clock.wallMs(),
       zoneMinutes: 0,
-      ...(await resolveFilterHostSessions(filter, asking, signal)),
+      ...(await findSessionsOfHostsInFilter(filter, asking, signal)),
     };
     await findMatchingNodes({ source: scanSource, control, counts, onStep }, filter, filterContext, ({ path }) => {
       if (path !== rule.path && result.found++ < MAX_REPORTED_PATHS) result.paths.push(path);

@@ -8,7 +8,7 @@ import type { WebhookResponse } from '../core/webhooks/response.ts';
  * Sends health alerts. Each method finishes within seconds. Error messages are single English lines that contain no
  * secrets.
  */
-export interface Messenger {
+export interface AlertSender {
   /** Posts JSON to a webhook. Resolves for any HTTP status. */
   post(url: string, json: string): Promise<WebhookResponse>;
   readonly hmacSha256: WebhookSigner['hmacSha256'];
@@ -17,7 +17,7 @@ export interface Messenger {
 }
 
 /** The storage for health metrics and rules, and the delivery of alerts. */
-export interface MonitoringPorts {
+export interface HealthPorts {
   readonly folder: LogFolder;
-  readonly messenger: Messenger;
+  readonly messenger: AlertSender;
 }

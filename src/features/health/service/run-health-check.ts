@@ -26,7 +26,7 @@ import { getRefusedCommands } from '../../../app/service/server-queries/server-q
 import { PROBE_NODE_PREFIX } from './delivery-probe.ts';
 import { checkPathRule } from './path-rules.ts';
 import { queryServingServers, addAdminServerMetrics, type ServerDetailsQuery } from './server-details.ts';
-import { isClientConnected, type MonitorTarget } from './monitor-target.ts';
+import { isClientConnected, type HealthMonitorTarget } from './monitor-target.ts';
 
 export const MAX_CHECKED_ACLS = 100;
 /** The largest number of children for which the root znode is still listed. */
@@ -36,7 +36,7 @@ const POLL_GAP_MS = 1_000;
 const READ_TIMEOUT_MS = 15_000;
 
 export interface HealthCheckDeps {
-  readonly target: MonitorTarget;
+  readonly target: HealthMonitorTarget;
   readonly rules: AlertRulesConfig;
   /** Polls every server for its status and metrics. */
   readonly round: () => Promise<ClusterStatus>;
@@ -50,13 +50,13 @@ export interface HealthCheckDeps {
  * @throws CancelledError if `signal` aborts.
  */
 export async function runHealthCheck(
-  { target, rules, round, requests }: HealthCheckDeps,
+  { target, rules, round: pollServers, requests }: HealthCheckDeps,
   signal: CancelSignal,
 ): Promise<HealthCheckReport> {
   const { asking, client, packetBytesMax } = target;
   const requestsBefore = requests();
   const read = async (): Promise<HealthSamplerInput> => {
-    const status = await addAdminServerMetrics(asking, await round(), signal);
+    const status = await addAdminServerMetrics(asking, await pollServers(), signal);
     return {
       status,
       ...deriveEnsembleStatus(toEnsemblePollResult(status, undefined)),
@@ -80,8 +80,8 @@ export async function runHealthCheck(
   await cancellableSleep(asking.clock, POLL_GAP_MS, signal);
   const { status, health, states } = await read();
   const isKeeper = status.isKeeper === true;
-  const beside = await queryServingServers(asking, status, signal, (query, own) => query.fetchResourceUsage(own));
-  const { sample: recent } = sampler.takeSample({ status, health, states, packetBytesMax, beside });
+  const resourceUsage = await queryServingServers(asking, status, signal, (query, own) => query.fetchResourceUsage(own));
+  const { sample: recent } = sampler.takeSample({ status, health, states, packetBytesMax, beside: resourceUsage });
   const values = fillMissingValues(recent, status, packetBytesMax);
   const details = await queryServingServers(asking, status, signal, (query, own) =>
     fetchServerDetails(target, query, own),
@@ -113,7 +113,7 @@ export async function runHealthCheck(
 function fillMissingValues(
   recent: HealthSample,
   status: ClusterStatus,
-  packetBytesMax: MonitorTarget['packetBytesMax'],
+  packetBytesMax: HealthMonitorTarget['packetBytesMax'],
 ): number[] {
   // A server may have been idle during the one-second interval, so fall back to its values since startup.
   return status.servers.flatMap((each) =>
@@ -131,7 +131,7 @@ function getSessionState(client: ZooKeeper, lacksLogin: boolean): HealthCheckInp
 }
 
 async function fetchServerDetails(
-  { asking }: MonitorTarget,
+  { asking }: HealthMonitorTarget,
   query: ServerDetailsQuery,
   status: ServerStatus,
 ): Promise<HealthCheckServerDetails> {

@@ -8,7 +8,7 @@ import { formatServer } from '../../../core/client/connect-string.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
 import type { ClusterStatus, ServerStatus } from '../../../app/contract/cluster.ts';
 import type { ServerMetricValues } from '../core/sampler.ts';
-import { pickFigures } from '../../../app/core/cluster/figures.ts';
+import { pickHealthMetrics } from '../../../app/core/cluster/figures.ts';
 import { MS_PER_SECOND } from '../core/units.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import {
@@ -100,7 +100,7 @@ export class ServerDetailsQuery {
   /** Fetches from the AdminServer the metrics that `mntr` would have returned. */
   async fetchMetrics(): Promise<Record<string, number> | null> {
     const fields = await this.#queryAdminServer('monitor');
-    return fields === null ? null : pickFigures((name) => (typeof fields[name] === 'number' ? fields[name] : null));
+    return fields === null ? null : pickHealthMetrics((name) => (typeof fields[name] === 'number' ? fields[name] : null));
   }
 
   /**
@@ -109,15 +109,15 @@ export class ServerDetailsQuery {
    * @param adminCommand The equivalent AdminServer command, if there is one.
    * @returns Null if no reply contains a pair.
    */
-  async #fetchPairs(word: string, command: string | null): Promise<Map<string, string> | null> {
-    const text = await queryFourLetterCommand(this.#queryContext, this.address, word, this.#signal);
+  async #fetchPairs(fourLetterCommand: string, adminCommand: string | null): Promise<Map<string, string> | null> {
+    const text = await queryFourLetterCommand(this.#queryContext, this.address, fourLetterCommand, this.#signal);
     if (text !== null) {
       const pairs = [...text.matchAll(/^([\w.]+)[=:] ?(.*)$/gm)];
       return pairs.length === 0 ? null : new Map(pairs.map(([, name = '', value = '']) => [name, value]));
     }
     const fields =
-      command !== null && getRefusedCommands(this.#queryContext, this.address).has(word)
-        ? await this.#queryAdminServer(command)
+      adminCommand !== null && getRefusedCommands(this.#queryContext, this.address).has(fourLetterCommand)
+        ? await this.#queryAdminServer(adminCommand)
         : null;
     return fields === null ? null : new Map(Object.entries(fields).map(([name, value]) => [name, String(value)]));
   }
@@ -126,14 +126,14 @@ export class ServerDetailsQuery {
    * Sends an AdminServer command. The client port is verified first, because the AdminServer on that host may belong to
    * another ZooKeeper server.
    */
-  async #queryAdminServer(command: string): ReturnType<typeof queryAdminServer> {
+  async #queryAdminServer(adminCommand: string): ReturnType<typeof queryAdminServer> {
     const refused = getRefusedCommands(this.#queryContext, this.address);
     if (!ServerDetailsQuery.#confirmed.has(refused)) {
       const fields = await queryAdminServer(this.#queryContext, this.address, 'configuration', this.#signal);
       if (fields === null || parseAdminClientPort(fields) !== this.address.port) refused.add('admin');
       else ServerDetailsQuery.#confirmed.add(refused);
     }
-    const fields = await queryAdminServer(this.#queryContext, this.address, command, this.#signal);
+    const fields = await queryAdminServer(this.#queryContext, this.address, adminCommand, this.#signal);
     // An AdminServer that has replied before was only busy, so do not mark it as unavailable.
     if (ServerDetailsQuery.#confirmed.has(refused)) refused.delete('admin');
     return fields;

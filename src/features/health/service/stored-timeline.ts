@@ -132,8 +132,8 @@ export class StoredHealthTimeline {
   }
 
   #addToTimeline(sample: HealthSample): void {
-    const thin = this.timeline.add(sample);
-    if (thin !== null) this.#queue('thin', thin.atMs, serializeSample(thin));
+    const downsampled = this.timeline.add(sample);
+    if (downsampled !== null) this.#queue('thin', downsampled.atMs, serializeSample(downsampled));
   }
 
   #queue(kind: FileKind, atMs: number, line: string): void {

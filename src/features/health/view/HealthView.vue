@@ -12,7 +12,7 @@ import { parseAlertRules } from '../core/rules/rules-file.ts';
 import { AVAILABILITY_RULE_NAMES } from '../core/rules/rules.ts';
 import { MS_PER_MINUTE } from '../core/units.ts';
 import { KEEPER_MONITORING_COMMANDS } from '../core/messages/format-findings.ts';
-import { WHITELIST } from '../../../app/core/cluster/whitelist.ts';
+import { FOUR_LETTER_WHITELIST_CONFIG_LINE } from '../../../app/core/cluster/whitelist.ts';
 import { formatConfidenceSuffix, localizeHealthFinding } from './finding-text.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
@@ -155,7 +155,7 @@ const exportMenuItems = computed(() =>
       :connection-id="connectionId"
       :title="missingMetricsText.title"
       :text="missingMetricsText.why"
-      :setting="WHITELIST"
+      :setting="FOUR_LETTER_WHITELIST_CONFIG_LINE"
     />
     <HealthChart
       v-if="chartData && chartData.span.points.length > 0"

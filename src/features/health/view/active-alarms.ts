@@ -1,25 +1,25 @@
 /** Provides the firing alerts of a connection to the parts of the UI outside the Health view. */
 
-import { useEnsembleStatusStore, type StatusAlarm } from '../../../app/view/stores/status-store.ts';
+import { useEnsembleStatusStore, type FiringHealthAlert } from '../../../app/view/stores/status-store.ts';
 import type { HealthAlert } from '../contract.ts';
-import { hasAlertRecovered, isCritical, isInVerdict } from '../core/alarm-status.ts';
+import { hasAlertRecovered, isCriticalAlert, isAlertCoveredByVerdict } from '../core/alarm-status.ts';
 import { useHealthStore } from './store.ts';
 
 const listFiring = (connectionId: string): readonly HealthAlert[] => useHealthStore().of(connectionId)?.alarms ?? [];
 
-export const listStatusAlarms = (connectionId: string): StatusAlarm[] =>
-  listFiring(connectionId).map((alarm) => ({
-    isCritical: isCritical(alarm),
-    isInVerdict: isInVerdict(alarm),
-    hasRecovered: (status) => hasAlertRecovered(alarm, status),
+export const listStatusIndicatorAlerts = (connectionId: string): FiringHealthAlert[] =>
+  listFiring(connectionId).map((alert) => ({
+    isCritical: isCriticalAlert(alert),
+    isInVerdict: isAlertCoveredByVerdict(alert),
+    hasRecovered: (status) => hasAlertRecovered(alert, status),
   }));
 
 /**
  * Lists the firing alerts that add information to the ensemble's status. An alert is left out if the status already
  * reports its problem, or shows that the problem is over.
  */
-export function listAlarmsBeyondVerdict(connectionId: string): HealthAlert[] {
+export function listAlertsNotShownInStatus(connectionId: string): HealthAlert[] {
   const status = useEnsembleStatusStore().of(connectionId);
   if (status === null) return [];
-  return listFiring(connectionId).filter((alarm) => !hasAlertRecovered(alarm, status) && !isInVerdict(alarm));
+  return listFiring(connectionId).filter((alert) => !hasAlertRecovered(alert, status) && !isAlertCoveredByVerdict(alert));
 }

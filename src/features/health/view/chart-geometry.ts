@@ -58,31 +58,31 @@ const ALWAYS_SHOWN: readonly HealthMetricName[] = ['latency', 'requests'];
  */
 const MIN_SCALE_TOP = { count: 10, ms: 10, bytes: 1_000, percent: 100 };
 
-const getMaxValue = (span: HealthTimeSeries | null, metric: HealthMetricName): number =>
-  (span?.lines[metric] ?? []).reduce(
+const getMaxValue = (series: HealthTimeSeries | null, metric: HealthMetricName): number =>
+  (series?.lines[metric] ?? []).reduce(
     (max, line) => line.reduce<number>((own, value) => Math.max(own, value ?? 0), max),
     0,
   );
 
 /** Whether a server has no value at this point only because it was idle, and not because it was unavailable. */
-const wasIdle = (span: HealthTimeSeries, metric: HealthMetricName, server: number, at: number): boolean =>
-  HEALTH_METRICS[metric].sparse === true && span.lines['nodes']?.[server]?.[at] != null;
+const wasIdle = (series: HealthTimeSeries, metric: HealthMetricName, server: number, at: number): boolean =>
+  HEALTH_METRICS[metric].sparse === true && series.lines['nodes']?.[server]?.[at] != null;
 
 function buildSvgPaths(
-  span: HealthTimeSeries,
+  series: HealthTimeSeries,
   { metric, top, limit }: Omit<HealthChartRow, 'paths'>,
   axis: ChartTimeAxis,
 ): Record<LineStyle, string> {
   const paths = { before: '', plain: '', leads: '', beyond: '' };
-  span.lines[metric]?.forEach((line, server) => {
+  series.lines[metric]?.forEach((line, server) => {
     let from: string | null = null;
     let stroke: LineStyle | null = null;
-    span.points.forEach(({ atMs, joined, leader }, at) => {
+    series.points.forEach(({ atMs, joined, leader }, at) => {
       const value = line[at] ?? null;
-      if (!joined || (value === null && !wasIdle(span, metric, server, at))) from = stroke = null;
+      if (!joined || (value === null && !wasIdle(series, metric, server, at))) from = stroke = null;
       if (value === null) return;
       const to = `${timeToChartX(axis, atMs)} ${valueToChartY(top, value)}`;
-      const next = value > limit ? 'beyond' : leader === span.servers[server] ? 'leads' : 'plain';
+      const next = value > limit ? 'beyond' : leader === series.servers[server] ? 'leads' : 'plain';
       paths[next] += `${next === stroke ? '' : `M${from ?? to}`}L${to}`;
       from = to;
       stroke = next;
@@ -97,31 +97,31 @@ function buildSvgPaths(
  * @param previousDay The same time range one day earlier, or null if the comparison is off.
  */
 export function buildHealthChartRows(
-  span: HealthTimeSeries,
-  before: HealthTimeSeries | null,
+  series: HealthTimeSeries,
+  previousDay: HealthTimeSeries | null,
   rules: AlertRulesConfig,
   axis: ChartTimeAxis,
 ): HealthChartRow[] {
   const isShown = (metric: HealthMetricName): boolean =>
     ALWAYS_SHOWN.includes(metric) ||
-    (metric in span.lines && getMaxValue(span, metric) > (VISIBILITY_THRESHOLDS[metric] ?? -1));
+    (metric in series.lines && getMaxValue(series, metric) > (VISIBILITY_THRESHOLDS[metric] ?? -1));
   return HEALTH_METRIC_NAMES.filter(isShown).map((metric) => {
     const rule = ALERT_RULE_NAMES.find(
       (name) => BUILT_IN_ALERT_RULES[name].metric === metric && rules.settings[name].on,
     );
     const top = Math.max(
-      getMaxValue(span, metric) * 1.1,
-      getMaxValue(before, metric) * 1.1,
+      getMaxValue(series, metric) * 1.1,
+      getMaxValue(previousDay, metric) * 1.1,
       MIN_SCALE_TOP[HEALTH_METRICS[metric].unit],
     );
     const row = { metric, top, limit: rule === undefined ? Infinity : rules.settings[rule].limit };
     const earlier =
-      before === null
+      previousDay === null
         ? []
         : Object.values(
-            buildSvgPaths(before, row, { ...axis, fromMs: axis.fromMs - MS_PER_DAY, toMs: axis.toMs - MS_PER_DAY }),
+            buildSvgPaths(previousDay, row, { ...axis, fromMs: axis.fromMs - MS_PER_DAY, toMs: axis.toMs - MS_PER_DAY }),
           );
-    return { ...row, paths: { ...buildSvgPaths(span, row, axis), before: earlier.join('') } };
+    return { ...row, paths: { ...buildSvgPaths(series, row, axis), before: earlier.join('') } };
   });
 }
 
@@ -130,22 +130,22 @@ export function buildHealthChartRows(
  * previous minute is used. Missing values are NaN.
  */
 export function getMetricValuesAt(
-  span: HealthTimeSeries,
+  series: HealthTimeSeries,
   metric: HealthMetricName,
   at: number,
 ): { readonly each: readonly number[]; readonly overall: number } {
-  const oldestMs = (span.points[at]?.atMs ?? 0) - MS_PER_MINUTE;
-  const each = (span.lines[metric] ?? []).map((line, server) => {
+  const oldestMs = (series.points[at]?.atMs ?? 0) - MS_PER_MINUTE;
+  const each = (series.lines[metric] ?? []).map((line, server) => {
     let own = at;
     while (
       line[own] === null &&
-      wasIdle(span, metric, server, own) &&
-      (span.points[own - 1]?.atMs ?? -Infinity) >= oldestMs
+      wasIdle(series, metric, server, own) &&
+      (series.points[own - 1]?.atMs ?? -Infinity) >= oldestMs
     )
       own--;
     return line[own] ?? NaN;
   });
-  return { each, overall: aggregateAcrossServers(metric, each, span.servers.indexOf(span.points[at]?.leader ?? '')) };
+  return { each, overall: aggregateAcrossServers(metric, each, series.servers.indexOf(series.points[at]?.leader ?? '')) };
 }
 
 /** Returns the index of the value that is nearest to `target`, or -1 if there is none. */

@@ -4,17 +4,17 @@ import { HEALTH_FINDING_TEXTS } from '../core/messages/findings.ts';
 import { KEEPER_FINDING_TEXT_OVERRIDES } from '../core/messages/keeper-findings.ts';
 import { HEALTH_METRIC_LABELS } from '../core/messages/metrics.ts';
 import { HEALTH_CHECK_TITLES, HEALTH_CHECK_UNKNOWN_REASON_TEXTS } from '../core/messages/health-checks.ts';
-import { RULE_SYNTAX_EXPECTATIONS } from '../core/messages/rule-syntax.ts';
+import { RULE_SYNTAX_ERROR_TEXTS } from '../core/messages/rule-syntax.ts';
 import { HEALTH_REPORT_HEADINGS } from '../core/messages/format-findings.ts';
 
-export const healthMonitoringMessages = {
+export const healthMessages = {
   findings: HEALTH_FINDING_TEXTS,
   keeperFindings: KEEPER_FINDING_TEXT_OVERRIDES,
   metrics: HEALTH_METRIC_LABELS,
   points: HEALTH_CHECK_TITLES,
   notKnown: 'Not known whether {point}: {reason}',
   reasons: HEALTH_CHECK_UNKNOWN_REASON_TEXTS,
-  problems: RULE_SYNTAX_EXPECTATIONS,
+  problems: RULE_SYNTAX_ERROR_TEXTS,
   headings: HEALTH_REPORT_HEADINGS,
   reading: 'Reading from the servers',
   quiet: 'No alarm',

@@ -1,8 +1,8 @@
 /** Registers the messages of this feature as `health.*`. */
 
 import { registerMessages } from '../../../app/view/i18n/messages.ts';
-import { healthMonitoringMessages as en } from './en.ts';
-import { healthMonitoringMessages as zhCn } from './zh-cn.ts';
+import { healthMessages as en } from './en.ts';
+import { healthMessages as zhCn } from './zh-cn.ts';
 
 declare module '../../../app/view/i18n/messages.ts' {
   interface FeatureMessages {

@@ -2,12 +2,12 @@
 
 import { ChartLine } from '@lucide/vue';
 import { computed, defineAsyncComponent } from 'vue';
-import { startHooks } from '../../../app/view/base/start-hooks.ts';
-import { hasServers, registerView } from '../../../app/view/base/views.ts';
-import { viewBadges } from '../../../app/view/components/workbench/extensions.ts';
+import { appStartHooks } from '../../../app/view/base/start-hooks.ts';
+import { hasLiveServers, registerView } from '../../../app/view/base/views.ts';
+import { viewListBadgeProviders } from '../../../app/view/components/workbench/extensions.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
-import { alarmSources } from '../../../app/view/stores/status-store.ts';
-import { listStatusAlarms } from './active-alarms.ts';
+import { firingAlertProviders } from '../../../app/view/stores/status-store.ts';
+import { listStatusIndicatorAlerts } from './active-alarms.ts';
 import { useHealthStore } from './store.ts';
 import './messages.ts';
 
@@ -17,7 +17,7 @@ declare module '../../../app/view/base/views.ts' {
   }
 }
 
-alarmSources.add(listStatusAlarms);
+firingAlertProviders.add(listStatusIndicatorAlerts);
 
 registerView('health', {
   title: 'health.view.health.name',
@@ -25,16 +25,16 @@ registerView('health', {
   order: 30,
   icon: ChartLine,
   place: 'tab',
-  isAvailable: hasServers,
+  isAvailable: hasLiveServers,
   component: defineAsyncComponent(() => import('./HealthView.vue')),
 });
 
 // The store shows notifications for new alerts, so it must exist before the view is opened.
-startHooks.add(() => void useHealthStore());
+appStartHooks.add(() => void useHealthStore());
 
-viewBadges.add((connection) =>
+viewListBadgeProviders.add((connection) =>
   computed(() => {
-    const figure = useHealthStore().of(connection().connectionId)?.alarms.length ?? 0;
-    return figure > 0 ? { health: { figure, note: useText().count('status.alarmCount', figure), troubled: true } } : {};
+    const alertCount = useHealthStore().of(connection().connectionId)?.alarms.length ?? 0;
+    return alertCount > 0 ? { health: { figure: alertCount, note: useText().count('status.alarmCount', alertCount), troubled: true } } : {};
   }),
 );

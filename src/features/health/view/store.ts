@@ -24,13 +24,13 @@ import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 export const getNotificationPermission = (): NotificationPermission =>
   'Notification' in globalThis ? Notification.permission : 'denied';
 
-function notifyAboutAlert({ connectionId, desktop, news: { state, alarm } }: EventPayload<'health.news'>): void {
+function notifyAboutAlert({ connectionId, desktop, news: { state, alarm: alert } }: EventPayload<'health.news'>): void {
   const { t } = useText();
   const workbench = useWorkbenchStore();
   const connection = useConnectionsStore().byId.get(connectionId);
   if (connection === undefined) return;
-  const { title: statement, why } = localizeHealthFinding(alarm, connection.servers);
-  const title = statement + formatConfidenceSuffix(alarm.confidence);
+  const { title: statement, why } = localizeHealthFinding(alert, connection.servers);
+  const title = statement + formatConfidenceSuffix(alert.confidence);
   const text = t(`health.events.${state}`, { title });
   const show = (): void => {
     activateWindow();
@@ -40,7 +40,7 @@ function notifyAboutAlert({ connectionId, desktop, news: { state, alarm } }: Eve
   if (desktop && !document.hasFocus() && getNotificationPermission() === 'granted') {
     new Notification(escapeControlCharacters(connection.name), {
       body: state === 'firing' ? `${text}\n${why}` : text,
-      tag: `${connectionId} ${alarm.key} ${alarm.sinceMs}`,
+      tag: `${connectionId} ${alert.key} ${alert.sinceMs}`,
     }).onclick = show;
   } else if (state === 'firing') {
     useToastsStore().show(t('status.news', { name: connection.name, text: title }), 'info', {

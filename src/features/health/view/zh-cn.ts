@@ -1,10 +1,10 @@
 /** Chinese messages for the Health view. */
 
-import type { healthMonitoringMessages as en } from './en.ts';
+import type { healthMessages as en } from './en.ts';
 import type { TranslationOf } from '../../../app/view/i18n/message-types.ts';
 import { healthFindingMessages, keeperFindingMessages } from './messages/findings-zh-cn.ts';
 
-export const healthMonitoringMessages: TranslationOf<typeof en> = {
+export const healthMessages: TranslationOf<typeof en> = {
   findings: healthFindingMessages,
   keeperFindings: keeperFindingMessages,
   metrics: {

@@ -1,7 +1,7 @@
 /** Registers `zooscope lab`. */
 
 import { HELP_GROUPS, type CliRegistration } from '../../../app/cli/registration.ts';
-import { endSignal } from '../../../app/cli/run-context.ts';
+import { createTerminationSignal } from '../../../app/cli/run-context.ts';
 import { addLabCommand, type LabCommand } from './command.ts';
 
 export const labCli: CliRegistration<LabCommand> = {
@@ -12,6 +12,6 @@ export const labCli: CliRegistration<LabCommand> = {
   define: addLabCommand,
   async run(command, { deps, files }) {
     const { runLabCommand } = await import('./run-lab.ts');
-    return runLabCommand({ ...deps, command, files, signal: endSignal() });
+    return runLabCommand({ ...deps, command, files, signal: createTerminationSignal() });
   },
 };

@@ -25,8 +25,8 @@ export function formatLabStepResult({ ok, line, text, ms, note }: LabStepResult)
   return note === '' ? `${head}\n` : `${head}  (${note})\n`;
 }
 
-export const formatLabTimeline = (story: LabReport['story']): string =>
-  story.map(({ ms, text }) => `${formatSeconds(ms).padStart(11)} s  ${text}\n`).join('');
+export const formatLabTimeline = (timeline: LabReport['story']): string =>
+  timeline.map(({ ms, text }) => `${formatSeconds(ms).padStart(11)} s  ${text}\n`).join('');
 
 /** Formats the last line of the report, which says whether the script passed. */
 export function formatLabSummary({ file, steps, ms }: LabReport): string {
@@ -59,13 +59,13 @@ export function formatJunitError(
 
 /** Formats the report as JUnit XML, with the whole script as one test case. */
 export function formatJunitReport(report: LabReport): string {
-  const { file, engine, ok, ms, steps, story } = report;
+  const { file, engine, ok, ms, steps, story: timeline } = report;
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
     `<testsuite name="zooscope lab" tests="1" failures="${ok ? 0 : 1}" errors="0" time="${formatSeconds(ms)}">`,
     `  <testcase classname="lab.${engine}" name="${escapeXml(file)}" time="${formatSeconds(ms)}">`,
     ...(ok ? [] : [`    <failure message="${escapeXml(formatLabSummary(report))}"/>`]),
-    `    <system-out>${escapeXml(`${steps.map(formatLabStepResult).join('')}\n${formatLabTimeline(story)}`)}</system-out>`,
+    `    <system-out>${escapeXml(`${steps.map(formatLabStepResult).join('')}\n${formatLabTimeline(timeline)}`)}</system-out>`,
     '  </testcase>',
     '</testsuite>\n',
   ].join('\n');

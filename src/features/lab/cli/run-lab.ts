@@ -11,7 +11,7 @@ import {
   decodeLabScriptFile,
   createScriptTooLongError,
 } from '../core/script/parse.ts';
-import { getScriptServerEngine, getScriptEnsembleConfig } from '../core/script/ensemble-config.ts';
+import { getLabScriptServerEngine, getLabScriptEnsembleConfig } from '../core/script/ensemble-config.ts';
 import { CancelledError, UsageError } from '../../../core/model/errors.ts';
 import { toSingleLine } from '../../../core/model/display-escape.ts';
 import { runLabScript, type LabStepResult } from '../service/run-script.ts';
@@ -31,7 +31,7 @@ import {
 } from './report.ts';
 import { selectFailureTimeline, buildLabTimeline } from './timeline.ts';
 
-export interface RunLabDeps {
+export interface LabCommandDeps {
   readonly command: LabCommand;
   readonly files: AppFilePaths;
   readonly logger: Logger;
@@ -41,7 +41,7 @@ export interface RunLabDeps {
 }
 
 /** Runs `zooscope lab` and returns the exit code. */
-export async function runLabCommand(deps: RunLabDeps): Promise<number> {
+export async function runLabCommand(deps: LabCommandDeps): Promise<number> {
   const {
     command,
     command: { file, zookeeper = null },
@@ -51,8 +51,8 @@ export async function runLabCommand(deps: RunLabDeps): Promise<number> {
   let engine = command.engine ?? (zookeeper === null ? undefined : 'apache');
   try {
     const { steps: allSteps, mistakes } = parseLabScriptLeniently(await readScript(file), [], process.platform);
-    engine ??= getScriptServerEngine(allSteps);
-    const shape = getScriptEnsembleConfig(allSteps, mistakes);
+    engine ??= getLabScriptServerEngine(allSteps);
+    const ensembleConfig = getLabScriptEnsembleConfig(allSteps, mistakes);
     const steps = allSteps.filter(({ form }) => !HEADER_STEP_KINDS.includes(form));
     if (steps.length === 0) throw new UsageError('BadLabScript', 'it has no steps; “zooscope lab --help” lists them');
     if (command.action === 'check') {
@@ -60,9 +60,9 @@ export async function runLabCommand(deps: RunLabDeps): Promise<number> {
       return 0;
     }
     await checkOutputFiles(command);
-    if (command.json !== true) stdout(`Starting ${shape.servers + shape.observers} servers (${engine})\n`);
+    if (command.json !== true) stdout(`Starting ${ensembleConfig.servers + ensembleConfig.observers} servers (${engine})\n`);
     return await withTemporaryLabSession(
-      { ...deps, ...shape, engine, zookeeper, cwd: dirname(resolve(file)) },
+      { ...deps, ...ensembleConfig, engine, zookeeper, cwd: dirname(resolve(file)) },
       (labSession) => runAndReport(labSession, steps, deps),
     );
   } catch (error) {
@@ -91,7 +91,7 @@ async function readScript(file: string): Promise<string> {
  * a broken job, or use an old report for this run.
  */
 async function writeJunitError(
-  { command: { action, file, junit }, stderr }: RunLabDeps,
+  { command: { action, file, junit }, stderr }: LabCommandDeps,
   xml: string,
   { message: shown }: UsageError,
 ): Promise<void> {
@@ -138,7 +138,7 @@ async function checkOutputFiles({ file, junit, events }: LabCommand): Promise<vo
 async function runAndReport(
   labSession: LabSession,
   script: readonly LabScriptStep[],
-  { command, stdout, signal }: RunLabDeps,
+  { command, stdout, signal }: LabCommandDeps,
 ): Promise<number> {
   const steps: LabStepResult[] = [];
   for await (const result of runLabScript(labSession, script, signal)) {
@@ -147,21 +147,21 @@ async function runAndReport(
   }
   const events = labSession.observer.getEventsAfter(0);
   const ok = steps.every((step) => step.ok);
-  const story = buildLabTimeline(events, labSession.state.sessions);
+  const timeline = buildLabTimeline(events, labSession.state.sessions);
   const ms = steps.reduce((sum, step) => sum + step.ms, 0);
   const report: LabReport = {
     version: 1,
     file: command.file,
-    engine: labSession.parts.engine(),
+    engine: labSession.deps.engine(),
     ok,
     ms,
     steps,
     notRun: script.length - steps.length,
-    story: story.map((line) => ({ ms: line.ms, text: line.text })),
+    story: timeline.map((line) => ({ ms: line.ms, text: line.text })),
   };
   const crashed = events.some(({ kind }) => kind === 'crashed');
-  const shown = command.story === true || crashed ? story : ok ? [] : selectFailureTimeline(story);
-  const heading = shown === story ? 'What happened' : 'What happened last (--story tells all)';
+  const shown = command.story === true || crashed ? timeline : ok ? [] : selectFailureTimeline(timeline);
+  const heading = shown === timeline ? 'What happened' : 'What happened last (--story tells all)';
   // Escape everything outside printable ASCII. Otherwise the filter that sanitizes terminal output would change the
   // values.
   const json = JSON.stringify(report).replace(

@@ -8,8 +8,8 @@ import { join } from 'node:path';
 import type { Logger } from '../../../core/base/logger.ts';
 import { sendFourLetterCommand } from '../../../core/client/four-letter.ts';
 import { connectZooKeeper } from '../../../core/client/connect-zookeeper.ts';
-import type { ScriptEnsembleConfig } from '../core/script/ensemble-config.ts';
-import { createLabProgramStarter } from '../node/programs.ts';
+import type { LabScriptEnsembleConfig } from '../core/script/ensemble-config.ts';
+import { createLabProgramLauncher } from '../node/programs.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../../platform/runtime/node-random.ts';
 import { createNodeTcpTransport } from '../../../platform/network/node-transport.ts';
@@ -20,11 +20,11 @@ import type { ServerCommandSender } from '../../../app/service/ports.ts';
 import type { AppFilePaths } from '../../../app/node/app-files.ts';
 import { createAppProcessGuard } from '../../local-ensemble/node/app-guard.ts';
 import { createGuardCommand } from '../../local-ensemble/node/guard-command.ts';
-import { createLocalServers } from '../../local-ensemble/node/local-servers.ts';
+import { createLocalServerManager } from '../../local-ensemble/node/local-servers.ts';
 import { readLocalServers } from '../../local-ensemble/node/configured-servers.ts';
-import { nodeLabMachine } from '../node/lab-machine.ts';
+import { nodeLabHostSystem } from '../node/lab-machine.ts';
 
-export interface TemporaryLabSessionOptions extends ScriptEnsembleConfig {
+export interface TemporaryLabSessionOptions extends LabScriptEnsembleConfig {
   readonly files: AppFilePaths;
   readonly logger: Logger;
   readonly zookeeper: string | null;
@@ -54,12 +54,12 @@ async function setTickTime(dir: string, tickMs: number): Promise<void> {
  * @throws CancelledError if the signal is aborted.
  */
 export async function withTemporaryLabSession<T>(
-  { files, logger, cwd, signal, engine, zookeeper, ...shape }: TemporaryLabSessionOptions,
+  { files, logger, cwd, signal, engine, zookeeper, ...ensembleConfig }: TemporaryLabSessionOptions,
   work: (labSession: LabSession) => Promise<T>,
 ): Promise<T> {
   const directory = await mkdtemp(join(tmpdir(), 'zooscope-lab-'));
   const guard = createGuardCommand(files.cliEntry);
-  const servers = createLocalServers({
+  const servers = createLocalServerManager({
     directory,
     command: process.execPath,
     entry: files.serverEntry,
@@ -70,8 +70,8 @@ export async function withTemporaryLabSession<T>(
     logger.log('warn', 'programs would outlive a kill of this command'),
   );
   try {
-    const { dir } = await servers.create('ensemble', { ...shape, clientPort: null });
-    await setTickTime(dir, shape.tickMs);
+    const { dir } = await servers.create('ensemble', { ...ensembleConfig, clientPort: null });
+    await setTickTime(dir, ensembleConfig.tickMs);
     const ports = {
       transport: createNodeTcpTransport({ random: nodeRandom }),
       clock: nodeClock,
@@ -89,8 +89,8 @@ export async function withTemporaryLabSession<T>(
       movesPort: true,
       staged: (id: number) => labSession.openServerPorts(id),
     };
-    const run = new LocalEnsembleRunner({ ...deps, how: () => runSettings, changed: () => undefined });
-    const startProgram = createLabProgramStarter(cwd, {
+    const run = new LocalEnsembleRunner({ ...deps, getStartOptions: () => runSettings, changed: () => undefined });
+    const startProgram = createLabProgramLauncher(cwd, {
       add: (pid) => programs.add(pid, false),
       remove: (pid) => programs.remove(pid),
     });
@@ -98,7 +98,7 @@ export async function withTemporaryLabSession<T>(
       ...deps,
       run,
       engine: () => engine,
-      machine: nodeLabMachine,
+      machine: nodeLabHostSystem,
       startProgram,
     });
     try {

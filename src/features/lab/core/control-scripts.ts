@@ -11,9 +11,9 @@ interface LabStateWithClients extends LabClusterState {
 }
 
 /** The parent of all znodes that the Lab's "Write" button creates. */
-export const LAB_WRITES_PATH = '/lab';
-export const CREATE_WRITES_PATH_COMMAND = `create ${LAB_WRITES_PATH} &`;
-const WRITES_PATH_REPLY = new RegExp(`^create ${LAB_WRITES_PATH}(: (OK|NodeExists)|/.*: NoNode)$`);
+export const LAB_ROOT_ZNODE_PATH = '/lab';
+export const CREATE_LAB_ROOT_ZNODE_COMMAND = `create ${LAB_ROOT_ZNODE_PATH} &`;
+const WRITES_PATH_REPLY = new RegExp(`^create ${LAB_ROOT_ZNODE_PATH}(: (OK|NodeExists)|/.*: NoNode)$`);
 
 const getWriterName = (id: number): string => `writer${id}`;
 
@@ -41,8 +41,8 @@ export function buildLabWriteScript(labState: LabStateWithClients, id: number, e
   const writer = getWriterName(id);
   return [
     ...(hasWriter(labState, id) ? [] : [`client ${writer} on ${id} &`]),
-    ...(writesPathExists(events) ? [] : [`${writer} ${CREATE_WRITES_PATH_COMMAND}`]),
-    `${writer} create -s ${LAB_WRITES_PATH}/via${id}- &`,
+    ...(writesPathExists(events) ? [] : [`${writer} ${CREATE_LAB_ROOT_ZNODE_COMMAND}`]),
+    `${writer} create -s ${LAB_ROOT_ZNODE_PATH}/via${id}- &`,
   ].join('\n');
 }
 

@@ -3,7 +3,7 @@
  * replay may elect a different leader. A replay must either apply the same actions to the same roles, or fail.
  */
 
-import { CREATE_WRITES_PATH_COMMAND, LAB_WRITES_PATH } from './control-scripts.ts';
+import { CREATE_LAB_ROOT_ZNODE_COMMAND, LAB_ROOT_ZNODE_PATH } from './control-scripts.ts';
 import { findCurrentLeader, canReachQuorum, type LabClusterState } from './cluster-state.ts';
 
 /** Matches the server ids in a command, including the ids in a comma-separated group. */
@@ -116,15 +116,15 @@ export class LabScriptRecorder {
     // create them.
     const setup = [
       ...(createsClient || this.#writers.has(writer) ? [] : [`client ${client} on ${server} &`]),
-      ...(createsClient || `${script}\n${line}`.includes(CREATE_WRITES_PATH_COMMAND)
+      ...(createsClient || `${script}\n${line}`.includes(CREATE_LAB_ROOT_ZNODE_COMMAND)
         ? []
-        : [`${client} ${CREATE_WRITES_PATH_COMMAND}`]),
+        : [`${client} ${CREATE_LAB_ROOT_ZNODE_COMMAND}`]),
     ];
     this.#writers.set(writer, client);
     return [
       ...assertions,
       ...setup,
-      named.replace(writer, client).replace(`${LAB_WRITES_PATH}/via${serverId}`, `${LAB_WRITES_PATH}/via-${server}`),
+      named.replace(writer, client).replace(`${LAB_ROOT_ZNODE_PATH}/via${serverId}`, `${LAB_ROOT_ZNODE_PATH}/via-${server}`),
     ];
   }
 }

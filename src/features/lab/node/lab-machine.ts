@@ -10,12 +10,12 @@ import { createHighResolutionWallClock } from '../../../platform/runtime/high-re
 import { NodeLabNetwork } from './lab-network.ts';
 import {
   getLocalServerPaths,
-  escapePathForProperties,
+  escapePathForJavaProperties,
   formatServerConfigLine,
 } from '../../local-ensemble/node/layout.ts';
 import { findFreePorts } from '../../local-ensemble/node/ports.ts';
 import { updateTextFile, readTextFile } from '../../../platform/files/text-files.ts';
-import type { LabMachine } from '../service/lab-ports.ts';
+import type { LabHostSystem } from '../service/lab-ports.ts';
 import {
   createLocalServerError,
   readLocalServers,
@@ -28,7 +28,7 @@ const PER_SERVER_CONFIG_LINES = /^[ \t]*(dataDir|dataLogDir|clientPort|secureCli
 const peerPortsOf = ({ peers }: ConfiguredLocalServer): number[] =>
   peers === null ? [] : [peers.quorumPort, peers.electionPort];
 
-export const nodeLabMachine: LabMachine = {
+export const nodeLabHostSystem: LabHostSystem = {
   canPause: process.platform !== 'win32',
   createPreciseClock: createHighResolutionWallClock,
   openNetwork: () => new NodeLabNetwork(),
@@ -45,7 +45,7 @@ export const nodeLabMachine: LabMachine = {
     const server = { id, observer, clientPort, peers: { quorumPort, electionPort }, ...getLocalServerPaths(dir, id) };
     const appendServerLine = (text: string): string =>
       `${text.trimEnd()}\n${formatServerConfigLine(server).join('')}\n`;
-    const serverSettings = `dataDir=${escapePathForProperties(server.dataDir)}\nclientPort=${clientPort}\n${observer ? 'peerType=observer\n' : ''}`;
+    const serverSettings = `dataDir=${escapePathForJavaProperties(server.dataDir)}\nclientPort=${clientPort}\n${observer ? 'peerType=observer\n' : ''}`;
     await updateAllConfigs(servers, appendServerLine, async (template) => {
       try {
         await mkdir(server.dataDir, { recursive: true, mode: 0o700 });

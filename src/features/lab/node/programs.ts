@@ -31,7 +31,7 @@ function sendSignal(child: ChildProcess, action: keyof typeof SIGNALS): void {
  * @param cwd The working directory of the programs.
  * @param guard Notified when each process starts and when it exits.
  */
-export function createLabProgramStarter(
+export function createLabProgramLauncher(
   cwd: string,
   guard: { add(pid: number): void; remove(pid: number): void },
 ): LabProgramLauncher {

@@ -1,5 +1,5 @@
 import { registerNodeFeature } from '../../../app/node/features.ts';
 import { createLabFeature } from '../service/register.ts';
-import { nodeLabMachine } from './lab-machine.ts';
+import { nodeLabHostSystem } from './lab-machine.ts';
 
-registerNodeFeature(() => createLabFeature(nodeLabMachine));
+registerNodeFeature(() => createLabFeature(nodeLabHostSystem));

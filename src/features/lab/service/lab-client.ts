@@ -16,7 +16,7 @@ import { acquireLock } from '../../../core/recipes/client/lock.ts';
 import type { Lock } from '../../../core/recipes/client/lock-contender.ts';
 
 /** Converts znode data to the text that a script compares with its expected value. */
-export const decodeScriptValue = (data: Uint8Array | null): string => (data === null ? '' : decodeUtf8(data));
+export const decodeZnodeDataForScript = (data: Uint8Array | null): string => (data === null ? '' : decodeUtf8(data));
 
 /** A catch handler that returns null for NoNode and rethrows any other error. */
 export function ignoreNoNodeError(error: unknown): null {
@@ -85,7 +85,7 @@ export class LabScriptClient {
     const { session } = this;
     const data = encodeUtf8(value ?? '');
     const options = { signal, watch: flags.includes('-w') ? NOOP_WATCHER : undefined };
-    if (verb === 'get') return decodeScriptValue((await session.getData(path, options)).data);
+    if (verb === 'get') return decodeZnodeDataForScript((await session.getData(path, options)).data);
     if (verb === 'ls') return `[${[...(await session.getChildren(path, options)).children].sort().join(', ')}]`;
     if (verb === 'exists') return String((await session.exists(path, options)).stat !== null);
     if (verb === 'take') return this.#dequeue(path, signal);
@@ -117,7 +117,7 @@ export class LabScriptClient {
       try {
         const { data } = await this.session.getData(joinPath(path, name), { signal });
         await this.session.delete(joinPath(path, name), -1, { signal });
-        return decodeScriptValue(data);
+        return decodeZnodeDataForScript(data);
       } catch (error) {
         ignoreNoNodeError(error);
       }

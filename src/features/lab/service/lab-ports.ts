@@ -43,7 +43,7 @@ export interface LabNetwork {
  * The operating system services of a lab session. The methods that take a directory throw UsageError
  * (LocalServerFailed).
  */
-export interface LabMachine {
+export interface LabHostSystem {
   /** Whether processes can be paused. Windows has no signal for that. */
   readonly canPause: boolean;
   /** Returns the same high-resolution clock that the servers use to timestamp their events. */

@@ -11,10 +11,10 @@ import { WALKTHROUGH_OBSERVER_NAME } from '../core/walkthroughs/walkthrough.ts';
 import { createCancelSource } from '../../../core/tasks/cancel.ts';
 import type { HandlersOf } from '../../../app/service/context.ts';
 import type { LocalServerStartOptions } from '../../local-ensemble/service/ports.ts';
-import type { EnsembleController } from '../../local-ensemble/service/ensemble-controller.ts';
+import type { LocalEnsembleController } from '../../local-ensemble/service/ensemble-controller.ts';
 import { resetLabSession } from './reset.ts';
 import { runLabScript } from './run-script.ts';
-import { LabSession, createStepError, type LabSessionDeps } from './lab-session.ts';
+import { LabSession, createLabStepError, type LabSessionDeps } from './lab-session.ts';
 
 type LabHandlers = HandlersOf<Extract<CommandName, `lab.${string}`>>;
 
@@ -40,7 +40,7 @@ function releaseUnusedNames({ names }: LabSession, steps: readonly LabScriptStep
   }
 }
 
-export class LabService implements EnsembleController {
+export class LabService implements LocalEnsembleController {
   readonly #provider: LabEnsembleProvider;
   readonly #open = new Map<string, LabSession>();
   readonly #steps = new Map<string, { readonly n: number; readonly all: number }>();
@@ -100,11 +100,11 @@ export class LabService implements EnsembleController {
 
   async #openSession(labId: string): Promise<void> {
     if (this.has(labId)) return;
-    const parts = await this.#provider.getSessionDeps(labId);
-    if (parts.run.getStatus().servers.length < 2)
-      throw createStepError('a server alone has nobody to talk to: make a local ensemble of three');
+    const deps = await this.#provider.getSessionDeps(labId);
+    if (deps.run.getStatus().servers.length < 2)
+      throw createLabStepError('a server alone has nobody to talk to: make a local ensemble of three');
     await this.#provider.stop(labId);
-    this.#open.set(labId, new LabSession(parts));
+    this.#open.set(labId, new LabSession(deps));
     await this.#provider.start(labId);
   }
 
@@ -118,7 +118,7 @@ export class LabService implements EnsembleController {
       this.#steps.set(labId, { n, all });
       for await (const { ok, line, text, note } of runLabScript(lab, steps, signal)) {
         if (!ok)
-          throw createStepError(steps.length > 1 ? `line ${line}: “${text}”: ${note}` : `the step “${text}”: ${note}`);
+          throw createLabStepError(steps.length > 1 ? `line ${line}: “${text}”: ${note}` : `the step “${text}”: ${note}`);
         this.#steps.set(labId, { n: Math.min(all, ++n), all });
       }
     } finally {
@@ -134,7 +134,7 @@ export class LabService implements EnsembleController {
 
   #getSession(labId: string): LabSession {
     const lab = this.#open.get(labId);
-    if (lab === undefined) throw createStepError('the lab is not open on this ensemble');
+    if (lab === undefined) throw createLabStepError('the lab is not open on this ensemble');
     return lab;
   }
 

@@ -21,7 +21,7 @@ import type { LabScriptClient } from './lab-client.ts';
 import type {
   LabForwardedPort,
   LabProgram,
-  LabMachine,
+  LabHostSystem,
   LabNetwork,
   LabListener,
   LabProgramLauncher,
@@ -49,7 +49,7 @@ export interface LabSessionDeps extends LocalClientDeps {
   readonly run: LocalEnsembleRunner;
   readonly dir: string;
   readonly engine: () => LocalServerEngineName;
-  readonly machine: LabMachine;
+  readonly machine: LabHostSystem;
   readonly askServer: ServerCommandSender;
   /** Starts a program for a script. If this is undefined, scripts cannot start programs. */
   readonly startProgram?: LabProgramLauncher;
@@ -64,11 +64,11 @@ export interface LabActor {
 }
 
 /** Creates the error for a step that did not have the result that the script expects. */
-export const createStepError = (reason: string): UsageError =>
+export const createLabStepError = (reason: string): UsageError =>
   new UsageError('LabStepFailed', reason);
 
 export class LabSession {
-  readonly parts: LabSessionDeps;
+  readonly deps: LabSessionDeps;
   readonly links: LinkFaultTable;
   readonly observer: LabServerObserver;
   readonly actors = new Map<string, LabActor>();
@@ -86,10 +86,10 @@ export class LabSession {
   #eventPort: Promise<LabListener> | null = null;
   #peerPorts: ReadonlyMap<number, number> = new Map();
 
-  constructor(parts: LabSessionDeps) {
-    const { machine, run, askServer, engine } = parts;
+  constructor(deps: LabSessionDeps) {
+    const { machine, run, askServer, engine } = deps;
     const now = machine.createPreciseClock();
-    this.parts = parts;
+    this.deps = deps;
     this.#openedAt = now();
     this.#network = machine.openNetwork();
     this.links = new LinkFaultTable(() => this.#network.notifyFaultsChanged());
@@ -140,7 +140,7 @@ export class LabSession {
   /** Returns the proxy port and event port for a server that is about to start, and opens them if necessary. */
   async openServerPorts(id: number): Promise<{ readonly proxy: number; readonly events: number }> {
     this.observer.resetServer(id);
-    this.#peerPorts = await this.parts.machine.readPeerPorts(this.parts.dir);
+    this.#peerPorts = await this.deps.machine.readPeerPorts(this.deps.dir);
     const proxy =
       this.#proxies.get(id) ??
       (await this.#network.openSocksProxy((port) => {
@@ -173,13 +173,13 @@ export class LabSession {
     signal: CancelSignal,
     timeoutMs: number | null = null,
   ): Promise<T> {
-    const { clock } = this.parts.ports;
+    const { clock } = this.deps.ports;
     const ms = timeoutMs ?? DEFAULT_STEP_TIMEOUT_MS;
     for (const endMs = clock.monotonicMs() + ms; ; await cancellableSleep(clock, CONDITION_POLL_MS, signal)) {
       throwIfCancelled(this.#closed.signal);
       const found = await check();
       if (found !== undefined && found !== false) return found;
-      if (clock.monotonicMs() >= endMs) throw createStepError(`after ${ms / 1_000} s, ${describeFailure()}`);
+      if (clock.monotonicMs() >= endMs) throw createLabStepError(`after ${ms / 1_000} s, ${describeFailure()}`);
     }
   }
 
@@ -187,20 +187,20 @@ export class LabSession {
    * Resolves a script's reference to a server: an id, a name, a role, or the server of a client. It waits for the role
    * or connection to exist. If several servers have the role, the first unnamed one is chosen.
    */
-  async resolveServer(who: string, signal: CancelSignal, except: readonly string[] = []): Promise<LabServerState> {
-    const guest = parseServerOfReference(who);
+  async resolveServer(reference: string, signal: CancelSignal, except: readonly string[] = []): Promise<LabServerState> {
+    const guest = parseServerOfReference(reference);
     if (guest !== undefined) return this.#findConnectedServer(guest, signal);
-    if (SERVER_ROLE_KEYWORDS.includes(who)) {
+    if (SERVER_ROLE_KEYWORDS.includes(reference)) {
       const pick = (): LabServerState | undefined => {
-        const all = this.observer.servers.filter(({ id, role }) => role === who && !except.includes(String(id)));
-        return who === 'leader'
+        const all = this.observer.servers.filter(({ id, role }) => role === reference && !except.includes(String(id)));
+        return reference === 'leader'
           ? this.leader
           : (all.find(({ id }) => ![...this.names.values()].includes(id)) ?? all[0]);
       };
-      return this.waitUntil(pick, () => `no server is ${who}: ${this.statusText}`, signal);
+      return this.waitUntil(pick, () => `no server is ${reference}: ${this.statusText}`, signal);
     }
-    const found = this.observer.servers.find(({ id }) => id === (this.names.get(who) ?? Number(who)));
-    if (found === undefined) throw createStepError(`there is no server ${who}: ${this.statusText}`);
+    const found = this.observer.servers.find(({ id }) => id === (this.names.get(reference) ?? Number(reference)));
+    if (found === undefined) throw createLabStepError(`there is no server ${reference}: ${this.statusText}`);
     return found;
   }
 
@@ -225,7 +225,7 @@ export class LabSession {
     const hasFaultyLink = ({ id }: LabServerState): boolean =>
       this.links.faulty.some(({ a, b }) => a === String(id) || b === String(id));
     const session = openLocalClient(
-      this.parts,
+      this.deps,
       (leader === undefined || hasFaultyLink(leader) ? servers : [leader]).map(({ clientPort }) => clientPort),
     );
     try {
@@ -237,7 +237,7 @@ export class LabSession {
 
   /** Closes a session, or abandons it to expire if no server replies in time. */
   async closeSession(session: ZooKeeper): Promise<void> {
-    await withTimeout(this.parts.ports.clock, SESSION_CLOSE_TIMEOUT_MS, undefined, () => session.close(), undefined);
+    await withTimeout(this.deps.ports.clock, SESSION_CLOSE_TIMEOUT_MS, undefined, () => session.close(), undefined);
     session.abandon();
   }
 
@@ -257,7 +257,7 @@ export class LabSession {
 
   /** Stops a server and deletes its files. */
   async removeServer(id: number): Promise<void> {
-    const { run, machine, dir } = this.parts;
+    const { run, machine, dir } = this.deps;
     await run.stopServer(id);
     await machine.removeServer(dir, id);
     await run.reload();
@@ -279,7 +279,7 @@ export class LabSession {
   async close(): Promise<void> {
     this.#closed.cancel();
     await this.removeActors();
-    await this.parts.run.stop();
+    await this.deps.run.stop();
     this.#network.close();
     await this.removeWalkthroughObserver();
   }
@@ -290,7 +290,7 @@ export class LabSession {
    */
   async #findConnectedServer(name: string, signal: CancelSignal): Promise<LabServerState> {
     const actor = this.actors.get(name);
-    if (actor === undefined) throw createStepError(`${name} is no client and no program`);
+    if (actor === undefined) throw createLabStepError(`${name} is no client and no program`);
     const connectedServers = (): LabServerState[] =>
       this.observer.servers.filter(
         ({ id, state }) => (state === 'running' || state === 'paused') && actor.ports.get(id)?.isInUse() === true,
@@ -307,7 +307,7 @@ export class LabSession {
   async #pollContinuously(): Promise<void> {
     const { signal } = this.#closed;
     while (
-      await cancellableSleep(this.parts.ports.clock, SERVER_POLL_MS, signal).then(
+      await cancellableSleep(this.deps.ports.clock, SERVER_POLL_MS, signal).then(
         () => true,
         () => false,
       )

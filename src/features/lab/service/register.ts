@@ -1,18 +1,18 @@
 import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
-import { labFailures, stageCommands } from '../contract.ts';
+import { labFailures, labCommands } from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
-import { LOCAL_ENSEMBLES } from '../../local-ensemble/service/local-ensemble-service.ts';
-import type { LabMachine } from './lab-ports.ts';
+import { LOCAL_ENSEMBLE_SERVICE_KEY } from '../../local-ensemble/service/local-ensemble-service.ts';
+import type { LabHostSystem } from './lab-ports.ts';
 import { LabService } from './lab-service.ts';
 
 /** Creates the backend part of the Lab. If `machine` is undefined, lab sessions cannot be opened. */
-export function createLabFeature(machine: LabMachine | undefined): BackendFeature {
+export function createLabFeature(machine: LabHostSystem | undefined): BackendFeature {
   return defineFeature({
-    commands: stageCommands,
+    commands: labCommands,
     failures: labFailures,
     activate({ ports, openClient, askServer, registry }) {
-      const ensembles = registry.get(LOCAL_ENSEMBLES);
-      const stages = new LabService({
+      const ensembles = registry.get(LOCAL_ENSEMBLE_SERVICE_KEY);
+      const labService = new LabService({
         async getSessionDeps(labId) {
           const ensemble = await ensembles.getRuntime(labId);
           if (machine === undefined) throw new UsageError('LabStepFailed', 'this host has no lab');
@@ -22,8 +22,8 @@ export function createLabFeature(machine: LabMachine | undefined): BackendFeatur
         stop: (labId) => ensembles.stop(labId),
         changed: (labId) => ensembles.syncMembers(labId),
       });
-      ensembles.setController(stages);
-      return stages.handlers;
+      ensembles.setController(labService);
+      return labService.handlers;
     },
   });
 }

@@ -6,8 +6,8 @@ import type { ZooKeeper } from '../../../core/client/api.ts';
 import { WALKTHROUGH_ROOT } from '../core/walkthroughs/walkthrough.ts';
 import { ConnectionLostError } from '../../../core/model/errors.ts';
 import { joinPath } from '../../../core/model/znode-path.ts';
-import { ignoreNoNodeError, decodeScriptValue } from './lab-client.ts';
-import { createStepError, type LabSession } from './lab-session.ts';
+import { ignoreNoNodeError, decodeZnodeDataForScript } from './lab-client.ts';
+import { createLabStepError, type LabSession } from './lab-session.ts';
 
 /**
  * The data of the walkthroughs' root znode. It shows that the Lab created the znode, which is therefore safe to delete.
@@ -23,10 +23,10 @@ async function deleteSubtree(session: ZooKeeper, path: string, signal: CancelSig
 async function clearWalkthroughRoot(session: ZooKeeper, recreate: boolean, signal: CancelSignal): Promise<boolean> {
   try {
     const root = await session.getData(WALKTHROUGH_ROOT, { signal }).catch(ignoreNoNodeError);
-    if (root !== null && decodeScriptValue(root.data) === WALKTHROUGH_MARKER)
+    if (root !== null && decodeZnodeDataForScript(root.data) === WALKTHROUGH_MARKER)
       await deleteSubtree(session, WALKTHROUGH_ROOT, signal);
     else if (root !== null && recreate)
-      throw createStepError(
+      throw createLabStepError(
         `walkthroughs write below ${WALKTHROUGH_ROOT}, and somebody else has made that node: rename it, or use another ensemble`,
       );
     if (recreate) await session.create(WALKTHROUGH_ROOT, encodeUtf8(WALKTHROUGH_MARKER), { signal });
@@ -47,7 +47,7 @@ export async function resetLabSession(lab: LabSession, walkthrough: boolean, sig
   const {
     links,
     observer,
-    parts: { run },
+    deps: { run },
   } = lab;
   if (links.faulty.length > 0) observer.recordEvent({ kind: 'action', verb: 'heal', parties: [] });
   links.heal();

@@ -6,7 +6,7 @@ import { createBadScriptError } from '../core/script/parse.ts';
 import { CancelledError, ZooError } from '../../../core/model/errors.ts';
 import { cancellableSleep, throwIfCancelled } from '../../../core/tasks/cancel.ts';
 import type { LabSession } from './lab-session.ts';
-import { LAB_ACTOR_STEPS } from './steps/actors.ts';
+import { LAB_CLIENT_AND_PROGRAM_STEPS } from './steps/actors.ts';
 import { LAB_EXPECT_STEPS } from './steps/expectations.ts';
 import { LAB_FAULT_STEPS } from './steps/faults.ts';
 import type { LabStepHandler } from './steps/step-context.ts';
@@ -24,10 +24,10 @@ type RunnableForm = Exclude<LabStepKind, 'servers' | 'observers' | 'engine' | 't
 
 const STEP_HANDLERS: Readonly<Record<RunnableForm, LabStepHandler>> = {
   ...LAB_FAULT_STEPS,
-  ...LAB_ACTOR_STEPS,
+  ...LAB_CLIENT_AND_PROGRAM_STEPS,
   ...LAB_EXPECT_STEPS,
-  wait: ({ ms }, { stage: lab, signal }) =>
-    cancellableSleep(lab.parts.ports.clock, ms ?? 0, signal).then(() => undefined),
+  wait: ({ ms }, { labSession: lab, signal }) =>
+    cancellableSleep(lab.deps.ports.clock, ms ?? 0, signal).then(() => undefined),
 };
 
 /**
@@ -43,7 +43,7 @@ export async function* runLabScript(
   const {
     ports: { clock },
     startProgram,
-  } = lab.parts;
+  } = lab.deps;
   const program = steps.find(({ command }) => command.length > 0);
   if (program !== undefined && startProgram === undefined)
     throw createBadScriptError([
@@ -61,7 +61,7 @@ export async function* runLabScript(
     });
     lab.doing = step.text;
     try {
-      yield result(true, await STEP_HANDLERS[step.form as RunnableForm](step, { stage: lab, signal, steps }));
+      yield result(true, await STEP_HANDLERS[step.form as RunnableForm](step, { labSession: lab, signal, steps }));
     } catch (error) {
       if (error instanceof CancelledError || !(error instanceof ZooError)) throw error;
       yield result(false, error.message);

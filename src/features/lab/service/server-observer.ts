@@ -47,18 +47,18 @@ function describeExit({ failure }: LocalServerInfo): string {
 }
 
 export class LabServerObserver {
-  readonly #parts: LabServerObserverDeps;
+  readonly #deps: LabServerObserverDeps;
   readonly #observed = new Map<number, ObservedState>();
   readonly #crashed = new Set<number>();
   #events: LabEvent[] = [];
   #seq = 0;
 
-  constructor(parts: LabServerObserverDeps) {
-    this.#parts = parts;
+  constructor(deps: LabServerObserverDeps) {
+    this.#deps = deps;
   }
 
   get servers(): LabServerState[] {
-    return this.#parts.servers().map(({ id, observer, state, clientPort }) => {
+    return this.#deps.servers().map(({ id, observer, state, clientPort }) => {
       const observed = this.#observed.get(id) ?? UNKNOWN_STATE;
       return {
         id,
@@ -78,7 +78,7 @@ export class LabServerObserver {
   /** Records an event that the Lab itself has just caused or observed. */
   recordEvent(event: LabObservedEvent, server = 0): void {
     if (event.kind === 'action') this.#recordCrashes();
-    this.#add({ at: this.#parts.now(), server, ...event, seq: 0 });
+    this.#add({ at: this.#deps.now(), server, ...event, seq: 0 });
   }
 
   /** Discards what is known about a server, before it is started again. */
@@ -95,7 +95,7 @@ export class LabServerObserver {
     if (event.kind === 'serving') this.#updateState(event.server, { role: event.role, epoch: event.epoch });
     if (event.kind === 'ended' || event.kind === 'started')
       this.#updateState(event.server, { role: 'looking', epoch: null });
-    const cut = event.kind === 'sent' && this.#parts.links.getFault(String(event.server), String(event.peer)).cut;
+    const cut = event.kind === 'sent' && this.#deps.links.getFault(String(event.server), String(event.peer)).cut;
     this.#add(cut ? { ...event, cut } : event);
   }
 
@@ -103,7 +103,7 @@ export class LabServerObserver {
   async pollServers(): Promise<void> {
     this.#recordCrashes();
     await Promise.all(
-      this.#parts
+      this.#deps
         .servers()
         .filter(({ state }) => state === 'running')
         .map((server) =>
@@ -115,13 +115,13 @@ export class LabServerObserver {
   }
 
   async #pollServer({ id, clientPort: port }: LocalServerInfo): Promise<void> {
-    const ask = (word: string): Promise<string> =>
-      this.#parts.askServer({ host: '127.0.0.1', port }, word, { timeoutMs: REPLY_TIMEOUT_MS });
-    const [srvr, cons] = await Promise.all([ask('srvr'), ask('cons')]);
+    const sendCommand = (command: string): Promise<string> =>
+      this.#deps.askServer({ host: '127.0.0.1', port }, command, { timeoutMs: REPLY_TIMEOUT_MS });
+    const [srvr, cons] = await Promise.all([sendCommand('srvr'), sendCommand('cons')]);
     const { zxid = null, role: mode = null } = parseSrvr(srvr) ?? {};
     const before = this.#observed.get(id) ?? UNKNOWN_STATE;
     this.#updateState(id, { zxid: zxid ?? before.zxid, sessions: cons.match(/(?<=sid=)0x[\da-f]+/g) ?? [] });
-    if (this.#parts.hasEventStream()) return;
+    if (this.#deps.hasEventStream()) return;
     const role = mode === 'leader' || mode === 'follower' || mode === 'observer' ? mode : 'looking';
     // Take the epoch only from the leader, because a follower's zxid has the old epoch until the next write.
     this.#updateState(id, { role, epoch: role === 'leader' && zxid !== null ? getZxidEpoch(zxid) : null });
@@ -130,7 +130,7 @@ export class LabServerObserver {
 
   /** Records an event for each server that has newly crashed, because a crashing server cannot send one itself. */
   #recordCrashes(): void {
-    for (const server of this.#parts
+    for (const server of this.#deps
       .servers()
       .filter(({ id, state }) => state === 'failed' && !this.#crashed.has(id))) {
       this.#crashed.add(server.id);

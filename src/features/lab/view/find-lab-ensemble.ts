@@ -8,7 +8,7 @@ import { useLocalEnsemblesStore } from '../../local-ensemble/view/store.ts';
  * Returns the local ensemble of a connection. Returns undefined for a read-only connection, which must not inject
  * faults.
  */
-export function findLabEnsemble(connection: ConnectionState | undefined): LocalEnsembleInfo | undefined {
+export function findLocalEnsembleForLab(connection: ConnectionState | undefined): LocalEnsembleInfo | undefined {
   return connection?.readOnly === false
     ? useLocalEnsemblesStore().ensembles.find(({ profileId }) => profileId === connection.profileId)
     : undefined;

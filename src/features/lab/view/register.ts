@@ -3,10 +3,10 @@
 import { Microscope } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
 import { registerView } from '../../../app/view/base/views.ts';
-import { statusWarnings } from '../../../app/view/components/workbench/extensions.ts';
+import { statusBarWarningProviders } from '../../../app/view/components/workbench/extensions.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
-import { findLabEnsemble } from './find-lab-ensemble.ts';
+import { findLocalEnsembleForLab } from './find-lab-ensemble.ts';
 import './messages.ts';
 
 declare module '../../../app/view/base/views.ts' {
@@ -21,12 +21,12 @@ registerView('lab', {
   order: 100,
   icon: Microscope,
   place: 'tab',
-  isAvailable: (state) => findLabEnsemble(state) !== undefined,
+  isAvailable: (state) => findLocalEnsembleForLab(state) !== undefined,
   component: defineAsyncComponent(() => import('./LabView.vue')),
 });
 
-statusWarnings.add((connection) => {
-  if (findLabEnsemble(connection)?.onStage !== true) return undefined;
+statusBarWarningProviders.add((connection) => {
+  if (findLocalEnsembleForLab(connection)?.onStage !== true) return undefined;
   const { t } = useText();
   const run = (): void => useWorkbenchStore().openView(connection.connectionId, 'lab');
   return { icon: Microscope, label: t('lab.isOpen'), tooltip: t('lab.isOpenAbout'), run };

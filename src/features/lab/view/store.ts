@@ -9,7 +9,7 @@ import type { LabSessionState } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { buildLabControlScript, buildLabWriteScript } from '../core/control-scripts.ts';
 import {
-  MAX_EVENTS_FILE_BYTES,
+  MAX_LAB_RECORDING_BYTES,
   parseLabRecording,
   type ParsedLabEventRecording,
 } from '../core/timeline/events-file.ts';
@@ -110,7 +110,7 @@ async function loadFile(
 }
 
 /** Runs the user's script and stores the outcome. */
-async function play(viewState: LabViewState, run: (script: string) => Promise<boolean>): Promise<void> {
+async function runUserScript(viewState: LabViewState, run: (script: string) => Promise<boolean>): Promise<void> {
   const running = run(viewState.script);
   Object.assign(viewState, { played: 'running', tried: null });
   viewState.played = (await running)
@@ -205,9 +205,9 @@ function createLabSessionController(ensembleId: string) {
       cancel();
       return runCall(getBackend().call('lab.close', { labId: ensembleId }));
     },
-    play: () => play(viewState, run),
+    play: () => runUserScript(viewState, run),
     openRecording: (file: File | null) =>
-      loadFile(viewState, file, MAX_EVENTS_FILE_BYTES, 'unopened', (bytes, name) => ({
+      loadFile(viewState, file, MAX_LAB_RECORDING_BYTES, 'unopened', (bytes, name) => ({
         saved: { ...parseLabRecording(bytes), name },
       })),
     openScript: (file: File | null) =>

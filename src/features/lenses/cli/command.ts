@@ -2,10 +2,10 @@
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { hasConnectionOption } from '../../../app/cli/access/access-options.ts';
-import { parsePathArgument, SAVED } from '../../../app/cli/arguments.ts';
+import { parsePathArgument, SAVED_CONNECTION_PLACEHOLDER } from '../../../app/cli/arguments.ts';
 import type { EnvironmentVariables } from '../../../app/cli/access/passwords.ts';
 import {
-  lookTextOf,
+  parseEnsembleTarget,
   createEnsembleTargetOptions,
   type EnsembleTargetArguments,
 } from '../../../app/cli/one-ensemble-options.ts';
@@ -73,11 +73,11 @@ export function addLensCommand(
     .option('--edited', 'the export was changed on purpose');
   for (const option of createEnsembleTargetOptions()) command.addOption(option);
   command.action(() => {
-    const [connect = '', path = '/'] = hasNamedSource ? [SAVED, ...command.args] : command.args;
+    const [connect = '', path = '/'] = hasNamedSource ? [SAVED_CONNECTION_PLACEHOLDER, ...command.args] : command.args;
     try {
       onParsed({
         kind: 'lens',
-        at: lookTextOf(connect, command.opts(), env),
+        at: parseEnsembleTarget(connect, command.opts(), env),
         path: parsePathArgument(path),
         options: command.opts<LensOptions>(),
       });

@@ -15,7 +15,7 @@ import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
 import { toSingleLine, escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { maskSecretsInPath } from '../../../core/values/secrets.ts';
 import { formatByteSize, formatCount, formatCoarseDuration } from '../../../app/cli/text-format.ts';
-import { table } from '../../../app/cli/table.ts';
+import { formatTextTable } from '../../../app/cli/table.ts';
 
 const MAX_ROWS_SHOWN = 12;
 const MAX_CELL_WIDTH = 70;
@@ -44,7 +44,7 @@ function formatCell(cell: LensCell, { kind }: LensColumn): string {
 
 /** Formats all rows of a table, with an extra column for each row's znode. */
 export const formatFullLensTable = ({ columns, rows }: LensTable): string =>
-  table(
+  formatTextTable(
     [...columns.map(({ label }) => line(label).toUpperCase()), 'NODE'],
     rows.map(({ cells, path }) => [
       ...columns.map((column, at) => formatCell(cells[at] ?? null, column)),
@@ -56,7 +56,7 @@ function formatShortTable({ key, title, columns, rows }: LensTable): string {
   if (rows.length === 0) return '';
   const truncate = (text: string): string =>
     text.length > MAX_CELL_WIDTH ? `${text.slice(0, MAX_CELL_WIDTH)}…` : text;
-  const body = table(
+  const body = formatTextTable(
     columns.map(({ label }) => line(label).toUpperCase()),
     rows
       .slice(0, MAX_ROWS_SHOWN)
@@ -107,7 +107,7 @@ export function formatLensReport(
 
 /** Formats a table with one line for each detected product. */
 export const formatDetectedProducts = (products: readonly DetectedProduct[]): string =>
-  table(
+  formatTextTable(
     ['LENS', 'PATH', 'SEEN'],
     products.map(({ lens, root, brief, certain }) => [
       line(lens),

@@ -1,7 +1,7 @@
 /** Registers `zooscope lens`. */
 
 import { HELP_GROUPS, type CliRegistration } from '../../../app/cli/registration.ts';
-import { createClientDeps, endSignal } from '../../../app/cli/run-context.ts';
+import { createClientCommandDeps, createTerminationSignal } from '../../../app/cli/run-context.ts';
 import { addLensCommand, type LensCommand } from './command.ts';
 
 export const lensesCli: CliRegistration<LensCommand> = {
@@ -12,6 +12,6 @@ export const lensesCli: CliRegistration<LensCommand> = {
   define: addLensCommand,
   async run(command, context) {
     const { runLensCommand } = await import('./run-lens.ts');
-    return runLensCommand({ ...createClientDeps(context), command, signal: endSignal() });
+    return runLensCommand({ ...createClientCommandDeps(context), command, signal: createTerminationSignal() });
   },
 };

@@ -11,11 +11,11 @@ import { UsageError, ZooError } from '../../../core/model/errors.ts';
 import { toSingleLine, escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { createCustomLensFolder } from '../node/lens-folder.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
-import { installNodeTextRoutines } from '../../../platform/runtime/node-text.ts';
+import { installNodeUtf8Codec } from '../../../platform/runtime/node-text.ts';
 import { createFileExportInput } from '../../../platform/transfer/export-input.ts';
-import { nodeTransferTools } from '../../../platform/transfer/tools.ts';
-import { createEndpointNodeReads } from '../../../app/service/scan/budgeted-reader.ts';
-import { createEnsembleLensSource, createFileLensSource, createPastTreeLensSource } from '../service/lens-source.ts';
+import { nodeTransferPlatformUtils } from '../../../platform/transfer/tools.ts';
+import { createEndpointReadOperations } from '../../../app/service/scan/budgeted-reader.ts';
+import { createEnsembleLensSource, createFileLensSource, createDataDirLensSource } from '../service/lens-source.ts';
 import { loadLenses } from '../service/lens-registry.ts';
 import { createExportFileSource } from '../../../app/service/sources/file-source.ts';
 import { createCancelSource } from '../../../core/tasks/cancel.ts';
@@ -24,7 +24,7 @@ import { EXIT_USAGE, signalExitCode } from '../../../app/node/exit-codes.ts';
 import { readTreeFromDataDir } from '../../data-dir/cli/open-data-dir.ts';
 import { isDataDirSource } from '../../../app/cli/server-files/data-dir-arguments.ts';
 import { toTransferEndpoint } from '../../../app/cli/session-endpoint.ts';
-import { jsonLine } from '../../../app/cli/json.ts';
+import { toJsonOutputLine } from '../../../app/cli/json.ts';
 import { describeSessionFailure, openEnsemble, type OpenEnsembleDeps } from '../../../app/cli/ensemble-connection.ts';
 import { formatCount } from '../../../app/cli/text-format.ts';
 import type { LensCommand } from './command.ts';
@@ -43,19 +43,19 @@ const EXIT_INCOMPLETE = 1;
 const EXIT_FINDINGS = 3;
 const REQUESTS_PER_PROGRESS_LINE = 25_000;
 
-export interface RunLensOptions extends OpenEnsembleDeps {
+export interface LensCommandRunOptions extends OpenEnsembleDeps {
   readonly command: LensCommand;
   readonly stdout: (text: string) => void;
 }
 
 /** Runs `zooscope lens` and returns the exit code. */
-export async function runLensCommand(run: RunLensOptions): Promise<number> {
+export async function runLensCommand(run: LensCommandRunOptions): Promise<number> {
   const {
     command: { options },
     stderr,
     signal,
   } = run;
-  installNodeTextRoutines();
+  installNodeUtf8Codec();
   const { lenses: allLenses, own: custom } = await loadLenses(createCustomLensFolder(run.dataDirectory));
   for (const { file, problem } of custom.problems)
     stderr(`zooscope: ${escapeForDisplay(join(custom.folder, file))}: ${toSingleLine(problem)}\n`);
@@ -85,7 +85,7 @@ export async function runLensCommand(run: RunLensOptions): Promise<number> {
   }
 }
 
-async function withSource(run: RunLensOptions, work: (source: LensSource) => Promise<number>): Promise<number> {
+async function withSource(run: LensCommandRunOptions, work: (source: LensSource) => Promise<number>): Promise<number> {
   const {
     at,
     options: { file, edited = false },
@@ -95,7 +95,7 @@ async function withSource(run: RunLensOptions, work: (source: LensSource) => Pro
   if (file !== undefined) {
     const indexed = await indexExportFile(
       { ...createFileExportInput(file), edited },
-      nodeTransferTools,
+      nodeTransferPlatformUtils,
       signal,
       () => undefined,
     );
@@ -111,12 +111,12 @@ async function withSource(run: RunLensOptions, work: (source: LensSource) => Pro
     );
   }
   if (isDataDirSource(at.connect))
-    return work(createPastTreeLensSource(await readTreeFromDataDir(at.connect, at.moment, run), signal));
+    return work(createDataDirLensSource(await readTreeFromDataDir(at.connect, at.moment, run), signal));
   const ensemble = await openEnsemble(at, run);
   try {
-    if (!ensemble.stands) throw new UsageError('Unreachable', describeSessionFailure(ensemble));
+    if (!ensemble.isSessionEstablished) throw new UsageError('Unreachable', describeSessionFailure(ensemble));
     return await work(
-      createEnsembleLensSource(createEndpointNodeReads(toTransferEndpoint(ensemble, signal)), ensemble.asking, signal),
+      createEnsembleLensSource(createEndpointReadOperations(toTransferEndpoint(ensemble, signal)), ensemble.serverQueries, signal),
     );
   } finally {
     await ensemble.close();
@@ -130,16 +130,16 @@ async function withSource(run: RunLensOptions, work: (source: LensSource) => Pro
 async function printNodeExplanation(
   source: LensSource,
   lenses: readonly Lens[],
-  { command: { path, at }, stdout, stderr }: RunLensOptions,
+  { command: { path, at }, stdout, stderr }: LensCommandRunOptions,
 ): Promise<number> {
   const reader = new LensReader(source, LENS_READ_BUDGETS.search);
-  const meaning = await explainNode(reader, lenses, await findEnclosingProducts(reader, lenses, path), path);
-  if (meaning !== null)
-    stdout(at.json ? jsonLine(toNodeExplanationJson(path, meaning)) : formatNodeExplanation(meaning));
+  const explanation = await explainNode(reader, lenses, await findEnclosingProducts(reader, lenses, path), path);
+  if (explanation !== null)
+    stdout(at.json ? toJsonOutputLine(toNodeExplanationJson(path, explanation)) : formatNodeExplanation(explanation));
   const isMissing = (await reader.stat(path)) === null;
-  if (isMissing || meaning === null)
+  if (isMissing || explanation === null)
     stderr(`zooscope: ${escapeForDisplay(path)} ${isMissing ? 'does not exist' : 'is no node that a lens knows'}\n`);
-  return isMissing || meaning === null ? EXIT_INCOMPLETE : 0;
+  return isMissing || explanation === null ? EXIT_INCOMPLETE : 0;
 }
 
 /**
@@ -150,7 +150,7 @@ async function printNodeExplanation(
 async function findProductsAt(
   source: LensSource,
   lenses: readonly Lens[],
-  { command: { path }, stderr }: RunLensOptions,
+  { command: { path }, stderr }: LensCommandRunOptions,
 ): Promise<DetectedProduct[]> {
   const reader = new LensReader(source, LENS_READ_BUDGETS.search);
   if ((await reader.stat(path)) === null)
@@ -192,7 +192,7 @@ async function findProductsAt(
   return products;
 }
 
-async function reportOnProducts(source: LensSource, lenses: readonly Lens[], run: RunLensOptions): Promise<number> {
+async function reportOnProducts(source: LensSource, lenses: readonly Lens[], run: LensCommandRunOptions): Promise<number> {
   const {
     command: {
       options,
@@ -205,7 +205,7 @@ async function reportOnProducts(source: LensSource, lenses: readonly Lens[], run
   if (options.list) {
     stdout(
       json
-        ? products.map((product) => jsonLine(toDetectedProductJson(product))).join('')
+        ? products.map((product) => toJsonOutputLine(toDetectedProductJson(product))).join('')
         : formatDetectedProducts(products),
     );
     return 0;
@@ -246,7 +246,7 @@ function printReports(
     },
     stdout,
     stderr,
-  }: RunLensOptions,
+  }: LensCommandRunOptions,
 ): boolean {
   if (options.table !== undefined) {
     const tables = reports.flatMap((report) => report.tables);
@@ -257,7 +257,7 @@ function printReports(
       );
     stdout(
       json
-        ? wanted.flatMap(toLensRowsJson).map(jsonLine).join('')
+        ? wanted.flatMap(toLensRowsJson).map(toJsonOutputLine).join('')
         : wanted
             .filter(({ rows }) => rows.length > 0)
             .map(formatFullLensTable)
@@ -270,7 +270,7 @@ function printReports(
   );
   stdout(
     json
-      ? reports.map((report) => jsonLine(toLensReportJson(report))).join('')
+      ? reports.map((report) => toJsonOutputLine(toLensReportJson(report))).join('')
       : relevantReports.map((report) => formatLensReport(report, relevantReports.length === 1)).join('\n'),
   );
   if (!json && relevantReports.length > 1) stderr('\nname a path or a --lens for its tables and the ways out\n');

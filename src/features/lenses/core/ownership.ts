@@ -8,7 +8,7 @@ import { listPathsFromRoot } from '../../../core/model/znode-path.ts';
 import { detectProductAt } from './detect-products.ts';
 import type { Lens } from './kit/lens.ts';
 import { matchPathPattern, splitPathSegments } from './kit/patterns.ts';
-import type { LensReader, NullableOrUnknown } from './kit/reader.ts';
+import type { LensReader, ZnodeLookupResult } from './kit/reader.ts';
 
 /**
  * Finds the product that owns a znode. A product owns the znodes below its root that its lens describes in `nodes`. The
@@ -29,7 +29,7 @@ export class ProductOwnershipResolver {
    *
    * @returns Null if there is none, or undefined if an ancestor is unreadable or the request budget ran out.
    */
-  async findOwner(path: string, descendants: readonly string[] = []): Promise<NullableOrUnknown<DetectedProduct>> {
+  async findOwner(path: string, descendants: readonly string[] = []): Promise<ZnodeLookupResult<DetectedProduct>> {
     const roots = path === '/' ? ['/'] : [...new Set(['/', ...listPathsFromRoot(path)])].slice(0, -1);
     const names = splitPathSegments(path);
     for (const root of roots) {

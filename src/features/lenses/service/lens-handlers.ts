@@ -12,7 +12,7 @@ import { isInSubtree } from '../../../core/model/znode-path.ts';
 import { createThrottle } from '../../../core/tasks/throttle.ts';
 import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
 import type { HandlersOf, EmitEvent } from '../../../app/service/context.ts';
-import { createSourceNodeReads } from '../../../app/service/scan/budgeted-reader.ts';
+import { createNodeSourceReadOperations } from '../../../app/service/scan/budgeted-reader.ts';
 import type { ServerCommandSender, PlatformPorts } from '../../../app/service/ports.ts';
 import { createServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
 import type { NodeSourceRegistry } from '../../../app/service/sources/source-registry.ts';
@@ -76,8 +76,8 @@ export function createLensHandlers(
     async 'lenses.explain'({ connectionId, path, known }, { signal }) {
       const { lenses } = await (registry ?? reload());
       const reader = await openReader(deps, connectionId, LENS_READ_BUDGETS.glance, signal);
-      const meaning = await explainNode(reader, lenses, known, path);
-      if (meaning !== null || known.some(({ root }) => root !== '/' && isInSubtree(path, root))) return meaning;
+      const explanation = await explainNode(reader, lenses, known, path);
+      if (explanation !== null || known.some(({ root }) => root !== '/' && isInSubtree(path, root))) return explanation;
       const hinted = lenses.filter(({ markerNames }) =>
         splitPathSegments(path).some((name) => markerNames.includes(name)),
       );
@@ -100,7 +100,7 @@ async function openReader(
     return new LensReader({ ...(await createFileLensSource(source, signal)), isPartial }, budget, onRequest);
   return new LensReader(
     createEnsembleLensSource(
-      createSourceNodeReads(source, signal),
+      createNodeSourceReadOperations(source, signal),
       createServerQueryContext(connection, askServer, ports.clock, askAdmin),
       signal,
     ),

@@ -5,7 +5,7 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import { LENS_READ_BUDGETS, LensReader, type LensSource } from '../core/kit/reader.ts';
 
 /** Adapts the app's znode read operations to the interface that lenses use. */
-export const toLensReads = (nodes: NodeReadOperations): Pick<LensSource, 'stat' | 'listChildren' | 'read'> => ({
+export const toLensReadOperations = (nodes: NodeReadOperations): Pick<LensSource, 'stat' | 'listChildren' | 'read'> => ({
   stat: (path) => nodes.stat(path),
   read: (path) => nodes.read(path),
   async listChildren(path) {
@@ -24,7 +24,7 @@ export function openLensReader(
   requestsMax: number,
 ): LensReader {
   const source: LensSource = {
-    ...toLensReads(parent.nodes),
+    ...toLensReadOperations(parent.nodes),
     signal,
     atMs: nowMs,
     hasEphemerals: parent.nodes.lacksEphemerals !== true,

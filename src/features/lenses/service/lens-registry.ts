@@ -18,7 +18,7 @@ export interface CustomLensFolder {
 }
 
 /** The service key for the folder of custom lenses. The value is undefined if the host has no such folder. */
-export const LENS_FOLDER = new ServiceKey<CustomLensFolder | undefined>('lens folder');
+export const CUSTOM_LENS_FOLDER_KEY = new ServiceKey<CustomLensFolder | undefined>('lens folder');
 
 export interface LensRegistry {
   readonly lenses: readonly Lens[];

@@ -6,8 +6,8 @@ import { ErrorCode } from '../../../core/model/error-code.ts';
 import { KeeperError } from '../../../core/model/errors.ts';
 import type { ReplayedTree } from '../../data-dir/core/replayed-tree.ts';
 import { cancellableSleep } from '../../../core/tasks/cancel.ts';
-import { createSourceNodeReads, type NodeReadOperations } from '../../../app/service/scan/budgeted-reader.ts';
-import { toLensReads } from './lens-reads.ts';
+import { createNodeSourceReadOperations, type NodeReadOperations } from '../../../app/service/scan/budgeted-reader.ts';
+import { toLensReadOperations } from './lens-reads.ts';
 import type { ServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
 import { lookUpSessions } from '../../sessions/service/find-sessions.ts';
 import type { NodeSource } from '../../../app/service/sources/node-source.ts';
@@ -18,7 +18,7 @@ export const createEnsembleLensSource = (
   queryContext: ServerQueryContext,
   signal: CancelSignal,
 ): LensSource => ({
-  ...toLensReads(nodes),
+  ...toLensReadOperations(nodes),
   signal,
   hasEphemerals: true,
   atMs: queryContext.clock.wallMs(),
@@ -27,7 +27,7 @@ export const createEnsembleLensSource = (
 });
 
 /** Creates a source for a data directory at one point in time. */
-export const createPastTreeLensSource = (
+export const createDataDirLensSource = (
   { tree, atMs, precision }: ReplayedTree,
   signal: CancelSignal,
 ): LensSource => ({
@@ -48,7 +48,7 @@ export const createPastTreeLensSource = (
 
 /** Creates a source for an opened file. Ages are measured from the point in time that the file shows. */
 export const createFileLensSource = async (source: NodeSource, signal: CancelSignal): Promise<LensSource> => ({
-  ...toLensReads(createSourceNodeReads(source, signal)),
+  ...toLensReadOperations(createNodeSourceReadOperations(source, signal)),
   signal,
   hasEphemerals: source.lacksEphemerals !== true,
   atMs: (await source.stat('/', signal))?.read.atMs ?? 0,

@@ -16,7 +16,7 @@ import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 import type { TableColumn } from '../../../app/view/components/patterns/table-rows.ts';
 import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
 import CheckAllProductsButton from './CheckAllProductsButton.vue';
-import { formatProductName, localizePhrase } from './lens-text.ts';
+import { formatProductName, localizeLensText } from './lens-text.ts';
 import { useDetectedProductStatus } from './use-product-status.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
@@ -111,7 +111,7 @@ onMounted(() => void lenses.find(connectionId));
           :key="each.file"
           tone="wrong"
           :title="t('lenses.notLoaded', { path: each.file })"
-          :text="localizePhrase(each.problem)"
+          :text="localizeLensText(each.problem)"
         />
       </ul>
     </template>

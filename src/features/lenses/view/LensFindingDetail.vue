@@ -7,7 +7,7 @@ import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useCopyToClipboard } from '../../../app/view/components/base/use-copy-to-clipboard.ts';
 import DetailSection from '../../../app/view/components/patterns/DetailSection.vue';
 import DetailPane from '../../../app/view/components/patterns/DetailPane.vue';
-import { localizePhrase } from './lens-text.ts';
+import { localizeLensText } from './lens-text.ts';
 import LensSourceLinks from './LensSourceLinks.vue';
 
 defineProps<{ connectionId: string; finding: LensFinding }>();
@@ -21,15 +21,15 @@ async function copy(command: string): Promise<void> {
 </script>
 
 <template>
-  <DetailPane :title="localizePhrase(finding.title)">
-    <p class="selectable words">{{ localizePhrase(finding.text) }}</p>
+  <DetailPane :title="localizeLensText(finding.title)">
+    <p class="selectable words">{{ localizeLensText(finding.text) }}</p>
     <p v-if="finding.confidence !== 'confirmed'" class="confidence">
       {{ t(`common.confidenceHint.${finding.confidence}`) }}
     </p>
     <DetailSection v-if="finding.steps.length > 0" :title="t('lenses.whatToDo')">
       <div v-for="({ text, command, destructive }, at) in finding.steps" :key="at" class="step words">
         <p v-if="destructive" class="destructive">{{ t('lenses.destructiveStep') }}</p>
-        <p class="selectable">{{ localizePhrase(text) }}</p>
+        <p class="selectable">{{ localizeLensText(text) }}</p>
         <template v-if="command">
           <code class="mono selectable">{{ toSingleLine(command) }}</code>
           <button type="button" class="link" @click="copy(command)">

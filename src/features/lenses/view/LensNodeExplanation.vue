@@ -7,7 +7,7 @@ import { computed, shallowRef, watch } from 'vue';
 import type { NodeExplanation } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useLensesStore } from './store.ts';
-import { formatProductName, localizePhrase } from './lens-text.ts';
+import { formatProductName, localizeLensText } from './lens-text.ts';
 
 const { connectionId, path, mzxid } = defineProps<{
   connectionId: string;
@@ -20,42 +20,42 @@ const { connectionId, path, mzxid } = defineProps<{
 const { t } = useText();
 const lenses = useLensesStore();
 
-const meaning = shallowRef<NodeExplanation | null>(null);
+const explanation = shallowRef<NodeExplanation | null>(null);
 const problems = computed(() => lenses.getProblems(connectionId).filter(({ paths }) => paths.includes(path)));
 
 let latestRequestId = 0;
-async function loadMeaning(): Promise<void> {
+async function loadExplanation(): Promise<void> {
   const requestId = ++latestRequestId;
   const result = await lenses.explain(connectionId, path);
-  if (requestId === latestRequestId) meaning.value = result;
+  if (requestId === latestRequestId) explanation.value = result;
 }
 watch(
   () => lenses.of(connectionId).products.length,
-  () => meaning.value ?? void loadMeaning(),
+  () => explanation.value ?? void loadExplanation(),
   { immediate: true },
 );
 watch(
   () => mzxid,
-  () => meaning.value?.fields.length && void loadMeaning(),
+  () => explanation.value?.fields.length && void loadExplanation(),
 );
 </script>
 
 <template>
-  <div v-if="meaning" class="meaning" :class="{ plain: inDialog }" role="note" :aria-label="t('lenses.whatIsIt')">
-    <strong v-if="inDialog">{{ formatProductName(meaning.product) }}</strong>
-    <button v-else type="button" class="link" @click="lenses.show(connectionId, meaning.product)">
-      {{ formatProductName(meaning.product) }}
+  <div v-if="explanation" class="meaning" :class="{ plain: inDialog }" role="note" :aria-label="t('lenses.whatIsIt')">
+    <strong v-if="inDialog">{{ formatProductName(explanation.product) }}</strong>
+    <button v-else type="button" class="link" @click="lenses.show(connectionId, explanation.product)">
+      {{ formatProductName(explanation.product) }}
     </button>
     <div class="selectable">
       <p>
-        {{ localizePhrase(meaning.text) }} <template v-if="meaning.secret">{{ t('lenses.secret') }}</template>
+        {{ localizeLensText(explanation.text) }} <template v-if="explanation.secret">{{ t('lenses.secret') }}</template>
       </p>
-      <p v-if="meaning.fields.length > 0" class="fields mono">
-        <span v-for="([name, value], at) in meaning.fields" :key="at"
-          >{{ localizePhrase(name) }} <span class="value">{{ localizePhrase(value) }}</span></span
+      <p v-if="explanation.fields.length > 0" class="fields mono">
+        <span v-for="([name, value], at) in explanation.fields" :key="at"
+          >{{ localizeLensText(name) }} <span class="value">{{ localizeLensText(value) }}</span></span
         >
       </p>
-      <p v-for="{ code, tone, title } in problems" :key="code" :class="tone">{{ localizePhrase(title) }}</p>
+      <p v-for="{ code, tone, title } in problems" :key="code" :class="tone">{{ localizeLensText(title) }}</p>
     </div>
   </div>
 </template>

@@ -13,7 +13,7 @@ import DataTable from '../../../app/view/components/patterns/DataTable.vue';
 import ProportionBar from '../../../app/view/components/patterns/ProportionBar.vue';
 import type { TableColumn } from '../../../app/view/components/patterns/table-rows.ts';
 import ReplicaChip from './ReplicaChip.vue';
-import { formatLensCell, getCellReplicas, getCellSeverity, localizePhrase } from './lens-text.ts';
+import { formatLensCell, getLensCellReplicas, getLensCellSeverity, localizeLensText } from './lens-text.ts';
 
 /** The number of rows that are shown at first. It is small because several tables share the page. */
 const INITIAL_ROW_COUNT = 10;
@@ -42,7 +42,7 @@ const subsets = computed(() =>
   [...table.subsets, { key: ALL_ROWS_KEY, label: t('lenses.all'), count: table.rows.length }].map(
     ({ key, label, count }) => ({
       value: key,
-      label: `${localizePhrase(label)} ${number(count)}`,
+      label: `${localizeLensText(label)} ${number(count)}`,
     }),
   ),
 );
@@ -64,7 +64,7 @@ const legend = computed(() => {
   return at < 0
     ? []
     : REPLICA_STATES.filter((state) =>
-        table.rows.some(({ cells }) => getCellReplicas(cells[at]).some((copy) => copy.state === state)),
+        table.rows.some(({ cells }) => getLensCellReplicas(cells[at]).some((copy) => copy.state === state)),
       );
 });
 
@@ -91,12 +91,12 @@ const rows = computed(() =>
 
 /** Numeric columns have a fixed width. Text columns share the remaining space in proportion to their text length. */
 function widthOf(column: LensColumn & { at: number }): string {
-  const headerLength = localizePhrase(column.label).replace(/[^ -~]/g, '..').length;
+  const headerLength = localizeLensText(column.label).replace(/[^ -~]/g, '..').length;
   const numericWidth = NUMERIC_COLUMN_WIDTHS[column.kind];
   if (numericWidth !== undefined) return `${Math.max(numericWidth, Math.ceil(headerLength * 6.4))}px`;
   const lengths = table.rows
     .slice(0, 100)
-    .map(({ cells }) => formatLensCell(cells[column.at], column).length + getCellReplicas(cells[column.at]).length);
+    .map(({ cells }) => formatLensCell(cells[column.at], column).length + getLensCellReplicas(cells[column.at]).length);
   return `minmax(0, ${Math.min(48, Math.max(6, headerLength, ...lengths)) + 2}fr)`;
 }
 
@@ -106,7 +106,7 @@ const columns = computed<TableColumn<LensRow>[]>(() => [
     const numeric = NUMERIC_COLUMN_WIDTHS[kind] !== undefined;
     return {
       key: slot,
-      label: localizePhrase(label),
+      label: localizeLensText(label),
       width: widthOf(column),
       mono: kind === 'mono',
       numeric,
@@ -144,7 +144,7 @@ const formatRelativePath = (path: string): string =>
   <section v-if="matchingRows.length > 0" class="product-table">
     <div class="head">
       <h3 class="part-title">
-        {{ localizePhrase(table.title) }} <span class="numeric size">{{ number(matchingRows.length) }}</span>
+        {{ localizeLensText(table.title) }} <span class="numeric size">{{ number(matchingRows.length) }}</span>
       </h3>
       <span v-for="state in legend" :key="state" class="legend" aria-hidden="true"
         ><ReplicaChip name="" :state="state" />{{ t(`lenses.copy.${state}`) }}</span
@@ -152,13 +152,13 @@ const formatRelativePath = (path: string): string =>
       <SegmentedSwitch
         v-if="table.subsets.length > 0"
         :model-value="activeSubset"
-        :label="localizePhrase(table.title)"
+        :label="localizeLensText(table.title)"
         :options="subsets"
         @update:model-value="subset = $event"
       />
     </div>
     <DataTable
-      :label="localizePhrase(table.title)"
+      :label="localizeLensText(table.title)"
       :columns="columns"
       :rows="rows"
       :key-of="keyOf"
@@ -168,7 +168,7 @@ const formatRelativePath = (path: string): string =>
     >
       <template v-for="column in nonEmptyColumns" :key="column.slot" #[column.slot]="{ row }">
         <template v-if="column.kind === 'copies'"
-          ><ReplicaChip v-for="(copy, at) in getCellReplicas(row.cells[column.at])" :key="at" v-bind="copy"
+          ><ReplicaChip v-for="(copy, at) in getLensCellReplicas(row.cells[column.at])" :key="at" v-bind="copy"
         /></template>
         <span v-else-if="column.kind === 'bar' && row.cells[column.at] !== null" class="bar">
           <ProportionBar :share="Number(row.cells[column.at]) / column.most" />
@@ -178,7 +178,7 @@ const formatRelativePath = (path: string): string =>
         </span>
         <span
           v-else
-          :class="getCellSeverity(row.cells[column.at])"
+          :class="getLensCellSeverity(row.cells[column.at])"
           :title="formatLensCell(row.cells[column.at], column)"
           >{{ formatLensCell(row.cells[column.at], column) }}</span
         >

@@ -19,7 +19,7 @@ import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 import DetailPane from '../../../app/view/components/patterns/DetailPane.vue';
 import ViewPage from '../../../app/view/components/patterns/ViewPage.vue';
 import LensFindingDetail from './LensFindingDetail.vue';
-import { formatLensCell, formatProductName, localizePhrase } from './lens-text.ts';
+import { formatLensCell, formatProductName, localizeLensText } from './lens-text.ts';
 import LensSourceLinks from './LensSourceLinks.vue';
 import LensReportTable from './LensReportTable.vue';
 
@@ -33,7 +33,7 @@ const workbench = useWorkbenchStore();
 const productRef = computed(() => parseProductTabId(subject));
 const reportState = computed(() => lenses.getReportState(connectionId, productRef.value));
 const report = computed(() => reportState.value.report);
-const name = computed(() => localizePhrase(lenses.getProductTitle(connectionId, productRef.value)));
+const name = computed(() => localizeLensText(lenses.getProductTitle(connectionId, productRef.value)));
 const file = computed(() => connections.byId.get(connectionId)?.source);
 const isConnected = computed(() =>
   ['connected', 'connectedReadOnly'].includes(connections.byId.get(connectionId)?.state ?? ''),
@@ -51,7 +51,7 @@ const selectedRow = computed(() =>
 const cells = computed(() =>
   (selectedRow.value?.table.columns ?? [])
     .map((column, at) => ({
-      label: localizePhrase(column.label),
+      label: localizeLensText(column.label),
       text: formatLensCell(selectedRow.value?.row.cells[at], column),
       mono: column.kind === 'mono',
     }))
@@ -62,7 +62,7 @@ const rowTitle = computed(() => {
   const [first] = cells.value;
   return first !== undefined && first.text.length <= 40
     ? `${first.label} ${first.text}`
-    : localizePhrase(selectedRow.value?.table.title ?? '');
+    : localizeLensText(selectedRow.value?.table.title ?? '');
 });
 
 const read = (all?: boolean): void => void lenses.read(connectionId, productRef.value, all);
@@ -84,7 +84,7 @@ watch(
 <template>
   <ViewPage
     :label="name"
-    :title="report ? localizePhrase(report.headline) : name"
+    :title="report ? localizeLensText(report.headline) : name"
     :waiting="!report && reportState.running !== null"
     :failure="reportState.failure"
     :failed="t('lenses.failed', { name })"
@@ -95,7 +95,7 @@ watch(
     <template #about>
       <template v-if="report">
         <span>{{ t('lenses.place', { name: formatProductName(report.product), path: productRef.root }) }}</span>
-        <span>{{ localizePhrase(report.product.brief) }}</span>
+        <span>{{ localizeLensText(report.product.brief) }}</span>
         <span>{{
           file || !isConnected
             ? t('lenses.asOf', { time: dateTime(report.atMs) })
@@ -137,17 +137,17 @@ watch(
           :key="code"
           :tone="tone"
           :confidence="confidence"
-          :title="localizePhrase(title)"
-          :text="localizePhrase(text)"
+          :title="localizeLensText(title)"
+          :text="localizeLensText(text)"
           :repair="t(steps.length > 0 ? 'lenses.whatToDo' : 'lenses.showNodes')"
           @repair="selection = code"
         />
       </ul>
       <dl v-if="filter.trim() === '' && report.answers.length > 0">
         <template v-for="({ question, answer, path }, at) in report.answers" :key="at">
-          <dt>{{ localizePhrase(question) }}</dt>
+          <dt>{{ localizeLensText(question) }}</dt>
           <dd>
-            <span class="selectable">{{ localizePhrase(answer) }}</span><button
+            <span class="selectable">{{ localizeLensText(answer) }}</span><button
               v-if="path"
               type="button"
               class="link"
@@ -183,7 +183,7 @@ watch(
         />
         <DetailSection v-if="selectedRow.row.fields.length > 0" :title="t('lenses.says')">
           <p v-for="([label, text], at) in selectedRow.row.fields" :key="at" class="field mono selectable">
-            <span>{{ localizePhrase(label) }}</span> {{ localizePhrase(text) }}
+            <span>{{ localizeLensText(label) }}</span> {{ localizeLensText(text) }}
           </p>
         </DetailSection>
       </DetailPane>

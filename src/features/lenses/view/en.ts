@@ -1,6 +1,6 @@
 /** Messages that all lenses share. Each lens keeps its product-specific messages in its own folder. */
 
-export const lensMessages = {
+export const lensesMessages = {
   looksLike: 'Looks like {name}',
   place: '{name} in {path}',
   asOf: 'as of {time}',

@@ -12,7 +12,7 @@ const { bytes, number, span } = useFormat();
  * Returns a lens's text in the current language. The text is sanitized, so that control characters in a znode name
  * cannot reorder the surrounding text.
  */
-export const localizePhrase = (phrase: LocalizedText): string =>
+export const localizeLensText = (phrase: LocalizedText): string =>
   escapeControlCharacters(typeof phrase === 'string' ? phrase : phrase[language.value === 'en' ? 'en' : 'zh']);
 
 /** Returns a name such as `Kafka`, or `Looks like Kafka` if the detection is uncertain. */
@@ -23,16 +23,16 @@ export const formatProductName = ({ name, certain }: DetectedProduct): string =>
 export function formatLensCell(cell: LensCell | undefined, { kind }: LensColumn): string {
   if (cell == null) return '';
   if (typeof cell === 'number') return kind === 'span' ? span(cell) : (kind === 'bytes' ? bytes : number)(cell);
-  if (typeof cell === 'string' || 'en' in cell) return localizePhrase(cell);
+  if (typeof cell === 'string' || 'en' in cell) return localizeLensText(cell);
   return 'tone' in cell
-    ? localizePhrase(cell.text)
+    ? localizeLensText(cell.text)
     : escapeControlCharacters(cell.copies.map(({ name }) => name).join(', '));
 }
 
 /** Returns the replicas in a cell, or an empty array for any other kind of cell. */
-export const getCellReplicas = (cell: LensCell | undefined) =>
+export const getLensCellReplicas = (cell: LensCell | undefined) =>
   typeof cell === 'object' && cell !== null && 'copies' in cell ? cell.copies : [];
 
 /** Returns the severity with which a cell is highlighted, or undefined if it has none. */
-export const getCellSeverity = (cell: LensCell | undefined) =>
+export const getLensCellSeverity = (cell: LensCell | undefined) =>
   typeof cell === 'object' && cell !== null && 'tone' in cell ? cell.tone : undefined;

@@ -1,8 +1,8 @@
 /** Registers the messages of this feature as `lenses.*`. */
 
 import { registerMessages } from '../../../app/view/i18n/messages.ts';
-import { lensMessages as en } from './en.ts';
-import { lensMessages as zhCn } from './zh-cn.ts';
+import { lensesMessages as en } from './en.ts';
+import { lensesMessages as zhCn } from './zh-cn.ts';
 
 declare module '../../../app/view/i18n/messages.ts' {
   interface FeatureMessages {

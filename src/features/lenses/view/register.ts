@@ -3,14 +3,14 @@
 import { Share2 } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
 import { registerView } from '../../../app/view/base/views.ts';
-import { nodeBannerSlot, secretDetectors } from '../../../app/view/components/node/extensions.ts';
+import { nodeBannerSlot, secretNodeDetectors } from '../../../app/view/components/node/extensions.ts';
 import { treeDecorators } from '../../../app/view/components/tree/decorations.ts';
-import { viewListRows } from '../../../app/view/components/workbench/extensions.ts';
-import { sourceMovedListeners } from '../../../app/view/stores/source-events.ts';
+import { viewListRowProviders } from '../../../app/view/components/workbench/extensions.ts';
+import { pointInTimeChangedListeners } from '../../../app/view/stores/source-events.ts';
 import LensNodeExplanation from './LensNodeExplanation.vue';
 import { parseProductTabId, useLensesStore } from './store.ts';
 import { useProductSidebarRows } from './use-product-rows.ts';
-import { useTroubleDecorations } from './use-trouble-decorations.ts';
+import { useLensProblemDecorations } from './use-trouble-decorations.ts';
 import './messages.ts';
 
 declare module '../../../app/view/base/views.ts' {
@@ -20,10 +20,10 @@ declare module '../../../app/view/base/views.ts' {
 }
 
 nodeBannerSlot.add(LensNodeExplanation);
-treeDecorators.add(useTroubleDecorations);
-secretDetectors.add((connectionId, path) => useLensesStore().isSecret(connectionId, path));
+treeDecorators.add(useLensProblemDecorations);
+secretNodeDetectors.add((connectionId, path) => useLensesStore().isSecret(connectionId, path));
 
-sourceMovedListeners.add((connectionId) => {
+pointInTimeChangedListeners.add((connectionId) => {
   const lenses = useLensesStore();
   for (const product of lenses.of(connectionId).products)
     if (lenses.getReportState(connectionId, product).report) void lenses.read(connectionId, product);
@@ -45,4 +45,4 @@ registerView('products', {
   component: defineAsyncComponent(() => import('./DetectedProductsView.vue')),
 });
 
-viewListRows.add(useProductSidebarRows);
+viewListRowProviders.add(useProductSidebarRows);

@@ -184,13 +184,13 @@ export const useLensesStore = defineStore('lenses', () => {
    */
   async function explain(connectionId: string, path: string): Promise<NodeExplanation | null> {
     const known = of(connectionId).products.filter(({ root }) => isInSubtree(path, root));
-    const meaning = await getBackend()
+    const explanation = await getBackend()
       .call('lenses.explain', { connectionId, path, known })
       .catch(() => null);
-    if (meaning !== null && !known.map(toProductTabId).includes(toProductTabId(meaning.product)))
-      add(connectionId, [meaning.product]);
-    if (meaning?.secret === true) secrets.add(connectionId + path);
-    return meaning;
+    if (explanation !== null && !known.map(toProductTabId).includes(toProductTabId(explanation.product)))
+      add(connectionId, [explanation.product]);
+    if (explanation?.secret === true) secrets.add(connectionId + path);
+    return explanation;
   }
 
   /** Returns the errors and warnings from all loaded reports. */

@@ -8,7 +8,7 @@ import type { ConnectionState } from '../../../app/contract/connections.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { toProductTabId, useLensesStore } from './store.ts';
-import { localizePhrase } from './lens-text.ts';
+import { localizeLensText } from './lens-text.ts';
 import { useDetectedProductStatus } from './use-product-status.ts';
 
 const MAX_PRODUCT_ROWS = 3;
@@ -59,7 +59,7 @@ export function useProductSidebarRows(connection: () => ConnectionState): Comput
       const { verdict, problems, isStale } = describeStatus(connectionId, product);
       return {
         tab: `products:${toProductTabId(product)}`,
-        name: localizePhrase(lenses.getProductTitle(connectionId, product)),
+        name: localizeLensText(lenses.getProductTitle(connectionId, product)),
         note: verdict,
         figure: problems,
         troubled: !isStale,

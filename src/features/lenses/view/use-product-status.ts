@@ -9,7 +9,7 @@ import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useAppStore } from '../../../app/view/stores/app.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { LENS_REPORT_STALE_AFTER_MS, useLensesStore } from './store.ts';
-import { localizePhrase } from './lens-text.ts';
+import { localizeLensText } from './lens-text.ts';
 
 export interface DetectedProductStatus {
   /** The result of the last check, with its time. */
@@ -36,7 +36,7 @@ export function useDetectedProductStatus(): (connectionId: string, product: Dete
     const addTime = (text: string, atMs: number): string =>
       isLive ? t('lenses.dated', { text, time: shortTime(atMs, app.nowMs) }) : text;
 
-    const brief = localizePhrase(product.brief);
+    const brief = localizeLensText(product.brief);
     const seenAtMs = lenses.seenAtMs(product);
     const summary = brief !== '' && isOld(seenAtMs) ? addTime(brief, seenAtMs) : brief;
     const { report } = lenses.getReportState(connectionId, product);

@@ -3,20 +3,20 @@
 import { computed } from 'vue';
 import type { ConnectionState } from '../../../app/contract/connections.ts';
 import type { TreeDecorations } from '../../../app/view/components/tree/decorations.ts';
-import { localizePhrase } from './lens-text.ts';
+import { localizeLensText } from './lens-text.ts';
 import { useLensesStore } from './store.ts';
 
-export function useTroubleDecorations({ connectionId }: ConnectionState): TreeDecorations {
+export function useLensProblemDecorations({ connectionId }: ConnectionState): TreeDecorations {
   const lenses = useLensesStore();
   /** The title of the problem that a lens found, keyed by path. */
-  const troubles = computed(
+  const problemTitles = computed(
     () =>
       new Map(
         lenses
           .getProblems(connectionId)
           .toReversed()
-          .flatMap(({ paths, title }) => paths.map((path) => [path, localizePhrase(title)] as const)),
+          .flatMap(({ paths, title }) => paths.map((path) => [path, localizeLensText(title)] as const)),
       ),
   );
-  return { problemOf: (path) => troubles.value.get(path) };
+  return { problemOf: (path) => problemTitles.value.get(path) };
 }

@@ -3,7 +3,7 @@
 import type * as en from './en.ts';
 import type { TranslationOf } from '../../../app/view/i18n/message-types.ts';
 
-export const lensMessages: TranslationOf<typeof en.lensMessages> = {
+export const lensesMessages: TranslationOf<typeof en.lensesMessages> = {
   looksLike: '疑似 {name}',
   place: '{name}，位于 {path}',
   asOf: '截至 {time}',

@@ -9,7 +9,7 @@ import { silentLogger } from '../../../core/base/logger.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { LOOPBACK_ADDRESS, type LocalServerLayout } from '../node/layout.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
-import { nodeHash } from '../../../platform/runtime/node-hash.ts';
+import { nodeSha1Hasher } from '../../../platform/runtime/node-hash.ts';
 import { nodeRandom } from '../../../platform/runtime/node-random.ts';
 import { createNodeTcpTransport } from '../../../platform/network/node-transport.ts';
 import { waitForFirstWrite, openLocalClient, type LocalClientDeps } from '../service/first-write.ts';
@@ -30,7 +30,7 @@ const deps: LocalClientDeps = {
  * @throws UsageError with code NoQuorum if no write succeeds in time.
  * @throws CancelledError if the signal is aborted.
  */
-export async function waitForWrite(
+export async function waitUntilEnsembleAcceptsWrites(
   servers: readonly LocalServerLayout[],
   timeoutMs: number,
   signal: AbortSignal,
@@ -60,7 +60,7 @@ export async function seedSampleTreeOnServers(servers: readonly LocalServerLayou
     servers.map(({ clientPort }) => clientPort),
   );
   try {
-    return await installSampleTree(client, text, nodeHash);
+    return await installSampleTree(client, text, nodeSha1Hasher);
   } finally {
     await client.close();
   }

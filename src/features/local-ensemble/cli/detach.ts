@@ -12,7 +12,7 @@ import { getRunAsNodeEnv } from '../../../platform/processes/run-as-node.ts';
 
 type OutputMessage = { readonly out: string } | { readonly err: string };
 
-export interface LauncherOutput {
+export interface EnsembleLauncherOutput {
   readonly stdout: (line: string) => void;
   readonly stderr: (line: string) => void;
 }
@@ -27,7 +27,7 @@ const LOG_NAME = 'launcher.log';
  *
  * @returns Null if this process is not the background launcher.
  */
-export function createDetachedLauncherOutput(directory: string): LauncherOutput | null {
+export function createDetachedLauncherOutput(directory: string): EnsembleLauncherOutput | null {
   if (process.env[DETACHED_ENV_VARIABLE] === undefined || process.send === undefined) return null;
   // The server processes must not inherit the variable.
   delete process.env[DETACHED_ENV_VARIABLE];
@@ -53,7 +53,7 @@ export function createDetachedLauncherOutput(directory: string): LauncherOutput 
  *
  * @returns 0 once the ensemble is ready. Otherwise the exit code of the launcher, which has already printed the reason.
  */
-export function spawnDetachedLauncher({ stdout, stderr }: LauncherOutput, signal: AbortSignal): Promise<number> {
+export function spawnDetachedLauncher({ stdout, stderr }: EnsembleLauncherOutput, signal: AbortSignal): Promise<number> {
   return new Promise((resolve) => {
     const child = spawn(process.execPath, process.argv.slice(1), {
       detached: true,

@@ -9,7 +9,7 @@ import {
   type EnsembleSize,
 } from '../node/layout.ts';
 import { findExitCauseInLog } from '../service/log-cause.ts';
-import type { LaunchedServer, LaunchedServerExit, ServerProcessGroup } from './servers.ts';
+import type { LaunchedServer, LaunchedServerExitInfo, ServerProcessGroup } from './servers.ts';
 
 /** Formats the connect string and the running servers as one line of JSON. */
 export function formatEnsembleReadyJson(servers: ServerProcessGroup, engine: LocalServerEngineName): string {
@@ -26,33 +26,33 @@ export function formatEnsembleReadyJson(servers: ServerProcessGroup, engine: Loc
 /** Formats a summary for the user, with one line for each server. */
 export function formatEnsembleReadyText(
   servers: ServerProcessGroup,
-  shape: EnsembleSize,
+  size: EnsembleSize,
   engine: LocalServerEngineName,
   directory: string,
   howToStop = 'Ctrl-C',
 ): string {
   const formatServer = ({ place, pid }: LaunchedServer): string =>
     `  ${place.id}  ${formatLocalClientAddress(place)}  pid ${pid}${place.observer ? '  observer' : ''}\n`;
-  return `zooscope: ${formatEnsembleSize(shape)} (${engine}) in ${directory}; ${howToStop} stops ${servers.all.length === 1 ? 'it' : 'them'}\n${servers.all.map(formatServer).join('')}`;
+  return `zooscope: ${formatEnsembleSize(size)} (${engine}) in ${directory}; ${howToStop} stops ${servers.all.length === 1 ? 'it' : 'them'}\n${servers.all.map(formatServer).join('')}`;
 }
 
 /** Formats the message for a server that exited before the ensemble was ready. */
-export function formatServerStartFailure({ place, exit }: LaunchedServerExit): string {
+export function formatServerStartFailure({ place, exit }: LaunchedServerExitInfo): string {
   return `server ${place.id} did not start: ${formatExitStatus(exit)}${formatExitCause(exit)}; its log: ${place.logFile}`;
 }
 
 /** Formats the message for a server that exited after start-up, including the effect on the quorum. */
 export function formatUnexpectedServerExit(
-  { place, pid, exit }: LaunchedServerExit,
+  { place, pid, exit }: LaunchedServerExitInfo,
   servers: ServerProcessGroup,
-  shape: EnsembleSize,
+  size: EnsembleSize,
 ): string {
   const description = `server ${place.id} (pid ${pid}) ended by itself: ${formatExitStatus(exit)}${formatExitCause(exit)}; its log: ${place.logFile}`;
   const running = servers.countRunning();
   if (running === 0) return `${description}. No server runs any more`;
-  const remaining = `${running} of ${shape.servers + shape.observers} run on, and it is not started again`;
+  const remaining = `${running} of ${size.servers + size.observers} run on, and it is not started again`;
   const quorum =
-    servers.countRunningVoters() * 2 > shape.servers
+    servers.countRunningVoters() * 2 > size.servers
       ? ''
       : '; these are no majority, and serve nothing until others are started';
   return `${description}. ${remaining}${quorum}`;

@@ -1,7 +1,7 @@
 /** Registers `zooscope ensemble` and `demo`. */
 
 import { HELP_GROUPS, type CliRegistration } from '../../../app/cli/registration.ts';
-import { endSignal } from '../../../app/cli/run-context.ts';
+import { createTerminationSignal } from '../../../app/cli/run-context.ts';
 import { addEnsembleCommand, type EnsembleCommand } from './command.ts';
 import { addDemoCommand, type DemoCommand } from './demo/command.ts';
 
@@ -13,7 +13,7 @@ export const localEnsembleCli: CliRegistration<EnsembleCommand> = {
   define: addEnsembleCommand,
   async run(command, { deps, files }) {
     const { runEnsembleCommand } = await import('./run-ensemble-command.ts');
-    return runEnsembleCommand({ ...deps, command, files, signal: endSignal() });
+    return runEnsembleCommand({ ...deps, command, files, signal: createTerminationSignal() });
   },
 };
 
@@ -25,6 +25,6 @@ export const demoCli: CliRegistration<DemoCommand> = {
   define: addDemoCommand,
   async run(command, { deps }) {
     const { runDemoCommand } = await import('./demo/run-demo.ts');
-    return runDemoCommand({ command, stderr: deps.stderr, signal: endSignal() });
+    return runDemoCommand({ command, stderr: deps.stderr, signal: createTerminationSignal() });
   },
 };

@@ -6,16 +6,16 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { installNodeTextRoutines } from '../../../platform/runtime/node-text.ts';
+import { installNodeUtf8Codec } from '../../../platform/runtime/node-text.ts';
 import type { AppFilePaths } from '../../../app/node/app-files.ts';
 import { createApacheLaunchSpec, createEmbeddedLaunchSpec } from '../node/engines.ts';
 import { createGuardCommand } from '../node/guard-command.ts';
 import { spawnDetachedLauncher, createDetachedLauncherOutput } from './detach.ts';
-import { resolveEnsembleDirectory, runEnsembleLauncher, type RunEnsembleOptions } from './run-ensemble.ts';
+import { resolveEnsembleDirectory, runEnsembleLauncher, type EnsembleLauncherOptions } from './run-ensemble.ts';
 import { stopLocalEnsemble } from './stop.ts';
 
 export interface RunEnsembleCommandOptions extends Pick<
-  RunEnsembleOptions,
+  EnsembleLauncherOptions,
   'command' | 'stdout' | 'stderr' | 'signal'
 > {
   readonly files: AppFilePaths;
@@ -25,7 +25,7 @@ export interface RunEnsembleCommandOptions extends Pick<
 /** Runs `zooscope ensemble` and returns the exit code. */
 export async function runEnsembleCommand(options: RunEnsembleCommandOptions): Promise<number> {
   const { command, dataDirectory, stderr, signal } = options;
-  installNodeTextRoutines();
+  installNodeUtf8Codec();
   const defaultRoot = join(dataDirectory, 'ensembles');
   const directory = resolveEnsembleDirectory(command, defaultRoot);
   if (command.mode?.kind === 'stop') return stopLocalEnsemble(directory, stderr);
@@ -54,7 +54,7 @@ function launch(options: RunEnsembleCommandOptions, defaultRoot: string): Promis
   const { env, platform, execPath } = process;
   return runEnsembleLauncher({
     ...options,
-    usualDirectory: defaultRoot,
+    defaultRoot: defaultRoot,
     findEngine: () =>
       command.engine === 'apache'
         ? createApacheLaunchSpec({ env, platform }, command.zookeeper)

@@ -8,7 +8,7 @@ import { join, resolve } from 'node:path';
 import { isSystemError } from '../../../core/base/error-info.ts';
 import { UsageError, ZooError } from '../../../core/model/errors.ts';
 import { acquireInstanceLock } from '../../../platform/files/instance-lock.ts';
-import { checkMyidFiles, openEnsembleDirectory, type EnsembleDirectory } from '../node/directory.ts';
+import { checkMyidFiles, openEnsembleDirectory, type OpenedEnsembleDirectory } from '../node/directory.ts';
 import { startProcessGuard, type GuardProcessCommand, type ProcessGuard } from '../node/guard.ts';
 import { formatLocalConnectString } from '../node/layout.ts';
 import { findRunningServer } from '../node/process-record.ts';
@@ -19,7 +19,7 @@ import type { EnsembleCommand } from './command.ts';
 import type { ServerLaunchSpec } from '../node/engines.ts';
 import { readLocalServerConfig } from '../node/read-config.ts';
 import { checkForUnmanagedServers, formatEnsembleStopCommand } from './unmanaged-servers.ts';
-import { seedSampleTreeOnServers, waitForWrite } from './clients.ts';
+import { seedSampleTreeOnServers, waitUntilEnsembleAcceptsWrites } from './clients.ts';
 import { execWithConnectString } from './exec-command.ts';
 import {
   formatUnexpectedServerExit,
@@ -29,12 +29,12 @@ import {
   formatDirectoryError,
   getDefaultEnsembleName,
 } from './launcher-report.ts';
-import { startServerProcesses, type LaunchedServerExit, type ServerProcessGroup } from './servers.ts';
+import { startServerProcesses, type LaunchedServerExitInfo, type ServerProcessGroup } from './servers.ts';
 
-export interface RunEnsembleOptions {
+export interface EnsembleLauncherOptions {
   readonly command: EnsembleCommand;
   /** The parent directory of ensembles that are started without `--dir`. */
-  readonly usualDirectory: string;
+  readonly defaultRoot: string;
   /**
    * Locates the server program.
    *
@@ -61,8 +61,8 @@ const START_TIMEOUT_MS = 120_000;
  *
  * @returns 0 after a clean stop, 1 if the ensemble failed, or 2 if it could not be started.
  */
-export async function runEnsembleLauncher(options: RunEnsembleOptions): Promise<number> {
-  const { command, usualDirectory: defaultRoot, stderr } = options;
+export async function runEnsembleLauncher(options: EnsembleLauncherOptions): Promise<number> {
+  const { command, defaultRoot: defaultRoot, stderr } = options;
   let directory = resolveEnsembleDirectory(command, defaultRoot);
   const stop = new AbortController();
   const signal = AbortSignal.any([options.signal, stop.signal]);
@@ -99,7 +99,7 @@ export function resolveEnsembleDirectory({ dir, servers, observers }: EnsembleCo
 async function launchInDirectory(
   directory: string,
   engine: ServerLaunchSpec,
-  options: RunEnsembleOptions,
+  options: EnsembleLauncherOptions,
 ): Promise<number> {
   const { command, stderr } = options;
   const opened = await openEnsembleDirectory({ directory, ...command, readConfig: readLocalServerConfig });
@@ -132,7 +132,7 @@ async function launchInDirectory(
  *
  * @throws UsageError with code AlreadyRunning if there is one.
  */
-async function checkForServersLeftByApp({ places }: EnsembleDirectory): Promise<void> {
+async function checkForServersLeftByApp({ places }: OpenedEnsembleDirectory): Promise<void> {
   for (const { id, configFile } of places) {
     const found = await findRunningServer(configFile);
     if (found !== null)
@@ -146,14 +146,14 @@ async function checkForServersLeftByApp({ places }: EnsembleDirectory): Promise<
 /** Manages the servers of one launch, from their start until the last one has exited. */
 class EnsembleLaunch {
   readonly #directory: string;
-  readonly #opened: EnsembleDirectory;
+  readonly #ensemble: OpenedEnsembleDirectory;
   readonly #engine: ServerLaunchSpec;
-  readonly #options: RunEnsembleOptions;
+  readonly #options: EnsembleLauncherOptions;
   readonly #servers: ServerProcessGroup;
   /** Aborted when a server exits before the ensemble is ready, or when the launcher is asked to stop. */
   readonly #startAbort = new AbortController();
   #state: 'starting' | 'works' | 'stopping' = 'starting';
-  #firstExit: LaunchedServerExit | null = null;
+  #firstExit: LaunchedServerExitInfo | null = null;
   #resolveAllExited: () => void = () => undefined;
   readonly #allExited = new Promise<void>((resolve) => {
     this.#resolveAllExited = resolve;
@@ -161,13 +161,13 @@ class EnsembleLaunch {
 
   constructor(
     directory: string,
-    opened: EnsembleDirectory,
+    opened: OpenedEnsembleDirectory,
     engine: ServerLaunchSpec,
     guard: ProcessGuard,
-    options: RunEnsembleOptions,
+    options: EnsembleLauncherOptions,
   ) {
     this.#directory = directory;
-    this.#opened = opened;
+    this.#ensemble = opened;
     this.#engine = engine;
     this.#options = options;
     const listenWithinMs = options.startWithinMs ?? START_TIMEOUT_MS;
@@ -188,7 +188,7 @@ class EnsembleLaunch {
       await this.#start();
       const { mode } = this.#options.command;
       if (mode?.kind === 'exec')
-        return await execWithConnectString(mode.line, formatLocalConnectString(this.#opened.places));
+        return await execWithConnectString(mode.line, formatLocalConnectString(this.#ensemble.places));
       this.#reportReady();
       await Promise.race([whenAborted(signal), this.#allExited]);
       return signal.aborted ? EXIT_OK : EXIT_FAILED;
@@ -205,11 +205,11 @@ class EnsembleLaunch {
 
   async #start(): Promise<void> {
     const { command, startWithinMs = START_TIMEOUT_MS } = this.#options;
-    const { places } = this.#opened;
+    const { places } = this.#ensemble;
     const { signal } = this.#startAbort;
     await raceWithAbort(
       signal,
-      Promise.all([this.#servers.waitUntilListening(), waitForWrite(places, startWithinMs, signal)]),
+      Promise.all([this.#servers.waitUntilListening(), waitUntilEnsembleAcceptsWrites(places, startWithinMs, signal)]),
     );
     if (command.sample) await raceWithAbort(signal, this.#seedSampleTree());
     signal.throwIfAborted();
@@ -219,7 +219,7 @@ class EnsembleLaunch {
   async #seedSampleTree(): Promise<void> {
     const { readSample, stderr } = this.#options;
     try {
-      const wasCreated = await seedSampleTreeOnServers(this.#opened.places, await readSample());
+      const wasCreated = await seedSampleTreeOnServers(this.#ensemble.places, await readSample());
       if (!wasCreated) stderr('zooscope: the sample tree was planted before\n');
     } catch (error) {
       if (!(error instanceof ZooError) || this.#startAbort.signal.aborted) throw error;
@@ -229,7 +229,7 @@ class EnsembleLaunch {
 
   #reportReady(): void {
     const { command, stdout, stderr } = this.#options;
-    const { shape, places } = this.#opened;
+    const { shape, places } = this.#ensemble;
     if (command.json) {
       stdout(formatEnsembleReadyJson(this.#servers, this.#engine.name));
       return;
@@ -239,18 +239,18 @@ class EnsembleLaunch {
     stdout(`${formatLocalConnectString(places)}\n`);
   }
 
-  #onServerExit(serverExit: LaunchedServerExit): void {
+  #onServerExit(serverExit: LaunchedServerExitInfo): void {
     if (this.#state === 'stopping' || this.#options.signal.aborted) return;
     if (this.#state === 'starting') {
       this.#firstExit ??= serverExit;
       this.#startAbort.abort();
       return;
     }
-    this.#options.stderr(`zooscope: ${formatUnexpectedServerExit(serverExit, this.#servers, this.#opened.shape)}\n`);
+    this.#options.stderr(`zooscope: ${formatUnexpectedServerExit(serverExit, this.#servers, this.#ensemble.shape)}\n`);
     if (this.#servers.countRunning() === 0) this.#resolveAllExited();
   }
 
-  #reportStartFailure(serverExit: LaunchedServerExit): number {
+  #reportStartFailure(serverExit: LaunchedServerExitInfo): number {
     this.#options.stderr(`zooscope: ${formatServerStartFailure(serverExit)}\n`);
     return serverExit.exit.code === EXIT_USAGE ? EXIT_USAGE : EXIT_FAILED;
   }

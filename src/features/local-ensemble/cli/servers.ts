@@ -18,7 +18,7 @@ export interface LaunchedServer {
   readonly pid: number;
 }
 
-export interface LaunchedServerExit {
+export interface LaunchedServerExitInfo {
   readonly place: LocalServerLayout;
   readonly pid: number;
   readonly exit: ServerProcessExit;
@@ -37,18 +37,18 @@ export interface ServerProcessGroup {
   stop(): Promise<void>;
 }
 
-export interface StartServersOptions {
+export interface StartServerProcessesOptions {
   readonly engine: ServerLaunchSpec;
   readonly guard: ProcessGuard;
   readonly listenWithinMs: number;
   /** Called once for each server that exits, in the order of the exits. This includes servers ended by `stop`. */
-  readonly onExit: (end: LaunchedServerExit) => void;
+  readonly onExit: (end: LaunchedServerExitInfo) => void;
 }
 
 /** Starts one process for each server. */
 export function startServerProcesses(
   servers: readonly LocalServerLayout[],
-  options: StartServersOptions,
+  options: StartServerProcessesOptions,
 ): ServerProcessGroup {
   const runningById = new Map<number, SpawnedServerProcess>();
   const all = servers.map((place) => startServer(place, runningById, options));
@@ -68,7 +68,7 @@ export function startServerProcesses(
 function startServer(
   place: LocalServerLayout,
   runningById: Map<number, SpawnedServerProcess>,
-  options: StartServersOptions,
+  options: StartServerProcessesOptions,
 ): { place: LocalServerLayout; process: SpawnedServerProcess } {
   const { engine, guard, listenWithinMs, onExit } = options;
   const process = spawnServerProcess(

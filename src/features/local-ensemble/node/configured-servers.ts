@@ -7,7 +7,7 @@ import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { errorMessage } from '../../../core/base/error-info.ts';
-import type { LocalServerFiles } from '../contract.ts';
+import type { LocalServerConfigAndLog } from '../contract.ts';
 import { createFailureReason } from '../../../app/contract/reasons.ts';
 import { UsageError, type TranslatableMessage } from '../../../core/model/errors.ts';
 import { openEnsembleDirectory } from './directory.ts';
@@ -32,16 +32,16 @@ export interface ConfiguredLocalServer {
 }
 
 /** Creates a UsageError with code LocalServerFailed, the general error for problems with local servers. */
-export function createLocalServerError(message: string, why: TranslatableMessage | null = null): UsageError {
-  return new UsageError('LocalServerFailed', message, why);
+export function createLocalServerError(message: string, reason: TranslatableMessage | null = null): UsageError {
+  return new UsageError('LocalServerFailed', message, reason);
 }
 
 /**
  * Creates a UsageError with code PortTaken. It is separate from LocalServerFailed, because the server's log has no
  * details about this problem.
  */
-function createPortTakenError(message: string, why: TranslatableMessage): UsageError {
-  return new UsageError('PortTaken', message, why);
+function createPortTakenError(message: string, reason: TranslatableMessage): UsageError {
+  return new UsageError('PortTaken', message, reason);
 }
 
 /**
@@ -112,10 +112,10 @@ export async function ensureFreeClientPort(
 ): Promise<number> {
   if (await isPortFree(clientPort)) return clientPort;
   if (!canChangePort) {
-    const why = createFailureReason('portClient', { port: clientPort, id, file: configFile });
+    const reason = createFailureReason('portClient', { port: clientPort, id, file: configFile });
     throw createPortTakenError(
       `the client port ${clientPort} of server ${id} is taken by another program: end that, or change the line clientPort in ${configFile}`,
-      why,
+      reason,
     );
   }
   const port = await findFreeLoopbackPort(0);
@@ -136,14 +136,14 @@ export async function checkPeerPortsFree({ id, configFile, peers }: ConfiguredLo
     ['election', peers.electionPort],
   ] as const) {
     if (await isPortFree(port)) continue;
-    const why = createFailureReason(portKind === 'quorum' ? 'portQuorum' : 'portElection', {
+    const reason = createFailureReason(portKind === 'quorum' ? 'portQuorum' : 'portElection', {
       port,
       id,
       file: configFile,
     });
     throw createPortTakenError(
       `the ${portKind} port ${port} of server ${id} is taken by another program: end that, or choose another port in the line server.${id} of every zoo.cfg, as in ${configFile}`,
-      why,
+      reason,
     );
   }
 }
@@ -183,7 +183,7 @@ export async function checkClientPortRangeFree(first: number, count: number): Pr
 export async function readServerConfigAndLog({
   configFile,
   logFile,
-}: ConfiguredLocalServer): Promise<LocalServerFiles> {
+}: ConfiguredLocalServer): Promise<LocalServerConfigAndLog> {
   try {
     const config = await readTextFile(configFile);
     const dynamic = /^\s*dynamicConfigFile\s*[=:]\s*(\S.*)$/m.exec(config)?.[1]?.trim();

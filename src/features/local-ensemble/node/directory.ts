@@ -13,7 +13,7 @@ import { updateTextFile, readTextFile } from '../../../platform/files/text-files
 import {
   parseServerDirectoryId,
   getLocalServerPaths,
-  escapePathForProperties,
+  escapePathForJavaProperties,
   formatEnsembleSize,
   formatLocalZooCfg,
   type EnsembleSize,
@@ -58,7 +58,7 @@ export interface OpenEnsembleDirectoryOptions {
   readonly readConfig: (file: string) => Promise<ParsedZooCfg>;
 }
 
-export interface EnsembleDirectory {
+export interface OpenedEnsembleDirectory {
   readonly shape: EnsembleSize;
   /** The servers, sorted by id. */
   readonly places: readonly LocalServerLayout[];
@@ -87,7 +87,7 @@ const FILES_BEFORE_FIRST_START = new Set(['zoo.cfg', 'data', 'server.log']);
  * @throws UsageError with code EnsembleDirectory if the content is not a matching ensemble.
  * @throws The file system's error if a file cannot be read or written.
  */
-export async function openEnsembleDirectory(options: OpenEnsembleDirectoryOptions): Promise<EnsembleDirectory> {
+export async function openEnsembleDirectory(options: OpenEnsembleDirectoryOptions): Promise<OpenedEnsembleDirectory> {
   const { directory } = options;
   await makeDirectoryRecursive(directory, 0o700);
   const names = (await readdir(directory)).filter((name) => !IGNORED_NAME_PATTERN.test(name));
@@ -116,7 +116,7 @@ function formatSingleServerHint(directory: string, names: readonly string[]): st
   if (file !== undefined)
     return `. One server with its own configuration is started by: zooscope server ${/[\s&()]/.test(path) ? `"${path}"` : path}`;
   return names.includes('version-2')
-    ? `. The data of one server are served by: zooscope server zoo.cfg, with dataDir=${escapePathForProperties(directory)} in zoo.cfg`
+    ? `. The data of one server are served by: zooscope server zoo.cfg, with dataDir=${escapePathForJavaProperties(directory)} in zoo.cfg`
     : '';
 }
 
@@ -148,18 +148,18 @@ async function wasCreationInterrupted(directory: string, ids: readonly number[])
 async function planNewEnsemble(
   { directory, servers, observers, clientPort }: OpenEnsembleDirectoryOptions,
   leftovers: readonly number[] = [],
-): Promise<EnsembleDirectory> {
-  const shape = { servers: servers ?? DEFAULT_SIZE.servers, observers: observers ?? DEFAULT_SIZE.observers };
-  const count = shape.servers + shape.observers;
+): Promise<OpenedEnsembleDirectory> {
+  const size = { servers: servers ?? DEFAULT_SIZE.servers, observers: observers ?? DEFAULT_SIZE.observers };
+  const count = size.servers + size.observers;
   const first = await resolveFirstClientPort(clientPort ?? DEFAULT_CLIENT_PORT, count);
   const clientPorts = new Set(Array.from({ length: count }, (_, index) => first + index));
   const peerPorts = count === 1 ? [] : await findFreePorts(2 * count, clientPorts);
-  const places = [...clientPorts].map((port, index): LocalServerLayout => {
+  const serverLayouts = [...clientPorts].map((port, index): LocalServerLayout => {
     const [quorumPort, electionPort] = peerPorts.slice(2 * index);
     const peers = quorumPort === undefined || electionPort === undefined ? null : { quorumPort, electionPort };
     return {
       id: index + 1,
-      observer: index >= shape.servers,
+      observer: index >= size.servers,
       ...getLocalServerPaths(directory, index + 1),
       clientPort: port,
       peers,
@@ -167,17 +167,17 @@ async function planNewEnsemble(
   });
   const write = async (): Promise<void> => {
     for (const id of leftovers) await rm(getLocalServerPaths(directory, id).directory, { recursive: true });
-    await writeServerFiles(places);
+    await writeServerFiles(serverLayouts);
   };
-  return { shape, places, fresh: true, write };
+  return { shape: size, places: serverLayouts, fresh: true, write };
 }
 
-async function writeServerFiles(places: readonly LocalServerLayout[]): Promise<void> {
+async function writeServerFiles(serverLayouts: readonly LocalServerLayout[]): Promise<void> {
   // The first server's zoo.cfg is written last, so its absence shows that the ensemble is incomplete.
-  for (const server of [...places].reverse()) {
+  for (const server of [...serverLayouts].reverse()) {
     await makeDirectoryRecursive(server.dataDir, 0o700);
     if (server.peers !== null) await writeFile(join(server.dataDir, 'myid'), `${server.id}\n`);
-    await replaceFileAtomically(server.configFile, formatLocalZooCfg(server, places));
+    await replaceFileAtomically(server.configFile, formatLocalZooCfg(server, serverLayouts));
   }
 }
 
@@ -194,27 +194,27 @@ async function resolveFirstClientPort(requested: number, count: number): Promise
 async function openExistingEnsemble(
   options: OpenEnsembleDirectoryOptions,
   ids: readonly number[],
-): Promise<EnsembleDirectory> {
+): Promise<OpenedEnsembleDirectory> {
   const { directory, servers, observers, clientPort } = options;
-  const places: LocalServerLayout[] = [];
-  for (const id of ids) places.push(await readServerLayout(options, id, ids));
-  const shape = {
-    servers: places.filter(({ observer }) => !observer).length,
-    observers: places.filter(({ observer }) => observer).length,
+  const serverLayouts: LocalServerLayout[] = [];
+  for (const id of ids) serverLayouts.push(await readServerLayout(options, id, ids));
+  const size = {
+    servers: serverLayouts.filter(({ observer }) => !observer).length,
+    observers: serverLayouts.filter(({ observer }) => observer).length,
   };
-  const requested = { servers: servers ?? shape.servers, observers: observers ?? shape.observers };
-  if (requested.servers !== shape.servers || requested.observers !== shape.observers) {
+  const requested = { servers: servers ?? size.servers, observers: observers ?? size.observers };
+  if (requested.servers !== size.servers || requested.observers !== size.observers) {
     throw createDirectoryError(
-      `${directory} holds an ensemble of ${formatEnsembleSize(shape)}, not of ${formatEnsembleSize(requested)}: choose another directory`,
+      `${directory} holds an ensemble of ${formatEnsembleSize(size)}, not of ${formatEnsembleSize(requested)}: choose another directory`,
     );
   }
-  if (clientPort === null) return { shape, places, fresh: false, write: () => Promise.resolve() };
-  const first = await resolveFirstClientPort(clientPort, places.length);
-  const moved = places.map((server, index) => ({ ...server, clientPort: first + index }));
+  if (clientPort === null) return { shape: size, places: serverLayouts, fresh: false, write: () => Promise.resolve() };
+  const first = await resolveFirstClientPort(clientPort, serverLayouts.length);
+  const moved = serverLayouts.map((server, index) => ({ ...server, clientPort: first + index }));
   const write = async (): Promise<void> => {
     for (const server of moved) await writeClientPort(server);
   };
-  return { shape, places: moved, fresh: false, write };
+  return { shape: size, places: moved, fresh: false, write };
 }
 
 async function readServerLayout(
@@ -260,8 +260,8 @@ async function readServerLayout(
  *
  * @throws UsageError with code EnsembleDirectory for the first myid file that is wrong or missing.
  */
-export async function checkMyidFiles(places: readonly LocalServerLayout[]): Promise<void> {
-  for (const { id, dataDir, peers } of places) {
+export async function checkMyidFiles(serverLayouts: readonly LocalServerLayout[]): Promise<void> {
+  for (const { id, dataDir, peers } of serverLayouts) {
     if (peers === null) continue;
     const file = join(dataDir, 'myid');
     const text = await readTextFile(file).catch((error: unknown) => {

@@ -4,7 +4,7 @@ import type { LocalServerEngineName } from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { findJava } from './apache/java.ts';
 import { findZooKeeperJars } from './apache/zookeeper.ts';
-import { readEnvVariable, type HostEnvironment } from './apache/search.ts';
+import { readEnvVariable, type ProcessEnvAndPlatform } from './apache/search.ts';
 import { getRunAsNodeEnv } from '../../../platform/processes/run-as-node.ts';
 
 export interface ServerLaunchSpec {
@@ -74,7 +74,7 @@ export function createDetachedEmbeddedLaunchSpec(
  * @throws UsageError with code NoJava or NoZooKeeper. The message lists the locations that were searched.
  */
 export async function createApacheLaunchSpec(
-  hostEnv: HostEnvironment,
+  hostEnv: ProcessEnvAndPlatform,
   userFolder: string | null,
   extraFlags: readonly string[] = [],
 ): Promise<ServerLaunchSpec> {
@@ -121,7 +121,7 @@ export async function createApacheLaunchSpec(
  * be used.
  */
 function warnAboutIgnoredVariable(
-  hostEnv: HostEnvironment,
+  hostEnv: ProcessEnvAndPlatform,
   name: string,
   failures: readonly string[],
   used: string,
@@ -153,7 +153,7 @@ function delayUntilStdinLine(
  * Returns a shell prefix that selects a UTF-8 locale if one is needed. On Linux, Java decodes file names with the
  * locale. In the C locale, which is common in containers and services, it cannot find files with non-ASCII names.
  */
-function buildLocaleExport(hostEnv: HostEnvironment, args: readonly string[]): string {
+function buildLocaleExport(hostEnv: ProcessEnvAndPlatform, args: readonly string[]): string {
   const locale =
     readEnvVariable(hostEnv, 'LC_ALL') ??
     readEnvVariable(hostEnv, 'LC_CTYPE') ??
@@ -163,7 +163,7 @@ function buildLocaleExport(hostEnv: HostEnvironment, args: readonly string[]): s
   return lacksUtf8Locale && args.some((arg) => /[^ -~]/.test(arg)) ? 'export LC_ALL=C.UTF-8 && ' : '';
 }
 
-function buildJvmFlags(env: HostEnvironment['env']): string[] {
+function buildJvmFlags(env: ProcessEnvAndPlatform['env']): string[] {
   const splitVariable = (name: string): string[] => (env[name] ?? '').split(/\s+/).filter((flag) => flag !== '');
   const [heap = DEFAULT_HEAP_MB] = splitVariable('ZK_SERVER_HEAP');
   // These properties configure the logger of the Debian package. Other installations ignore them.

@@ -76,7 +76,7 @@ export function formatLocalZooCfg(server: LocalServerLayout, all: readonly Local
     'tickTime=2000',
     'initLimit=10',
     'syncLimit=5',
-    `dataDir=${escapePathForProperties(server.dataDir)}`,
+    `dataDir=${escapePathForJavaProperties(server.dataDir)}`,
     `clientPort=${server.clientPort}`,
     `clientPortAddress=${LOOPBACK_ADDRESS}`,
     '4lw.commands.whitelist=*',
@@ -103,7 +103,7 @@ export function formatServerConfigLine({ id, observer, peers }: LocalServerLayou
  * Escapes a path for zoo.cfg, which Java reads as ISO-8859-1 with java.util.Properties. Windows separators become
  * slashes, which Java accepts on every system. Other backslashes and non-ASCII characters are escaped.
  */
-export function escapePathForProperties(path: string): string {
+export function escapePathForJavaProperties(path: string): string {
   const normalized = process.platform === 'win32' ? path.replaceAll('\\', '/') : path.replaceAll('\\', '\\\\');
   return normalized.replace(/[^ -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }

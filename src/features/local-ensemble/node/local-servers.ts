@@ -12,7 +12,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { errorMessage } from '../../../core/base/error-info.ts';
 import { createFailureReason } from '../../../app/contract/reasons.ts';
 import { UsageError, ZooError } from '../../../core/model/errors.ts';
-import type { HostEnvironment } from './apache/search.ts';
+import type { ProcessEnvAndPlatform } from './apache/search.ts';
 import { findJava } from './apache/java.ts';
 import { findZooKeeperJars } from './apache/zookeeper.ts';
 import { openEnsembleDirectory } from './directory.ts';
@@ -47,7 +47,7 @@ import {
 } from './configured-servers.ts';
 import { readLocalServerConfig } from './read-config.ts';
 
-export interface LocalServersOptions {
+export interface LocalServerManagerOptions {
   /** The parent directory, with one subdirectory for each ensemble. */
   readonly directory: string;
   /** The executable that runs JavaScript, normally `process.execPath`. */
@@ -63,7 +63,7 @@ export interface LocalServersOptions {
    * The environment variables and the platform. They default to `process.env` and `process.platform`, and tests can
    * override them.
    */
-  readonly surroundings?: HostEnvironment;
+  readonly surroundings?: ProcessEnvAndPlatform;
   /** Called if the guard process is lost, which means that servers would keep running if the app were killed. */
   readonly onGuardLost?: () => void;
 }
@@ -77,19 +77,19 @@ const MAX_REMOVE_RETRIES = 5;
 const LISTEN_TIMEOUT_MS = { embedded: 20_000, apache: 60_000 };
 
 /** Creates the manager for the local ensembles below one parent directory. */
-export function createLocalServers(options: LocalServersOptions): LocalServerManager {
-  return new NodeLocalServers(options);
+export function createLocalServerManager(options: LocalServerManagerOptions): LocalServerManager {
+  return new NodeLocalServerManager(options);
 }
 
-class NodeLocalServers implements LocalServerManager {
-  readonly #options: LocalServersOptions;
-  readonly #hostEnv: HostEnvironment;
+class NodeLocalServerManager implements LocalServerManager {
+  readonly #options: LocalServerManagerOptions;
+  readonly #hostEnv: ProcessEnvAndPlatform;
   readonly #locks = createEnsembleDirectoryLocks();
   readonly #guard: AppProcessGuard;
   /** The deletions of process record files that are still in progress, by the path of the server's zoo.cfg. */
   readonly #pendingRecordRemovals = new Map<string, Promise<void>>();
 
-  constructor(options: LocalServersOptions) {
+  constructor(options: LocalServerManagerOptions) {
     this.#options = options;
     this.#hostEnv = options.surroundings ?? { env: process.env, platform: process.platform };
     this.#guard = createAppProcessGuard(

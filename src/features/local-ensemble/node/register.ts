@@ -3,14 +3,14 @@ import { join } from 'node:path';
 import { registerNodeFeature } from '../../../app/node/features.ts';
 import { createLocalEnsembleFeature } from '../service/register.ts';
 import { createGuardCommand } from './guard-command.ts';
-import { createLocalServers } from './local-servers.ts';
+import { createLocalServerManager } from './local-servers.ts';
 import { startSampleClients } from './sample-clients.ts';
 
 registerNodeFeature(({ files, dataDirectory, logger, serverEnv }) => {
   // If NODE_EXTRA_CA_CERTS is set, Node loads all CA certificates at startup. These child processes do not need them.
   const localEnv = { ...serverEnv, NODE_EXTRA_CA_CERTS: '' };
   return createLocalEnsembleFeature({
-    localServers: createLocalServers({
+    localServers: createLocalServerManager({
       directory: join(dataDirectory, 'servers'),
       command: process.execPath,
       entry: files.serverEntry,

@@ -10,23 +10,23 @@ import { createFailureReason } from '../../../app/contract/reasons.ts';
 import { CancelledError, UsageError } from '../../../core/model/errors.ts';
 import { toFailure } from '../../../app/service/failure.ts';
 import type { ServerCommandSender } from '../../../app/service/ports.ts';
-import type { LocalServerStartOptions, LocalEnsemblePorts } from './ports.ts';
+import type { LocalServerStartOptions, LocalEnsemblePlatformDeps } from './ports.ts';
 import { createCancelSource, throwIfCancelled, type CancelSource } from '../../../core/tasks/cancel.ts';
 import { waitForFirstWrite, formatLocalConnectString, type LocalClientDeps } from './first-write.ts';
 import { LocalEnsembleMember } from './local-member.ts';
 
 export interface LocalEnsembleRunnerDeps extends LocalClientDeps {
-  readonly ports: LocalClientDeps['ports'] & Pick<LocalEnsemblePorts, 'localServers'>;
+  readonly ports: LocalClientDeps['ports'] & Pick<LocalEnsemblePlatformDeps, 'localServers'>;
   readonly askServer: ServerCommandSender;
   readonly dir: string;
   /** Returns the start options that the user chose. */
-  readonly how: () => LocalServerStartOptions;
+  readonly getStartOptions: () => LocalServerStartOptions;
   /**
    * Called when the status of the ensemble changes.
    *
    * @param stateChanged True if a server started, exited or changed its role. False if only its zxid advanced.
    */
-  readonly changed: (moved: boolean) => void;
+  readonly changed: (stateChanged: boolean) => void;
 }
 
 /** Writes initial data to an ensemble that has just started serving. It stops when `signal` aborts. */
@@ -44,7 +44,7 @@ const SERVING_ROLES: ReadonlySet<LocalServerInfo['role']> = new Set([
 ] as const);
 
 export class LocalEnsembleRunner {
-  readonly #parts: LocalEnsembleRunnerDeps;
+  readonly #deps: LocalEnsembleRunnerDeps;
   readonly #members = new Map<number, LocalEnsembleMember>();
   #phase: LocalEnsembleInfo['phase'] = null;
   #failure: LocalEnsembleInfo['failure'] = null;
@@ -54,8 +54,8 @@ export class LocalEnsembleRunner {
   #detaching = false;
   #closed = false;
 
-  constructor(parts: LocalEnsembleRunnerDeps) {
-    this.#parts = parts;
+  constructor(deps: LocalEnsembleRunnerDeps) {
+    this.#deps = deps;
   }
 
   /**
@@ -77,10 +77,10 @@ export class LocalEnsembleRunner {
    * @throws UsageError (LocalServerFailed) if the files are unreadable.
    */
   async reload(): Promise<void> {
-    const configs = await this.#parts.ports.localServers.read(this.#parts.dir);
+    const configs = await this.#deps.ports.localServers.read(this.#deps.dir);
     for (const known of this.#members.keys()) if (!configs.some(({ id }) => id === known)) this.#members.delete(known);
     await this.#readMembers();
-    this.#parts.changed(true);
+    this.#deps.changed(true);
   }
 
   getStatus(): Pick<LocalEnsembleInfo, 'state' | 'phase' | 'connectString' | 'servers' | 'failure'> {
@@ -145,7 +145,7 @@ export class LocalEnsembleRunner {
     await this.#starting?.catch(() => undefined);
     this.#stopping = false;
     this.#failure = null;
-    this.#parts.changed(true);
+    this.#deps.changed(true);
   }
 
   /**
@@ -213,7 +213,7 @@ export class LocalEnsembleRunner {
     const members = [...this.#members.values()];
     const before = members.map(({ role }) => role).join();
     const changes = await Promise.all(members.map((member) => member.pollRole()));
-    if (changes.some(Boolean)) this.#parts.changed(before !== members.map(({ role }) => role).join());
+    if (changes.some(Boolean)) this.#deps.changed(before !== members.map(({ role }) => role).join());
     return members.filter(({ role }) => SERVING_ROLES.has(role)).map(({ clientPort }) => clientPort);
   }
 
@@ -246,14 +246,14 @@ export class LocalEnsembleRunner {
       ports: { localServers },
       askServer,
       dir,
-      how,
-    } = this.#parts;
+      getStartOptions,
+    } = this.#deps;
     const changed = (member: LocalEnsembleMember, previousRole: LocalServerInfo['role']): void =>
       this.#onMemberChanged(member, previousRole);
     for (const config of await localServers.read(dir)) {
       const known = this.#members.get(config.id);
       if (known === undefined)
-        this.#members.set(config.id, new LocalEnsembleMember({ localServers, askServer, dir, how, changed }, config));
+        this.#members.set(config.id, new LocalEnsembleMember({ localServers, askServer, dir, getStartOptions, changed }, config));
       else known.setClientPort(config.clientPort);
     }
   }
@@ -265,12 +265,12 @@ export class LocalEnsembleRunner {
       if (!leaderStays) for (const member of this.#members.values()) member.clearRole();
       if (this.#phase === 'write' && !this.#hasMajority) this.#cancel?.cancel();
     }
-    this.#parts.changed(true);
+    this.#deps.changed(true);
   }
 
   #setPhase(phase: LocalEnsembleInfo['phase']): void {
     this.#phase = phase;
-    this.#parts.changed(true);
+    this.#deps.changed(true);
   }
 
   async #startAll(writeInitialData: InitialDataWriter | null): Promise<void> {
@@ -319,8 +319,8 @@ export class LocalEnsembleRunner {
 
   /** @throws UsageError (LocalServerFailed) if no write succeeds in time, or CancelledError. */
   async #waitForFirstWrite({ signal }: CancelSource): Promise<void> {
-    const timeoutMs = FIRST_WRITE_TIMEOUT_MS[this.#parts.how().engine];
-    const { written, serving } = await waitForFirstWrite(this.#parts, () => this.pollRoles(), {
+    const timeoutMs = FIRST_WRITE_TIMEOUT_MS[this.#deps.getStartOptions().engine];
+    const { written, serving } = await waitForFirstWrite(this.#deps, () => this.pollRoles(), {
       withinMs: timeoutMs,
       signal,
     });

@@ -12,8 +12,8 @@ export function describeServerExit(
   started: boolean,
 ): { readonly text: string; readonly reason: TranslatableMessage } {
   const exitStatus = signal === null ? `exit code ${code ?? ''}` : `signal ${signal}`;
-  const how = signal === null && code === null ? 'how is not known' : exitStatus;
-  const text = `${started ? 'the server ended' : `server ${id} did not start: it ended`} (${how}). The end of its log:\n${logTail}`;
+  const statusText = signal === null && code === null ? 'how is not known' : exitStatus;
+  const text = `${started ? 'the server ended' : `server ${id} did not start: it ended`} (${statusText}). The end of its log:\n${logTail}`;
   // A process that was killed by a signal has not logged the cause.
   if (signal !== null)
     return { text, reason: createFailureReason(started ? 'endedSignal' : 'startSignal', { id, signal }) };

@@ -54,16 +54,16 @@ export function openLocalClient({ ports, openClient }: LocalClientDeps, clientPo
  * @throws CancelledError if `signal` aborts.
  */
 export async function waitForFirstWrite(
-  parts: LocalClientDeps,
+  deps: LocalClientDeps,
   serving: () => Promise<readonly number[]>,
   { withinMs, signal, servers = 0 }: FirstWriteOptions,
 ): Promise<FirstWriteResult> {
-  const { clock } = parts.ports;
+  const { clock } = deps.ports;
   let deadlineMs = clock.monotonicMs() + withinMs;
   for (let written = false; ;) {
     throwIfCancelled(signal);
     const clientPorts = await serving();
-    if (!written && clientPorts.length > 0 && (await tryCommit(parts, clientPorts, signal))) {
+    if (!written && clientPorts.length > 0 && (await tryCommit(deps, clientPorts, signal))) {
       written = true;
       deadlineMs = clock.monotonicMs() + CATCH_UP_TIMEOUT_MS;
     }
@@ -78,14 +78,14 @@ export async function waitForFirstWrite(
  * but it changes nothing.
  */
 async function tryCommit(
-  parts: LocalClientDeps,
+  deps: LocalClientDeps,
   clientPorts: readonly number[],
   signal: CancelSignal,
 ): Promise<boolean> {
-  const client = openLocalClient(parts, clientPorts);
+  const client = openLocalClient(deps, clientPorts);
   try {
     return await withTimeout(
-      parts.ports.clock,
+      deps.ports.clock,
       ATTEMPT_TIMEOUT_MS,
       signal,
       async (timeoutSignal) => {

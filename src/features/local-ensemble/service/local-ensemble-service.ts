@@ -9,7 +9,7 @@ import type {
   ApacheInstallationInfo,
   LocalServerEngineName,
   LocalEnsembleInfo,
-  LocalServerFiles,
+  LocalServerConfigAndLog,
   LocalEnsembleOptions,
 } from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
@@ -23,18 +23,18 @@ import { openLocalClient, type LocalClientDeps } from './first-write.ts';
 import { SampleClientsRunner } from './sample-clients-runner.ts';
 import { upsertLocalEnsembleProfile } from './local-profile.ts';
 import { LocalEnsembleRunner, type InitialDataWriter } from './ensemble-runner.ts';
-import { NO_CONTROLLER, type EnsembleController, type EnsembleRuntime } from './ensemble-controller.ts';
-import type { LocalEnsemblePorts } from './ports.ts';
+import { NOOP_ENSEMBLE_CONTROLLER, type LocalEnsembleController, type LocalEnsembleRuntime } from './ensemble-controller.ts';
+import type { LocalEnsemblePlatformDeps } from './ports.ts';
 import { createRolePoller, type RolePoller } from './role-poller.ts';
 import { installSampleTree } from './sample-tree.ts';
 import {
-  checkEnsembleLimit,
+  assertBelowLocalEnsembleLimit,
   findFreeEnsembleName,
-  openEnsembleDocument,
+  openLocalEnsembleListDocument,
   saveNewEnsemble,
   toServerStartOptions,
-  type EnsembleDocument,
-  type StoredEnsemble,
+  type LocalEnsembleListDocument,
+  type StoredLocalEnsemble,
 } from './stored-ensembles.ts';
 
 export { MAX_LOCAL_ENSEMBLES } from './stored-ensembles.ts';
@@ -50,7 +50,7 @@ export interface LocalEnsembleService {
   findApache(zookeeper: string | null): Promise<ApacheInstallationInfo>;
   setKeepRunning(labId: string, stays: boolean): Promise<LocalEnsembleInfo>;
   setEngine(labId: string, engine: LocalServerEngineName, zookeeper: string | null): Promise<LocalEnsembleInfo>;
-  files(labId: string, serverId: number): Promise<LocalServerFiles>;
+  files(labId: string, serverId: number): Promise<LocalServerConfigAndLog>;
   start(labId: string): Promise<LocalEnsembleInfo>;
   stop(labId: string): Promise<LocalEnsembleInfo>;
   runServerAction(action: LocalServerAction, labId: string, serverId: number): Promise<LocalEnsembleInfo>;
@@ -60,8 +60,8 @@ export interface LocalEnsembleService {
   stopAll(): Promise<void>;
   /** Emits an ensemble's profile id when one of its servers starts, exits or changes its role. */
   readonly moved: Event<string>;
-  setController(controller: EnsembleController): void;
-  getRuntime(labId: string): Promise<EnsembleRuntime>;
+  setController(controller: LocalEnsembleController): void;
+  getRuntime(labId: string): Promise<LocalEnsembleRuntime>;
   /** Updates the profile and its open connections after a controller has added or removed servers. */
   syncMembers(labId: string): Promise<void>;
   /** Returns whether the ensemble has an open lab session. */
@@ -70,10 +70,10 @@ export interface LocalEnsembleService {
   readonly isStopped: (labId: string) => boolean;
 }
 
-export const LOCAL_ENSEMBLES = new ServiceKey<LocalEnsembleService>('local ensembles');
+export const LOCAL_ENSEMBLE_SERVICE_KEY = new ServiceKey<LocalEnsembleService>('local ensembles');
 
 export interface LocalEnsembleDeps extends LocalClientDeps {
-  readonly ports: PlatformPorts & LocalEnsemblePorts;
+  readonly ports: PlatformPorts & LocalEnsemblePlatformDeps;
   readonly askServer: ServerCommandSender;
   readonly profiles: ProfilesService;
   readonly notices: NoticeService;
@@ -84,34 +84,34 @@ export interface LocalEnsembleDeps extends LocalClientDeps {
   readonly membersChanged: (profileId: string, connectString: string) => void;
 }
 
-export function createLocalEnsembleService(parts: LocalEnsembleDeps): LocalEnsembleService {
-  return new EnsembleManager(parts);
+export function createLocalEnsembleService(deps: LocalEnsembleDeps): LocalEnsembleService {
+  return new EnsembleManager(deps);
 }
 
 /** A stored ensemble, with its running servers and sample clients. */
-interface Entry {
-  stored: StoredEnsemble;
+interface EnsembleEntry {
+  stored: StoredLocalEnsemble;
   readonly run: LocalEnsembleRunner;
   readonly clients: SampleClientsRunner;
 }
 
 class EnsembleManager implements LocalEnsembleService {
-  readonly #parts: LocalEnsembleDeps;
-  readonly #document: EnsembleDocument;
-  readonly #entries = new Map<string, Promise<Entry>>();
+  readonly #deps: LocalEnsembleDeps;
+  readonly #document: LocalEnsembleListDocument;
+  readonly #entries = new Map<string, Promise<EnsembleEntry>>();
   /** The entries that have finished loading. */
-  readonly #loaded = new Set<Entry>();
+  readonly #loaded = new Set<EnsembleEntry>();
   readonly #poll: RolePoller;
   readonly moved = new Emitter<string>();
-  #controller = NO_CONTROLLER;
+  #controller = NOOP_ENSEMBLE_CONTROLLER;
   readonly isInLab = (labId: string): boolean => this.#controller.has(labId);
   readonly isStopped = (labId: string): boolean =>
     [...this.#loaded].some(({ stored, run }) => stored.labId === labId && run.state === 'stopped');
 
-  constructor(parts: LocalEnsembleDeps) {
-    this.#parts = parts;
-    this.#document = openEnsembleDocument(parts.ports, parts.notices);
-    this.#poll = createRolePoller(parts.ports.clock, () => [...this.#loaded].map(({ run }) => run));
+  constructor(deps: LocalEnsembleDeps) {
+    this.#deps = deps;
+    this.#document = openLocalEnsembleListDocument(deps.ports, deps.notices);
+    this.#poll = createRolePoller(deps.ports.clock, () => [...this.#loaded].map(({ run }) => run));
   }
 
   async list(): Promise<LocalEnsembleInfo[]> {
@@ -121,12 +121,12 @@ class EnsembleManager implements LocalEnsembleService {
   }
 
   async create(options: LocalEnsembleOptions, seed?: (dir: string) => Promise<void>): Promise<LocalEnsembleInfo> {
-    const { ports } = this.#parts;
+    const { ports } = this.#deps;
     const { name, servers: voters, observers, clientPort, engine, stays, sampleTree } = options;
     if (voters === 1 && observers > 0)
       throw new UsageError('BadOptions', 'observers need at least two servers to observe');
     const { servers } = await this.#document.get();
-    checkEnsembleLimit(servers);
+    assertBelowLocalEnsembleLimit(servers);
     const zookeeper = await this.#checkEngine(engine, options.zookeeper);
     const labId = createRandomId(ports.random);
     const { dir } = await ports.localServers.create(labId, { servers: voters, observers, clientPort });
@@ -134,7 +134,7 @@ class EnsembleManager implements LocalEnsembleService {
       await ports.localServers.remove(dir);
       throw error;
     });
-    const stored = await saveNewEnsemble(this.#parts, this.#document, {
+    const stored = await saveNewEnsemble(this.#deps, this.#document, {
       labId,
       name: name ?? findFreeEnsembleName(servers, voters),
       dir,
@@ -150,7 +150,7 @@ class EnsembleManager implements LocalEnsembleService {
   }
 
   findApache(zookeeper: string | null): Promise<ApacheInstallationInfo> {
-    return this.#parts.ports.localServers.findApache(zookeeper);
+    return this.#deps.ports.localServers.findApache(zookeeper);
   }
 
   async setKeepRunning(labId: string, stays: boolean): Promise<LocalEnsembleInfo> {
@@ -168,8 +168,8 @@ class EnsembleManager implements LocalEnsembleService {
     return this.#publish(entry);
   }
 
-  async files(labId: string, serverId: number): Promise<LocalServerFiles> {
-    return this.#parts.ports.localServers.files((await this.#find(labId)).stored.dir, serverId);
+  async files(labId: string, serverId: number): Promise<LocalServerConfigAndLog> {
+    return this.#deps.ports.localServers.files((await this.#find(labId)).stored.dir, serverId);
   }
 
   async start(labId: string): Promise<LocalEnsembleInfo> {
@@ -191,7 +191,7 @@ class EnsembleManager implements LocalEnsembleService {
   }
 
   async remove(labId: string, typedName: string): Promise<void> {
-    const { ports, profiles, emit, closeConnections } = this.#parts;
+    const { ports, profiles, emit, closeConnections } = this.#deps;
     const entry = await this.#find(labId);
     const {
       stored: { name, profileId, dir },
@@ -220,11 +220,11 @@ class EnsembleManager implements LocalEnsembleService {
     this.#poll.watch(on, caller);
   }
 
-  setController(controller: EnsembleController): void {
+  setController(controller: LocalEnsembleController): void {
     this.#controller = controller;
   }
 
-  async getRuntime(labId: string): Promise<EnsembleRuntime> {
+  async getRuntime(labId: string): Promise<LocalEnsembleRuntime> {
     const entry = await this.#find(labId);
     return { run: entry.run, dir: entry.stored.dir, engine: () => entry.stored.engine };
   }
@@ -243,7 +243,7 @@ class EnsembleManager implements LocalEnsembleService {
       }),
     );
     const active = [...this.#loaded].filter(({ run }) => run.isActive);
-    const { app, localServers } = this.#parts.ports;
+    const { app, localServers } = this.#deps.ports;
     await Promise.all(
       active.map((entry) => (entry.stored.stays && app.serversMayStay ? this.#detach(entry) : this.#stop(entry))),
     );
@@ -251,43 +251,43 @@ class EnsembleManager implements LocalEnsembleService {
   }
 
   /** Stops the sample clients, then the servers. In reverse order, the clients' ephemeral znodes would remain. */
-  async #stop({ run, clients }: Entry): Promise<void> {
+  async #stop({ run, clients }: EnsembleEntry): Promise<void> {
     await clients.stop();
     await run.stop();
   }
 
-  async #detach({ run, clients }: Entry): Promise<void> {
+  async #detach({ run, clients }: EnsembleEntry): Promise<void> {
     await clients.stop();
     await run.detach();
   }
 
   /** Starts the sample clients if the ensemble is running and was created with the sample tree. */
-  #startClients({ stored, run: { state, connectString }, clients }: Entry): void {
+  #startClients({ stored, run: { state, connectString }, clients }: EnsembleEntry): void {
     // Do not start the clients in a lab session, where their requests would hide the user's actions in the timeline.
     if (this.#controller.has(stored.labId)) return;
     if (stored.clients && state === 'running' && connectString !== null) clients.start(connectString);
   }
 
-  async #find(labId: string): Promise<Entry> {
+  async #find(labId: string): Promise<EnsembleEntry> {
     const found = (await this.#document.get()).servers.find((server) => server.labId === labId);
     if (found === undefined) throw new UsageError('UnknownLab', `there is no local ensemble ${labId}`);
     return this.#load(found);
   }
 
   /** Returns the entry of an ensemble, and reads its files on first use. */
-  #load(stored: StoredEnsemble): Promise<Entry> {
+  #load(stored: StoredLocalEnsemble): Promise<EnsembleEntry> {
     const existing = this.#entries.get(stored.labId);
     if (existing !== undefined) return existing;
-    const { ports, openClient, askServer } = this.#parts;
+    const { ports, openClient, askServer } = this.#deps;
     const run = new LocalEnsembleRunner({
       ports,
       openClient,
       askServer,
       dir: stored.dir,
       changed: (moved) => this.#onChanged(entry, moved),
-      how: () => ({ ...toServerStartOptions(entry.stored), ...this.#controller.getStartOptions(stored.labId) }),
+      getStartOptions: () => ({ ...toServerStartOptions(entry.stored), ...this.#controller.getStartOptions(stored.labId) }),
     });
-    const entry: Entry = { stored, run, clients: new SampleClientsRunner(ports.startSampleClients) };
+    const entry: EnsembleEntry = { stored, run, clients: new SampleClientsRunner(ports.startSampleClients) };
     const loaded = run.load().then(() => {
       this.#loaded.add(entry);
       this.#startClients(entry);
@@ -299,43 +299,43 @@ class EnsembleManager implements LocalEnsembleService {
     return loaded;
   }
 
-  #onChanged(entry: Entry, moved: boolean): void {
-    this.#parts.emit('localEnsemble.changed', this.#describe(entry));
+  #onChanged(entry: EnsembleEntry, moved: boolean): void {
+    this.#deps.emit('localEnsemble.changed', this.#describe(entry));
     if (!moved) return;
     if (!entry.run.isActive) void entry.clients.stop();
     this.#poll.notifyChange();
     this.moved.emit(entry.stored.profileId);
   }
 
-  async #start(entry: Entry, fill: InitialDataWriter | null): Promise<LocalEnsembleInfo> {
-    await entry.run.start(fill);
+  async #start(entry: EnsembleEntry, writeInitialData: InitialDataWriter | null): Promise<LocalEnsembleInfo> {
+    await entry.run.start(writeInitialData);
     this.#startClients(entry);
     await this.#syncProfile(entry);
     return this.#describe(entry);
   }
 
-  async #syncMembers(entry: Entry): Promise<void> {
+  async #syncMembers(entry: EnsembleEntry): Promise<void> {
     const {
       stored: { profileId },
       run: { connectString },
     } = entry;
-    if (connectString !== null) this.#parts.membersChanged(profileId, connectString);
+    if (connectString !== null) this.#deps.membersChanged(profileId, connectString);
     await this.#syncProfile(entry);
     this.moved.emit(profileId);
   }
 
   /** Writes the current client ports to the saved connection. A server changes its port if that port is in use. */
-  async #syncProfile(entry: Entry): Promise<void> {
+  async #syncProfile(entry: EnsembleEntry): Promise<void> {
     const {
       stored,
       run: { connectString },
     } = entry;
     if (connectString === null) return;
-    const profileId = await upsertLocalEnsembleProfile(this.#parts.profiles, stored, connectString);
+    const profileId = await upsertLocalEnsembleProfile(this.#deps.profiles, stored, connectString);
     if (stored.profileId !== profileId) await this.#store(entry, { profileId });
   }
 
-  async #store(entry: Entry, change: Partial<StoredEnsemble>): Promise<void> {
+  async #store(entry: EnsembleEntry, change: Partial<StoredLocalEnsemble>): Promise<void> {
     const { labId } = entry.stored;
     await this.#document.update(({ servers }) => ({
       servers: servers.map((server) => (server.labId === labId ? { ...server, ...change } : server)),
@@ -343,11 +343,11 @@ class EnsembleManager implements LocalEnsembleService {
     entry.stored = { ...entry.stored, ...change };
   }
 
-  #describe(entry: Entry): LocalEnsembleInfo {
+  #describe(entry: EnsembleEntry): LocalEnsembleInfo {
     return { ...toEnsembleInfo(entry), ...(this.#controller.has(entry.stored.labId) && { onStage: true }) };
   }
 
-  #publish(entry: Entry): LocalEnsembleInfo {
+  #publish(entry: EnsembleEntry): LocalEnsembleInfo {
     this.#onChanged(entry, false);
     return this.#describe(entry);
   }
@@ -365,9 +365,9 @@ class EnsembleManager implements LocalEnsembleService {
   }
 
   async #writeSample(run: LocalEnsembleRunner, signal: CancelSignal): Promise<void> {
-    const { ports } = this.#parts;
+    const { ports } = this.#deps;
     const text = await ports.readResource('sample-tree.json');
-    const client = openLocalClient(this.#parts, await run.pollRoles());
+    const client = openLocalClient(this.#deps, await run.pollRoles());
     // Close the client on cancel, or it would wait for the stopping servers until its session times out.
     const unsubscribe = onCancel(signal, () => void client.close());
     try {
@@ -382,6 +382,6 @@ class EnsembleManager implements LocalEnsembleService {
 function toEnsembleInfo({
   stored: { labId, name, dir, profileId, engine, zookeeper, stays, clients },
   run,
-}: Entry): LocalEnsembleInfo {
+}: EnsembleEntry): LocalEnsembleInfo {
   return { labId, name, engine, zookeeper, stays, clients, dataDir: dir, profileId, ...run.getStatus() };
 }

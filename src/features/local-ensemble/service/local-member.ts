@@ -23,11 +23,11 @@ type ReportedState = Pick<LocalServerInfo, 'role' | 'zxid'>;
 
 const NO_REPORT: ReportedState = { role: null, zxid: null };
 
-export interface LocalMemberDeps {
+export interface LocalEnsembleMemberDeps {
   readonly localServers: LocalServerManager;
   readonly askServer: ServerCommandSender;
   readonly dir: string;
-  readonly how: () => LocalServerStartOptions;
+  readonly getStartOptions: () => LocalServerStartOptions;
   /**
    * Called after every change of the process state, but not when only the reported role changes.
    *
@@ -39,7 +39,7 @@ export interface LocalMemberDeps {
 export class LocalEnsembleMember {
   readonly id: number;
   readonly observer: boolean;
-  readonly #parts: LocalMemberDeps;
+  readonly #deps: LocalEnsembleMemberDeps;
   #clientPort: number;
   #state: LocalServerInfo['state'] = 'stopped';
   #failure: LocalEnsembleInfo['failure'] = null;
@@ -49,8 +49,8 @@ export class LocalEnsembleMember {
   #ending: 'stopped' | 'killed' | null = null;
   #reported: ReportedState = NO_REPORT;
 
-  constructor(parts: LocalMemberDeps, { id, clientPort, observer }: LocalServerConfig) {
-    this.#parts = parts;
+  constructor(deps: LocalEnsembleMemberDeps, { id, clientPort, observer }: LocalServerConfig) {
+    this.#deps = deps;
     this.id = id;
     this.observer = observer;
     this.#clientPort = clientPort;
@@ -108,9 +108,9 @@ export class LocalEnsembleMember {
    * @throws UsageError (LocalServerFailed) if the lookup fails.
    */
   async adopt(): Promise<void> {
-    const { localServers, dir, how } = this.#parts;
+    const { localServers, dir, getStartOptions } = this.#deps;
     let hasExited = false;
-    const found = await localServers.find(dir, this.id, how().stays, (exit) => {
+    const found = await localServers.find(dir, this.id, getStartOptions().stays, (exit) => {
       hasExited = true;
       this.#onExit(exit);
     });
@@ -179,7 +179,7 @@ export class LocalEnsembleMember {
   async #querySrvr(port: number): Promise<ReportedState> {
     try {
       const report = parseSrvr(
-        await this.#parts.askServer({ host: '127.0.0.1', port }, 'srvr', { timeoutMs: REPLY_TIMEOUT_MS }),
+        await this.#deps.askServer({ host: '127.0.0.1', port }, 'srvr', { timeoutMs: REPLY_TIMEOUT_MS }),
       );
       return report === null ? NO_REPORT : { role: report.role, zxid: report.zxid };
     } catch (error) {
@@ -191,19 +191,19 @@ export class LocalEnsembleMember {
   async #launch(): Promise<void> {
     this.#ending = null;
     this.#setState('starting', null);
-    let end: LocalServerExit | null = null;
-    const { localServers, dir, how } = this.#parts;
+    let earlyExit: LocalServerExit | null = null;
+    const { localServers, dir, getStartOptions } = this.#deps;
     try {
-      const process = await localServers.start(dir, this.id, how(), (exit) => {
-        end = exit;
+      const process = await localServers.start(dir, this.id, getStartOptions(), (exit) => {
+        earlyExit = exit;
         this.#onExit(exit);
       });
       // The process may have exited after it started listening.
-      if (end !== null) throw this.#createStartError(end);
+      if (earlyExit !== null) throw this.#createStartError(earlyExit);
       this.#process = process;
       this.#clientPort = process.clientPort;
       // Apply the keep-running option again, because the user may have changed it while the server was starting.
-      process.setStays(how().stays);
+      process.setStays(getStartOptions().stays);
       this.#setState('running', null);
     } catch (error) {
       // If the server exited during the start, keep the failure that its exit has already recorded.
@@ -235,6 +235,6 @@ export class LocalEnsembleMember {
     this.#state = state;
     this.#failure = failure;
     this.#reported = NO_REPORT;
-    this.#parts.changed(this, previousRole);
+    this.#deps.changed(this, previousRole);
   }
 }

@@ -1,6 +1,6 @@
 /** The interfaces through which the local ensemble service uses processes and files. */
 
-import type { ApacheInstallationInfo, LocalServerEngineName, LocalServerFiles } from '../contract.ts';
+import type { ApacheInstallationInfo, LocalServerEngineName, LocalServerConfigAndLog } from '../contract.ts';
 
 export interface LocalServerExit {
   readonly code: number | null;
@@ -74,7 +74,7 @@ export interface LocalServerManager {
    * @returns The absolute path of the directory.
    * @throws UsageError `PortTaken` if a requested port is in use, or `FileFailed` on a disk error.
    */
-  create(labId: string, shape: LocalEnsembleLayout): Promise<{ readonly dir: string }>;
+  create(labId: string, layout: LocalEnsembleLayout): Promise<{ readonly dir: string }>;
   /**
    * Returns the servers of an ensemble directory, ordered by id.
    *
@@ -92,7 +92,7 @@ export interface LocalServerManager {
   start(
     dir: string,
     id: number,
-    how: LocalServerStartOptions,
+    options: LocalServerStartOptions,
     onExit: (exit: LocalServerExit) => void,
   ): Promise<LocalServerProcess>;
   /**
@@ -109,7 +109,7 @@ export interface LocalServerManager {
     onExit: (exit: LocalServerExit) => void,
   ): Promise<AdoptedLocalServer | null>;
   /** Returns a server's files for display. @throws UsageError `LocalServerFailed` if they cannot be read. */
-  files(dir: string, id: number): Promise<LocalServerFiles>;
+  files(dir: string, id: number): Promise<LocalServerConfigAndLog>;
   /** Locates Apache ZooKeeper and Java. @param zookeeper If not null, only this folder is searched. */
   findApache(zookeeper: string | null): Promise<ApacheInstallationInfo>;
   /**
@@ -128,7 +128,7 @@ export interface SampleClientsProcess {
   stop(): Promise<void>;
 }
 
-export interface LocalEnsemblePorts {
+export interface LocalEnsemblePlatformDeps {
   readonly localServers: LocalServerManager;
   /**
    * Starts the sample clients in a child process that exits with the app. A failure of that process is ignored. If this

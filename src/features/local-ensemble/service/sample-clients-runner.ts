@@ -3,14 +3,14 @@
  * started twice.
  */
 
-import type { SampleClientsProcess, LocalEnsemblePorts } from './ports.ts';
+import type { SampleClientsProcess, LocalEnsemblePlatformDeps } from './ports.ts';
 
 export class SampleClientsRunner {
-  readonly #start: LocalEnsemblePorts['startSampleClients'];
+  readonly #start: LocalEnsemblePlatformDeps['startSampleClients'];
   #running: SampleClientsProcess | null = null;
 
   /** @param start Starts the clients. If it is undefined, no clients run. */
-  constructor(start: LocalEnsemblePorts['startSampleClients']) {
+  constructor(start: LocalEnsemblePlatformDeps['startSampleClients']) {
     this.#start = start;
   }
 

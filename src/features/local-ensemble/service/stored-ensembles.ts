@@ -5,7 +5,7 @@ import { LOCAL_SERVER_ENGINES } from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { openStoredDocument, type StoredDocument } from '../../../app/service/shell/documents.ts';
 import type { NoticeService } from '../../../app/service/shell/notices.ts';
-import type { LocalServerStartOptions, LocalEnsemblePorts } from './ports.ts';
+import type { LocalServerStartOptions, LocalEnsemblePlatformDeps } from './ports.ts';
 import type { PlatformPorts } from '../../../app/service/ports.ts';
 import type { ProfilesService } from '../../../app/service/profiles/profiles-service.ts';
 import { formatLocalConnectString } from './first-write.ts';
@@ -28,10 +28,10 @@ const StoredEnsembleSchema = v.object({
   clients: v.optional(v.boolean(), false),
 });
 const DocumentSchema = v.object({ servers: v.array(StoredEnsembleSchema) });
-export type StoredEnsemble = v.InferOutput<typeof StoredEnsembleSchema>;
-export type EnsembleDocument = StoredDocument<v.InferOutput<typeof DocumentSchema>>;
+export type StoredLocalEnsemble = v.InferOutput<typeof StoredEnsembleSchema>;
+export type LocalEnsembleListDocument = StoredDocument<v.InferOutput<typeof DocumentSchema>>;
 
-export function openEnsembleDocument(ports: PlatformPorts, notices: NoticeService): EnsembleDocument {
+export function openLocalEnsembleListDocument(ports: PlatformPorts, notices: NoticeService): LocalEnsembleListDocument {
   return openStoredDocument(ports.openStore('lab'), notices, {
     title: 'local servers',
     version: DOCUMENT_VERSION,
@@ -47,10 +47,10 @@ export function openEnsembleDocument(ports: PlatformPorts, notices: NoticeServic
  * @throws UsageError (StoreFailed, TooManyLabs).
  */
 export async function saveNewEnsemble(
-  { ports, profiles }: { readonly ports: PlatformPorts & LocalEnsemblePorts; readonly profiles: ProfilesService },
-  document: EnsembleDocument,
-  created: StoredEnsemble,
-): Promise<StoredEnsemble> {
+  { ports, profiles }: { readonly ports: PlatformPorts & LocalEnsemblePlatformDeps; readonly profiles: ProfilesService },
+  document: LocalEnsembleListDocument,
+  created: StoredLocalEnsemble,
+): Promise<StoredLocalEnsemble> {
   const { localServers } = ports;
   let stored = created;
   try {
@@ -65,7 +65,7 @@ export async function saveNewEnsemble(
     };
     await document.update(({ servers }) => {
       // Check the limit again, because other ensembles may have been created in the meantime.
-      checkEnsembleLimit(servers);
+      assertBelowLocalEnsembleLimit(servers);
       return { servers: [...servers, stored] };
     });
     return stored;
@@ -78,11 +78,11 @@ export async function saveNewEnsemble(
   }
 }
 
-export function toServerStartOptions({ engine, zookeeper, stays, ownPorts }: StoredEnsemble): LocalServerStartOptions {
+export function toServerStartOptions({ engine, zookeeper, stays, ownPorts }: StoredLocalEnsemble): LocalServerStartOptions {
   return { engine, zookeeper, stays, movesPort: !ownPorts };
 }
 
-export function findFreeEnsembleName(ensembles: readonly StoredEnsemble[], voters: number): string {
+export function findFreeEnsembleName(ensembles: readonly StoredLocalEnsemble[], voters: number): string {
   const taken = new Set(ensembles.map(({ name }) => name));
   const base = voters === 1 ? 'Local server' : 'Local ensemble';
   for (let number = 1; ; number++) {
@@ -91,7 +91,7 @@ export function findFreeEnsembleName(ensembles: readonly StoredEnsemble[], voter
   }
 }
 
-export function checkEnsembleLimit(servers: readonly StoredEnsemble[]): void {
+export function assertBelowLocalEnsembleLimit(servers: readonly StoredLocalEnsemble[]): void {
   if (servers.length < MAX_LOCAL_ENSEMBLES) return;
   throw new UsageError('TooManyLabs', `there are ${servers.length} local ensembles already: delete one of them`, {
     key: 'reason.limit.ensembles',

@@ -3,7 +3,7 @@
 import { Copy } from '@lucide/vue';
 import { computed, nextTick, onBeforeUnmount, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
-import type { LocalServerFiles } from '../contract.ts';
+import type { LocalServerConfigAndLog } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { toUiFailure } from '../../../app/view/stores/backend.ts';
@@ -27,7 +27,7 @@ const NEAR_END_PX = 24;
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
 const name = computed(() => store.byId.get(labId)?.name ?? '');
 const tab = ref<'log' | 'config'>('log');
-const files = shallowRef<LocalServerFiles | null>(null);
+const files = shallowRef<LocalServerConfigAndLog | null>(null);
 const failure = shallowRef<Failure | null>(null);
 const logArea = useTemplateRef<HTMLElement>('logArea');
 const activeFile = computed(() => {

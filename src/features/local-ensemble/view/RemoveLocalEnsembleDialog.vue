@@ -9,7 +9,7 @@ import Button from '../../../app/view/components/base/Button.vue';
 import Dialog from '../../../app/view/components/base/Dialog.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
-import { useAttempt } from '../../../app/view/components/base/use-attempt.ts';
+import { useAsyncActionState } from '../../../app/view/components/base/use-attempt.ts';
 
 const { lab } = defineProps<{ lab: LocalEnsembleInfo }>();
 const emit = defineEmits<{ close: [] }>();
@@ -17,7 +17,7 @@ const { t } = useText();
 const store = useLocalEnsemblesStore();
 const toasts = useToastsStore();
 const typedName = ref<string>('');
-const { busy, failure, attempt } = useAttempt();
+const { busy, failure, attempt } = useAsyncActionState();
 const nameField = useTemplateRef<InstanceType<typeof TextField>>('nameField');
 const open = computed({ get: () => true, set: (next) => next || busy.value || emit('close') });
 

@@ -10,7 +10,7 @@ import { useLocalEnsemblesStore } from './store.ts';
 import Button from '../../../app/view/components/base/Button.vue';
 import Dialog from '../../../app/view/components/base/Dialog.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
-import { useAttempt } from '../../../app/view/components/base/use-attempt.ts';
+import { useAsyncActionState } from '../../../app/view/components/base/use-attempt.ts';
 import ServerEnginePicker from './ServerEnginePicker.vue';
 
 const { lab } = defineProps<{ lab: LocalEnsembleInfo }>();
@@ -22,7 +22,7 @@ const open = computed({ get: () => true, set: (next) => next || emit('close') })
 const engine = ref<LocalServerEngineName>(lab.engine);
 const folder = ref<string>(lab.zookeeper ?? '');
 const ready = ref<boolean>(true);
-const { busy, failure, attempt } = useAttempt();
+const { busy, failure, attempt } = useAsyncActionState();
 
 async function save(): Promise<void> {
   if (!ready.value || busy.value) return;

@@ -1,7 +1,7 @@
 /** Provides the state of a connection's local servers, and an action that starts them, to the banner above the tree. */
 
 import type { ConnectionState } from '../../../app/contract/connections.ts';
-import type { ManagedServers } from '../../../app/view/components/workbench/extensions.ts';
+import type { AppManagedServers } from '../../../app/view/components/workbench/extensions.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useToastsStore } from '../../../app/view/stores/toasts.ts';
 import { useLocalEnsemblesStore } from './store.ts';
@@ -10,22 +10,22 @@ import { useLocalEnsemblesStore } from './store.ts';
  * Starts the local ensemble. A failure is shown in a toast, because the user cannot see the start page's error message
  * from here.
  */
-async function startServers(labId: string): Promise<void> {
+async function startServers(ensembleId: string): Promise<void> {
   try {
-    await useLocalEnsemblesStore().startEnsemble(labId);
+    await useLocalEnsemblesStore().startEnsemble(ensembleId);
   } catch (thrown) {
     useToastsStore().showError(useText().t('localEnsemble.startFailed'), thrown);
   }
 }
 
-export function findManagedServers(connection: ConnectionState): ManagedServers | undefined {
+export function findLocalServersForConnection(connection: ConnectionState): AppManagedServers | undefined {
   const { t } = useText();
-  const lab = useLocalEnsemblesStore().ensembles.find(({ profileId }) => profileId === connection.profileId);
-  if (lab === undefined) return undefined;
+  const ensemble = useLocalEnsemblesStore().ensembles.find(({ profileId }) => profileId === connection.profileId);
+  if (ensemble === undefined) return undefined;
   return {
-    downReason: lab.state === 'running' ? null : t(`localEnsemble.banner.${lab.state}`),
-    isStarting: lab.state === 'starting',
+    downReason: ensemble.state === 'running' ? null : t(`localEnsemble.banner.${ensemble.state}`),
+    isStarting: ensemble.state === 'starting',
     startLabel: t('localEnsemble.bannerStart'),
-    start: () => void startServers(lab.labId),
+    start: () => void startServers(ensemble.labId),
   };
 }

@@ -3,7 +3,7 @@
 import { registerCauses } from '../../../app/view/i18n/causes.ts';
 import { registerMessages } from '../../../app/view/i18n/messages.ts';
 import { localEnsembleMessages as en } from './en.ts';
-import { causes, localEnsembleMessages as zhCn } from './zh-cn.ts';
+import { localEnsembleErrorCauses, localEnsembleMessages as zhCn } from './zh-cn.ts';
 
 declare module '../../../app/view/i18n/messages.ts' {
   interface FeatureMessages {
@@ -12,4 +12,4 @@ declare module '../../../app/view/i18n/messages.ts' {
 }
 
 registerMessages('localEnsemble', { en, 'zh-CN': zhCn });
-registerCauses('zh-CN', causes);
+registerCauses('zh-CN', localEnsembleErrorCauses);

@@ -6,14 +6,14 @@ import type {
   ApacheInstallationInfo,
   LocalServerEngineName,
   LocalEnsembleInfo,
-  LocalServerFiles,
+  LocalServerConfigAndLog,
   LocalEnsembleOptions,
   LocalServerInfo,
 } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { getBackend, toUiFailure } from '../../../app/view/stores/backend.ts';
 import { DEFAULT_WORKBENCH_LAYOUT, loadWorkbenchLayout, saveWorkbenchLayout } from '../../../app/view/stores/layout.ts';
-import { deleteEntry, setEntry } from '../../../app/view/stores/map-ref.ts';
+import { deleteMapRefEntry, setMapRefEntry } from '../../../app/view/stores/map-ref.ts';
 import { useRolePolling } from './use-role-polling.ts';
 
 /** The options that the one-click buttons use. */
@@ -54,7 +54,7 @@ const ensembleQueries = {
    *
    * @throws ApiError
    */
-  readServerFiles: (ensembleId: string, serverId: number): Promise<LocalServerFiles> =>
+  readServerFiles: (ensembleId: string, serverId: number): Promise<LocalServerConfigAndLog> =>
     getBackend().call('localEnsemble.files', { labId: ensembleId, serverId }),
 };
 
@@ -178,12 +178,12 @@ export const useLocalEnsemblesStore = defineStore('lab', () => {
 
   function storeEnsemble(ensemble: LocalEnsembleInfo): LocalEnsembleInfo {
     if (!byId.value.has(ensemble.labId)) addReadmeTab(ensemble);
-    setEntry(byId, ensemble.labId, ensemble);
+    setMapRefEntry(byId, ensemble.labId, ensemble);
     return ensemble;
   }
 
   function removeEnsemble(ensembleId: string): void {
-    deleteEntry(byId, ensembleId);
+    deleteMapRefEntry(byId, ensembleId);
   }
 
   /**

@@ -186,7 +186,7 @@ export const localEnsembleMessages: TranslationOf<typeof en> = {
   },
 };
 
-export const causes: ErrorCauseTranslations = {
+export const localEnsembleErrorCauses: ErrorCauseTranslations = {
   'there are {n} local ensembles already: delete one of them': '已有 {n} 个本地集群：请先删除一个',
   'its servers run: stop them first': '其服务器正在运行：请先停止',
 };

@@ -143,8 +143,8 @@ type Holder = Extract<DetectedUsage, { kind: 'election' }>['leader'];
  * Reads the znode of the first contender, and rates how certain it is that the path is a lock or election. Returns null
  * if it is neither.
  */
-async function readHolder(reader: BoundedReader, path: string, line: readonly string[]): Promise<Holder | null> {
-  const [name = ''] = line;
+async function readHolder(reader: BoundedReader, path: string, contenders: readonly string[]): Promise<Holder | null> {
+  const [name = ''] = contenders;
   const node = await reader.read(joinPath(path, name));
   // If the znode was just deleted or is unreadable, assume that it is ephemeral. Recipes create ephemeral znodes, and a
   // persistent one would cause a warning.
@@ -152,10 +152,10 @@ async function readHolder(reader: BoundedReader, path: string, line: readonly st
   if (!ephemeral && (await reader.isOwnedByProduct(path, joinPath(path, name)))) return null;
   // If the holder is persistent, also read the last contender. If that znode is ephemeral, real clients are using the
   // lock.
-  const last = ephemeral || line.length === 1 ? null : await reader.read(joinPath(path, line.at(-1) ?? ''));
+  const last = ephemeral || contenders.length === 1 ? null : await reader.read(joinPath(path, contenders.at(-1) ?? ''));
   const statAt = (at: number): Stat | undefined =>
-    at === 0 ? node?.stat : at === line.length - 1 ? last?.stat : undefined;
-  const recipe = recognizeRecipe({ path, children: line.map((each, at) => ({ name: each, stat: statAt(at) })) });
+    at === 0 ? node?.stat : at === contenders.length - 1 ? last?.stat : undefined;
+  const recipe = recognizeRecipe({ path, children: contenders.map((each, at) => ({ name: each, stat: statAt(at) })) });
   return recipe && { who: extractParticipantIdentity(node?.data) ?? name, ephemeral, confidence: recipe.confidence };
 }
 
@@ -171,17 +171,17 @@ async function detectLocks(reader: BoundedReader, path: string): Promise<Detecte
   for (const name of inspected) {
     const at = name === '' ? path : joinPath(path, name);
     const children = name === '' ? listed : await reader.list(at);
-    const line = listContenders(at, children?.names ?? []);
-    if (line.length > 0) queues.push({ name, at, line });
+    const contenders = listContenders(at, children?.names ?? []);
+    if (contenders.length > 0) queues.push({ name, at, line: contenders });
     // The count is incomplete, because this child may still contain held locks. It could be unreadable, a semaphore, or
     // a parent of further locks.
     else if (children?.count !== 0) isComplete = false;
   }
   const shown = queues.toSorted((a, b) => b.line.length - a.line.length).slice(0, MAX_LOCKS_SHOWN);
   const locks = [];
-  for (const { name, at, line } of shown) {
-    const holder = await readHolder(reader, at, line);
-    if (holder !== null) locks.push({ name, holder, waiting: line.length - 1 });
+  for (const { name, at, line: contenders } of shown) {
+    const holder = await readHolder(reader, at, contenders);
+    if (holder !== null) locks.push({ name, holder, waiting: contenders.length - 1 });
   }
   return {
     kind: 'locks',
@@ -192,9 +192,9 @@ async function detectLocks(reader: BoundedReader, path: string): Promise<Detecte
 }
 
 async function detectElection(reader: BoundedReader, path: string): Promise<DetectedUsage | null> {
-  const line = listContenders(path, (await reader.list(path))?.names ?? []);
-  const leader = line.length === 0 ? null : await readHolder(reader, path, line);
-  return leader && { kind: 'election', path, leader, standby: line.length - 1 };
+  const contenders = listContenders(path, (await reader.list(path))?.names ?? []);
+  const leader = contenders.length === 0 ? null : await readHolder(reader, path, contenders);
+  return leader && { kind: 'election', path, leader, standby: contenders.length - 1 };
 }
 
 async function detectServices(reader: BoundedReader, path: string): Promise<DetectedUsage | null> {

@@ -1,11 +1,11 @@
 import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
 import { overviewCommands } from '../contract.ts';
-import { LENS_FOLDER } from '../../lenses/service/lens-registry.ts';
+import { CUSTOM_LENS_FOLDER_KEY } from '../../lenses/service/lens-registry.ts';
 import { createOverviewHandlers } from './overview-handlers.ts';
 
 export function createOverviewFeature(): BackendFeature {
   return defineFeature({
     commands: overviewCommands,
-    activate: ({ sources, registry }) => createOverviewHandlers(sources, registry.get(LENS_FOLDER)),
+    activate: ({ sources, registry }) => createOverviewHandlers(sources, registry.get(CUSTOM_LENS_FOLDER_KEY)),
   });
 }

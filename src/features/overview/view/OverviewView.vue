@@ -27,7 +27,7 @@ import GlossaryTerm from '../../../app/view/components/base/GlossaryTerm.vue';
 import { useCopyToClipboard } from '../../../app/view/components/base/use-copy-to-clipboard.ts';
 import { useIsOnScreen, runWhileOnScreen } from '../../../app/view/components/base/use-is-on-screen.ts';
 import HealthSummaryLine from '../../../app/view/components/status/HealthSummaryLine.vue';
-import { findLabEnsemble } from '../../lab/view/find-lab-ensemble.ts';
+import { findLocalEnsembleForLab } from '../../lab/view/find-lab-ensemble.ts';
 import CheckAllProductsButton from '../../lenses/view/CheckAllProductsButton.vue';
 import { formatProductName } from '../../lenses/view/lens-text.ts';
 import { useDetectedProductStatus } from '../../lenses/view/use-product-status.ts';
@@ -63,7 +63,7 @@ const describeStatus = useDetectedProductStatus();
 
 const connection = computed(() => connections.byId.get(connectionId));
 const profile = computed(() => profiles.byId(connection.value?.profileId ?? ''));
-const hasLab = computed(() => (findLabEnsemble(connection.value)?.servers.length ?? 0) > 1);
+const hasLab = computed(() => (findLocalEnsembleForLab(connection.value)?.servers.length ?? 0) > 1);
 const isConnected = computed(() => connection.value?.state === 'connected');
 const servers = computed(() => cluster.of(connectionId).status?.servers ?? []);
 const healthSummary = computed(() => ensembleStatus.of(connectionId));

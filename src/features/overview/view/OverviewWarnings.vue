@@ -2,7 +2,7 @@
 /** Lists the warnings that follow from data the Overview has already loaded. Renders nothing if there are none. */
 import { computed } from 'vue';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
-import { listAlarmsBeyondVerdict } from '../../health/view/active-alarms.ts';
+import { listAlertsNotShownInStatus } from '../../health/view/active-alarms.ts';
 import { localizeHealthFinding } from '../../health/view/finding-text.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
@@ -12,7 +12,7 @@ import { toProductTabId, useLensesStore } from '../../lenses/view/store.ts';
 import { useOverviewStore } from './store.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 import { useHealthText } from '../../../app/view/components/status/use-health-text.ts';
-import { localizePhrase } from '../../lenses/view/lens-text.ts';
+import { localizeLensText } from '../../lenses/view/lens-text.ts';
 import { useWrongPasswordHint } from '../../../app/view/components/node/use-wrong-password-hint.ts';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 import { findPersistentLockHolders } from './persistent-holders.ts';
@@ -32,7 +32,7 @@ const unavailableNotes = computed(() => (health.value === undefined ? [] : forma
 const persistentHolders = computed(() => findPersistentLockHolders(overview.of(connectionId).inhabitants ?? []));
 /** The active health alerts, except those about unavailable servers, which `unavailableNotes` already reports. */
 const alerts = computed(() =>
-  listAlarmsBeyondVerdict(connectionId).map((alert) => ({
+  listAlertsNotShownInStatus(connectionId).map((alert) => ({
     ...alert,
     ...localizeHealthFinding(alert, connections.byId.get(connectionId)?.servers ?? []),
   })),
@@ -88,7 +88,7 @@ const getPasswordHint = useWrongPasswordHint();
         :key="toProductTabId(product)"
         :tone="tone"
         :confidence="confidence"
-        :title="localizePhrase(title)"
+        :title="localizeLensText(title)"
         :text="t('lenses.asOf', { time: time(lenses.getReportState(connectionId, product).report?.atMs ?? 0) })"
         :repair="t('lenses.open', { name: product.name })"
         @repair="lenses.show(connectionId, product)"

@@ -5,7 +5,7 @@ import type { DetectedUsage } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { isWindowVisible } from '../../../app/view/base/window-visibility.ts';
 import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
-import { useConnectionState } from '../../../app/view/stores/connection-state.ts';
+import { usePerConnectionState } from '../../../app/view/stores/connection-state.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 
 export type { DetectedUsage } from '../contract.ts';
@@ -76,7 +76,7 @@ export function mergeUsageChanges(
 export const useOverviewStore = defineStore('overview', () => {
   const connections = useConnectionsStore();
   const timers = new Map<string, ReturnType<typeof setTimeout>>();
-  const { of, put: update } = useConnectionState(EMPTY_STATE, unsubscribe);
+  const { of, put: update } = usePerConnectionState(EMPTY_STATE, unsubscribe);
 
   function unsubscribe(connectionId: string): void {
     clearTimeout(timers.get(connectionId));

@@ -3,7 +3,7 @@
 import { computed, watch, type ComputedRef } from 'vue';
 import type { ConnectionState } from '../../../app/contract/connections.ts';
 import { HOME_VIEW } from '../../../app/view/base/views.ts';
-import type { ViewBadges } from '../../../app/view/components/workbench/extensions.ts';
+import type { BadgesByViewName } from '../../../app/view/components/workbench/extensions.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { useClusterStore } from '../../../app/view/stores/cluster.ts';
@@ -13,7 +13,7 @@ import { useSessionsStore } from '../../sessions/view/store.ts';
 import { countConnectedSessions, useOverviewStore } from './store.ts';
 import { computeViewBadgeCounts } from './view-counts.ts';
 
-export function useViewBadges(connection: () => ConnectionState): ComputedRef<ViewBadges> {
+export function useViewBadges(connection: () => ConnectionState): ComputedRef<BadgesByViewName> {
   const { t, count } = useText();
   const { number } = useFormat();
   const cluster = useClusterStore();

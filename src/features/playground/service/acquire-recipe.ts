@@ -15,7 +15,7 @@ import type { RecipeDeps } from '../../../core/recipes/client/retry.ts';
 export type AcquirableRecipe = (typeof HOLDABLE_PLAYGROUND_RECIPES)[number];
 
 export interface RecipeAcquireRequest {
-  readonly parts: RecipeDeps;
+  readonly deps: RecipeDeps;
   readonly path: string;
   readonly who: PlaygroundClientId;
   /** The client's name, which is stored in its znode. */
@@ -50,15 +50,15 @@ const SERVICE_PORTS: Readonly<Record<PlaygroundClientId, number>> = { you: 8081,
  *
  * @throws CancelledError, UsageError (PlaceLost), or KeeperError if the servers reject a request.
  */
-export const RECIPE_ACQUIRERS: Readonly<
+export const ACQUIRE_FUNCTIONS_BY_RECIPE: Readonly<
   Record<AcquirableRecipe, (request: RecipeAcquireRequest) => Promise<AcquiredRecipe>>
 > = {
   lock: (request) => acquireLockOrLeadership(request, 'lock'),
   election: (request) => acquireLockOrLeadership(request, 'election'),
 
-  async queue({ parts, path, signal, onWaiting }) {
+  async queue({ deps, path, signal, onWaiting }) {
     onWaiting(null, null);
-    const taken = await openQueue(parts, path).take({ signal });
+    const taken = await openQueue(deps, path).take({ signal });
     return {
       node: taken.path,
       ephemeralPath: taken.mark,
@@ -68,11 +68,11 @@ export const RECIPE_ACQUIRERS: Readonly<
     };
   },
 
-  async service({ parts, path, who, name, signal, nowMs }) {
+  async service({ deps, path, who, name, signal, nowMs }) {
     const base = parentPath(path);
     if (base === null) throw new UsageError('BadPath', 'a service has a name below a path');
     const instance = { id: who, address: '127.0.0.1', port: SERVICE_PORTS[who], payload: { name } };
-    const registration = await registerService(parts, base, nodeName(path), instance, nowMs, { signal });
+    const registration = await registerService(deps, base, nodeName(path), instance, nowMs, { signal });
     return {
       node: registration.path,
       ephemeralPath: registration.path,
@@ -87,8 +87,8 @@ async function acquireLockOrLeadership(
   request: RecipeAcquireRequest,
   kind: 'lock' | 'election',
 ): Promise<AcquiredRecipe> {
-  const { parts, path, name, signal, onDeleted } = request;
-  const contender = await joinWaitQueue(parts, path, kind, { signal, data: encodeUtf8(name) });
+  const { deps, path, name, signal, onDeleted } = request;
+  const contender = await joinWaitQueue(deps, path, kind, { signal, data: encodeUtf8(name) });
   let isFirst = false;
   // Call `onDeleted` only if this client holds the lock. While it is still waiting, `waitUntilFirst` throws instead.
   contender.onChange((state) => state === 'lost' && isFirst && onDeleted());
@@ -109,12 +109,12 @@ async function acquireLockOrLeadership(
  * lock recipe watches only the preceding znode.
  */
 async function reportQueuePosition(
-  { parts, path, signal, onWaiting }: RecipeAcquireRequest,
+  { deps, path, signal, onWaiting }: RecipeAcquireRequest,
   contender: LockContender,
 ): Promise<void> {
   for (let ahead = Infinity; ahead > 0;) {
-    await waitForNodeChange(parts, [path], signal, async (options) => {
-      await parts.client.getChildren(path, options);
+    await waitForNodeChange(deps, [path], signal, async (options) => {
+      await deps.client.getChildren(path, options);
       ahead = await contender.countAhead(signal);
       if (ahead > 0) onWaiting(contender.path, ahead);
       return ahead > 0;

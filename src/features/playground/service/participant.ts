@@ -15,7 +15,7 @@ import { retryOnConnectionLoss, type RecipeDeps } from '../../../core/recipes/cl
 import { createCancelSource, cancellableSleep, type CancelSource } from '../../../core/tasks/cancel.ts';
 import { toFailure } from '../../../app/service/failure.ts';
 import { readInheritedAcl } from '../../../app/service/nodes/ancestors.ts';
-import { RECIPE_ACQUIRERS, type AcquirableRecipe, type AcquiredRecipe } from './acquire-recipe.ts';
+import { ACQUIRE_FUNCTIONS_BY_RECIPE, type AcquirableRecipe, type AcquiredRecipe } from './acquire-recipe.ts';
 
 const RETRY_DELAY_MS = 1_000;
 
@@ -40,13 +40,13 @@ export interface PlaygroundParticipantDeps {
 interface Attempt {
   readonly cancel: CancelSource;
   session: PlaygroundSession | null;
-  taken: AcquiredRecipe | null;
+  acquired: AcquiredRecipe | null;
 }
 
 const CLEARED_FIELDS = { node: null, ahead: null, entry: null } as const;
 
 export class PlaygroundParticipant {
-  readonly #parts: PlaygroundParticipantDeps;
+  readonly #deps: PlaygroundParticipantDeps;
   #status: PlaygroundClientInfo;
   #attempt: Attempt | null = null;
   #pendingTasks = 0;
@@ -58,7 +58,7 @@ export class PlaygroundParticipant {
     parts: PlaygroundParticipantDeps,
     { recipe, who, path }: Pick<PlaygroundClientInfo, 'recipe' | 'who' | 'path'>,
   ) {
-    this.#parts = parts;
+    this.#deps = parts;
     this.#status = {
       recipe,
       who,
@@ -87,7 +87,7 @@ export class PlaygroundParticipant {
   begin(recipe: AcquirableRecipe, path: string, name: string): void {
     if (this.#attempt !== null) return;
     this.#expiryWatch?.cancel();
-    const attempt: Attempt = { cancel: createCancelSource(), session: null, taken: null };
+    const attempt: Attempt = { cancel: createCancelSource(), session: null, acquired: null };
     this.#attempt = attempt;
     this.#update({ ...CLEARED_FIELDS, state: 'connecting', path, session: null, fence: null, failure: null });
     this.#acquire(attempt, recipe, path, name).catch((error: unknown) => this.#onFailure(attempt, error));
@@ -105,7 +105,7 @@ export class PlaygroundParticipant {
     this.#attempt = null;
     try {
       // While disconnected, a release would block. Closing the session has the same effect.
-      if (attempt.session?.client.state === 'connected') await attempt.taken?.release();
+      if (attempt.session?.client.state === 'connected') await attempt.acquired?.release();
     } catch (error) {
       if (!(error instanceof SessionExpiredError)) throw error;
     } finally {
@@ -129,13 +129,13 @@ export class PlaygroundParticipant {
     attempt.session?.client.abandon();
     attempt.cancel.cancel();
     void attempt.session?.close();
-    const leftoverNode = attempt.taken?.ephemeralPath ?? this.#status.node;
+    const leftoverNode = attempt.acquired?.ephemeralPath ?? this.#status.node;
     if (leftoverNode === null) {
       this.#update({ ...CLEARED_FIELDS, state: 'idle', session: null });
       return;
     }
     this.#expiryWatch = createCancelSource();
-    this.#update({ state: 'crashed', ahead: null, sinceMs: this.#parts.clock.wallMs() });
+    this.#update({ state: 'crashed', ahead: null, sinceMs: this.#deps.clock.wallMs() });
     this.#waitForExpiry(leftoverNode, this.#expiryWatch.signal).catch(() => undefined);
   }
 
@@ -147,7 +147,7 @@ export class PlaygroundParticipant {
     path: string,
     run: (parts: RecipeDeps, signal: CancelSignal) => Promise<Partial<PlaygroundClientInfo>>,
   ): Promise<void> {
-    const { openSession } = this.#parts;
+    const { openSession } = this.#deps;
     const { signal } = this.#closing;
     const existing = this.#attempt?.session ?? null;
     this.#pendingTasks++;
@@ -173,7 +173,7 @@ export class PlaygroundParticipant {
     path: string,
     signal: CancelSignal,
   ): Promise<RecipeDeps> {
-    const parts = { client, random: this.#parts.random };
+    const parts = { client, random: this.#deps.random };
     return {
       ...parts,
       acl: await retryOnConnectionLoss(parts, signal, () => readInheritedAcl(client, path, identities, signal)),
@@ -181,7 +181,7 @@ export class PlaygroundParticipant {
   }
 
   async #acquire(attempt: Attempt, recipe: AcquirableRecipe, path: string, name: string): Promise<void> {
-    const { clock, openSession } = this.#parts;
+    const { clock, openSession } = this.#deps;
     const { signal } = attempt.cancel;
     const session = await openSession();
     attempt.session = session;
@@ -193,16 +193,16 @@ export class PlaygroundParticipant {
     client.stateChanges.on(({ state }) => this.#onStateChange(attempt, state));
     await client.ready({ signal });
     this.#update({ session: client.sessionId, sessionTimeoutMs: client.sessionTimeoutMs });
-    const parts = await this.#prepareRecipe(session, path, signal);
-    const acquired = await RECIPE_ACQUIRERS[recipe]({
-      parts,
+    const deps = await this.#prepareRecipe(session, path, signal);
+    const acquired = await ACQUIRE_FUNCTIONS_BY_RECIPE[recipe]({
+      deps,
       path,
       name,
       signal,
       who: this.#status.who,
       nowMs: clock.wallMs(),
       onWaiting: (node, ahead) => {
-        if (this.#attempt !== attempt || attempt.taken !== null) return;
+        if (this.#attempt !== attempt || attempt.acquired !== null) return;
         this.#update({
           node,
           ahead,
@@ -212,7 +212,7 @@ export class PlaygroundParticipant {
       onDeleted: () => this.#onLost(attempt, client.state === 'connected' ? 'deleted' : 'over'),
     });
     if (this.#attempt !== attempt) return;
-    attempt.taken = acquired;
+    attempt.acquired = acquired;
     const { node, fence, entry } = acquired;
     this.#update({ state: 'has', sinceMs: clock.wallMs(), node, fence, entry, ahead: null });
   }
@@ -248,7 +248,7 @@ export class PlaygroundParticipant {
    * @param node An ephemeral znode of that session, which disappears when it expires.
    */
   async #waitForExpiry(node: string, signal: CancelSignal): Promise<void> {
-    const { clock, random, observer } = this.#parts;
+    const { clock, random, observer } = this.#deps;
     for (let isThere = true; isThere;) {
       const client = observer();
       try {
@@ -267,6 +267,6 @@ export class PlaygroundParticipant {
 
   #update(change: Partial<PlaygroundClientInfo>): void {
     this.#status = { ...this.#status, ...change };
-    this.#parts.onChange();
+    this.#deps.onChange();
   }
 }

@@ -11,7 +11,7 @@ import { openQueue } from '../../../core/recipes/client/queue.ts';
 import type { ConnectionsService } from '../../../app/service/connections/connections-service.ts';
 import type { OpenConnection } from '../../../app/service/connections/open-connection.ts';
 import type { HandlersOf, EmitEvent } from '../../../app/service/context.ts';
-import { createJobEndpointSource, type JobSessionDeps } from '../../../app/service/jobs/job-sessions.ts';
+import { createJobSessionProvider, type JobSessionDeps } from '../../../app/service/jobs/job-sessions.ts';
 import { PlaygroundParticipant, type PlaygroundSession } from './participant.ts';
 
 /**
@@ -40,12 +40,12 @@ export interface PlaygroundService {
   close(): Promise<void>;
 }
 
-export function createPlaygroundService(parts: PlaygroundDeps): PlaygroundService {
+export function createPlaygroundService(deps: PlaygroundDeps): PlaygroundService {
   const {
     connections,
     emit,
     ports: { clock, random },
-  } = parts;
+  } = deps;
   const groups = new Map<string, Map<string, PlaygroundParticipant>>();
 
   const listClients = (connectionId: string): PlaygroundClientInfo[] =>
@@ -58,7 +58,7 @@ export function createPlaygroundService(parts: PlaygroundDeps): PlaygroundServic
    *
    * @throws UsageError (NotLocal, TooManyParticipants, UnknownConnection).
    */
-  function enter(connectionId: string, { recipe, who }: ParticipantKey, path: string): PlaygroundParticipant {
+  function getOrCreate(connectionId: string, { recipe, who }: ParticipantKey, path: string): PlaygroundParticipant {
     const connection = connections.get(connectionId);
     if (connection.profile.environment !== 'local')
       throw new UsageError('NotLocal', 'locks and their like are tried on local ensembles alone');
@@ -75,7 +75,7 @@ export function createPlaygroundService(parts: PlaygroundDeps): PlaygroundServic
       {
         clock,
         random,
-        openSession: () => openSession(parts, connection),
+        openSession: () => openSession(deps, connection),
         observer: () => connection.client,
         onChange: () =>
           groups.get(connectionId) === group &&
@@ -95,7 +95,7 @@ export function createPlaygroundService(parts: PlaygroundDeps): PlaygroundServic
   connections.onClosed((connectionId) => void closeParticipants(connectionId));
 
   return {
-    handlers: createHandlers({ list: listClients, find, enter }),
+    handlers: createHandlers({ list: listClients, find, getOrCreate }),
     close: async () => void (await Promise.all([...groups.keys()].map(closeParticipants))),
   };
 }
@@ -105,14 +105,14 @@ interface ParticipantRegistry {
   readonly list: (connectionId: string) => PlaygroundClientInfo[];
   readonly find: (connectionId: string, who: ParticipantKey) => PlaygroundParticipant | undefined;
   /** Returns the participant, and creates it first if necessary. */
-  readonly enter: (connectionId: string, who: ParticipantKey, path: string) => PlaygroundParticipant;
+  readonly getOrCreate: (connectionId: string, who: ParticipantKey, path: string) => PlaygroundParticipant;
 }
 
-function createHandlers({ list, find, enter }: ParticipantRegistry): HandlersOf<CallName> {
+function createHandlers({ list, find, getOrCreate }: ParticipantRegistry): HandlersOf<CallName> {
   return {
     'playground.list': ({ connectionId }) => list(connectionId),
     'playground.begin'({ connectionId, recipe, who, path, name }) {
-      enter(connectionId, { recipe, who }, path).begin(recipe, path, name);
+      getOrCreate(connectionId, { recipe, who }, path).begin(recipe, path, name);
       return null;
     },
     async 'playground.end'({ connectionId, ...key }) {
@@ -124,14 +124,14 @@ function createHandlers({ list, find, enter }: ParticipantRegistry): HandlersOf<
       return null;
     },
     async 'playground.put'({ connectionId, who, path, text }) {
-      await enter(connectionId, { recipe: 'queue', who }, path).runTask(path, async (recipeDeps, signal) => {
+      await getOrCreate(connectionId, { recipe: 'queue', who }, path).runTask(path, async (recipeDeps, signal) => {
         await openQueue(recipeDeps, path).put(encodeUtf8(text), { signal });
         return {};
       });
       return null;
     },
     async 'playground.count'({ connectionId, who, path }) {
-      await enter(connectionId, { recipe: 'counter', who }, path).runTask(path, async (recipeDeps, signal) => ({
+      await getOrCreate(connectionId, { recipe: 'counter', who }, path).runTask(path, async (recipeDeps, signal) => ({
         number: await addToCounter(recipeDeps, path, 1n, { signal }),
       }));
       return null;
@@ -140,9 +140,9 @@ function createHandlers({ list, find, enter }: ParticipantRegistry): HandlersOf<
 }
 
 /** Opens a session with the connection's settings, but with the playground's session timeout. */
-async function openSession(parts: JobSessionDeps, connection: OpenConnection): Promise<PlaygroundSession> {
-  const source = await createJobEndpointSource(
-    { ...parts, openClient: (options) => parts.openClient({ ...options, sessionTimeoutMs: SESSION_TIMEOUT_MS }) },
+async function openSession(deps: JobSessionDeps, connection: OpenConnection): Promise<PlaygroundSession> {
+  const source = await createJobSessionProvider(
+    { ...deps, openClient: (options) => deps.openClient({ ...options, sessionTimeoutMs: SESSION_TIMEOUT_MS }) },
     connection,
   );
   const client = await source.open();

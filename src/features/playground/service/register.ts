@@ -1,11 +1,11 @@
 import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
-import { playgroundFailures, practiceCommands, practiceEvents } from '../contract.ts';
+import { playgroundFailures, playgroundCommands, playgroundEvents } from '../contract.ts';
 import { createPlaygroundService } from './playground-service.ts';
 
 export function createPlaygroundFeature(): BackendFeature {
   return defineFeature({
-    commands: practiceCommands,
-    events: practiceEvents,
+    commands: playgroundCommands,
+    events: playgroundEvents,
     failures: playgroundFailures,
     activate(app) {
       const service = createPlaygroundService(app);

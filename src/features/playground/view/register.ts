@@ -3,7 +3,7 @@
 import { FlaskConical } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
 import { registerView } from '../../../app/view/base/views.ts';
-import { recipeToolsSlot } from '../../coordination/view/extensions.ts';
+import { locksAndServicesToolbarSlot } from '../../coordination/view/extensions.ts';
 import { canUsePlayground } from './can-use-playground.ts';
 import './messages.ts';
 
@@ -13,7 +13,7 @@ declare module '../../../app/view/base/views.ts' {
   }
 }
 
-recipeToolsSlot.addLazy(() => import('./OpenPlaygroundButton.vue'));
+locksAndServicesToolbarSlot.addLazy(() => import('./OpenPlaygroundButton.vue'));
 
 registerView('practice', {
   title: 'playground.view.practice.name',

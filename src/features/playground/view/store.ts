@@ -8,7 +8,7 @@ import {
   type PlaygroundClientId,
 } from '../contract.ts';
 import { getBackend } from '../../../app/view/stores/backend.ts';
-import { useConnectionState } from '../../../app/view/stores/connection-state.ts';
+import { usePerConnectionState } from '../../../app/view/stores/connection-state.ts';
 
 export { PLAYGROUND_CLIENT_IDS as CLIENTS, PLAYGROUND_RECIPES as RECIPES } from '../contract.ts';
 export type { PlaygroundClientInfo, PlaygroundRecipe, PlaygroundClientId } from '../contract.ts';
@@ -39,7 +39,7 @@ export interface PlaygroundState {
 const INITIAL_STATE: PlaygroundState = { recipe: PLAYGROUND_RECIPES[0], paths: DEFAULT_PATHS, clients: [] };
 
 export const usePlaygroundStore = defineStore('practice', () => {
-  const { of, put: update } = useConnectionState(INITIAL_STATE);
+  const { of, put: update } = usePerConnectionState(INITIAL_STATE);
 
   getBackend().on('playground.changed', ({ connectionId, clients }) => update(connectionId, { clients }));
 

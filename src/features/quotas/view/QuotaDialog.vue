@@ -17,7 +17,7 @@ import Button from '../../../app/view/components/base/Button.vue';
 import Dialog from '../../../app/view/components/base/Dialog.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
-import { useAttempt } from '../../../app/view/components/base/use-attempt.ts';
+import { useAsyncActionState } from '../../../app/view/components/base/use-attempt.ts';
 import { useNodeAccess } from '../../../app/view/components/node/use-node-access.ts';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 
@@ -41,7 +41,7 @@ const { state, reachable, write, countNodes } = useQuotas(connectionId, () => pa
 const open = computed({ get: () => true, set: (next) => next || emit('close') });
 const inputs = reactive(mapLimits(() => ''));
 const typedName = ref<string>('');
-const { busy, failure, attempt } = useAttempt();
+const { busy, failure, attempt } = useAsyncActionState();
 
 const ownQuota = computed(() => state.quotas?.find((quota) => quota.path === path));
 const conflictingQuota = computed(() => (ownQuota.value === undefined ? state.quotas?.[0] : undefined));
@@ -125,7 +125,7 @@ async function save(next: QuotaLimits): Promise<void> {
         :problem="Number.isNaN(limits[key]) ? t(`quotas.bad.${MEASURE_BY_LIMIT[key]}`) : undefined"
         :hint="(limits[key] ?? Infinity) < (used[MEASURE_BY_LIMIT[key]] ?? 0) ? t('quotas.exceeded') : undefined"
       />
-      <p class="wide muted">{{ access.whyReadOnly || t('quotas.effect') }}</p>
+      <p class="wide muted">{{ access.readOnlyReason || t('quotas.effect') }}</p>
       <div v-if="access.production && !access.readOnly" class="wide">
         <TextField
           v-model="typedName"

@@ -1,6 +1,6 @@
 /** Messages for the quota dialog and the quota summary of a znode. */
 
-export const quota = {
+export const quotasMessages = {
   all: 'Quotas',
   none: 'None here. Choose a subtree to give it one.',
   more: 'There are more than one look reads: a node’s menu shows its own.',

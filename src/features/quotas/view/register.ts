@@ -2,7 +2,7 @@
 
 import { Ruler } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
-import { withProps } from '../../../app/view/base/bound-component.ts';
+import { bindComponentProps } from '../../../app/view/base/bound-component.ts';
 import { registerNodeCommand } from '../../../app/view/base/commands.ts';
 import { registerDialog, useDialogsStore } from '../../../app/view/stores/dialogs.ts';
 import { mayHaveQuota, resolveQuotaTargetPath } from '../../../core/model/quota-nodes.ts';
@@ -22,7 +22,7 @@ declare module '../../../app/view/stores/dialogs.ts' {
 
 const QuotaDialog = defineAsyncComponent(() => import('./QuotaDialog.vue'));
 
-registerDialog('quota', ({ connectionId, path }) => withProps(QuotaDialog, { key: path, connectionId, path }));
+registerDialog('quota', ({ connectionId, path }) => bindComponentProps(QuotaDialog, { key: path, connectionId, path }));
 
 registerNodeCommand('editQuota', {
   title: 'quotas.command.editQuota',

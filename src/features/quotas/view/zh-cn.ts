@@ -3,7 +3,7 @@
 import type { TranslationOf } from '../../../app/view/i18n/message-types.ts';
 import type * as en from './en.ts';
 
-export const quota: TranslationOf<typeof en.quota> = {
+export const quotasMessages: TranslationOf<typeof en.quotasMessages> = {
   all: '配额',
   none: '此处没有配额。选中一个子树即可为其设置。',
   more: '配额过多，未全部读取：可在节点菜单中查看其配额。',

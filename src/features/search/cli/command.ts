@@ -4,10 +4,10 @@ import { InvalidArgumentError, type Command } from 'commander';
 import { FILTER_KEYWORD_EXAMPLES } from '../../../core/filter/filter.ts';
 import { FIND_COMMAND_OPTIONS, joinFilterArguments } from '../../../core/filter/find-options.ts';
 import { hasConnectionOption } from '../../../app/cli/access/access-options.ts';
-import { parsePathArgument, parseRateArgument, SAVED } from '../../../app/cli/arguments.ts';
+import { parsePathArgument, parseRateArgument, SAVED_CONNECTION_PLACEHOLDER } from '../../../app/cli/arguments.ts';
 import type { EnvironmentVariables } from '../../../app/cli/access/passwords.ts';
 import {
-  lookTextOf,
+  parseEnsembleTarget,
   createEnsembleTargetOptions,
   type EnsembleTargetArguments,
 } from '../../../app/cli/one-ensemble-options.ts';
@@ -15,12 +15,12 @@ import {
 export const SEARCH_COMMAND_NAMES = ['find', 'du'] as const;
 
 /** The arguments of `find`. `filters` holds expressions in the filter language, and a znode must match all of them. */
-export interface FindTask {
+export interface FindCommandArguments {
   readonly verb: 'find';
   readonly filters: readonly string[];
   readonly limit: number;
 }
-export interface DiskUsageTask {
+export interface DiskUsageCommandArguments {
   readonly verb: 'du';
   readonly depth: number;
   readonly top: number;
@@ -30,7 +30,7 @@ export interface DiskUsageTask {
 
 export interface SearchCommand {
   readonly kind: 'search';
-  readonly task: FindTask | DiskUsageTask;
+  readonly task: FindCommandArguments | DiskUsageCommandArguments;
   readonly at: EnsembleTargetArguments;
   /** An export file to search instead of a live ensemble. */
   readonly file: { readonly name: string; readonly edited: boolean } | null;
@@ -81,12 +81,12 @@ export function addSearchCommands(
         rate = null,
         quiet = false,
       } = command.opts<{ file?: string; edited?: boolean; rate?: number; quiet?: boolean }>();
-      const [connect = '', path = '/', ...words] = hasNamedSource ? [SAVED, ...command.args] : command.args;
+      const [connect = '', path = '/', ...filterArgs] = hasNamedSource ? [SAVED_CONNECTION_PLACEHOLDER, ...command.args] : command.args;
       try {
-        const at = lookTextOf(connect, command.opts(), env);
+        const at = parseEnsembleTarget(connect, command.opts(), env);
         onParsed({
           kind: 'search',
-          task: createTask(words),
+          task: createTask(filterArgs),
           at,
           file: file === undefined ? null : { name: file, edited },
           path: parsePathArgument(path),
@@ -105,7 +105,7 @@ export function addSearchCommands(
 }
 
 /** Adds the options and the action that `find` and `du` share. */
-type FinishCommand = (command: Command, createTask: (words: readonly string[]) => SearchCommand['task']) => void;
+type FinishCommand = (command: Command, createTask: (filterArgs: readonly string[]) => SearchCommand['task']) => void;
 
 function addFindCommand(program: Command, positionals: string, finish: FinishCommand): void {
   const filters: string[] = [];
@@ -116,12 +116,12 @@ function addFindCommand(program: Command, positionals: string, finish: FinishCom
       'after',
       `\nA filter is one argument, such as 'name *.json value db-7 not kind ephemeral' (docs/filter.md):\n  ${Object.values(FILTER_KEYWORD_EXAMPLES).join('\n  ')}`,
     );
-  for (const [flags, help, words] of FIND_COMMAND_OPTIONS)
-    find.option(flags, help, (text: string) => filters.push(words(text)));
+  for (const [flags, help, filterArgs] of FIND_COMMAND_OPTIONS)
+    find.option(flags, help, (text: string) => filters.push(filterArgs(text)));
   find.option('--limit <hits>', 'stop after so many', createIntegerParser(1));
-  finish(find, (words) => ({
+  finish(find, (filterArgs) => ({
     verb: 'find',
-    filters: [...filters, joinFilterArguments(words)],
+    filters: [...filters, joinFilterArguments(filterArgs)],
     limit: find.opts<{ limit?: number }>().limit ?? Infinity,
   }));
 }
@@ -135,7 +135,7 @@ function addDuCommand(program: Command, positionals: string, finish: FinishComma
   du.addOption(du.createOption('--by <what>', 'what counts as large').choices(['bytes', 'nodes']).default('bytes'));
   du.option('--sample', 'estimate from a few thousand nodes');
   finish(du, () => {
-    const { depth, top, by, sample = false } = du.opts<Omit<DiskUsageTask, 'sample'> & { sample?: true }>();
+    const { depth, top, by, sample = false } = du.opts<Omit<DiskUsageCommandArguments, 'sample'> & { sample?: true }>();
     return { verb: 'du', depth, top, by, sample };
   });
 }

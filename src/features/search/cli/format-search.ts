@@ -5,10 +5,10 @@ import type { ScanCounts } from '../../../app/contract/scan.ts';
 import type { NodeFilter } from '../../../core/filter/filter.ts';
 import { parseFilter } from '../../../core/filter/parse-filter.ts';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
-import { jsonLine } from '../../../app/cli/json.ts';
+import { toJsonOutputLine } from '../../../app/cli/json.ts';
 import { formatByteSize, formatCount, formatNodeCount } from '../../../app/cli/text-format.ts';
-import { table } from '../../../app/cli/table.ts';
-import type { DiskUsageTask } from './command.ts';
+import { formatTextTable } from '../../../app/cli/table.ts';
+import type { DiskUsageCommandArguments } from './command.ts';
 
 /**
  * Parses filter expressions and combines them into one filter for the znodes below `path`.
@@ -28,21 +28,21 @@ export function parseSearchFilters(path: string, texts: readonly string[]): Node
 
 export const formatSearchHit = ({ path, stat, excerpt }: SearchHit, json: boolean): string =>
   json
-    ? jsonLine({ path, stat: stat && { ...stat, ctime: Number(stat.ctime), mtime: Number(stat.mtime) }, excerpt })
+    ? toJsonOutputLine({ path, stat: stat && { ...stat, ctime: Number(stat.ctime), mtime: Number(stat.mtime) }, excerpt })
     : `${escapeForDisplay(path)}\n`;
 
 /** Formats the output of `du`: the total, followed by the largest subtrees. */
 export function formatSpaceReport(
   { total, subtrees, values, lists, estimated }: SpaceUsageReport,
-  { by, top }: DiskUsageTask,
+  { by, top }: DiskUsageCommandArguments,
   json: boolean,
 ): string {
   const rows = subtrees.toSorted((a, b) => b[by] - a[by] || (a.path < b.path ? -1 : 1)).slice(0, top);
   if (json)
     return [{ ...total, largestValues: values.slice(0, top), largestLists: lists.slice(0, top) }, ...rows]
-      .map((row) => jsonLine({ ...row, estimated }))
+      .map((row) => toJsonOutputLine({ ...row, estimated }))
       .join('');
-  return table(
+  return formatTextTable(
     ['SIZE', 'NODES', 'EPHEMERAL', 'PATH'],
     [total, ...rows].map(({ bytes, nodes, ephemerals, path }) => [
       formatByteSize(bytes),
@@ -59,7 +59,7 @@ export function formatSpaceReport(
  */
 export function formatSpaceNotes(
   { subtrees, values, lists, estimated, counts }: SpaceUsageReport,
-  { top }: DiskUsageTask,
+  { top }: DiskUsageCommandArguments,
   juteMaxBuffer: number,
 ): string {
   const isNearLimit = ({ bytes }: NodeReplySize): boolean => bytes > juteMaxBuffer / 2;

@@ -1,7 +1,7 @@
 /** Registers `zooscope find` and `du`. */
 
 import { HELP_GROUPS, type CliRegistration } from '../../../app/cli/registration.ts';
-import { createClientDeps, endSignal } from '../../../app/cli/run-context.ts';
+import { createClientCommandDeps, createTerminationSignal } from '../../../app/cli/run-context.ts';
 import { addSearchCommands, SEARCH_COMMAND_NAMES, type SearchCommand } from './command.ts';
 
 export const searchCli: CliRegistration<SearchCommand> = {
@@ -12,6 +12,6 @@ export const searchCli: CliRegistration<SearchCommand> = {
   define: addSearchCommands,
   async run(command, context) {
     const { runSearchCommand } = await import('./run-search.ts');
-    return runSearchCommand({ ...createClientDeps(context), command, stdout: process.stdout, signal: endSignal() });
+    return runSearchCommand({ ...createClientCommandDeps(context), command, stdout: process.stdout, signal: createTerminationSignal() });
   },
 };

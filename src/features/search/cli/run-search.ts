@@ -5,7 +5,7 @@
 
 import { onCancel } from '../../../core/base/signal.ts';
 import { znodeExists } from '../../../core/client/znode-existence.ts';
-import { noCounts, type ScanCounts } from '../../../app/contract/scan.ts';
+import { createEmptyScanCounts, type ScanCounts } from '../../../app/contract/scan.ts';
 import type { NodeFilter } from '../../../core/filter/filter.ts';
 import { getFilterRootPath } from '../../../core/filter/matcher.ts';
 import { suggestBroaderFilter } from '../../../core/filter/suggestions.ts';
@@ -14,9 +14,9 @@ import { escapeControlCharacters, toSingleLine, escapeForDisplay } from '../../.
 import { getUtcOffsetMinutes } from '../../../platform/runtime/local-time.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../../platform/runtime/node-random.ts';
-import { installNodeTextRoutines } from '../../../platform/runtime/node-text.ts';
+import { installNodeUtf8Codec } from '../../../platform/runtime/node-text.ts';
 import { createFileExportInput } from '../../../platform/transfer/export-input.ts';
-import { nodeTransferTools } from '../../../platform/transfer/tools.ts';
+import { nodeTransferPlatformUtils } from '../../../platform/transfer/tools.ts';
 import { findMatchingNodes } from '../service/find-nodes.ts';
 import {
   openFileScanSource,
@@ -24,10 +24,10 @@ import {
   type ScanSource,
   type ScanContext,
 } from '../../../app/service/scan/scan-source.ts';
-import { resolveFilterHostSessions } from '../service/host-sessions.ts';
+import { findSessionsOfHostsInFilter } from '../service/host-sessions.ts';
 import { measureSpaceUsage } from '../service/measure-space.ts';
 import { estimateSpaceUsage } from '../service/sample-space.ts';
-import { createTreeScanSource } from '../../data-dir/service/tree-scan-source.ts';
+import { createReplayedTreeScanSource } from '../../data-dir/service/tree-scan-source.ts';
 import type { ServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
 import { JobController } from '../../../core/transfer/control.ts';
 import { DEFAULT_JUTE_MAX_BUFFER } from '../../../core/wire/framing.ts';
@@ -35,7 +35,7 @@ import { EXIT_USAGE, signalExitCode } from '../../../app/node/exit-codes.ts';
 import { toTransferEndpoint } from '../../../app/cli/session-endpoint.ts';
 import { describeSessionFailure, type OpenEnsembleDeps } from '../../../app/cli/ensemble-connection.ts';
 import { formatCount, formatNodeCount } from '../../../app/cli/text-format.ts';
-import { openEnsembleOrFiles } from '../../data-dir/cli/ensemble-or-files.ts';
+import { openEnsembleOrDataDir } from '../../data-dir/cli/ensemble-or-files.ts';
 import type { SearchCommand } from './command.ts';
 import {
   parseSearchFilters,
@@ -71,7 +71,7 @@ export async function runSearchCommand(options: RunSearchOptions): Promise<numbe
     stderr(filter);
     return EXIT_USAGE;
   }
-  installNodeTextRoutines();
+  installNodeUtf8Codec();
   const control = new JobController(nodeClock, rate, () => undefined);
   onCancel(signal, () => control.cancel());
   try {
@@ -79,7 +79,7 @@ export async function runSearchCommand(options: RunSearchOptions): Promise<numbe
       return await scanAndPrint(
         await openFileScanSource(
           { ...createFileExportInput(file.name), edited: file.edited },
-          nodeTransferTools,
+          nodeTransferPlatformUtils,
           control,
         ),
         null,
@@ -87,23 +87,23 @@ export async function runSearchCommand(options: RunSearchOptions): Promise<numbe
         control,
         options,
       );
-    const ensemble = await openEnsembleOrFiles(at, options);
+    const ensemble = await openEnsembleOrDataDir(at, options);
     try {
       if (ensemble.past !== undefined)
         return await scanAndPrint(
-          createTreeScanSource(ensemble.past, nodeTransferTools),
+          createReplayedTreeScanSource(ensemble.past, nodeTransferPlatformUtils),
           null,
           filter,
           control,
           options,
         );
-      if (!ensemble.stands) throw new UsageError('Unreachable', describeSessionFailure(ensemble));
+      if (!ensemble.isSessionEstablished) throw new UsageError('Unreachable', describeSessionFailure(ensemble));
       const { client } = ensemble;
       if (client.chroot !== '' && !(await znodeExists(client, '/')))
         throw new UsageError('BadPath', `the chroot ${escapeForDisplay(client.chroot)} does not exist`);
       return await scanAndPrint(
         await openLiveScanSource(toTransferEndpoint(ensemble, control.signal)),
-        ensemble.asking,
+        ensemble.serverQueries,
         filter,
         control,
         options,
@@ -137,7 +137,7 @@ async function scanAndPrint(
     path,
     quiet,
   } = command;
-  const counts = noCounts();
+  const counts = createEmptyScanCounts();
   const lines: string[] = [];
   const flush = (): Promise<void> =>
     new Promise((resolve) =>
@@ -163,7 +163,7 @@ async function scanAndPrint(
     const filterContext = {
       nowMs: nodeClock.wallMs(),
       zoneMinutes: getUtcOffsetMinutes(),
-      ...(await resolveFilterHostSessions(filter, queryContext, control.signal)),
+      ...(await findSessionsOfHostsInFilter(filter, queryContext, control.signal)),
     };
     await findMatchingNodes(context, filter, filterContext, (hit) => {
       if (counts.found <= task.limit) lines.push(formatSearchHit(hit, json));

@@ -5,7 +5,7 @@
 
 import { decodeUtf8, encodeUtf8 } from '../../../core/base/utf8.ts';
 import type { SearchHit } from '../contract.ts';
-import { listFilterConditions, filterNeedsValues, type NodeFilter } from '../../../core/filter/filter.ts';
+import { listFilterConditions, filterNeedsZnodeData, type NodeFilter } from '../../../core/filter/filter.ts';
 import {
   canMatchInSubtree,
   findValueMatchRange,
@@ -50,7 +50,7 @@ export async function findMatchingNodes(
   const acl = conditions.some(({ on }) => on === 'acl');
   if (acl && !source.acls) throw new UsageError('NotInFile', 'the file has no ACLs');
   const root = getFilterRootPath(filter);
-  const values = filterNeedsValues(filter);
+  const values = filterNeedsZnodeData(filter);
   await scanSubtree(
     context,
     root,

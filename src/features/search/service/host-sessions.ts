@@ -19,7 +19,7 @@ import { indexConnectionsBySession } from '../../sessions/service/find-sessions.
  * @param queryContext Null when searching a file.
  * @throws UsageError (ClientsUnknown) if a serving server does not list its clients, or CancelledError.
  */
-export async function resolveFilterHostSessions(
+export async function findSessionsOfHostsInFilter(
   filter: NodeFilter,
   queryContext: ServerQueryContext | null,
   signal: CancelSignal,

@@ -1,12 +1,12 @@
 import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
 import { searchCommands, searchEvents, searchFailures } from '../contract.ts';
-import { ScanService } from './scan-service.ts';
+import { TreeScanService } from './scan-service.ts';
 
 export function createSearchFeature(): BackendFeature {
   return defineFeature({
     commands: searchCommands,
     events: searchEvents,
     failures: searchFailures,
-    activate: (app) => new ScanService(app).handlers,
+    activate: (app) => new TreeScanService(app).handlers,
   });
 }

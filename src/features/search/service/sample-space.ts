@@ -103,19 +103,19 @@ class SpaceSampler {
    * of parents at the same level with a similar child count. If there are no such samples either, its children count as
    * empty.
    */
-  #estimate(folder: MeasuredSubtree, level: readonly MeasuredSubtree[]): void {
-    const own = this.#samples.get(folder);
+  #estimate(parent: MeasuredSubtree, level: readonly MeasuredSubtree[]): void {
+    const own = this.#samples.get(parent);
     const children =
       own?.children ??
       level.flatMap((other) =>
-        getWidthClass(other) === getWidthClass(folder) ? (this.#samples.get(other)?.children ?? []) : [],
+        getWidthClass(other) === getWidthClass(parent) ? (this.#samples.get(other)?.children ?? []) : [],
       );
-    for (const child of children) addChildMeasurement(folder, child, own?.weight ?? folder.children / children.length);
+    for (const child of children) addChildMeasurement(parent, child, own?.weight ?? parent.children / children.length);
     if (own !== undefined || children.length > 0) return;
     addChildMeasurement(
-      folder,
-      createMeasuredSubtree(joinPath(folder.path, String(folder.children)), folder.depth + 1, 0, false),
-      folder.children,
+      parent,
+      createMeasuredSubtree(joinPath(parent.path, String(parent.children)), parent.depth + 1, 0, false),
+      parent.children,
     );
   }
 
@@ -149,14 +149,14 @@ class SpaceSampler {
       budget -= share;
       return share;
     });
-    const drawn = await mapWithConcurrency(parents, MAX_CONCURRENCY, signal, async (folder, index) =>
-      (await this.#sampleChildren(folder, shares[index] as number)).map((path) => ({ folder, path })),
+    const drawn = await mapWithConcurrency(parents, MAX_CONCURRENCY, signal, async (parent, index) =>
+      (await this.#sampleChildren(parent, shares[index] as number)).map((path) => ({ folder: parent, path })),
     );
-    await mapWithConcurrency(drawn.flat(), MAX_CONCURRENCY, signal, async ({ folder, path }) => {
-      const child = await this.#read(path, folder.depth + 1);
-      if (child !== null) this.#samples.get(folder)?.children.push(child);
+    await mapWithConcurrency(drawn.flat(), MAX_CONCURRENCY, signal, async ({ folder: parent, path }) => {
+      const child = await this.#read(path, parent.depth + 1);
+      if (child !== null) this.#samples.get(parent)?.children.push(child);
     });
-    return parents.flatMap((folder) => this.#samples.get(folder)?.children ?? []);
+    return parents.flatMap((parent) => this.#samples.get(parent)?.children ?? []);
   }
 
   #selectParents(level: readonly MeasuredSubtree[], limit: number): MeasuredSubtree[] {
@@ -179,18 +179,18 @@ class SpaceSampler {
   }
 
   /** Divides the child list into `share` equal segments, and returns the path of one random child from each. */
-  async #sampleChildren(folder: MeasuredSubtree, share: number): Promise<string[]> {
+  async #sampleChildren(parent: MeasuredSubtree, share: number): Promise<string[]> {
     await this.#context.control.acquire(1);
-    const listing = await this.#reader.readChildren(folder.path);
-    if (listing.absent === 'unreadable') recordUnreadablePath(this.#context.counts, folder.path);
+    const listing = await this.#reader.readChildren(parent.path);
+    if (listing.absent === 'unreadable') recordUnreadablePath(this.#context.counts, parent.path);
     const count = listing.absent === null ? listing.names.count : 0;
     const taken = Math.min(share, count);
-    this.#samples.set(folder, { children: [], weight: taken === 0 ? 1 : count / taken });
+    this.#samples.set(parent, { children: [], weight: taken === 0 ? 1 : count / taken });
     if (listing.absent !== null) return [];
     const startOf = (segment: number): number => Math.floor((segment * count) / taken);
     return Array.from({ length: taken }, (_, index) =>
       joinPath(
-        folder.path,
+        parent.path,
         listing.names.at(startOf(index) + randomIntBelow(this.#random, startOf(index + 1) - startOf(index))),
       ),
     ).filter((path) => !this.#isExcluded(path));

@@ -6,7 +6,7 @@
 import { onCancel, type CancelSignal } from '../../../core/base/signal.ts';
 import type { CommandParams } from '../../../app/contract/contract.ts';
 import { MAX_SEARCH_HITS, type SearchHit } from '../contract.ts';
-import { noCounts } from '../../../app/contract/scan.ts';
+import { createEmptyScanCounts } from '../../../app/contract/scan.ts';
 import type { TransferSide } from '../../../app/contract/jobs.ts';
 import { parseFilter } from '../../../core/filter/parse-filter.ts';
 import { UsageError } from '../../../core/model/errors.ts';
@@ -18,7 +18,7 @@ import type { HandlersOf, EmitEvent } from '../../../app/service/context.ts';
 import type { ServerCommandSender, PlatformPorts } from '../../../app/service/ports.ts';
 import { createServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
 import type { NodeSourceRegistry } from '../../../app/service/sources/source-registry.ts';
-import { createJobEndpointSource, type JobSessionDeps } from '../../../app/service/jobs/job-sessions.ts';
+import { createJobSessionProvider, type JobSessionDeps } from '../../../app/service/jobs/job-sessions.ts';
 import { findMatchingNodes } from './find-nodes.ts';
 import {
   openFileScanSource,
@@ -26,7 +26,7 @@ import {
   type ScanSource,
   type ScanContext,
 } from '../../../app/service/scan/scan-source.ts';
-import { resolveFilterHostSessions } from './host-sessions.ts';
+import { findSessionsOfHostsInFilter } from './host-sessions.ts';
 import { measureSpaceUsage } from './measure-space.ts';
 import { estimateSpaceUsage } from './sample-space.ts';
 
@@ -35,7 +35,7 @@ const PROGRESS_INTERVAL_MS = 150;
 /** The maximum number of hits per progress event. More would make the UI drop a frame. */
 const MAX_HITS_PER_EVENT = 500;
 
-export interface ScanServiceDeps extends JobSessionDeps {
+export interface TreeScanServiceDeps extends JobSessionDeps {
   readonly ports: PlatformPorts;
   readonly askAdmin: ServerCommandSender;
   readonly connections: ConnectionsService;
@@ -45,13 +45,13 @@ export interface ScanServiceDeps extends JobSessionDeps {
 
 type ScanRequest = Pick<CommandParams<'search.run'>, 'connectionId' | 'walkId' | 'nodesPerSecondMax'>;
 
-export class ScanService {
-  readonly #parts: ScanServiceDeps;
+export class TreeScanService {
+  readonly #deps: TreeScanServiceDeps;
   readonly #running = new Map<JobController, ScanRequest>();
 
-  constructor(parts: ScanServiceDeps) {
-    this.#parts = parts;
-    parts.connections.onClosed((closed) => {
+  constructor(deps: TreeScanServiceDeps) {
+    this.#deps = deps;
+    deps.connections.onClosed((closed) => {
       for (const [control, { connectionId }] of this.#running) if (connectionId === closed) control.cancel();
     });
   }
@@ -70,13 +70,13 @@ export class ScanService {
         connections,
         askServer,
         askAdmin,
-      } = this.#parts;
+      } = this.#deps;
       const { filter, problem } = parseFilter(params.filter);
       if (filter === null)
         throw new UsageError('InvalidParams', `the filter, at character ${problem.start + 1}: ${problem.message}`);
       const connection = connections.find(params.connectionId);
       return this.#runScan(params, signal, async (context, onHit) => {
-        const owners = await resolveFilterHostSessions(
+        const owners = await findSessionsOfHostsInFilter(
           filter,
           connection === undefined ? null : createServerQueryContext(connection, askServer, clock, askAdmin),
           signal,
@@ -93,7 +93,7 @@ export class ScanService {
     'search.measure': (params, { signal }) =>
       this.#runScan(params, signal, (context) =>
         params.sample
-          ? estimateSpaceUsage(context, params.path, this.#parts.ports.random)
+          ? estimateSpaceUsage(context, params.path, this.#deps.ports.random)
           : measureSpaceUsage(context, params.path),
       ),
   };
@@ -107,7 +107,7 @@ export class ScanService {
         transfer: { files, tools },
       },
       sources,
-    } = this.#parts;
+    } = this.#deps;
     return at === undefined
       ? openFileScanSource({ ...files.input(file), edited }, tools, control)
       : (await sources.files.pastTree(file, at, control.signal)).toScanSource();
@@ -123,13 +123,13 @@ export class ScanService {
       connections,
       sources,
       emit,
-    } = this.#parts;
-    const side = sources.get(request.connectionId).side('/');
+    } = this.#deps;
+    const side = sources.get(request.connectionId).toTransferSide('/');
     if ([...this.#running.keys()].filter(({ cancelled }) => !cancelled).length >= MAX_CONCURRENT_SCANS) {
       throw new UsageError('TooManyJobs', `${MAX_CONCURRENT_SCANS} searches and measurings run already: stop one`);
     }
     const control = new JobController(clock, request.nodesPerSecondMax, () => undefined);
-    const counts = noCounts();
+    const counts = createEmptyScanCounts();
     const hits: SearchHit[] = [];
     let waiting = false;
     const send = (): void =>
@@ -148,7 +148,7 @@ export class ScanService {
           ? await this.#openFileSource(side, control)
           : await openLiveScanSource(
               (endpoint = new TransferEndpoint(
-                await createJobEndpointSource(this.#parts, connections.get(request.connectionId)),
+                await createJobSessionProvider(this.#deps, connections.get(request.connectionId)),
                 clock,
                 control.signal,
                 { onWaiting },

@@ -40,7 +40,7 @@ const choices = computed(() =>
   !showCompletions.value
     ? []
     : completions.value.isPath
-      ? paths.offered.value
+      ? paths.completedPaths.value
           .slice(0, MAX_PATH_COMPLETIONS)
           .map((path) => quoteFilterTextIfNeeded(escapeForDisplay(path)))
       : completions.value.words,

@@ -7,7 +7,7 @@ import { Download, Replace } from '@lucide/vue';
 import { computed, onActivated, onMounted, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import type { HistoryOperation } from '../../../app/contract/history.ts';
 import type { SearchHit } from '../contract.ts';
-import { isNameOnlyFilter, filterNeedsValues } from '../../../core/filter/filter.ts';
+import { isNameOnlyFilter, filterNeedsZnodeData } from '../../../core/filter/filter.ts';
 import { getFilterRootPath } from '../../../core/filter/matcher.ts';
 import { suggestBroaderFilter } from '../../../core/filter/suggestions.ts';
 import { parseFilter } from '../../../core/filter/parse-filter.ts';
@@ -31,7 +31,7 @@ import SelectionActionBar from '../../../app/view/components/patterns/SelectionA
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 import { formatSnippetForDisplay } from '../../../app/view/components/patterns/highlighted-snippet.ts';
 import ProportionBar from '../../../app/view/components/patterns/ProportionBar.vue';
-import { toSearchResultSelection, formatSearchHitsAsCsv } from './hit-rows.ts';
+import { toBulkEditSelection, formatSearchHitsAsCsv } from './hit-rows.ts';
 import SearchHitTable from './SearchHitTable.vue';
 import SearchCostEstimate from './SearchCostEstimate.vue';
 import SearchFilterInput from './SearchFilterInput.vue';
@@ -71,18 +71,18 @@ const cost = computed<{ root: string; values: boolean }>((before) => {
   const { filter } = parsedInput.value;
   return filter === null
     ? (before ?? { root: '/', values: false })
-    : { root: getFilterRootPath(filter), values: filterNeedsValues(filter) };
+    : { root: getFilterRootPath(filter), values: filterNeedsZnodeData(filter) };
 });
 const executedFilter = computed(() => parseFilter(search.ran).filter);
 const byName = computed(() => executedFilter.value !== null && isNameOnlyFilter(executedFilter.value));
-const byValue = computed(() => executedFilter.value !== null && filterNeedsValues(executedFilter.value));
+const byValue = computed(() => executedFilter.value !== null && filterNeedsZnodeData(executedFilter.value));
 const noneText = computed(() =>
   byName.value ? t('search.noNameText') : t(byValue.value ? 'search.noValueText' : 'search.noneText'),
 );
 const valueSearchFilter = computed(() => executedFilter.value && suggestBroaderFilter(executedFilter.value));
 const selectionActions = computed(() =>
   getBulkCommands(connectionId, [...selection.value.names].sort(), access.value.readOnly, () =>
-    toSearchResultSelection(executedFilter.value, search.hits),
+    toBulkEditSelection(executedFilter.value, search.hits),
   ),
 );
 const layouts = computed(() => (['parents', 'list'] as const).map((value) => ({ value, label: t(`search.${value}`) })));
@@ -154,13 +154,13 @@ watch(
         :problem="parsedInput.problem"
         @start="start()"
       >
-        <ScanControls v-if="access.can.servers || walk.isActive" :walk="walk" />
+        <ScanControls v-if="access.capabilities.servers || walk.isActive" :walk="walk" />
       </SearchFilterInput>
       <SearchCostEstimate
         v-if="state.phase === 'idle' || search.typed.trim() !== search.ran"
         v-bind="cost"
         :walk="walk"
-        :live="access.can.servers"
+        :live="access.capabilities.servers"
       />
       <template v-if="state.phase !== 'idle'">
         <ProportionBar
@@ -174,7 +174,7 @@ watch(
           <p class="numeric truncate" :role="walk.isActive ? undefined : 'status'">{{ formatScanProgress(state) }}</p>
           <template v-if="search.hits.length > 0">
             <SegmentedSwitch v-model="layout" :label="t('search.layout')" :options="layouts" />
-            <Button v-if="byValue && access.can.write" size="small" :icon="Replace" @click="replace">{{
+            <Button v-if="byValue && access.capabilities.write" size="small" :icon="Replace" @click="replace">{{
               t('search.replace')
             }}</Button>
             <DropdownMenu :items="exportMenuItems" align="end"

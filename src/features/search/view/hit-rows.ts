@@ -41,7 +41,7 @@ export const groupSearchHitsByParent = (
  * Returns the znode versions and the search text for a bulk edit of the hits. If some hits matched the text in a
  * different letter case, the returned search text is a case-insensitive regular expression.
  */
-export function toSearchResultSelection(filter: NodeFilter | null, hits: readonly SearchHit[]): SearchResultSelection {
+export function toBulkEditSelection(filter: NodeFilter | null, hits: readonly SearchHit[]): SearchResultSelection {
   const [pattern] = (filter === null ? [] : listFilterConditions(filter, true)).flatMap((each) =>
     each.on === 'value' ? each.pattern : [],
   );

@@ -2,12 +2,12 @@
 
 import { ChartPie, Search } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
-import { onNode } from '../../../app/view/base/app-commands.ts';
+import { hasTargetNode } from '../../../app/view/base/app-commands.ts';
 import { registerNodeCommand } from '../../../app/view/base/commands.ts';
 import { registerView } from '../../../app/view/base/views.ts';
-import { nameSearches } from '../../../app/view/components/workbench/extensions.ts';
-import { knownPathSources } from '../../../app/view/stores/path-completion.ts';
-import { sourceMovedListeners } from '../../../app/view/stores/source-events.ts';
+import { nodeNameSearchProviders } from '../../../app/view/components/workbench/extensions.ts';
+import { pathSuggestionProviders } from '../../../app/view/stores/path-completion.ts';
+import { pointInTimeChangedListeners } from '../../../app/view/stores/source-events.ts';
 import { quoteFilterTextIfNeeded } from '../../../core/filter/tokenizer.ts';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { useSearchStore } from './store.ts';
@@ -27,12 +27,12 @@ declare module '../../../app/view/base/commands.ts' {
   }
 }
 
-knownPathSources.add((connectionId) => {
+pathSuggestionProviders.add((connectionId) => {
   const { search } = useSearchStore().of(connectionId);
   return search.hits.map(({ path }) => path);
 });
 
-sourceMovedListeners.add((connectionId) => {
+pointInTimeChangedListeners.add((connectionId) => {
   const { search, space } = useSearchStore().of(connectionId);
   for (const { walk } of [search, space]) walk.reset();
   search.hits = [];
@@ -64,7 +64,7 @@ registerNodeCommand('searchBelow', {
   title: 'search.command.searchBelow',
   icon: Search,
   menu: 'node:read',
-  when: onNode,
+  when: hasTargetNode,
   run: ({ connectionId, path }) =>
     useSearchStore().showSearch(connectionId, `below ${quoteFilterTextIfNeeded(escapeForDisplay(path))} `, 'focus'),
 });
@@ -73,11 +73,11 @@ registerNodeCommand('spaceBelow', {
   title: 'search.command.spaceBelow',
   icon: ChartPie,
   menu: 'node:read',
-  when: onNode,
+  when: hasTargetNode,
   run: ({ connectionId, path }) => useSearchStore().showSpace(connectionId, path),
 });
 
-nameSearches.add({
+nodeNameSearchProviders.add({
   label: 'search.wholeTree',
   run: (connectionId, filter) => useSearchStore().showSearch(connectionId, filter, 'run'),
 });

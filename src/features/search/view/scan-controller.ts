@@ -5,7 +5,7 @@
 import { shallowReactive } from 'vue';
 import type { EventPayload } from '../../../app/contract/contract.ts';
 import type { SearchHit } from '../contract.ts';
-import { noCounts, type ScanCounts } from '../../../app/contract/scan.ts';
+import { createEmptyScanCounts, type ScanCounts } from '../../../app/contract/scan.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { randomId } from '../../../app/view/base/random-id.ts';
 import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
@@ -48,7 +48,7 @@ export class ScanController {
     this.state = shallowReactive({
       phase: 'idle',
       pace,
-      counts: noCounts(),
+      counts: createEmptyScanCounts(),
       total: null,
       perSecond: 0,
       waiting: false,
@@ -95,7 +95,7 @@ export class ScanController {
     this.#current = scan;
     const update = (change: Partial<ScanProgressState>): void =>
       void (this.#current === scan && Object.assign(this.state, change));
-    update({ phase: 'running', counts: noCounts(), total: null, perSecond: 0, waiting: false, failure: null });
+    update({ phase: 'running', counts: createEmptyScanCounts(), total: null, perSecond: 0, waiting: false, failure: null });
     this.#rateSample = { atMs: Date.now(), nodes: 0 };
     const unsubscribe = getBackend().on('search.progress', (progress) => {
       if (progress.walkId !== scan.walkId || this.#current !== scan) return;

@@ -7,10 +7,10 @@ import { InvalidArgumentError, Option, type Command } from 'commander';
 import { parseHexId } from '../../../core/model/zxid.ts';
 import type { EnvironmentVariables } from '../../../app/cli/access/passwords.ts';
 import { parsePathArgument } from '../../../app/cli/arguments.ts';
-import type { EnsembleTargetArguments, OneEnsembleOptions } from '../../../app/cli/one-ensemble-options.ts';
+import type { EnsembleTargetArguments, RawEnsembleTargetOptions } from '../../../app/cli/one-ensemble-options.ts';
 import { addQueryCommand } from '../../../app/cli/query-command.ts';
 
-export type EnsembleQueryTask =
+export type SessionsCommandTask =
   | { readonly verb: 'sessions'; readonly watches: boolean; readonly everything: boolean; readonly further: boolean }
   | {
       readonly verb: 'who';
@@ -18,15 +18,15 @@ export type EnsembleQueryTask =
       readonly watches: boolean;
     };
 
-export interface EnsembleQueryCommand {
+export interface SessionsCommand {
   readonly kind: 'look';
-  readonly task: EnsembleQueryTask;
+  readonly task: SessionsCommandTask;
   readonly at: EnsembleTargetArguments;
 }
 
-export const ENSEMBLE_QUERY_COMMAND_NAMES = ['sessions', 'who'] as const;
+export const SESSIONS_COMMAND_NAMES = ['sessions', 'who'] as const;
 
-interface RawOptions extends OneEnsembleOptions {
+interface RawOptions extends RawEnsembleTargetOptions {
   readonly watches?: true;
   readonly everything?: true;
   readonly further?: true;
@@ -38,14 +38,14 @@ interface RawOptions extends OneEnsembleOptions {
  * @param argv The command-line arguments. If they name a saved connection, no connect string is expected.
  * @param env The environment variables, which may hold credentials.
  */
-export function addEnsembleQueryCommands(
+export function addSessionsCommands(
   program: Command,
-  onParsed: (command: EnsembleQueryCommand) => void,
+  onParsed: (command: SessionsCommand) => void,
   argv: readonly string[],
   env: EnvironmentVariables,
 ): void {
-  const chooseTask = (createTask: EnsembleQueryTask, at: EnsembleTargetArguments): void =>
-    onParsed({ kind: 'look', task: createTask, at });
+  const chooseTask = (task: SessionsCommandTask, at: EnsembleTargetArguments): void =>
+    onParsed({ kind: 'look', task: task, at });
   const everything = new Option(
     '--everything',
     'ask for all ephemeral nodes although there are very many: the leader feels it',
@@ -54,7 +54,7 @@ export function addEnsembleQueryCommands(
     '--further',
     'where servers do not tell who owns what: read a few thousand nodes for it, not only well-known paths',
   );
-  addQueryCommand<RawOptions, EnsembleQueryTask>(program, chooseTask, argv, env, {
+  addQueryCommand<RawOptions, SessionsCommandTask>(program, chooseTask, argv, env, {
     name: 'sessions',
     description: 'list the clients of all servers: who, from where, since when, what is theirs',
     page: 'sessions.md',
@@ -66,7 +66,7 @@ export function addEnsembleQueryCommands(
       further: options.further === true,
     }),
   });
-  addQueryCommand<RawOptions, EnsembleQueryTask>(program, chooseTask, argv, env, {
+  addQueryCommand<RawOptions, SessionsCommandTask>(program, chooseTask, argv, env, {
     name: 'who',
     argument: '<path-or-session>',
     description: 'tell whose a node is, or who a session is: machine, server, what else it has',

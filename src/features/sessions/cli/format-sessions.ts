@@ -2,7 +2,7 @@
 
 import type {
   ClientSession,
-  ConnectionListGap,
+  IncompleteConnectionListReason,
   SessionLastSeen,
   NodeOwnerAndWatchers,
   SessionsReport,
@@ -11,7 +11,7 @@ import { formatConfidenceLabel } from '../../../core/model/confidence.ts';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
 import { formatCount, formatCoarseDuration } from '../../../app/cli/text-format.ts';
-import { table } from '../../../app/cli/table.ts';
+import { formatTextTable } from '../../../app/cli/table.ts';
 
 const SESSION_TABLE_HEADERS = [
   'SESSION',
@@ -36,11 +36,11 @@ const formatExpiry = ({ connected, expiresAtMs }: ClientSession, nowMs: number):
 };
 
 export function formatSessionsTable({ sessions, atMs }: Pick<SessionsReport, 'sessions' | 'atMs'>): string {
-  return table(
+  return formatTextTable(
     SESSION_TABLE_HEADERS,
     sessions.map((clientSession) => [
       formatHexId(clientSession.session),
-      formatWho(clientSession),
+      formatClientName(clientSession),
       formatClientAddress(clientSession),
       clientSession.server ?? (clientSession.connected === false ? 'not connected' : 'unknown'),
       clientSession.server === null ? (clientSession.beganOn ?? '') : '',
@@ -55,7 +55,7 @@ export function formatSessionsTable({ sessions, atMs }: Pick<SessionsReport, 'se
   );
 }
 
-const formatWho = ({ who, whoFromPath }: Pick<ClientSession, 'who' | 'whoFromPath'>): string =>
+const formatClientName = ({ who, whoFromPath }: Pick<ClientSession, 'who' | 'whoFromPath'>): string =>
   who === null ? '' : `${escapeForDisplay(who)}${whoFromPath ? formatConfidenceLabel('inferred') : ''}`;
 
 /**
@@ -63,12 +63,12 @@ const formatWho = ({ who, whoFromPath }: Pick<ClientSession, 'who' | 'whoFromPat
  * does not record how it was determined.
  */
 export const formatSessionLastSeen = ({ address, who, server, atMs }: SessionLastSeen): string =>
-  `${address}${who === null ? '' : ` (${formatWho({ who, whoFromPath: true })})`} on ${server} until ${new Date(atMs).toISOString()}`;
+  `${address}${who === null ? '' : ` (${formatClientName({ who, whoFromPath: true })})`} on ${server} until ${new Date(atMs).toISOString()}`;
 
 const formatClientAddress = ({ address, says }: ClientSession): string =>
   address ?? (says === null ? '' : `${escapeForDisplay(says)} (from znode data)`);
 
-const GAP_REASONS: Readonly<Record<ConnectionListGap, string>> = {
+const GAP_REASONS: Readonly<Record<IncompleteConnectionListReason, string>> = {
   noList: 'a server did not return a readable list of its connections',
   otherPort: 'cons lists only the port that was queried, and a server may have clients on another port',
   membersUnknown: "the ensemble's member list could not be read",
@@ -79,7 +79,7 @@ const GAP_REASONS: Readonly<Record<ConnectionListGap, string>> = {
  * Returns a note that explains why the connection state of some sessions is unknown. The array is empty if `gap` is
  * null.
  */
-export const describeConnectionListGap = (gap: ConnectionListGap | null): string[] =>
+export const describeConnectionListGap = (gap: IncompleteConnectionListReason | null): string[] =>
   gap === null ? [] : [`unlisted sessions may still be connected: ${GAP_REASONS[gap]}`];
 
 /** Formats notes for standard error that say what the table lacks and how to get it. */
@@ -92,14 +92,14 @@ export function formatSessionsNotes({
   gap,
   setting,
 }: Omit<SessionsReport, 'connectionId'>): string {
-  const silent = servers.filter(({ toldBy }) => toldBy === null);
+  const unlistedServers = servers.filter(({ toldBy }) => toldBy === null);
   const known = servers.flatMap(({ server, connections }) =>
     connections === null ? [] : [`${server} ${formatCount(connections)}`],
   );
   return [
-    ...(silent.length === 0 ? [] : [`no list of connections from ${silent.map(({ server }) => server).join(', ')}`]),
-    ...(silent.length > 0 && known.length > 0 ? [`connections: ${known.join(', ')}`] : []),
-    ...(silent.length === 0 ? describeConnectionListGap(gap) : []),
+    ...(unlistedServers.length === 0 ? [] : [`no list of connections from ${unlistedServers.map(({ server }) => server).join(', ')}`]),
+    ...(unlistedServers.length > 0 && known.length > 0 ? [`connections: ${known.join(', ')}`] : []),
+    ...(unlistedServers.length === 0 ? describeConnectionListGap(gap) : []),
     ...(nodesBy === 'reading'
       ? [
           `known through their nodes below ${looked.length === 0 ? 'no well-known path' : looked.map(escapeForDisplay).join(', ')} (--further looks at more)`,
@@ -122,7 +122,7 @@ export function formatSessionDetails(
 ): string {
   const fields: readonly (readonly [label: string, text: string])[] = [
     ['session', formatHexId(clientSession.session)],
-    ['who', formatWho(clientSession)],
+    ['who', formatClientName(clientSession)],
     ['client', formatClientAddress(clientSession)],
     ['server', formatServer(clientSession, nowMs)],
     ['was', clientSession.last === null ? '' : formatSessionLastSeen(clientSession.last)],
@@ -176,7 +176,7 @@ export function formatNodeOwnerAndWatchers(
         ];
   const watcherLines = (watchers ?? []).map(
     (clientSession, at) =>
-      `  ${(at === 0 ? 'watched by' : '').padEnd(10)} ${[formatClientAddress(clientSession), formatWho(clientSession), formatHexId(clientSession.session)].filter((text) => text !== '').join('  ')}`,
+      `  ${(at === 0 ? 'watched by' : '').padEnd(10)} ${[formatClientAddress(clientSession), formatClientName(clientSession), formatHexId(clientSession.session)].filter((text) => text !== '').join('  ')}`,
   );
   if (watchers !== null && !listsAllWatchers)
     watcherLines.push('  there may be other watchers: not every server listed its watches');

@@ -1,17 +1,17 @@
 /** Registers `zooscope sessions` and `who`. */
 
 import { HELP_GROUPS, type CliRegistration } from '../../../app/cli/registration.ts';
-import { createClientDeps, endSignal } from '../../../app/cli/run-context.ts';
-import { addEnsembleQueryCommands, ENSEMBLE_QUERY_COMMAND_NAMES, type EnsembleQueryCommand } from './command.ts';
+import { createClientCommandDeps, createTerminationSignal } from '../../../app/cli/run-context.ts';
+import { addSessionsCommands, SESSIONS_COMMAND_NAMES, type SessionsCommand } from './command.ts';
 
-export const sessionsCli: CliRegistration<EnsembleQueryCommand> = {
+export const sessionsCli: CliRegistration<SessionsCommand> = {
   kind: 'look',
-  names: ENSEMBLE_QUERY_COMMAND_NAMES,
+  names: SESSIONS_COMMAND_NAMES,
   group: HELP_GROUPS.contents,
   order: 300,
-  define: addEnsembleQueryCommands,
+  define: addSessionsCommands,
   async run(command, context) {
-    const { runEnsembleQueryCommand } = await import('./run-query.ts');
-    return runEnsembleQueryCommand({ ...createClientDeps(context), command, signal: endSignal() });
+    const { runSessionsCommand } = await import('./run-query.ts');
+    return runSessionsCommand({ ...createClientCommandDeps(context), command, signal: createTerminationSignal() });
   },
 };

@@ -7,14 +7,14 @@ import { nodeRandom } from '../../../platform/runtime/node-random.ts';
 import { createNodeLogFolder } from '../../../platform/transfer/log-folder.ts';
 import { ClientRegistry } from '../service/client-registry.ts';
 import { SessionHistory } from '../service/session-history.ts';
-import type { EnsembleQueryCommand, EnsembleQueryTask } from './command.ts';
+import type { SessionsCommand, SessionsCommandTask } from './command.ts';
 import {
   describeSessionFailure,
   openEnsemble,
   type CliEnsembleConnection,
 } from '../../../app/cli/ensemble-connection.ts';
-import { jsonLine } from '../../../app/cli/json.ts';
-import { EXIT_UNKNOWN, runQuery, type QueryDeps, type PrintMessage } from '../../../app/cli/run-query.ts';
+import { toJsonOutputLine } from '../../../app/cli/json.ts';
+import { EXIT_QUERY_FAILED, runQueryCommand, type QueryCommandDeps, type MessagePrinter } from '../../../app/cli/run-query.ts';
 import {
   formatSessionLastSeen,
   formatNodeOwnerAndWatchers,
@@ -25,45 +25,45 @@ import {
 
 const EXIT_OK = 0;
 
-export interface RunEnsembleQueryOptions extends QueryDeps {
-  readonly command: EnsembleQueryCommand;
+export interface RunSessionsCommandOptions extends QueryCommandDeps {
+  readonly command: SessionsCommand;
 }
 
 /** Runs `zooscope sessions` or `zooscope who` and returns the exit code. */
-export function runEnsembleQueryCommand(options: RunEnsembleQueryOptions): Promise<number> {
+export function runSessionsCommand(options: RunSessionsCommandOptions): Promise<number> {
   const { task, at } = options.command;
   const path = pathOf(task);
-  return runQuery(options, {
+  return runQueryCommand(options, {
     path,
     readsNodes: path !== null,
     open: () => openEnsemble(at, options),
-    answer: (ensemble, printMessage) => look(task, ensemble, options, printMessage),
+    answer: (ensemble, printMessage) => queryAndPrint(task, ensemble, options, printMessage),
   });
 }
 
 type Report = Awaited<ReturnType<ClientRegistry['list']>>;
-const pathOf = (task: EnsembleQueryTask): string | null =>
+const pathOf = (task: SessionsCommandTask): string | null =>
   task.verb === 'who' && 'path' in task.of ? task.of.path : null;
 
-function look(
-  task: EnsembleQueryTask,
+function queryAndPrint(
+  task: SessionsCommandTask,
   ensemble: CliEnsembleConnection,
-  options: RunEnsembleQueryOptions,
-  printMessage: PrintMessage,
+  options: RunSessionsCommandOptions,
+  printMessage: MessagePrinter,
 ): Promise<number> {
-  const rememberedSessions = new SessionHistory({
+  const sessionHistory = new SessionHistory({
     folder: createNodeLogFolder(join(options.dataDirectory, 'sessions')),
     clock: nodeClock,
     random: nodeRandom,
     logger: options.logger,
   });
   const registry = new ClientRegistry({
-    asking: () => ensemble.asking,
+    asking: () => ensemble.serverQueries,
     client: () => ensemble.client,
     // The CLI reads the session history but does not add to it. Only the app records sessions.
     memory: {
       recordConnected: () => Promise.resolve(),
-      find: (session, servers) => rememberedSessions.find(session, servers),
+      find: (session, servers) => sessionHistory.find(session, servers),
     },
   });
   if (task.verb === 'sessions') return printSessions(task, registry, ensemble, options, printMessage);
@@ -76,25 +76,25 @@ function look(
  * Returns whether no session could be opened and no server replied to a four-letter command. Those commands can work
  * without a session.
  */
-const isUnreachable = ({ stands }: CliEnsembleConnection, { servers }: Report): boolean =>
-  !stands && servers.every(({ connections }) => connections === null);
+const isUnreachable = ({ isSessionEstablished }: CliEnsembleConnection, { servers }: Report): boolean =>
+  !isSessionEstablished && servers.every(({ connections }) => connections === null);
 
 async function printSessions(
-  { watches, everything, further }: EnsembleQueryTask & { verb: 'sessions' },
+  { watches, everything, further }: SessionsCommandTask & { verb: 'sessions' },
   registry: ClientRegistry,
   ensemble: CliEnsembleConnection,
-  { command, stdout, stderr, signal }: RunEnsembleQueryOptions,
-  printMessage: PrintMessage,
+  { command, stdout, stderr, signal }: RunSessionsCommandOptions,
+  printMessage: MessagePrinter,
 ): Promise<number> {
   if (watches) await registry.listWatches(signal);
   const report = await registry.list({ everything, further }, signal);
   if (isUnreachable(ensemble, report)) {
     printMessage(describeSessionFailure(ensemble));
-    return EXIT_UNKNOWN;
+    return EXIT_QUERY_FAILED;
   }
-  if (!ensemble.stands)
+  if (!ensemble.isSessionEstablished)
     printMessage(`no session, so no node can be read: ${ensemble.describeFailure() ?? 'no server took one in time'}`);
-  if (command.at.json) for (const session of report.sessions) stdout(jsonLine({ ...session }));
+  if (command.at.json) for (const session of report.sessions) stdout(toJsonOutputLine({ ...session }));
   else if (report.sessions.length > 0) stdout(formatSessionsTable(report));
   stderr(formatSessionsNotes(report));
   return EXIT_OK;
@@ -105,19 +105,19 @@ async function printNodeOwner(
   watches: boolean,
   registry: ClientRegistry,
   ensemble: CliEnsembleConnection,
-  { command, stdout, signal }: RunEnsembleQueryOptions,
-  printMessage: PrintMessage,
+  { command, stdout, signal }: RunSessionsCommandOptions,
+  printMessage: MessagePrinter,
 ): Promise<number> {
-  if (!ensemble.stands) {
+  if (!ensemble.isSessionEstablished) {
     printMessage(describeSessionFailure(ensemble));
-    return EXIT_UNKNOWN;
+    return EXIT_QUERY_FAILED;
   }
   const nodeClients = await registry.getOwnerAndWatchers(path, watches, signal);
   const ownedNodes = nodeClients.owner === null ? [] : registry.getSessionPaths(nodeClients.owner.session).nodes;
   const nodes = ownedNodes.length === 0 ? (nodeClients.owner?.nodes ?? []) : ownedNodes;
   if (command.at.json)
     stdout(
-      jsonLine({
+      toJsonOutputLine({
         path,
         kind: nodeClients.owner === null ? 'persistent' : 'ephemeral',
         owner: nodeClients.owner === null ? null : { ...nodeClients.owner, nodes },
@@ -127,7 +127,7 @@ async function printNodeOwner(
         setting: nodeClients.setting,
       }),
     );
-  else stdout(formatNodeOwnerAndWatchers(nodeClients, nodes, ensemble.asking.clock.wallMs()));
+  else stdout(formatNodeOwnerAndWatchers(nodeClients, nodes, ensemble.serverQueries.clock.wallMs()));
   return EXIT_OK;
 }
 
@@ -136,22 +136,22 @@ async function printSession(
   watches: boolean,
   registry: ClientRegistry,
   ensemble: CliEnsembleConnection,
-  { command, stdout, stderr, signal }: RunEnsembleQueryOptions,
-  printMessage: PrintMessage,
+  { command, stdout, stderr, signal }: RunSessionsCommandOptions,
+  printMessage: MessagePrinter,
 ): Promise<number> {
   if (watches) await registry.listWatches(signal);
   const report = await registry.list({}, signal);
   const found = report.sessions.find((each) => each.session === session);
   if (isUnreachable(ensemble, report)) {
     printMessage(describeSessionFailure(ensemble));
-    return EXIT_UNKNOWN;
+    return EXIT_QUERY_FAILED;
   }
   const last = found === undefined ? await registry.findLastSeen(session) : null;
   if (last !== null) {
     const connected = report.gap === null && report.more === 0 ? false : null;
     stdout(
       command.at.json
-        ? jsonLine({ session, connected, last })
+        ? toJsonOutputLine({ session, connected, last })
         : `${formatHexId(session)} was ${formatSessionLastSeen(last)}\n`,
     );
     if (connected === null) stderr(formatSessionsNotes(report));
@@ -164,11 +164,11 @@ async function printSession(
         : `no server lists the session ${formatHexId(session)}; whether it has ended is unknown`,
     );
     stderr(formatSessionsNotes(report));
-    return EXIT_UNKNOWN;
+    return EXIT_QUERY_FAILED;
   }
   const { nodes, watched } = registry.getSessionPaths(session);
   stdout(
-    command.at.json ? jsonLine({ ...found, nodes, watched }) : formatSessionDetails(found, nodes, watched, report.atMs),
+    command.at.json ? toJsonOutputLine({ ...found, nodes, watched }) : formatSessionDetails(found, nodes, watched, report.atMs),
   );
   return EXIT_OK;
 }

@@ -49,10 +49,10 @@ const CLIENT_PATH_PATTERNS: readonly (readonly [path: RegExp, name: string])[] =
  * null if neither gives a name.
  */
 export function guessClientName(paths: readonly string[], hint: ClientIdentityHint | undefined): string | null {
-  return guessNameFromPaths(paths) ?? hint?.name ?? null;
+  return guessClientNameFromPaths(paths) ?? hint?.name ?? null;
 }
 
-export function guessNameFromPaths(paths: readonly string[]): string | null {
+export function guessClientNameFromPaths(paths: readonly string[]): string | null {
   for (const [pattern, name] of CLIENT_PATH_PATTERNS) {
     const match = paths.map((path) => pattern.exec(path)).find((found) => found !== null);
     if (match) return name.replace('$1', match[1] ?? '');

@@ -32,12 +32,12 @@ const MAX_CONCURRENT_READS = 8;
 /** Limits the list of a session's ephemeral znodes, and the list of its watches. */
 const MAX_PATHS_PER_SESSION = 1_000;
 
-export type ClientRegistrySession = Pick<ZooKeeper, 'getData' | 'getChildren' | 'chroot' | 'sessionId' | 'state'>;
+export type ClientRegistryZooKeeper = Pick<ZooKeeper, 'getData' | 'getChildren' | 'chroot' | 'sessionId' | 'state'>;
 
 export interface ClientRegistryDeps {
   /** Returns a query context for the ensemble's current servers. */
   readonly asking: () => ServerQueryContext;
-  readonly client: () => ClientRegistrySession;
+  readonly client: () => ClientRegistryZooKeeper;
   /** The stored history of sessions from recent days. */
   readonly memory: Pick<SessionHistory, 'recordConnected' | 'find'>;
 }
@@ -52,15 +52,15 @@ export interface SessionListOptions {
 }
 
 export class ClientRegistry {
-  readonly #parts: ClientRegistryDeps;
+  readonly #deps: ClientRegistryDeps;
   /** The name and host of each session. They are cached because they rarely change, even if the session's znodes do. */
   readonly #hints = new Map<bigint, ClientIdentityHint>();
   #snapshot: EnsembleClientsSnapshot | null = null;
   #scannedOwners: EphemeralOwnership | null = null;
   #watches: SessionReportInputs['watches'] = null;
 
-  constructor(parts: ClientRegistryDeps) {
-    this.#parts = parts;
+  constructor(deps: ClientRegistryDeps) {
+    this.#deps = deps;
   }
 
   /**
@@ -72,17 +72,17 @@ export class ClientRegistry {
     { anew: refresh, everything: forceDump, further: deepScan }: SessionListOptions,
     signal?: CancelSignal,
   ): Promise<Omit<SessionsReport, 'connectionId'>> {
-    const context = this.#parts.asking();
+    const context = this.#deps.asking();
     if (refresh === true) context.refused.clear();
     // Retry the unnamed sessions, because newly added credentials may make their znodes readable.
     if (refresh === true) for (const [session, { name }] of this.#hints) if (name === null) this.#hints.delete(session);
-    const round = await queryEnsembleClients(context, forceDump === true, signal);
-    const owned = await this.#findOwners(round, refresh === true || deepScan === true, deepScan === true, signal);
-    await this.#learnNames(owned, signal);
-    const inputs = this.#buildInputs(round, owned);
-    this.#snapshot = round;
+    const snapshot = await queryEnsembleClients(context, forceDump === true, signal);
+    const owned = await this.#findOwners(snapshot, refresh === true || deepScan === true, deepScan === true, signal);
+    await this.#readClientNames(owned, signal);
+    const inputs = this.#buildInputs(snapshot, owned);
+    this.#snapshot = snapshot;
     const report = buildSessionsReport(inputs);
-    void this.#parts.memory.recordConnected(
+    void this.#deps.memory.recordConnected(
       report.sessions.flatMap(({ session, address, server, who }) =>
         address === null || server === null ? [] : [{ session, address, server, who }],
       ),
@@ -93,7 +93,7 @@ export class ClientRegistry {
 
   /** Returns where a session was last seen. The session may have ended since. */
   findLastSeen(session: bigint): Promise<SessionLastSeen | null> {
-    return this.#parts.memory.find(session, listServerNames(this.#parts.asking()));
+    return this.#deps.memory.find(session, listServerNames(this.#deps.asking()));
   }
 
   /**
@@ -103,7 +103,7 @@ export class ClientRegistry {
    * @throws CancelledError if `signal` aborts.
    */
   async listWatches(signal?: CancelSignal): Promise<{ atMs: number; watches: number } | null> {
-    const context = this.#parts.asking();
+    const context = this.#deps.asking();
     const list = await queryWatchesBySession(context, signal);
     if (list === null) return null;
     const atMs = context.clock.wallMs();
@@ -113,7 +113,7 @@ export class ClientRegistry {
 
   /** Returns a session's ephemeral znodes and watched paths, from the cached results. */
   getSessionPaths(session: bigint): { nodes: string[]; watched: string[] | null } {
-    const { chroot } = this.#parts.client();
+    const { chroot } = this.#deps.client();
     const own = this.#snapshot?.dump?.ephemerals.get(session);
     const connection = this.#snapshot === null ? undefined : indexConnectionsBySession(this.#snapshot).get(session);
     const watched = findWatchedPaths(session, connection, this.#watches);
@@ -132,18 +132,18 @@ export class ClientRegistry {
    * @throws KeeperError (NoNode, NoAuth) or CancelledError.
    */
   async getOwnerAndWatchers(path: string, watchers: boolean, signal?: CancelSignal): Promise<NodeOwnerAndWatchers> {
-    const client = this.#parts.client();
+    const client = this.#deps.client();
     const { stat, data } = await client.getData(path, { signal });
-    const context = this.#parts.asking();
+    const context = this.#deps.asking();
     const owner = stat.ephemeralOwner;
-    const round = await queryEnsembleClients(context, false, signal);
+    const snapshot = await queryEnsembleClients(context, false, signal);
     const ids = watchers ? await queryWatchersOfPath(context, prependChroot(path, client.chroot), signal) : null;
-    const known = getOwnersFromDump(round, client.chroot);
+    const known = getOwnersFromDump(snapshot, client.chroot);
     const owned = known ?? { ephemerals: owner === 0n ? new Map() : new Map([[owner, [path]]]), looked: [] };
     if (owner !== 0n) this.#hints.set(owner, parseClientIdentityHint(data));
-    await this.#learnNames(owned, signal);
-    const inputs = this.#buildInputs(round, owned);
-    this.#snapshot = round;
+    await this.#readClientNames(owned, signal);
+    const inputs = this.#buildInputs(snapshot, owned);
+    this.#snapshot = snapshot;
     const describe = (session: bigint): ClientSession => buildClientSession(session, inputs);
     const [ownerSession = null] = owner === 0n ? [] : await this.#addLastSeen([describe(owner)]);
     return {
@@ -152,9 +152,9 @@ export class ClientRegistry {
       // Without `dump`, the owner may have more ephemeral znodes than this one, so the count is unknown.
       owner: ownerSession === null ? null : { ...ownerSession, ...(known === null ? { ephemerals: null } : {}) },
       watchers: ids?.found.map(describe) ?? null,
-      listsAllWatchers: ids?.servers.size === context.servers.length && round.listsAllMembers,
-      gap: ownerSession?.connected === null ? round.gap : null,
-      setting: suggestWhitelistSetting(round, watchers && ids === null),
+      listsAllWatchers: ids?.servers.size === context.servers.length && snapshot.listsAllMembers,
+      gap: ownerSession?.connected === null ? snapshot.gap : null,
+      setting: suggestWhitelistSetting(snapshot, watchers && ids === null),
     };
   }
 
@@ -166,10 +166,10 @@ export class ClientRegistry {
     );
   }
 
-  #buildInputs(round: EnsembleClientsSnapshot, owned: EphemeralOwnership | null): SessionReportInputs {
-    const { chroot, sessionId } = this.#parts.client();
+  #buildInputs(snapshot: EnsembleClientsSnapshot, owned: EphemeralOwnership | null): SessionReportInputs {
+    const { chroot, sessionId } = this.#deps.client();
     return {
-      round,
+      round: snapshot,
       before: this.#snapshot,
       owned,
       watches: this.#watches,
@@ -181,14 +181,14 @@ export class ClientRegistry {
 
   /** Finds the owners of ephemeral znodes from `dump`, or by reading znodes if `dump` is unavailable. */
   async #findOwners(
-    round: EnsembleClientsSnapshot,
+    snapshot: EnsembleClientsSnapshot,
     rescan: boolean,
     deepScan: boolean,
     signal: CancelSignal | undefined,
   ): Promise<EphemeralOwnership | null> {
-    const client = this.#parts.client();
-    const fromDump = getOwnersFromDump(round, client.chroot);
-    if (fromDump !== null || round.dumpLeft) {
+    const client = this.#deps.client();
+    const fromDump = getOwnersFromDump(snapshot, client.chroot);
+    if (fromDump !== null || snapshot.dumpLeft) {
       this.#scannedOwners = null;
       return fromDump;
     }
@@ -201,8 +201,8 @@ export class ClientRegistry {
   }
 
   /** Reads the data of each new session's first ephemeral znode, which may contain the client's name or host. */
-  async #learnNames(owned: EphemeralOwnership | null, signal: CancelSignal | undefined): Promise<void> {
-    const client = this.#parts.client();
+  async #readClientNames(owned: EphemeralOwnership | null, signal: CancelSignal | undefined): Promise<void> {
+    const client = this.#deps.client();
     if (!isConnected(client)) return;
     const unknown = [...(owned?.ephemerals ?? [])].flatMap(([session, [path]]) =>
       path === undefined || this.#hints.has(session) ? [] : [{ session, path }],
@@ -226,7 +226,7 @@ export class ClientRegistry {
 }
 
 const listServerNames = ({ servers }: ServerQueryContext): string[] => servers.map(formatServer);
-const isConnected = ({ state }: ClientRegistrySession): boolean =>
+const isConnected = ({ state }: ClientRegistryZooKeeper): boolean =>
   state === 'connected' || state === 'connectedReadOnly';
 
 /** Converts a client path to the full path that servers report, because they know nothing of a chroot. */

@@ -4,7 +4,7 @@
  */
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
-import type { ConnectionListGap } from '../contract.ts';
+import type { IncompleteConnectionListReason } from '../contract.ts';
 import { queryEnsembleClients, type EnsembleClientsSnapshot } from './query-clients.ts';
 import type { ServerQueryContext } from '../../../app/service/server-queries/server-queries.ts';
 import type { ClientConnection } from '../../../app/service/server-queries/parse-cons.ts';
@@ -33,7 +33,7 @@ export interface SessionLookupResult {
   /** The zoo.cfg line that would make the servers report the missing details, or null if nothing is missing. */
   readonly setting: string | null;
   /** The reason why the connection state of some of these sessions is unknown. */
-  readonly gap?: ConnectionListGap | null;
+  readonly gap?: IncompleteConnectionListReason | null;
 }
 
 /**

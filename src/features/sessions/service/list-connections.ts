@@ -2,7 +2,7 @@
 
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
-import type { ConnectionListGap, ServerConnectionSummary } from '../contract.ts';
+import type { IncompleteConnectionListReason, ServerConnectionSummary } from '../contract.ts';
 import type { SrvrReport } from '../../../app/service/cluster/parse-srvr.ts';
 import {
   queryAdminServer,
@@ -20,10 +20,10 @@ export interface ClientConnectionList {
   readonly toldBy: ServerConnectionSummary['toldBy'];
   readonly clients: readonly ClientConnection[];
   /** Why the server may have more connections than `clients`. Null if the list is complete. */
-  readonly gap: ConnectionListGap | null;
+  readonly gap: IncompleteConnectionListReason | null;
 }
 
-export const NO_CONNECTION_LIST: ClientConnectionList = { toldBy: null, clients: [], gap: 'noList' };
+export const UNAVAILABLE_CONNECTION_LIST: ClientConnectionList = { toldBy: null, clients: [], gap: 'noList' };
 
 /**
  * Lists a server's connections with `cons`, or with the AdminServer if `cons` is unavailable or incomplete.
@@ -51,11 +51,11 @@ async function listWithCons(
   signal: CancelSignal | undefined,
 ): Promise<ClientConnectionList> {
   const reply = await queryFourLetterCommand(context, server, 'cons', signal);
-  if (reply === null) return NO_CONNECTION_LIST;
+  if (reply === null) return UNAVAILABLE_CONNECTION_LIST;
   const isKeeper = report?.product === 'keeper';
   // ClickHouse Keeper does not list the connection that sent `cons`, so its reply is empty when it has no clients.
   const clients = isKeeper && report.connections === 0 && reply.trim() === '' ? [] : parseCons(reply);
-  if (clients === null) return NO_CONNECTION_LIST;
+  if (clients === null) return UNAVAILABLE_CONNECTION_LIST;
   if (hasUnreadableConsLine(reply)) return { toldBy: 'cons', clients, gap: 'noList' };
   // ZooKeeper lists only the connections on the port that was queried (ConsCommand). ClickHouse Keeper lists those on
   // all ports.

@@ -34,7 +34,7 @@ export function parseWatchesByPath(text: string): Map<string, bigint[]> {
 }
 
 /** Whether every line is one that `wchc` or `wchp` prints. A server without watches sends only blank lines. */
-export const isWatchList = (text: string): boolean =>
+export const isWatchListReply = (text: string): boolean =>
   text.split('\n').every((line) => /^\s*(?:$|\/|0x[0-9a-f]+\s*$)/.test(line));
 
 export interface WatchSummary {

@@ -8,7 +8,7 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import { formatServer } from '../../../core/client/connect-string.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
 import type { ClusterMember } from '../../../app/contract/cluster.ts';
-import type { ConnectionListGap, ServerConnectionSummary } from '../contract.ts';
+import type { IncompleteConnectionListReason, ServerConnectionSummary } from '../contract.ts';
 import { SERVER_TRAITS } from '../../../core/model/capabilities.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import { parseEnsembleConfig } from '../../../app/service/cluster/parse-config.ts';
@@ -21,7 +21,7 @@ import {
   getRefusedCommands,
   type ServerQueryContext,
 } from '../../../app/service/server-queries/server-queries.ts';
-import { listClientConnections, NO_CONNECTION_LIST, type ClientConnectionList } from './list-connections.ts';
+import { listClientConnections, UNAVAILABLE_CONNECTION_LIST, type ClientConnectionList } from './list-connections.ts';
 import { parseAdminEphemerals } from '../../../app/service/server-queries/parse-admin.ts';
 import { parseSessionDump, type SessionDump } from './parse-dump.ts';
 import { parseWatchSummary } from './parse-watches.ts';
@@ -39,7 +39,7 @@ export interface EnsembleClientsSnapshot {
   /** Whether `dump` was skipped because its reply would be large. */
   readonly dumpLeft: boolean;
   /** Why a session that no server lists may still be connected. Null if every connection of the ensemble is listed. */
-  readonly gap: ConnectionListGap | null;
+  readonly gap: IncompleteConnectionListReason | null;
   /** Whether the queried servers are known to be the whole ensemble. */
   readonly listsAllMembers: boolean;
   /** The server for each value of a session id's top byte. Empty if session ids do not contain a server id. */
@@ -69,15 +69,15 @@ export async function queryEnsembleClients(
   );
   const { dump, dumpLeft } = await queryDump(context, first.find(isLeader), forceDump, signal);
   const members = await readMembers(context, first, signal);
-  const mustRecheck = findGap(first, members) === null && hasUnlistedSession(first, dump);
+  const mustRecheck = findIncompleteListReason(first, members) === null && hasUnlistedSession(first, dump);
   const servers = mustRecheck ? await listAgain(context, first, signal) : first;
   return {
     atMs: context.clock.wallMs(),
     servers,
     dump,
     dumpLeft,
-    gap: findGap(servers, members),
-    listsAllMembers: findMemberGap(servers, members) === null,
+    gap: findIncompleteListReason(servers, members),
+    listsAllMembers: findMissingMemberReason(servers, members) === null,
     members: mapServerIds(servers, members),
   };
 }
@@ -125,15 +125,15 @@ const isLeader = ({ report }: ServerState): boolean => report?.role === 'leader'
 const areStandalone = (servers: readonly ServerState[]): boolean =>
   servers.length > 0 && servers.every(({ report }) => report?.role === 'standalone');
 
-function findGap(servers: readonly ServerReply[], members: readonly ClusterMember[] | null): ConnectionListGap | null {
+function findIncompleteListReason(servers: readonly ServerReply[], members: readonly ClusterMember[] | null): IncompleteConnectionListReason | null {
   if (servers.some(({ gap }) => gap === 'noList')) return 'noList';
-  return findMemberGap(servers, members) ?? servers.find(({ gap }) => gap !== null)?.gap ?? null;
+  return findMissingMemberReason(servers, members) ?? servers.find(({ gap }) => gap !== null)?.gap ?? null;
 }
 
-function findMemberGap(
+function findMissingMemberReason(
   servers: readonly ServerState[],
   members: readonly ClusterMember[] | null,
-): ConnectionListGap | null {
+): IncompleteConnectionListReason | null {
   if (members === null) return areStandalone(servers) ? null : 'membersUnknown';
   return members.some(({ server }) => server === null) ? 'membersMissing' : null;
 }
@@ -164,7 +164,7 @@ function listAgain(
   return mapWithConcurrency(servers, MAX_CONCURRENT_SERVER_QUERIES, signal, async (server) => {
     const report = parseSrvr((await queryFourLetterCommand(context, server.address, 'srvr', signal)) ?? '');
     const { clients, gap } =
-      report === null ? NO_CONNECTION_LIST : await listClientConnections(context, server.address, report, signal);
+      report === null ? UNAVAILABLE_CONNECTION_LIST : await listClientConnections(context, server.address, report, signal);
     const listed = new Set(server.clients.map(({ session }) => session));
     const added = clients.filter(({ session }) => session !== null && !listed.has(session));
     return { ...server, clients: [...server.clients, ...added], gap };
@@ -182,7 +182,7 @@ async function queryServerClients(
   // Stop querying a server that hangs. Each further command would wait just as long and delay the result, such as a
   // lock's current holder.
   if (srvr === null && context.clock.monotonicMs() - startMs > SERVER_QUERY_TIMEOUT_MS / 2)
-    return { ...NO_CONNECTION_LIST, server, address, report: null, connections: null, watches: null, refused: [] };
+    return { ...UNAVAILABLE_CONNECTION_LIST, server, address, report: null, connections: null, watches: null, refused: [] };
   const report = srvr === null ? null : parseSrvr(srvr);
   const list = await listClientConnections(context, address, report, signal);
   const wchs = await queryFourLetterCommand(context, address, 'wchs', signal);

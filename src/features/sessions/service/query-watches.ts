@@ -14,7 +14,7 @@ import {
   parseAdminWatchesByPath,
   parseAdminWatchesBySession,
 } from '../../../app/service/server-queries/parse-admin.ts';
-import { isWatchList, parseWatchesByPath, parseWatchesBySession } from './parse-watches.ts';
+import { isWatchListReply, parseWatchesByPath, parseWatchesBySession } from './parse-watches.ts';
 
 export interface WatchQueryResult<T> {
   readonly found: T;
@@ -72,7 +72,7 @@ async function queryEachServer<T>(
   for (const server of context.servers) {
     const text = await queryFourLetterCommand(context, server, fourLetterCommand, signal);
     const fields = text === null ? await queryAdminServer(context, server, command, signal) : null;
-    if (text !== null && isWatchList(text)) lists.set(formatServer(server), parse(text));
+    if (text !== null && isWatchListReply(text)) lists.set(formatServer(server), parse(text));
     else if (fields !== null) lists.set(formatServer(server), read(fields));
   }
   return lists.size === 0 ? null : { found: [...lists.values()], servers: new Set(lists.keys()) };

@@ -1,14 +1,14 @@
 import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
 import type { LogFolder } from '../../../app/service/ports.ts';
-import { sessionCommands } from '../contract.ts';
-import { SESSIONS_FOLDER } from './session-history.ts';
+import { sessionsCommands } from '../contract.ts';
+import { SESSION_HISTORY_FOLDER_KEY } from './session-history.ts';
 import { createSessionHandlers } from './sessions-service.ts';
 
 export function createSessionsFeature(folder: LogFolder): BackendFeature {
   return defineFeature({
-    commands: sessionCommands,
+    commands: sessionsCommands,
     activate(app) {
-      app.registry.provide(SESSIONS_FOLDER, folder);
+      app.registry.provide(SESSION_HISTORY_FOLDER_KEY, folder);
       return createSessionHandlers({ ...app, folder });
     },
   });

@@ -5,7 +5,7 @@ import type { EnsembleClientsSnapshot } from './query-clients.ts';
 import type { WatchQueryResult } from './query-watches.ts';
 import { indexConnectionsBySession, toSessionLocation, type ServerClientConnection } from './find-sessions.ts';
 import { suggestWhitelistSetting } from './whitelist-setting.ts';
-import { guessNameFromPaths, guessClientName, type ClientIdentityHint } from './client-name.ts';
+import { guessClientNameFromPaths, guessClientName, type ClientIdentityHint } from './client-name.ts';
 
 export const MAX_REPORTED_SESSIONS = 5_000;
 const MAX_NODES_SHOWN = 5;
@@ -70,9 +70,9 @@ function compareSessions(one: ClientSession, other: ClientSession): number {
 /** Collects everything that is known about one session, which may already have ended. */
 export function buildClientSession(
   session: bigint,
-  { round, before: earlier, owned, watches, sayings, own }: SessionReportInputs,
+  { round, before: previousSnapshot, owned, watches, sayings, own }: SessionReportInputs,
   connected = indexConnectionsBySession(round),
-  before = earlier === null ? null : indexConnectionsBySession(earlier),
+  before = previousSnapshot === null ? null : indexConnectionsBySession(previousSnapshot),
 ): ClientSession {
   const connection = connected.get(session);
   const nodes = owned?.ephemerals.get(session) ?? [];
@@ -80,13 +80,13 @@ export function buildClientSession(
   return {
     ...toSessionLocation(session, connection, round),
     who: guessClientName(nodes, hint),
-    whoFromPath: guessNameFromPaths(nodes) !== null,
+    whoFromPath: guessClientNameFromPaths(nodes) !== null,
     says: hint?.machine ?? null,
     beganOn: round.members.get(Number(BigInt.asUintN(64, session) >> 56n)) ?? null,
     sinceMs: connection?.sinceMs ?? null,
     lastOperation: connection?.lastOperation ?? null,
     requests: connection?.received ?? null,
-    perSecond: computeRequestRate(before?.get(session), connection, earlier?.atMs ?? 0, round.atMs),
+    perSecond: computeRequestRate(before?.get(session), connection, previousSnapshot?.atMs ?? 0, round.atMs),
     timeoutMs: connection?.timeoutMs ?? round.dump?.timeoutMs.get(session) ?? null,
     // If only part of the tree was scanned and none of this session's znodes was found, the count is unknown and not 0.
     ephemerals: owned === null || (owned.looked !== null && nodes.length === 0) ? null : nodes.length,

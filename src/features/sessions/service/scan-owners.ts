@@ -25,7 +25,7 @@ const MAX_SAMPLED_CHILDREN = 100;
 /** These top-level znodes are not expected to have ephemeral descendants. */
 const SKIPPED_ROOTS = ['zookeeper', ...WELL_KNOWN_NODE_NAMES.config];
 
-export type OwnerScanClient = Pick<ZooKeeper, 'getData' | 'getChildren'>;
+export type EphemeralOwnerScanClient = Pick<ZooKeeper, 'getData' | 'getChildren'>;
 
 export interface EphemeralOwnerScanResult {
   readonly ephemerals: ReadonlyMap<bigint, readonly string[]>;
@@ -41,7 +41,7 @@ export interface EphemeralOwnerScanResult {
  * @throws Any error of the client except KeeperError.
  */
 export async function scanEphemeralOwners(
-  client: OwnerScanClient,
+  client: EphemeralOwnerScanClient,
   deepScan: boolean,
   signal?: CancelSignal,
 ): Promise<EphemeralOwnerScanResult> {
@@ -99,13 +99,13 @@ const withoutNulls = (hint: ClientIdentityHint | undefined): Partial<ClientIdent
   Object.fromEntries(Object.entries(hint ?? {}).filter(([, value]) => value !== null));
 
 const listChildren = async (
-  client: OwnerScanClient,
+  client: EphemeralOwnerScanClient,
   path: string,
   signal: CancelSignal | undefined,
 ): Promise<readonly string[]> => (await readOrNull(() => client.getChildren(path, { signal })))?.children ?? [];
 
 async function listChildrenIfFew(
-  client: OwnerScanClient,
+  client: EphemeralOwnerScanClient,
   path: string,
   signal: CancelSignal | undefined,
 ): Promise<readonly string[]> {

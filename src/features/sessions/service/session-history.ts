@@ -17,7 +17,7 @@ import { createRandomId } from '../../../app/service/util/ids.ts';
 import { ServiceKey } from '../../../app/service/service-registry.ts';
 
 /** The service key of the folder that stores the session history. */
-export const SESSIONS_FOLDER = new ServiceKey<LogFolder>('sessions folder');
+export const SESSION_HISTORY_FOLDER_KEY = new ServiceKey<LogFolder>('sessions folder');
 
 export const SESSION_HISTORY_DAYS = 7;
 /** The maximum number of lines that one process writes per day. Further sessions are not written. */
@@ -54,7 +54,7 @@ export interface SessionHistoryDeps {
 }
 
 export class SessionHistory {
-  readonly #parts: SessionHistoryDeps;
+  readonly #deps: SessionHistoryDeps;
   readonly #known = new Map<string, SessionLastSeen>();
   readonly #servers = new Set<string>();
   /** The last entry that was written to the log for each session. */
@@ -63,8 +63,8 @@ export class SessionHistory {
   #loading: Promise<void> | null = null;
   #writing: Promise<void> = Promise.resolve();
 
-  constructor(parts: SessionHistoryDeps) {
-    this.#parts = parts;
+  constructor(deps: SessionHistoryDeps) {
+    this.#deps = deps;
   }
 
   /**
@@ -72,14 +72,14 @@ export class SessionHistory {
    * rejects.
    */
   recordConnected(sessions: readonly ObservedSession[], servers: readonly string[]): Promise<void> {
-    const atMs = this.#parts.clock.wallMs();
+    const atMs = this.#deps.clock.wallMs();
     const connectedKeys = new Set(sessions.map(toKey));
-    const due: [string, SessionLastSeen][] = [];
+    const pendingEntries: [string, SessionLastSeen][] = [];
     // For each session that has disconnected, write the last time that it was seen.
     for (const [key, written] of this.#written) {
       const last = this.#known.get(key);
       if (connectedKeys.has(key) || last === undefined || !servers.includes(last.server)) continue;
-      if (last.atMs !== written.atMs) due.push([key, last]);
+      if (last.atMs !== written.atMs) pendingEntries.push([key, last]);
       this.#written.delete(key);
     }
     for (const one of sessions) {
@@ -90,9 +90,9 @@ export class SessionHistory {
       if (before?.address === seen.address && before.who === seen.who && atMs - before.atMs < REWRITE_INTERVAL_MS)
         continue;
       this.#written.set(key, seen);
-      due.push([key, seen]);
+      pendingEntries.push([key, seen]);
     }
-    if (due.length > 0) this.#writing = this.#writing.then(() => this.#write(due, atMs));
+    if (pendingEntries.length > 0) this.#writing = this.#writing.then(() => this.#write(pendingEntries, atMs));
     return this.#writing;
   }
 
@@ -116,15 +116,15 @@ export class SessionHistory {
     return this.find(session, [...this.#servers]);
   }
 
-  async #write(due: readonly (readonly [string, SessionLastSeen])[], atMs: number): Promise<void> {
+  async #write(pendingEntries: readonly (readonly [string, SessionLastSeen])[], atMs: number): Promise<void> {
     const day = toDayName(atMs);
     try {
       if (this.#log?.day !== day) {
         await this.#log?.log.close();
-        this.#log = { day, log: this.#parts.folder.log(`${day}.${createRandomId(this.#parts.random)}`), lines: 0 };
+        this.#log = { day, log: this.#deps.folder.log(`${day}.${createRandomId(this.#deps.random)}`), lines: 0 };
         await this.#pruneOldLogs(atMs);
       }
-      const lines = due
+      const lines = pendingEntries
         .slice(0, MAX_LINES_PER_LOG - this.#log.lines)
         .map(([key, seen]) => JSON.stringify({ session: key.split(' ')[0], ...seen }));
       this.#log.lines += lines.length;
@@ -136,13 +136,13 @@ export class SessionHistory {
 
   async #pruneOldLogs(atMs: number): Promise<void> {
     const oldest = toDayName(atMs - (SESSION_HISTORY_DAYS - 1) * DAY_MS);
-    for (const name of await this.#parts.folder.names()) if (name < oldest) await this.#parts.folder.remove(name);
+    for (const name of await this.#deps.folder.names()) if (name < oldest) await this.#deps.folder.remove(name);
   }
 
   async #load(): Promise<void> {
     try {
-      for (const name of await this.#parts.folder.names()) {
-        const log = this.#parts.folder.log(name);
+      for (const name of await this.#deps.folder.names()) {
+        const log = this.#deps.folder.log(name);
         for await (const text of log.read()) this.#loadLine(text);
         await log.close();
       }
@@ -170,7 +170,7 @@ export class SessionHistory {
 
   #logFailure(error: unknown): void {
     if (!(error instanceof ZooError)) throw error;
-    this.#parts.logger.log('warn', 'sessions are not remembered', { reason: error.message });
+    this.#deps.logger.log('warn', 'sessions are not remembered', { reason: error.message });
   }
 }
 

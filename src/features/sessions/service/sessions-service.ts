@@ -29,7 +29,7 @@ export function createSessionHandlers(
     askAdmin,
     connections,
   } = deps;
-  const memory = new SessionHistory({ folder, clock, random, logger });
+  const sessionHistory = new SessionHistory({ folder, clock, random, logger });
   const registries = new Map<string, ClientRegistry>();
   connections.onClosed((connectionId) => void registries.delete(connectionId));
   const getRegistry = (connectionId: string): ClientRegistry => {
@@ -39,7 +39,7 @@ export function createSessionHandlers(
       new ClientRegistry({
         asking: () => createServerQueryContext(connection, askServer, clock, askAdmin),
         client: () => connection.client,
-        memory,
+        memory: sessionHistory,
       });
     registries.set(connectionId, registry);
     return registry;

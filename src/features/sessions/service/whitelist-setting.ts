@@ -1,6 +1,6 @@
 /** Suggests the four-letter command whitelist that servers need in order to report their clients. */
 
-import { WHITELIST } from '../../../app/core/cluster/whitelist.ts';
+import { FOUR_LETTER_WHITELIST_CONFIG_LINE } from '../../../app/core/cluster/whitelist.ts';
 import type { EnsembleClientsSnapshot } from './query-clients.ts';
 
 const WATCH_COMMANDS = ['wchc', 'wchp'];
@@ -17,5 +17,5 @@ export function suggestWhitelistSetting({ servers }: EnsembleClientsSnapshot, wa
       (toldBy === null && refused.includes('cons')) || (toldBy === 'cons' && refused.includes('dump')),
   );
   if (!isIncomplete && !watches) return null;
-  return [WHITELIST, ...(watches ? WATCH_COMMANDS : [])].join(',');
+  return [FOUR_LETTER_WHITELIST_CONFIG_LINE, ...(watches ? WATCH_COMMANDS : [])].join(',');
 }

@@ -1,10 +1,10 @@
 <script setup lang="ts">
 /** Explains why a session that no server lists may still be connected. */
-import type { ConnectionListGap } from '../contract.ts';
+import type { IncompleteConnectionListReason } from '../contract.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import FindingRow from '../../../app/view/components/patterns/FindingRow.vue';
 
-defineProps<{ gap: ConnectionListGap }>();
+defineProps<{ gap: IncompleteConnectionListReason }>();
 const { t } = useText();
 </script>
 

@@ -1,6 +1,6 @@
 /** Messages for the Sessions view, which lists the clients of an ensemble. */
 
-export const sessionMessages = {
+export const sessionsMessages = {
   asking: 'Asking the servers',
   title: '{n} session from {machines} | {n} sessions from {machines}',
   machines: '{n} machine | {n} machines',

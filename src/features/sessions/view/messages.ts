@@ -1,8 +1,8 @@
 /** Registers the messages of this feature as `sessions.*`. */
 
 import { registerMessages } from '../../../app/view/i18n/messages.ts';
-import { sessionMessages as en } from './en.ts';
-import { sessionMessages as zhCn } from './zh-cn.ts';
+import { sessionsMessages as en } from './en.ts';
+import { sessionsMessages as zhCn } from './zh-cn.ts';
 
 declare module '../../../app/view/i18n/messages.ts' {
   interface FeatureMessages {

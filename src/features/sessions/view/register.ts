@@ -2,7 +2,7 @@
 
 import { Users } from '@lucide/vue';
 import { defineAsyncComponent } from 'vue';
-import { hasServers, registerView } from '../../../app/view/base/views.ts';
+import { hasLiveServers, registerView } from '../../../app/view/base/views.ts';
 import { ephemeralOwnerLinks } from '../../../app/view/components/node/extensions.ts';
 import { useSessionsStore } from './store.ts';
 import './messages.ts';
@@ -24,6 +24,6 @@ registerView('sessions', {
   order: 50,
   icon: Users,
   place: 'tab',
-  isAvailable: hasServers,
+  isAvailable: hasLiveServers,
   component: defineAsyncComponent(() => import('./SessionsView.vue')),
 });

@@ -9,7 +9,7 @@ import type { SessionsReport } from '../contract.ts';
 import type { Failure } from '../../../app/contract/shapes.ts';
 import { isWindowVisible } from '../../../app/view/base/window-visibility.ts';
 import { getBackend, toUiFailure, isCancelledCall } from '../../../app/view/stores/backend.ts';
-import { useConnectionState } from '../../../app/view/stores/connection-state.ts';
+import { usePerConnectionState } from '../../../app/view/stores/connection-state.ts';
 import { useConnectionsStore } from '../../../app/view/stores/connections.ts';
 import { useWorkbenchStore } from '../../../app/view/stores/workbench.ts';
 
@@ -77,7 +77,7 @@ export const useSessionsStore = defineStore('sessions', () => {
   const inFlight = new Set<string>();
 
   const { start: subscribe, stop: unsubscribe } = createPoller(refresh);
-  const state = useConnectionState(EMPTY_STATE, unsubscribe);
+  const state = usePerConnectionState(EMPTY_STATE, unsubscribe);
   const { of } = state;
   const update = (connectionId: string, patch: Partial<SessionsViewState>): void => {
     if (connections.byId.has(connectionId)) state.put(connectionId, patch);

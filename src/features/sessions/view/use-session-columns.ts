@@ -40,9 +40,9 @@ const createEphemeralsColumn = (): SessionColumn => ({
 });
 
 /** Creates the columns for an ensemble in which at least one server lists its clients. */
-function createFullColumns(all: SessionsReport): SessionColumn[] {
+function createFullColumns(sessionsReport: SessionsReport): SessionColumn[] {
   const { t } = useText();
-  const hasRates = all.sessions.some(({ perSecond }) => perSecond !== null);
+  const hasRates = sessionsReport.sessions.some(({ perSecond }) => perSecond !== null);
   return [
     createClientColumn(),
     {
@@ -76,7 +76,7 @@ function createFullColumns(all: SessionsReport): SessionColumn[] {
       compare: compareDescending(getSessionLoad),
     },
     createEphemeralsColumn(),
-    ...(all.watchesAtMs === null
+    ...(sessionsReport.watchesAtMs === null
       ? []
       : [
           {
@@ -96,7 +96,7 @@ function createFullColumns(all: SessionsReport): SessionColumn[] {
  * Creates the columns for an ensemble in which no server lists its clients, so sessions are known only from their
  * ephemeral znodes.
  */
-function createLimitedColumns(all: SessionsReport): SessionColumn[] {
+function createLimitedColumns(sessionsReport: SessionsReport): SessionColumn[] {
   const { t } = useText();
   const columns: SessionColumn[] = [
     createClientColumn(),
@@ -132,14 +132,14 @@ function createLimitedColumns(all: SessionsReport): SessionColumn[] {
       text: ({ nodes }) => escapeForDisplay(nodes[0] ?? ''),
     },
   ];
-  const knowsFirstServer = all.sessions.some(({ beganOn }) => beganOn !== null);
+  const knowsFirstServer = sessionsReport.sessions.some(({ beganOn }) => beganOn !== null);
   return columns.filter(({ key }) => key !== 'began' || knowsFirstServer);
 }
 
 export function useSessionTableColumns(report: () => SessionsReport | null): ComputedRef<readonly SessionColumn[]> {
   return computed(() => {
-    const all = report();
-    if (all === null) return [];
-    return all.servers.some(({ toldBy }) => toldBy !== null) ? createFullColumns(all) : createLimitedColumns(all);
+    const sessionsReport = report();
+    if (sessionsReport === null) return [];
+    return sessionsReport.servers.some(({ toldBy }) => toldBy !== null) ? createFullColumns(sessionsReport) : createLimitedColumns(sessionsReport);
   });
 }

@@ -1,9 +1,9 @@
 /** Messages for the Sessions view, which lists the clients of an ensemble. */
 
 import type { TranslationOf } from '../../../app/view/i18n/message-types.ts';
-import type { sessionMessages as en } from './en.ts';
+import type { sessionsMessages as en } from './en.ts';
 
-export const sessionMessages: TranslationOf<typeof en> = {
+export const sessionsMessages: TranslationOf<typeof en> = {
   asking: '正在询问服务器',
   title: '{n} 个会话，来自 {machines}',
   machines: '{n} 台机器',

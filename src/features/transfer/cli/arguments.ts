@@ -7,7 +7,7 @@ import { InvalidArgumentError } from 'commander';
 import { CONFLICT_POLICIES, type ConflictPolicy } from '../../../core/transfer/api.ts';
 import { parsePathArgument, parseSourceArgument } from '../../../app/cli/arguments.ts';
 import { looksLikeDataDirPath } from '../../../app/cli/server-files/data-dir-arguments.ts';
-import type { FileSideArgument, LiveSideArgument, TransferSideArgument } from './parsed-command.ts';
+import type { ExportFileArgument, EnsembleSubtreeArgument, TransferSideArgument } from './parsed-command.ts';
 
 /**
  * Parses the connect string and path that identify a subtree of an ensemble. The connect string may be the placeholder
@@ -15,7 +15,7 @@ import type { FileSideArgument, LiveSideArgument, TransferSideArgument } from '.
  *
  * @throws InvalidArgumentError if the connect string or the path is invalid.
  */
-export function readLive(connect: string, path: string): LiveSideArgument {
+export function parseLiveSideArguments(connect: string, path: string): EnsembleSubtreeArgument {
   return { kind: 'live', connect: parseSourceArgument(connect), path: parsePathArgument(path) };
 }
 
@@ -25,7 +25,7 @@ export function readLive(connect: string, path: string): LiveSideArgument {
  * @returns The path without a leading slash.
  * @throws InvalidArgumentError if the path is invalid.
  */
-export function readPart(text: string): string {
+export function parseExportSubtreePath(text: string): string {
   const path = parsePathArgument(text.startsWith('/') ? text : `/${text}`);
   return path.slice(1);
 }
@@ -35,7 +35,7 @@ export function readPart(text: string): string {
  *
  * @throws InvalidArgumentError if the text is not the name of a conflict policy.
  */
-export function readPolicy(text: string): ConflictPolicy {
+export function parseConflictPolicy(text: string): ConflictPolicy {
   const policy = CONFLICT_POLICIES.find((each) => each === text);
   if (policy === undefined) throw new InvalidArgumentError(`It must be one of ${CONFLICT_POLICIES.join(', ')}.`);
   return policy;
@@ -46,7 +46,7 @@ export function readPolicy(text: string): ConflictPolicy {
  *
  * @param edited Whether the user has deliberately edited the file.
  */
-export const fileText = (file: string, part: string, edited: boolean): FileSideArgument => ({
+export const toFileSideArgument = (file: string, part: string, edited: boolean): ExportFileArgument => ({
   kind: 'file',
   file,
   part,
@@ -60,18 +60,18 @@ export const fileText = (file: string, part: string, edited: boolean): FileSideA
  *
  * @throws InvalidArgumentError if the arguments do not form two valid sides.
  */
-export function readSides(
-  words: readonly string[],
+export function parseDiffSides(
+  args: readonly string[],
   part: string,
   edited = false,
 ): readonly [TransferSideArgument, TransferSideArgument] {
-  const [first = '', second = '', third = '', fourth = ''] = words;
-  const file = (name: string): TransferSideArgument => fileText(name, part, edited);
-  if (words.length === 2) return [file(first), file(second)];
-  if (words.length === 4) return [readLive(first, second), readLive(third, fourth)];
-  if (words.length !== 3) throw new InvalidArgumentError('Two sides are needed, each a FILE or a <connect> <path>.');
+  const [first = '', second = '', third = '', fourth = ''] = args;
+  const file = (name: string): TransferSideArgument => toFileSideArgument(name, part, edited);
+  if (args.length === 2) return [file(first), file(second)];
+  if (args.length === 4) return [parseLiveSideArguments(first, second), parseLiveSideArguments(third, fourth)];
+  if (args.length !== 3) throw new InvalidArgumentError('Two sides are needed, each a FILE or a <connect> <path>.');
   const beginsWithExport = /\.(?:jsonl?|txt)(?:\.gz|\.zst)?$/i.test(first) && looksLikeDataDirPath(second);
   return second.startsWith('/') && !beginsWithExport
-    ? [readLive(first, second), file(third)]
-    : [file(first), readLive(second, third)];
+    ? [parseLiveSideArguments(first, second), file(third)]
+    : [file(first), parseLiveSideArguments(second, third)];
 }

@@ -29,7 +29,7 @@ import type { EnvironmentVariables } from '../../../app/cli/access/passwords.ts'
 import { applyPointInTimeOptions, type PointInTimeOptions } from './data-dir-sides.ts';
 import type { TransferCommand, TransferCommandSettings, TransferTask } from './parsed-command.ts';
 import { insertConnectionPlaceholders } from './connection-placeholders.ts';
-import { fileText, readLive, readPart, readPolicy, readSides } from './arguments.ts';
+import { toFileSideArgument, parseLiveSideArguments, parseExportSubtreePath, parseConflictPolicy, parseDiffSides } from './arguments.ts';
 
 type OnParsed = (command: TransferCommand) => void;
 
@@ -156,7 +156,7 @@ function addReadCommands(add: AddCommand): void {
         throw new InvalidArgumentError('--json does not go with -o -: standard output is the export.');
       return {
         verb: 'export',
-        from: readLive(connect, path),
+        from: parseLiveSideArguments(connect, path),
         file: output,
         compression: selectCompression(output, gzip === true, zstd === true),
         overwriteFile: overwriteFile === true,
@@ -180,7 +180,7 @@ function addReadCommands(add: AddCommand): void {
       ],
     },
     (args, options) => {
-      const [a, b] = readSides(args, options.part ?? '', options.edited === true);
+      const [a, b] = parseDiffSides(args, options.part ?? '', options.edited === true);
       return { verb: 'diff', a, b };
     },
   );
@@ -195,7 +195,7 @@ function addWriteCommands(add: AddCommand): void {
   const policy = new Option(
     '--policy <policy>',
     'for nodes that are there and differ: skip, unchanged, overwrite or stop',
-  ).argParser(readPolicy);
+  ).argParser(parseConflictPolicy);
   const inheritAcl = new Option('--inherit-acl', "ignore the source's ACLs; new znodes inherit their parent's ACL");
   const removeExtra = new Option(
     '--remove-extra',
@@ -211,8 +211,8 @@ function addWriteCommands(add: AddCommand): void {
     },
     ([file = '', connect = '', path = ''], options) => ({
       verb: 'import',
-      from: fileText(file, options.part ?? '', options.edited === true),
-      to: readLive(connect, path),
+      from: toFileSideArgument(file, options.part ?? '', options.edited === true),
+      to: parseLiveSideArguments(connect, path),
       ...parseConflictOptions(options),
     }),
   );
@@ -233,8 +233,8 @@ function addWriteCommands(add: AddCommand): void {
     },
     ([connect = '', path = '', toConnect = '', toPath = ''], options) => ({
       verb: 'copy',
-      from: readLive(connect, path),
-      to: readLive(toConnect, toPath),
+      from: parseLiveSideArguments(connect, path),
+      to: parseLiveSideArguments(toConnect, toPath),
       ...parseConflictOptions(options),
     }),
   );
@@ -248,8 +248,8 @@ function addWriteCommands(add: AddCommand): void {
     },
     ([connect = '', path = '', toConnect = '', toPath = ''], options) => ({
       verb: 'move',
-      from: readLive(connect, path),
-      to: readLive(toConnect, toPath),
+      from: parseLiveSideArguments(connect, path),
+      to: parseLiveSideArguments(toConnect, toPath),
       policy: parseConflictOptions(options).policy,
     }),
   );
@@ -271,7 +271,7 @@ function addDeleteCommand(add: AddCommand): void {
     ([connect = '', path = ''], { recursive, yes }) => {
       if (recursive !== true)
         throw new InvalidArgumentError('It deletes a node with everything below it: say --recursive.');
-      return { verb: 'delete', at: readLive(connect, path), yes: yes === true };
+      return { verb: 'delete', at: parseLiveSideArguments(connect, path), yes: yes === true };
     },
   );
 }
@@ -290,7 +290,7 @@ const createUndoSessionOption = (): Option =>
   ).argParser(parseSessionIdArgument);
 const createEditedOption = (): Option =>
   new Option('--edited', 'take a file that was changed on purpose: its checksum and counts need not fit');
-const createPartOption = (what: string): Option => new Option('--part <path>', what).argParser(readPart);
+const createPartOption = (what: string): Option => new Option('--part <path>', what).argParser(parseExportSubtreePath);
 
 function parseConflictOptions({ policy = 'stop', removeExtra }: RawOptions): {
   policy: ConflictPolicy;
@@ -336,7 +336,7 @@ function createSharedOptions({ hasTwoEnsembles, isResumable }: CommandSpec): Opt
   ];
 }
 
-function toTransferSettings(options: RawOptions, env: EnvironmentVariables, two: boolean): TransferCommandSettings {
+function toTransferSettings(options: RawOptions, env: EnvironmentVariables, isTwoEnsembleCommand: boolean): TransferCommandSettings {
   const readAuth = (name: string, option: string, values: readonly string[] | undefined): readonly AuthArgument[] =>
     values === undefined
       ? named(name, () => readAuthFromEnv(env, name))
@@ -351,7 +351,7 @@ function toTransferSettings(options: RawOptions, env: EnvironmentVariables, two:
     auth: readAuth('ZOOSCOPE_AUTH', '--auth', options.auth),
     authFrom: readAuth('ZOOSCOPE_AUTH_FROM', '--auth-from', options.authFrom),
     authTo: readAuth('ZOOSCOPE_AUTH_TO', '--auth-to', options.authTo),
-    ...parseAccessSettings(options, two),
+    ...parseAccessSettings(options, isTwoEnsembleCommand),
     sessionTimeoutMs: options.timeout ?? DEFAULT_SESSION_TIMEOUT_MS,
     requestBytesMax: options.requestBytesMax ?? null,
     dataDir: options.dataDir ?? null,
@@ -366,10 +366,10 @@ function toTransferSettings(options: RawOptions, env: EnvironmentVariables, two:
  */
 function parseAccessSettings(
   options: RawOptions,
-  two: boolean,
+  isTwoEnsembleCommand: boolean,
 ): Pick<TransferCommandSettings, 'accessFrom' | 'accessTo'> {
   const parseSide = (suffix: AccessOptionSuffix): ReturnType<typeof parseAccessOptions> =>
-    parseAccessOptions(options, two ? suffix : '');
+    parseAccessOptions(options, isTwoEnsembleCommand ? suffix : '');
   const accessFrom = parseSide('From');
   const accessTo = parseSide('To');
   return { ...(accessFrom === null ? {} : { accessFrom }), ...(accessTo === null ? {} : { accessTo }) };

@@ -5,8 +5,8 @@ import type { Terminal } from '../../../app/cli/terminal.ts';
 /** Asks the user to confirm a recursive delete by typing the znode's name. Returns whether the name matched. */
 export async function confirmSubtreeDeletion(terminal: Terminal, connect: string, path: string): Promise<boolean> {
   const name = nodeName(path);
-  const answer = await terminal.ask(
+  const typedName = await terminal.prompt(
     `This deletes ${escapeForDisplay(path)} on ${connect} with everything below it. It cannot be undone.\nType its name (${escapeForDisplay(name)}) to go on: `,
   );
-  return answer !== null && matchesTypedConfirmation(answer, name);
+  return typedName !== null && matchesTypedConfirmation(typedName, name);
 }

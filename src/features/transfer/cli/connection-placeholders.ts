@@ -5,7 +5,7 @@
 
 import { statSync } from 'node:fs';
 import { InvalidArgumentError } from 'commander';
-import { SAVED } from '../../../app/cli/arguments.ts';
+import { SAVED_CONNECTION_PLACEHOLDER } from '../../../app/cli/arguments.ts';
 import type { TransferCommandSettings } from './parsed-command.ts';
 
 type SideAccessSettings = Pick<TransferCommandSettings, 'accessFrom' | 'accessTo'>;
@@ -30,7 +30,7 @@ export function insertConnectionPlaceholders(
   const first = verb === 'import' ? 1 : 0;
   const connects: number[] = [];
   for (let at = first; at < expected.length; at += 2) {
-    if (saved[connects.length] === true && startsWithSlash(args[at])) args.splice(at, 0, SAVED);
+    if (saved[connects.length] === true && startsWithSlash(args[at])) args.splice(at, 0, SAVED_CONNECTION_PLACEHOLDER);
     connects.push(at);
   }
   const missing = expected[args.length];
@@ -52,11 +52,11 @@ export function insertConnectionPlaceholders(
 function insertDiffPlaceholders(args: string[], saved: readonly boolean[]): readonly string[] {
   const [from = false, to = false] = saved;
   const isPath = (at: number): boolean => startsWithSlash(args[at]) && !isExportFile(args[at] ?? '');
-  if (from && isPath(0)) args.splice(0, 0, SAVED);
+  if (from && isPath(0)) args.splice(0, 0, SAVED_CONNECTION_PLACEHOLDER);
   // Find the index at which the second side starts. The first side takes two arguments if it is a connect string and a
   // path.
   const second = startsWithSlash(args[1]) && args.length > 2 ? 2 : 1;
-  if (to && isPath(second) && args.length === second + 1) args.splice(second, 0, SAVED);
+  if (to && isPath(second) && args.length === second + 1) args.splice(second, 0, SAVED_CONNECTION_PLACEHOLDER);
   const isLive = [
     args.length === 4 || (args.length === 3 && second === 2),
     args.length === 4 || (args.length === 3 && second === 1),
@@ -94,7 +94,7 @@ function rejectRedundantConnectString(
   hasTwoEnsembles: boolean,
 ): void {
   const givenArgs = connects.find(
-    (connect, side) => saved[side] === true && connect !== undefined && connect !== SAVED && !startsWithSlash(connect),
+    (connect, side) => saved[side] === true && connect !== undefined && connect !== SAVED_CONNECTION_PLACEHOLDER && !startsWithSlash(connect),
   );
   if (givenArgs === undefined) return;
   const hint = hasTwoEnsembles ? ' (--connection-from and --connection-to are for one ensemble of two)' : '';

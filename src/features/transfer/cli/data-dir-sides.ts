@@ -9,7 +9,7 @@ import {
   requireDataDirForOption,
   type PointInTimeArgument,
 } from '../../../app/cli/server-files/data-dir-arguments.ts';
-import type { PointInTimeArguments, TransferSideArgument, TransferTask } from './parsed-command.ts';
+import type { PastStateSelection, TransferSideArgument, TransferTask } from './parsed-command.ts';
 
 export interface PointInTimeOptions {
   readonly at?: PointInTimeArgument;
@@ -18,7 +18,7 @@ export interface PointInTimeOptions {
 }
 
 const connectOf = (side: TransferSideArgument): string => (side.kind === 'live' ? side.connect : '');
-const withPointInTime = <S extends TransferSideArgument>(side: S, past: PointInTimeArguments): S =>
+const withPointInTime = <S extends TransferSideArgument>(side: S, past: PastStateSelection): S =>
   isDataDirSource(connectOf(side)) ? { ...side, past } : side;
 
 /**

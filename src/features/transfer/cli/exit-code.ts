@@ -52,7 +52,7 @@ const isNotRegularFile = (failure: ZooError): boolean =>
   failure instanceof UsageError &&
   ['reason.file.device', 'reason.file.folder', 'reason.file.windowsName'].includes(failure.reason?.key ?? '');
 
-export interface TransferExitInfo {
+export interface TransferExitCodeInput {
   readonly end: JobResult;
   readonly isDiff: boolean;
   readonly dryRun: boolean;
@@ -65,7 +65,7 @@ export interface TransferExitInfo {
 }
 
 /** Returns the exit code of a job that was not interrupted by a signal. */
-export function getTransferExitCode({ end, isDiff, dryRun, readsFile, skipped, withoutAcl }: TransferExitInfo): number {
+export function getTransferExitCode({ end, isDiff, dryRun, readsFile, skipped, withoutAcl }: TransferExitCodeInput): number {
   const { state, failure, resumable, progress } = end;
   const { counts, leftOut } = progress;
   if (dryRun && hasStoppedOnConflict(end)) return EXIT_TRANSFER_INCOMPLETE;

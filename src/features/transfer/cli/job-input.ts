@@ -14,17 +14,17 @@ import {
 import { withoutPartialExport } from '../../../core/transfer/restart-export.ts';
 import type { FileSubtreeRef, JobOptions, LiveSubtreeRef, SubtreeRef, JobSpec } from '../../../core/transfer/api.ts';
 import type { OpenDataDirDeps } from '../../data-dir/cli/open-data-dir.ts';
-import { checkPipedInput, findPipePeer } from '../../../app/cli/windows-pipes.ts';
+import { checkPipedInput, detectWindowsPipeShell } from '../../../app/cli/windows-pipes.ts';
 import type { DataDirTransferSide } from './read-data-dir-side.ts';
 import type {
-  FileSideArgument,
-  LiveSideArgument,
+  ExportFileArgument,
+  EnsembleSubtreeArgument,
   TransferSideArgument,
   TransferCommandSettings,
 } from './parsed-command.ts';
 import type { ExportInput } from '../../../core/transfer/ports.ts';
 import { readNodeKindsFromDataDir } from './node-kinds-from-data-dir.ts';
-import type { TransferSides } from './transfer-sides.ts';
+import type { OpenedTransferSides } from './transfer-sides.ts';
 
 /** Converts the command-line settings to the options that apply to every kind of job. */
 export function toTransferJobOptions({
@@ -43,8 +43,8 @@ export function toTransferJobOptions({
  * @param isResuming Whether an interrupted run is resumed. Its partial export file is then continued instead of
  *   discarded.
  */
-export async function prepareTransferWork(
-  sides: TransferSides,
+export async function prepareTransferJobSpec(
+  sides: OpenedTransferSides,
   isResuming: boolean,
   deps: OpenDataDirDeps,
 ): Promise<JobSpec> {
@@ -52,7 +52,7 @@ export async function prepareTransferWork(
   const { readDataDirSide, openSource, openTarget } = await createLiveSideOpeners(sides, deps);
   const openSide = (
     side: TransferSideArgument,
-    openLive: (side: LiveSideArgument) => Promise<LiveSubtreeRef>,
+    openLive: (side: EnsembleSubtreeArgument) => Promise<LiveSubtreeRef>,
   ): Promise<SubtreeRef> => (side.kind === 'file' ? openFileSide(side) : openLive(side));
   switch (task.verb) {
     case 'export': {
@@ -62,7 +62,7 @@ export async function prepareTransferWork(
         file === STANDARD_STREAM_ARGUMENT
           ? {
               ...createStreamExportOutput(process.stdout, compression),
-              prefersAscii: findPipePeer(process.stdout) !== null,
+              prefersAscii: detectWindowsPipeShell(process.stdout) !== null,
             }
           : createFileExportOutput({ file, compression, overwrite: task.overwriteFile });
       return {
@@ -102,21 +102,21 @@ export async function prepareTransferWork(
 }
 
 /** Creates the functions that open a side that is an ensemble or a server's data directory. */
-async function createLiveSideOpeners(sides: TransferSides, deps: OpenDataDirDeps) {
+async function createLiveSideOpeners(sides: OpenedTransferSides, deps: OpenDataDirDeps) {
   const { task, settings } = sides.command;
   const kinds = settings.dataDir === null ? null : await readNodeKindsFromDataDir(settings.dataDir);
-  const readDataDirSide = async (side: LiveSideArgument): Promise<DataDirTransferSide | null> =>
+  const readDataDirSide = async (side: EnsembleSubtreeArgument): Promise<DataDirTransferSide | null> =>
     side.past === undefined
       ? null
       : (await import('./read-data-dir-side.ts')).readDataDirTransferSide(side, task.verb !== 'diff', deps);
-  const openSource = async (side: LiveSideArgument): Promise<LiveSubtreeRef> =>
+  const openSource = async (side: EnsembleSubtreeArgument): Promise<LiveSubtreeRef> =>
     (await readDataDirSide(side))?.side ?? {
       kind: 'live',
       path: side.path,
       source: await sides.createSource(side, 'FROM'),
       kinds,
     };
-  const openTarget = async (side: LiveSideArgument): Promise<LiveSubtreeRef> =>
+  const openTarget = async (side: EnsembleSubtreeArgument): Promise<LiveSubtreeRef> =>
     (await readDataDirSide(side))?.side ?? {
       kind: 'live',
       path: side.path,
@@ -134,7 +134,7 @@ async function rejectExistingFile(file: string): Promise<void> {
   throw new UsageError('FileExists', `${file} is there already; --overwrite-file replaces it`);
 }
 
-async function openFileSide({ file, part, edited }: FileSideArgument): Promise<FileSubtreeRef> {
+async function openFileSide({ file, part, edited }: ExportFileArgument): Promise<FileSubtreeRef> {
   const input = await openInput(file);
   return { kind: 'file', input: edited === true ? { ...input, edited } : input, below: part };
 }

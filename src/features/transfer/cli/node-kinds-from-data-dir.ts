@@ -15,7 +15,7 @@ import {
   filterSnapshotFiles,
   type ZxidFile,
 } from '../../../server/log/file-names.ts';
-import { parseLogBytes } from '../../../server/log/log-format.ts';
+import { parseInMemoryLog } from '../../../server/log/log-format.ts';
 import { readSnapshot } from '../../../server/log/snapshot-reader.ts';
 import { StorageError } from '../../../server/log/storage-error.ts';
 import type { SnapshotNode, SnapshotTarget } from '../../../server/txn/snapshot-content.ts';
@@ -96,7 +96,7 @@ async function* readFileChunks(file: string): AsyncGenerator<Uint8Array> {
  */
 async function replay(versionFolder: string, name: string, kinds: KindCollector): Promise<void> {
   const bytes = await readFile(join(versionFolder, name));
-  for (const { txn } of parseLogBytes(name, new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length)))
+  for (const { txn } of parseInMemoryLog(name, new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length)))
     kinds.replay(txn);
 }
 

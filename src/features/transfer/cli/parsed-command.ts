@@ -7,7 +7,7 @@ import type { PointInTimeArgument } from '../../../app/cli/server-files/data-dir
 import type { AuthArgument } from '../../../app/cli/arguments.ts';
 
 /** Selects which state of the tree to read when a server's files are given instead of a connect string. */
-export interface PointInTimeArguments {
+export interface PastStateSelection {
   readonly moment?: PointInTimeArgument | undefined;
   /** Selects only the znodes that this session changed after `moment`, each in its state before the change. */
   readonly undoSession?: bigint | undefined;
@@ -15,17 +15,17 @@ export interface PointInTimeArguments {
 
 /** One side of a transfer: a subtree of an ensemble, or all or part of an export file. */
 export type TransferSideArgument =
-  | { readonly kind: 'live'; readonly connect: string; readonly path: string; readonly past?: PointInTimeArguments }
+  | { readonly kind: 'live'; readonly connect: string; readonly path: string; readonly past?: PastStateSelection }
   | { readonly kind: 'file'; readonly file: string; readonly part: string; readonly edited?: boolean };
 
-export type LiveSideArgument = Extract<TransferSideArgument, { kind: 'live' }>;
-export type FileSideArgument = Extract<TransferSideArgument, { kind: 'file' }>;
+export type EnsembleSubtreeArgument = Extract<TransferSideArgument, { kind: 'live' }>;
+export type ExportFileArgument = Extract<TransferSideArgument, { kind: 'file' }>;
 
 /** The operation of a transfer command and its operands. `from` is read and `to` is written. */
 export type TransferTask =
   | {
       readonly verb: 'export';
-      readonly from: LiveSideArgument;
+      readonly from: EnsembleSubtreeArgument;
       readonly file: string;
       readonly compression: ExportCompression;
       readonly overwriteFile: boolean;
@@ -33,25 +33,25 @@ export type TransferTask =
     }
   | {
       readonly verb: 'import';
-      readonly from: FileSideArgument;
-      readonly to: LiveSideArgument;
+      readonly from: ExportFileArgument;
+      readonly to: EnsembleSubtreeArgument;
       readonly policy: ConflictPolicy;
       readonly removeExtra: boolean;
     }
   | {
       readonly verb: 'copy';
-      readonly from: LiveSideArgument;
-      readonly to: LiveSideArgument;
+      readonly from: EnsembleSubtreeArgument;
+      readonly to: EnsembleSubtreeArgument;
       readonly policy: ConflictPolicy;
       readonly removeExtra: boolean;
     }
   | {
       readonly verb: 'move';
-      readonly from: LiveSideArgument;
-      readonly to: LiveSideArgument;
+      readonly from: EnsembleSubtreeArgument;
+      readonly to: EnsembleSubtreeArgument;
       readonly policy: ConflictPolicy;
     }
-  | { readonly verb: 'delete'; readonly at: LiveSideArgument; readonly yes: boolean }
+  | { readonly verb: 'delete'; readonly at: EnsembleSubtreeArgument; readonly yes: boolean }
   | { readonly verb: 'diff'; readonly a: TransferSideArgument; readonly b: TransferSideArgument };
 
 export interface TransferCommandSettings {

@@ -19,7 +19,7 @@ const INITIAL_QUIET_AFTER_FAILURE_MS = 1_000;
 /** How long a server may send no reply before that is reported. A server that is only busy replies sooner. */
 const REPORT_SILENCE_AFTER_MS = 5_000;
 
-export interface ProgressLine {
+export interface TransferProgressLine {
   /**
    * Shows the current progress.
    *
@@ -31,7 +31,7 @@ export interface ProgressLine {
   clear(): void;
 }
 
-export interface ProgressLineOptions {
+export interface TransferProgressLineOptions {
   /** The width of the terminal, or null if the output is not a terminal. */
   readonly columns: number | null;
   /** Writes text without escaping it, because the progress line contains terminal control sequences. */
@@ -40,7 +40,7 @@ export interface ProgressLineOptions {
 }
 
 /** Creates the progress display that commands write to standard error. */
-export function createProgressLine({ columns, write, nowMs }: ProgressLineOptions): ProgressLine {
+export function createTransferProgressLine({ columns, write, nowMs }: TransferProgressLineOptions): TransferProgressLine {
   let shownAtMs = nowMs();
   let shown = '';
   let state = '';

@@ -12,7 +12,7 @@ import {
   resolvePointInTimeToZxid,
   type OpenDataDirDeps,
 } from '../../data-dir/cli/open-data-dir.ts';
-import type { LiveSideArgument } from './parsed-command.ts';
+import type { EnsembleSubtreeArgument } from './parsed-command.ts';
 
 export interface DataDirTransferSide {
   readonly side: LiveSubtreeRef;
@@ -28,7 +28,7 @@ export interface DataDirTransferSide {
  * @throws UsageError with code NoNode if the path is missing, or with another code if the tree cannot be rebuilt.
  */
 export async function readDataDirTransferSide(
-  { connect, path, past: { moment, undoSession: session } = {} }: LiveSideArgument,
+  { connect, path, past: { moment, undoSession: session } = {} }: EnsembleSubtreeArgument,
   requireCompleteTree: boolean,
   deps: OpenDataDirDeps,
 ): Promise<DataDirTransferSide> {

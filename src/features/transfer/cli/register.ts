@@ -1,8 +1,8 @@
 /** Registers `zooscope export`, `import`, `copy`, `move`, `delete` and `diff`. */
 
-import { createArgumentMask } from '../../../app/cli/mask-arguments.ts';
+import { createPasswordMasker } from '../../../app/cli/mask-arguments.ts';
 import type { CliRegistration } from '../../../app/cli/registration.ts';
-import { streams } from '../../../app/cli/run-context.ts';
+import { rawOutputWriters } from '../../../app/cli/run-context.ts';
 import { addTransferCommands, TRANSFER_COMMAND_NAMES } from './commands.ts';
 import type { TransferCommand } from './parsed-command.ts';
 
@@ -16,8 +16,8 @@ export const transferCli: CliRegistration<TransferCommand> = {
     const { runTransferCommand } = await import('./run-transfer-command.ts');
     // Mask any secrets from the command line in the JSON report, whose error messages may quote them. Exported data is
     // written separately and is not masked.
-    const mask = createArgumentMask(process.argv.slice(2));
-    const report = { ...streams, stdout: (text: string) => streams.stdout(mask(text)) };
+    const mask = createPasswordMasker(process.argv.slice(2));
+    const report = { ...rawOutputWriters, stdout: (text: string) => rawOutputWriters.stdout(mask(text)) };
     return runTransferCommand({ ...deps, ...report, command, env });
   },
 };

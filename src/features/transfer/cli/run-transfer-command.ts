@@ -1,7 +1,7 @@
 /** The entry point of the transfer commands. It connects a transfer to the signals and the terminal of this process. */
 
 import { setMaxListeners } from 'node:events';
-import { installNodeTextRoutines } from '../../../platform/runtime/node-text.ts';
+import { installNodeUtf8Codec } from '../../../platform/runtime/node-text.ts';
 import { createJob } from '../../../core/transfer/job.ts';
 import { signalExitCode } from '../../../app/node/exit-codes.ts';
 import { createProcessTerminal } from '../../../app/cli/terminal.ts';
@@ -19,7 +19,7 @@ const MAX_SIGNAL_LISTENERS = 1_000;
 export function runTransferCommand(
   options: Pick<RunTransferOptions, 'command' | 'dataDirectory' | 'logger' | 'stdout' | 'stderr' | 'env'>,
 ): Promise<number> {
-  installNodeTextRoutines();
+  installNodeUtf8Codec();
   setMaxListeners(MAX_SIGNAL_LISTENERS);
   return runTransfer({
     ...options,

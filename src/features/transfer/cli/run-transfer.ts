@@ -4,13 +4,13 @@
  */
 
 import type { Logger } from '../../../core/base/logger.ts';
-import { getJobWarningMessageParams, CAUTION_ENGLISH } from '../../../core/model/warning-message.ts';
+import { getJobWarningMessageParams, ENGLISH_JOB_WARNING_MESSAGES } from '../../../core/model/warning-message.ts';
 import { toSingleLine } from '../../../core/model/display-escape.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { toFileError } from '../../../platform/files/file-error.ts';
 import { nodeClock } from '../../../platform/runtime/node-clock.ts';
 import { STANDARD_STREAM_ARGUMENT } from '../../../platform/transfer/standard-streams.ts';
-import { nodeTransferTools } from '../../../platform/transfer/tools.ts';
+import { nodeTransferPlatformUtils } from '../../../platform/transfer/tools.ts';
 import type { JobFactory, JobHandle, JobResult, JobNodeResult } from '../../../core/transfer/api.ts';
 import { EDITED_EXPORT_MESSAGE_KEY } from '../../../core/transfer/format/layout.ts';
 import { EXIT_USAGE } from '../../../app/node/exit-codes.ts';
@@ -21,12 +21,12 @@ import { getTransferExitCode } from './exit-code.ts';
 import { listenForInterruption } from './interruption.ts';
 import { openTransferJobFolder, type TransferJobFolder } from './job-folder.ts';
 import { createJsonTransferReport } from './json-report.ts';
-import { createProgressLine } from './progress.ts';
+import { createTransferProgressLine } from './progress.ts';
 import { createTextTransferReport } from './text-report.ts';
-import { openTransferSides, type TransferSides } from './transfer-sides.ts';
+import { openTransferSides, type OpenedTransferSides } from './transfer-sides.ts';
 import { createJobIdleTimer } from './idle-timer.ts';
 import { formatCliJobWarning, listTransferNotices, listPrintableJobWarnings } from './format-warnings.ts';
-import { toTransferJobOptions, prepareTransferWork } from './job-input.ts';
+import { toTransferJobOptions, prepareTransferJobSpec } from './job-input.ts';
 
 export interface RunTransferOptions {
   readonly command: TransferCommand;
@@ -83,7 +83,7 @@ export async function runTransfer(rawOptions: RunTransferOptions): Promise<numbe
   }
 }
 
-async function runWithSides(sides: TransferSides, options: RunOptions): Promise<number> {
+async function runWithSides(sides: OpenedTransferSides, options: RunOptions): Promise<number> {
   await confirmIfDeleting(options);
   warnAboutFormatLimits(options);
   const folder = await openFolderIfResumable(options);
@@ -159,40 +159,40 @@ function isWithoutAcl({ action, reason }: JobNodeResult): boolean {
 /**
  * Appends the reason for the connection failure to an Unreachable error. The job itself reports only that it timed out.
  */
-function addConnectionFailure(end: JobResult, connectionFailure: string | null): JobResult {
-  if (connectionFailure === null || end.failure?.code !== 'Unreachable') return end;
-  return { ...end, failure: new UsageError('Unreachable', `${end.failure.message}; ${connectionFailure}`) };
+function addConnectionFailure(jobResult: JobResult, connectionFailure: string | null): JobResult {
+  if (connectionFailure === null || jobResult.failure?.code !== 'Unreachable') return jobResult;
+  return { ...jobResult, failure: new UsageError('Unreachable', `${jobResult.failure.message}; ${connectionFailure}`) };
 }
 
 /**
  * Adds a hint to a NoNode failure if the chroot itself does not exist, because the user may have mistyped the chroot.
  */
-async function addMissingChrootHint(end: JobResult, sides: TransferSides): Promise<JobResult> {
-  const { failure } = end;
-  if (failure?.code !== 'NoNode') return end;
+async function addMissingChrootHint(jobResult: JobResult, sides: OpenedTransferSides): Promise<JobResult> {
+  const { failure } = jobResult;
+  if (failure?.code !== 'NoNode') return jobResult;
   const chroot = await sides.findMissingChroot();
   return chroot === null
-    ? end
-    : { ...end, failure: new UsageError('NoNode', `the chroot ${chroot} does not exist: ${failure.message}`) };
+    ? jobResult
+    : { ...jobResult, failure: new UsageError('NoNode', `the chroot ${chroot} does not exist: ${failure.message}`) };
 }
 
 /** Appends a hint to a failure's message that names the command-line option that fixes it. */
-function addOptionHint(end: JobResult, isExport: boolean): JobResult {
-  const { failure } = end;
+function addOptionHint(jobResult: JobResult, isExport: boolean): JobResult {
+  const { failure } = jobResult;
   if (failure?.code === 'BadExport' && failure.message === 'empty')
-    return { ...end, failure: new UsageError(failure.code, 'the file is empty: it is no export') };
-  if (!(failure instanceof UsageError)) return end;
+    return { ...jobResult, failure: new UsageError(failure.code, 'the file is empty: it is no export') };
+  if (!(failure instanceof UsageError)) return jobResult;
   if (failure.code === 'FileExists') {
-    return { ...end, failure: new UsageError(failure.code, `${failure.message}; --overwrite-file replaces it`) };
+    return { ...jobResult, failure: new UsageError(failure.code, `${failure.message}; --overwrite-file replaces it`) };
   }
   if (isExport && failure.reason?.key === 'reason.file.device')
     return {
-      ...end,
+      ...jobResult,
       failure: new UsageError(failure.code, `${failure.message} (-o - writes to standard output)`, failure.reason),
     };
-  if (failure.reason?.key !== EDITED_EXPORT_MESSAGE_KEY) return end;
+  if (failure.reason?.key !== EDITED_EXPORT_MESSAGE_KEY) return jobResult;
   return {
-    ...end,
+    ...jobResult,
     failure: new UsageError(
       failure.code,
       `${failure.message}. If it was changed on purpose, --edited takes it as it is`,
@@ -201,22 +201,22 @@ function addOptionHint(end: JobResult, isExport: boolean): JobResult {
   };
 }
 
-async function addFailureHints(end: JobResult, sides: TransferSides, { verb }: TransferTask): Promise<JobResult> {
-  const withCause = addConnectionFailure(end, sides.describeFailure());
+async function addFailureHints(jobResult: JobResult, sides: OpenedTransferSides, { verb }: TransferTask): Promise<JobResult> {
+  const withCause = addConnectionFailure(jobResult, sides.describeFailure());
   return addOptionHint(await addMissingChrootHint(withCause, sides), verb === 'export');
 }
 
 /** Prints the warnings and the failure on standard error, so that standard output stays parsable for scripts. */
-function printWarningsAndFailure(end: JobResult, { command: { settings }, stderr }: RunTransferOptions): void {
-  const { state, failure, cautions = [] } = end;
-  for (const warning of listPrintableJobWarnings(end)) {
+function printWarningsAndFailure(jobResult: JobResult, { command: { settings }, stderr }: RunTransferOptions): void {
+  const { state, failure, cautions = [] } = jobResult;
+  for (const warning of listPrintableJobWarnings(jobResult)) {
     // Print the warning about a remaining temporary ACL even with --quiet, because the znode is more accessible than
     // requested.
     if (!settings.quiet || warning.kind === 'temporaryAcl') stderr(`zooscope: ${formatCliJobWarning(warning)}\n`);
   }
   if (!settings.quiet)
     for (const { key, paths } of cautions.map(getJobWarningMessageParams))
-      stderr(`zooscope: ${CAUTION_ENGLISH[`caution.${key}`].replace('{paths}', () => paths)}\n`);
+      stderr(`zooscope: ${ENGLISH_JOB_WARNING_MESSAGES[`caution.${key}`].replace('{paths}', () => paths)}\n`);
   if (failure !== null && state === 'stopped') stderr(`zooscope: ${toSingleLine(failure.message)}\n`);
 }
 
@@ -235,13 +235,13 @@ function countIncompleteNodes(count: IncompleteNodeCounts, task: TransferTask, i
 /** @param interrupted The exit code of the signal that interrupted the job, or null if there was none. */
 function chooseExitCode(
   { task, settings }: TransferCommand,
-  end: JobResult,
+  jobResult: JobResult,
   interrupted: number | null,
   count: IncompleteNodeCounts,
 ): number {
-  if (end.state === 'cancelled' && interrupted !== null) return interrupted;
+  if (jobResult.state === 'cancelled' && interrupted !== null) return interrupted;
   return getTransferExitCode({
-    end,
+    end: jobResult,
     isDiff: task.verb === 'diff',
     dryRun: settings.dryRun,
     readsFile: task.verb === 'import' || task.verb === 'diff',
@@ -256,7 +256,7 @@ interface JobRunResult {
 }
 
 async function runJob(
-  sides: TransferSides,
+  sides: OpenedTransferSides,
   options: RunOptions,
   folder: TransferJobFolder | null,
 ): Promise<JobRunResult> {
@@ -264,18 +264,18 @@ async function runJob(
   const { task, settings } = command;
   const isResuming = folder !== null && folder.interrupted && settings.resume === 'go-on';
   // No request is in flight while the files are read, so a signal may simply end the process.
-  const work = await prepareTransferWork(sides, isResuming, { ...options, signal: new AbortController().signal });
+  const jobSpec = await prepareTransferJobSpec(sides, isResuming, { ...options, signal: new AbortController().signal });
   if (!settings.quiet) for (const notice of listTransferNotices(command)) stderr(`zooscope: ${notice}\n`);
-  const progressDisplay = createProgressLine({ columns, write: writeRawStderr, nowMs });
+  const progressDisplay = createTransferProgressLine({ columns, write: writeRawStderr, nowMs });
   const jsonOutput = settings.json ? createJsonTransferReport(stdout, nowMs) : null;
   const report =
     jsonOutput ??
     createTextTransferReport({ task, dryRun: settings.dryRun, write: exportsToStdout(task) ? stderr : stdout });
   const count: IncompleteNodeCounts = { skipped: 0, withoutAcl: 0 };
   const idleTimer = createJobIdleTimer(nowMs);
-  const job: JobHandle = createJob(work, toTransferJobOptions(settings), {
+  const job: JobHandle = createJob(jobSpec, toTransferJobOptions(settings), {
     clock: nodeClock,
-    tools: nodeTransferTools,
+    tools: nodeTransferPlatformUtils,
     log: folder?.log ?? null,
     before: null,
     onItems(items: readonly JobNodeResult[]) {
@@ -302,16 +302,16 @@ async function runJob(
       stderr('zooscope: no answer comes any more: ending without it\n');
       return { exitCode: interrupted ?? EXIT_USAGE, keep: folder !== null && (await folder.hasProgress()) };
     }
-    const end = await addFailureHints(ended, sides, task);
+    const jobResult = await addFailureHints(ended, sides, task);
     // If the log holds only the job's description, there is nothing to resume and the user can simply run the command
     // again.
-    const keep = end.state !== 'done' && end.resumable && folder !== null && (await folder.hasProgress());
+    const keep = jobResult.state !== 'done' && jobResult.resumable && folder !== null && (await folder.hasProgress());
     progressDisplay.clear();
-    const exitCode = chooseExitCode(command, end, interrupted, count);
+    const exitCode = chooseExitCode(command, jobResult, interrupted, count);
     // If a usage error prevented the job from starting, print only the error and no summary.
-    const hasStarted = Object.values(end.progress.counts).some((nodes) => nodes > 0);
-    if (jsonOutput !== null || exitCode !== EXIT_USAGE || hasStarted) report.end(end, keep);
-    printWarningsAndFailure(end, options);
+    const hasStarted = Object.values(jobResult.progress.counts).some((nodes) => nodes > 0);
+    if (jsonOutput !== null || exitCode !== EXIT_USAGE || hasStarted) report.end(jobResult, keep);
+    printWarningsAndFailure(jobResult, options);
     return { exitCode, keep };
   } finally {
     interruption.stop();

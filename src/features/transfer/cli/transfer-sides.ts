@@ -30,19 +30,19 @@ import { isDataDirSource } from '../../../app/cli/server-files/data-dir-argument
 import type { Terminal } from '../../../app/cli/terminal.ts';
 import { createTerminalRoutePrompter } from '../../../app/cli/route-prompts.ts';
 import type {
-  LiveSideArgument,
+  EnsembleSubtreeArgument,
   TransferSideArgument,
   TransferCommand,
   TransferCommandSettings,
   TransferTask,
 } from './parsed-command.ts';
-import { createEnsembleSource, type EnsembleSource } from '../../../app/cli/ensemble-source.ts';
-import { SAVED } from '../../../app/cli/arguments.ts';
+import { createCliSessionProvider, type CliSessionProvider } from '../../../app/cli/ensemble-source.ts';
+import { SAVED_CONNECTION_PLACEHOLDER } from '../../../app/cli/arguments.ts';
 
-export interface TransferSides {
+export interface OpenedTransferSides {
   readonly command: TransferCommand;
   /** Creates the session factory for one side of the command. */
-  createSource(side: LiveSideArgument, which: TransferSideName): Promise<JobSessionProvider>;
+  createSource(side: EnsembleSubtreeArgument, which: TransferSideName): Promise<JobSessionProvider>;
   /**
    * Returns why an ensemble is currently unreachable, or null if no reason is known. If the command uses two ensembles,
    * the text names the affected one.
@@ -70,7 +70,7 @@ export interface OpenTransferSidesOptions {
  *
  * @throws UsageError if the access options or the saved connections cannot be used.
  */
-export async function openTransferSides(options: OpenTransferSidesOptions): Promise<TransferSides> {
+export async function openTransferSides(options: OpenTransferSidesOptions): Promise<OpenedTransferSides> {
   const {
     command: { task, settings },
     dataDirectory,
@@ -94,7 +94,7 @@ export async function openTransferSides(options: OpenTransferSidesOptions): Prom
     getKubernetesNetworkKey(side?.route.access ?? createDirectAccess()),
   );
   const routes: ConnectionRoute[] = [];
-  const sources: Partial<Record<TransferSideName, EnsembleSource>> = {};
+  const sources: Partial<Record<TransferSideName, CliSessionProvider>> = {};
   return {
     command: { kind: 'transfer', settings, networks, task: withSavedConnectStrings(task, access.FROM, access.TO) },
     async createSource({ connect }, which) {
@@ -114,8 +114,8 @@ export async function openTransferSides(options: OpenTransferSidesOptions): Prom
         sessionTimeoutMs: settings.sessionTimeoutMs,
         requestBytesMax: resolveMaxRequestBytes(settings, side),
       };
-      const source = await createEnsembleSource(
-        { connect, auth, ...limits, way: route, settings: routeSettings, typed: side?.profile == null },
+      const source = await createCliSessionProvider(
+        { connect, auth, ...limits, way: route, settings: routeSettings, isFromCommandLine: side?.profile == null },
         logger,
       );
       sources[which] = source;
@@ -133,7 +133,7 @@ export async function openTransferSides(options: OpenTransferSidesOptions): Prom
   };
 }
 
-async function findFirstMissingChroot(sources: readonly (EnsembleSource | undefined)[]): Promise<string | null> {
+async function findFirstMissingChroot(sources: readonly (CliSessionProvider | undefined)[]): Promise<string | null> {
   for (const source of sources) {
     const chroot = (await source?.findMissingChroot()) ?? null;
     if (chroot !== null) return chroot;
@@ -155,7 +155,7 @@ async function checkWrittenSides(
 
 async function warnIfProduction(
   options: OpenTransferSidesOptions,
-  side: LiveSideArgument | null,
+  side: EnsembleSubtreeArgument | null,
   opened: ResolvedEnsembleAccess | null,
 ): Promise<void> {
   if (side === null) return;
@@ -192,7 +192,7 @@ function createAccessResolver({
   const passwords = createPasswordProviders(env, terminal);
   return async (
     text: AccessArguments | undefined,
-    { connect }: LiveSideArgument,
+    { connect }: EnsembleSubtreeArgument,
     side: TransferSideName,
   ): Promise<ResolvedEnsembleAccess | null> => {
     if (text === undefined || isDataDirSource(connect)) return null;
@@ -210,8 +210,8 @@ function createAccessResolver({
  * Returns the ensemble subtrees that the task reads and writes, in that order. For `diff`, these are its first and
  * second side. A side that is a file or absent is null.
  */
-function getLiveSides(task: TransferTask): readonly [LiveSideArgument | null, LiveSideArgument | null] {
-  const live = (side: TransferSideArgument): LiveSideArgument | null => (side.kind === 'live' ? side : null);
+function getLiveSides(task: TransferTask): readonly [EnsembleSubtreeArgument | null, EnsembleSubtreeArgument | null] {
+  const live = (side: TransferSideArgument): EnsembleSubtreeArgument | null => (side.kind === 'live' ? side : null);
   if (task.verb === 'export') return [task.from, null];
   if (task.verb === 'import') return [null, task.to];
   if (task.verb === 'delete') return [null, task.at];
@@ -238,7 +238,7 @@ function withSavedConnectStrings(
   to: ResolvedEnsembleAccess | null,
 ): TransferTask {
   const fill = <S extends TransferSideArgument>(side: S, access: ResolvedEnsembleAccess | null): S =>
-    side.kind === 'live' && side.connect === SAVED && access?.profile
+    side.kind === 'live' && side.connect === SAVED_CONNECTION_PLACEHOLDER && access?.profile
       ? { ...side, connect: access.profile.connectString }
       : side;
   if (task.verb === 'export') return { ...task, from: fill(task.from, from) };

@@ -17,12 +17,12 @@ import Checkbox from '../../../app/view/components/base/Checkbox.vue';
 import Dialog from '../../../app/view/components/base/Dialog.vue';
 import ErrorNote from '../../../app/view/components/base/ErrorNote.vue';
 import TextField from '../../../app/view/components/base/TextField.vue';
-import { useAttempt } from '../../../app/view/components/base/use-attempt.ts';
+import { useAsyncActionState } from '../../../app/view/components/base/use-attempt.ts';
 import { useTransferTargetDefaults } from './use-transfer-target.ts';
 import TransferPreviewPane from './TransferPreviewPane.vue';
 import TransferFormFields from './TransferFormFields.vue';
-import { isRestoreWork, listJobSides } from '../../../app/view/components/jobs/job-display.ts';
-import { readRate } from '../../../app/view/components/jobs/read-rate.ts';
+import { isRestoreJobSpec, listJobSourceAndTarget } from '../../../app/view/components/jobs/job-display.ts';
+import { parseJobRateLimit } from '../../../app/view/components/jobs/read-rate.ts';
 import {
   canDeleteExtraNodes,
   createTransferForm,
@@ -75,7 +75,7 @@ watch(
 );
 const writeSpec = shallowRef<WriteJobSpec | null>(ready);
 const previewId = ref<string | null>(null);
-const { busy, failure, attempt } = useAttempt();
+const { busy, failure, attempt } = useAsyncActionState();
 const typedName = ref<string>('');
 const isFileRejected = ref<boolean>(false);
 const withDescendants = ref<boolean>(!exact);
@@ -83,7 +83,7 @@ const choices = computed(() => (only === undefined ? null : toTransferSelection(
 
 /** Whether the job applies only selected znodes, such as those selected in a comparison. */
 const isComparisonSubset = ready?.kind === 'write' && ready.only !== null;
-const isRestore = ready !== null && isRestoreWork(ready);
+const isRestore = ready !== null && isRestoreJobSpec(ready);
 const isReadOnlyJob = computed(() => kind === 'export' || kind === 'compare');
 const name = computed(() => nodeName(path) || '/');
 const spec = computed<TransferJobSpec | null>(() => {
@@ -135,7 +135,7 @@ function submitForm(): Promise<void> {
     const requestedSpec = spec.value;
     if (requestedSpec === null || isFileRejected.value) return;
     if (requestedSpec.kind === 'export' || requestedSpec.kind === 'compare') {
-      const job = await transfers.startReadJob(requestedSpec, false, readRate(form.value.rate));
+      const job = await transfers.startReadJob(requestedSpec, false, parseJobRateLimit(form.value.rate));
       await showJobResult(job);
       emit('close');
       return;
@@ -161,7 +161,7 @@ function acceptEditedFile(): Promise<void> {
 function write(): Promise<void> {
   return attempt(async () => {
     if (!canWrite.value || writeSpec.value === null) return;
-    const job = await transfers.startWriteJob(writeSpec.value, previewId.value, readRate(form.value.rate));
+    const job = await transfers.startWriteJob(writeSpec.value, previewId.value, parseJobRateLimit(form.value.rate));
     if (ready === null) otherEndpoint.remember(writeSpec.value);
     await showJobResult(job);
     emit('close');
@@ -197,7 +197,7 @@ if (kind === 'export') {
   <Dialog v-model:open="open" persistent :title="title" :width="writeSpec === null ? 620 : 860">
     <p v-if="!preview && kind !== 'import'" class="path mono selectable">{{ escapeForDisplay(path) }}</p>
     <p v-else-if="preview" class="path route selectable">
-      <span v-for="(end, i) in listJobSides(preview)" :key="i" class="end">
+      <span v-for="(end, i) in listJobSourceAndTarget(preview)" :key="i" class="end">
         <span v-if="i > 0" aria-hidden="true">→</span>
         <strong v-if="end.name">{{ end.name }}</strong>
         <span class="mono">{{ escapeForDisplay(end.place) }}</span>

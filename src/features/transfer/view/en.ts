@@ -1,6 +1,6 @@
 /** Messages for the dialogs that export, import, copy, move and compare subtrees. */
 
-export const transfer = {
+export const transferMessages = {
   titles: {
     export: 'Export {name}',
     import: 'Import a file',

@@ -1,8 +1,8 @@
 /** Registers the messages of this feature as `transfer.*`. */
 
 import { registerMessages } from '../../../app/view/i18n/messages.ts';
-import { transfer as en } from './en.ts';
-import { transfer as zhCn } from './zh-cn.ts';
+import { transferMessages as en } from './en.ts';
+import { transferMessages as zhCn } from './zh-cn.ts';
 
 declare module '../../../app/view/i18n/messages.ts' {
   interface FeatureMessages {

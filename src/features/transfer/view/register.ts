@@ -1,11 +1,11 @@
 /** Adds the transfer feature to the UI. */
 
 import { Download, FolderInput, GitCompare, MoveRight, Upload } from '@lucide/vue';
-import { movable, onNode, writable } from '../../../app/view/base/app-commands.ts';
-import { withProps } from '../../../app/view/base/bound-component.ts';
+import { isTargetMovable, hasTargetNode, isTargetWritable } from '../../../app/view/base/app-commands.ts';
+import { bindComponentProps } from '../../../app/view/base/bound-component.ts';
 import { registerNodeCommand, type NodeTarget } from '../../../app/view/base/commands.ts';
 import { groupUnderCommonParent } from '../../../app/view/base/common-parent.ts';
-import { jobConflictSlot } from '../../../app/view/components/jobs/extensions.ts';
+import { jobConflictActionsSlot } from '../../../app/view/components/jobs/extensions.ts';
 import {
   registerSelectionCommand,
   type NodeSelection,
@@ -26,10 +26,10 @@ declare module '../../../app/view/base/commands.ts' {
   }
 }
 
-jobConflictSlot.add(RetryWithPolicyButtons);
+jobConflictActionsSlot.add(RetryWithPolicyButtons);
 
 registerDialog('transfer', ({ what, connectionId, path, only, exact, ready }) =>
-  withProps(TransferDialog, { kind: what, connectionId, path, only, exact, ready }),
+  bindComponentProps(TransferDialog, { kind: what, connectionId, path, only, exact, ready }),
 );
 
 const openForNode =
@@ -55,7 +55,7 @@ registerNodeCommand('exportNode', {
   order: 10,
   live: true,
   fileFormats: ['dataDir'],
-  when: onNode,
+  when: hasTargetNode,
   run: openForNode('export'),
 });
 
@@ -66,7 +66,7 @@ registerNodeCommand('importNode', {
   order: 20,
   live: true,
   destroys: true,
-  when: writable,
+  when: isTargetWritable,
   run: openForNode('import'),
 });
 
@@ -76,7 +76,7 @@ registerNodeCommand('copyNode', {
   icon: FolderInput,
   menu: 'node:subtree',
   order: 30,
-  when: onNode,
+  when: hasTargetNode,
   run: openForNode('copy'),
 });
 
@@ -88,7 +88,7 @@ registerNodeCommand('moveNode', {
   order: 40,
   live: true,
   destroys: true,
-  when: movable,
+  when: isTargetMovable,
   run: openForNode('move'),
 });
 
@@ -98,7 +98,7 @@ registerNodeCommand('compareNode', {
   icon: GitCompare,
   menu: 'node:subtree',
   order: 50,
-  when: onNode,
+  when: hasTargetNode,
   run: openForNode('compare'),
 });
 

@@ -3,7 +3,7 @@
 import type { TranslationOf } from '../../../app/view/i18n/message-types.ts';
 import type * as en from './en.ts';
 
-export const transfer: TranslationOf<typeof en.transfer> = {
+export const transferMessages: TranslationOf<typeof en.transferMessages> = {
   titles: {
     export: '导出 {name}',
     import: '导入文件',

@@ -10,11 +10,11 @@ import { createRunContext, stderr } from '../../../app/cli/run-context.ts';
 import { runAsMainProcess } from '../../../app/cli/run-process.ts';
 // Register only the console. Importing the list of all features would bundle every command into this file.
 import { consoleCli } from '../../../features/console/cli/register.ts';
-import { parseArguments } from '../program.ts';
+import { parseCommandLineWithSyntaxes } from '../program.ts';
 
 runAsMainProcess(async (argv) => {
   const files = locateAppFiles(import.meta.dirname);
-  const command = parseArguments([consoleCli], argv, files.version, process.env);
+  const command = parseCommandLineWithSyntaxes([consoleCli], argv, files.version, process.env);
   invariant(command !== undefined, 'this entry is for sh');
   if (command.kind === 'end') {
     process.stdout.write(command.out);

@@ -6,7 +6,7 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { Duplex, PassThrough } from 'node:stream';
-import type { ServerAddress, RouteStep } from '../../../core/client/transport.ts';
+import type { ServerAddress, ConnectProgressStep } from '../../../core/client/transport.ts';
 import type { KubernetesAccess } from '../../../app/service/access-ports.ts';
 import { DialError, type ClosableDialer } from '../dial.ts';
 import { DeferredStream } from '../deferred-stream.ts';
@@ -95,7 +95,7 @@ function recordFailure(destination: ServerForwardState, cause: Error): Error {
 async function attach(
   stream: DeferredStream,
   forward: KubectlPortForward,
-  onStep: (step: RouteStep) => void,
+  onStep: (step: ConnectProgressStep) => void,
   fail: (error: DialError) => void,
 ): Promise<void> {
   if (!stream.closed) onStep({ layer: 'tunnel', detail: 'kubectl port-forward', waits: true });

@@ -3,7 +3,7 @@
  * its last consumer is removed. A refused login is retried only after a backoff.
  */
 
-import type { ServerAddress, RouteStep } from '../../../core/client/transport.ts';
+import type { ServerAddress, ConnectProgressStep } from '../../../core/client/transport.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { waitForLoginPath } from '../../processes/login-path.ts';
 import type { DialError } from '../dial.ts';
@@ -61,7 +61,7 @@ export class SshBastion {
 
   async stream(
     server: ServerAddress,
-    onStep: (step: RouteStep) => void,
+    onStep: (step: ConnectProgressStep) => void,
     stopSsh: () => void,
   ): Promise<SshStreamProcessSpec> {
     await waitForLoginPath();
@@ -69,7 +69,7 @@ export class SshBastion {
       throw createSshTunnelError(this.#destination.destination, 'TunnelClosed', 'the connection was closed');
     if (this.#refusal !== null && performance.now() < this.#refusal.untilMs) throw this.#refusal.error;
     this.#tunnel ??= this.#open();
-    const onStepAndResetBackoff = (step: RouteStep): void => {
+    const onStepAndResetBackoff = (step: ConnectProgressStep): void => {
       this.#backoffMs = INITIAL_BACKOFF_MS;
       onStep(step);
     };

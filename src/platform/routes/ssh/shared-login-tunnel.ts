@@ -8,7 +8,7 @@ import type { ChildProcess } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { ServerAddress, RouteStep } from '../../../core/client/transport.ts';
+import type { ServerAddress, ConnectProgressStep } from '../../../core/client/transport.ts';
 import { SshLogin, createSshStartError, spawnDetachedSsh } from './login.ts';
 import { buildSshControlMasterArgs, ENGLISH_LOCALE_ENV, buildSshSharedStreamArgs } from './ssh-command.ts';
 import { createSshForwardError, SshOutputParser, createSshTunnelError } from './ssh-output-parser.ts';
@@ -41,7 +41,7 @@ export class SharedLoginTunnel implements SshTunnel {
     this.#deps = deps;
   }
 
-  async stream(server: ServerAddress, onStep: (step: RouteStep) => void): Promise<SshStreamProcessSpec> {
+  async stream(server: ServerAddress, onStep: (step: ConnectProgressStep) => void): Promise<SshStreamProcessSpec> {
     const { ssh, to } = this.#deps;
     if (!this.#isConnected) onStep({ layer: 'tunnel', detail: to.destination, waits: true });
     const master = await (this.#current ??= this.#logIn());

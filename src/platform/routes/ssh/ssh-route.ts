@@ -18,7 +18,7 @@ import type { LocalSshEnvironment } from './tunnel.ts';
  * Opens the SSH tunnel of a route. No process is started until the first stream is opened. `close()` releases the
  * login.
  */
-export type OpenSshTunnel = (settings: RouteSettings) => ClosableDialer;
+export type SshTunnelOpener = (settings: RouteSettings) => ClosableDialer;
 
 /**
  * Describes how to run ssh on this machine. ZOOSCOPE_SSH overrides the program, and ZOOSCOPE_SSH_CONFIG the
@@ -41,7 +41,7 @@ export function createLocalSshEnvironment(
 }
 
 /** Returns a function that opens SSH tunnels. Tunnels through the same bastion share one login. */
-export function createSshTunnelOpener(sshEnvironment: LocalSshEnvironment): OpenSshTunnel {
+export function createSshTunnelOpener(sshEnvironment: LocalSshEnvironment): SshTunnelOpener {
   const bastions = new Map<string, SshBastion>();
   return ({ access: { ssh }, secrets, ask: promptUser, keepSecret }) => {
     invariant(ssh !== null, 'a tunnel is asked for where there is none');

@@ -3,7 +3,7 @@
  * for each stream.
  */
 
-import type { ServerAddress, RouteStep } from '../../../core/client/transport.ts';
+import type { ServerAddress, ConnectProgressStep } from '../../../core/client/transport.ts';
 import type { DialError } from '../dial.ts';
 import type { SshPromptResponder } from './prompt-responder.ts';
 import type { NodeExecutable } from './askpass-listener.ts';
@@ -39,6 +39,6 @@ export interface SshTunnel {
    *
    * @param stopSsh Stops the ssh process of this stream.
    */
-  stream(server: ServerAddress, onStep: (step: RouteStep) => void, stopSsh: () => void): Promise<SshStreamProcessSpec>;
+  stream(server: ServerAddress, onStep: (step: ConnectProgressStep) => void, stopSsh: () => void): Promise<SshStreamProcessSpec>;
   close(): void;
 }

@@ -53,7 +53,7 @@ export function createTlsDialer(options: TlsDialOptions): StreamDialer {
       // In TLS 1.3, the server checks the client certificate after the client considers the handshake complete, so a
       // rejection arrives as a later error.
       stream.attach(socket, (lateError) =>
-        isTlsError(lateError) ? toTlsHandshakeError(lateError, { hasOwn: keys.hasOwn, report }) : lateError,
+        isTlsError(lateError) ? toTlsHandshakeError(lateError, { hasClientCertificate: keys.hasClientCertificate, report }) : lateError,
       );
     };
     void open().catch((error: unknown) => stream.destroy(error as Error));
@@ -175,10 +175,10 @@ class Handshake {
     if (handshakeFailure === null || handshakeFailure instanceof DialError) return handshakeFailure;
     const error =
       handshakeFailure !== 'ended' && isTlsError(handshakeFailure)
-        ? toTlsHandshakeError(handshakeFailure, { hasOwn: this.#keys.hasOwn, report })
+        ? toTlsHandshakeError(handshakeFailure, { hasClientCertificate: this.#keys.hasClientCertificate, report })
         : null;
     if (error !== null && error.failure.code !== 'SpeaksPlain') return error;
-    if (report !== null) return createClientCertificateError(report, this.#keys.hasOwn);
+    if (report !== null) return createClientCertificateError(report, this.#keys.hasClientCertificate);
     const { dial, prober } = this.#options;
     const probeResult = await prober.sendRuok('plain', dial, this.#server);
     if (error !== null && probeResult !== 'http') return error;

@@ -79,7 +79,7 @@ const MESSAGES_BY_ALERT: Readonly<Record<string, string>> = {
 
 export interface TlsHandshakeInfo {
   /** Whether the client had a certificate to present. */
-  readonly hasOwn: boolean;
+  readonly hasClientCertificate: boolean;
   /** Null if the server's certificate had not been received. */
   readonly report: TlsHandshakeReport | null;
 }
@@ -97,14 +97,14 @@ export function toTlsHandshakeError(error: Error, handshake: TlsHandshakeInfo): 
  * Creates the error for a server that closes the connection at the end of the TLS handshake without sending a TLS
  * alert. The cause can only be a missing or rejected client certificate.
  */
-export function createClientCertificateError(report: TlsHandshakeReport, hasOwn: boolean): DialError {
-  const { reason, failure } = hasOwn ? CLIENT_CERTIFICATE_REFUSED_DIAGNOSIS : CLIENT_CERTIFICATE_REQUIRED_DIAGNOSIS;
+export function createClientCertificateError(report: TlsHandshakeReport, hasClientCertificate: boolean): DialError {
+  const { reason, failure } = hasClientCertificate ? CLIENT_CERTIFICATE_REFUSED_DIAGNOSIS : CLIENT_CERTIFICATE_REQUIRED_DIAGNOSIS;
   return new DialError(reason, { ...failure, report });
 }
 
 function diagnoseTlsError(
   error: Error & { readonly code?: string; readonly reason?: string },
-  { hasOwn, report }: TlsHandshakeInfo,
+  { hasClientCertificate, report }: TlsHandshakeInfo,
 ): ConnectionDiagnosis {
   const code = error.code ?? '';
   if (
@@ -117,11 +117,11 @@ function diagnoseTlsError(
   if (/ALERT_PROTOCOL_VERSION|UNSUPPORTED_PROTOCOL/.test(code)) return TLS_VERSION_DIAGNOSIS;
   const refusal = Object.entries(MESSAGES_BY_ALERT).find(([suffix]) => code.endsWith(suffix))?.[1];
   if (refusal !== undefined) {
-    if (!hasOwn) return CLIENT_CERTIFICATE_REQUIRED_DIAGNOSIS;
+    if (!hasClientCertificate) return CLIENT_CERTIFICATE_REQUIRED_DIAGNOSIS;
     return createDiagnosis('ClientCertificateRefused', `${CERTIFICATE_REFUSED_PREFIX}: ${refusal}`);
   }
   if (/HANDSHAKE_FAILURE|ALERT_INSUFFICIENT_SECURITY|NO_SHARED_CIPHER/.test(code))
-    return report !== null && !hasOwn ? CLIENT_CERTIFICATE_REQUIRED_DIAGNOSIS : NO_COMMON_CIPHER_DIAGNOSIS;
+    return report !== null && !hasClientCertificate ? CLIENT_CERTIFICATE_REQUIRED_DIAGNOSIS : NO_COMMON_CIPHER_DIAGNOSIS;
   return createDiagnosis(
     'TlsFailed',
     `the TLS handshake failed: ${getTlsErrorReason(error) ?? describeSocketError(error)}`,

@@ -31,7 +31,7 @@ export interface TlsClientCredentials {
   /** The trusted CA certificates, in PEM. */
   readonly trusted: readonly string[];
   /** Whether a client certificate is configured. */
-  readonly hasOwn: boolean;
+  readonly hasClientCertificate: boolean;
 }
 
 const FILE_LABELS: Readonly<Record<TlsFileSetting, string>> = {
@@ -87,7 +87,7 @@ export class TlsCredentialsLoader {
       ...(identity === null ? {} : { key: identity.key, cert: identity.certificates.join('') }),
     };
     try {
-      return { context: createSecureContext(options), trusted, hasOwn: identity !== null };
+      return { context: createSecureContext(options), trusted, hasClientCertificate: identity !== null };
     } catch (error) {
       const { code } = error as { readonly code?: string };
       throw createFileError(

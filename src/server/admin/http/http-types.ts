@@ -31,7 +31,7 @@ export interface HttpListener {
  *
  * @throws UsageError if it cannot listen on the address.
  */
-export type ListenHttp = (
+export type HttpListenerFactory = (
   options: { readonly host: string | null; readonly port: number; readonly idleTimeoutMs: number },
   handler: HttpHandler,
 ) => Promise<HttpListener>;

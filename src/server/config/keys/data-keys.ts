@@ -1,19 +1,19 @@
 /** The configuration keys for the transaction log, snapshots and znodes. */
 
 import {
-  booleanKey,
-  hexIntegerKey,
-  ignoredKeyWithWarning,
-  rejectedKey,
-  textKey,
-  integerKey,
-  ignoredKey,
-  yesNoKey,
+  defineBooleanKey,
+  defineHexIntegerKey,
+  defineIgnoredKeyWithWarning,
+  defineRejectedKey,
+  defineTextKey,
+  defineIntegerKey,
+  defineIgnoredKey,
+  defineYesNoKey,
   type ConfigKeyDefinition,
 } from './key-definition.ts';
 
 export const STORAGE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
-  hexIntegerKey(
+  defineHexIntegerKey(
     'snapCount',
     '100000',
     'a snapshot after half of so many transactions, and up to as much again by chance',
@@ -21,80 +21,80 @@ export const STORAGE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
       min: 0,
     },
   ),
-  hexIntegerKey('snapSizeLimitInKb', '4194304', 'the same by bytes of log; 0 or less: by count only', { min: -1024 }),
-  hexIntegerKey('txnLogSizeLimitInKb', '-1', 'a log that has grown past it is followed by a new one', { min: -1 }),
-  hexIntegerKey('preAllocSize', '65536', 'KiB of room made ahead in a log; 0: none', { min: 0 }),
-  yesNoKey('forceSync', 'yes', '`no`: do not wait for the disk'),
-  hexIntegerKey(
+  defineHexIntegerKey('snapSizeLimitInKb', '4194304', 'the same by bytes of log; 0 or less: by count only', { min: -1024 }),
+  defineHexIntegerKey('txnLogSizeLimitInKb', '-1', 'a log that has grown past it is followed by a new one', { min: -1 }),
+  defineHexIntegerKey('preAllocSize', '65536', 'KiB of room made ahead in a log; 0: none', { min: 0 }),
+  defineYesNoKey('forceSync', 'yes', '`no`: do not wait for the disk'),
+  defineHexIntegerKey(
     'fsync.warningthresholdms',
     '1000',
     'an fsync that takes longer is logged and counted; with and without `zookeeper.`',
     { min: 0, named: 'both' },
   ),
-  ignoredKey('flushDelay', null, 'a sync begins as soon as the one before has ended, with all that came meanwhile'),
-  ignoredKey('maxWriteQueuePollTime', null, 'likewise'),
-  ignoredKey('maxBatchSize', null, 'likewise; at most 1000 transactions for one sync'),
-  integerKey('autopurge.snapRetainCount', '3', 'at least 3', { named: 'in file' }),
-  textKey('autopurge.purgeInterval', '0', 'hours, or with a unit as from 3.10 on: `90s`, `10m`, `2d`; 0 or less: off', {
+  defineIgnoredKey('flushDelay', null, 'a sync begins as soon as the one before has ended, with all that came meanwhile'),
+  defineIgnoredKey('maxWriteQueuePollTime', null, 'likewise'),
+  defineIgnoredKey('maxBatchSize', null, 'likewise; at most 1000 transactions for one sync'),
+  defineIntegerKey('autopurge.snapRetainCount', '3', 'at least 3', { named: 'in file' }),
+  defineTextKey('autopurge.purgeInterval', '0', 'hours, or with a unit as from 3.10 on: `90s`, `10m`, `2d`; 0 or less: off', {
     named: 'in file',
   }),
-  textKey(
+  defineTextKey(
     'snapshot.compression.method',
     null,
     '`gz`, `snappy`, or nothing. A word that Apache’s server takes for nothing is refused',
   ),
-  booleanKey('snapshot.trust.empty', 'false', 'start from logs without a snapshot'),
-  booleanKey(
+  defineBooleanKey('snapshot.trust.empty', 'false', 'start from logs without a snapshot'),
+  defineBooleanKey(
     'serializeLastProcessedZxid.enabled',
     'true',
     'every snapshot ends with the last zxid, which servers before 3.9 pass over; `false`: none does, and `snapshot` and `restore` are off',
   ),
-  booleanKey('digest.enabled', 'true', 'digests of the tree in log and snapshots, and their comparison'),
-  booleanKey('closeSessionTxn.enabled', 'true', 'the end of a session names its ephemerals in the log'),
-  rejectedKey('datadir.autocreate', 'true', '`false` is'),
-  rejectedKey('db.autocreate', 'true', '`false` is'),
-  rejectedKey('testingonly.initialZxid', null, 'for Apache’s own tests'),
+  defineBooleanKey('digest.enabled', 'true', 'digests of the tree in log and snapshots, and their comparison'),
+  defineBooleanKey('closeSessionTxn.enabled', 'true', 'the end of a session names its ephemerals in the log'),
+  defineRejectedKey('datadir.autocreate', 'true', '`false` is'),
+  defineRejectedKey('db.autocreate', 'true', '`false` is'),
+  defineRejectedKey('testingonly.initialZxid', null, 'for Apache’s own tests'),
 ];
 
 export const ZNODE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
-  booleanKey('extendedTypesEnabled', 'false', 'TTL nodes'),
-  ignoredKeyWithWarning(
+  defineBooleanKey('extendedTypesEnabled', 'false', 'TTL nodes'),
+  defineIgnoredKeyWithWarning(
     'emulate353TTLNodes',
     'false',
     'TTL nodes that a server of 3.5.3 made stay when their time is up',
   ),
-  hexIntegerKey(
+  defineHexIntegerKey(
     'znode.container.checkIntervalMs',
     '60000',
     'with and without `zookeeper.`; Apache’s server does not see it in zoo.cfg',
     { min: 1, named: 'both' },
   ),
-  hexIntegerKey('znode.container.maxPerMinute', '10000', 'likewise', { min: 1, named: 'both' }),
-  hexIntegerKey(
+  defineHexIntegerKey('znode.container.maxPerMinute', '10000', 'likewise', { min: 1, named: 'both' }),
+  defineHexIntegerKey(
     'znode.container.maxNeverUsedIntervalMs',
     '0',
     'likewise; 0: containers that never had a child stay (3.10 takes them away after 5 minutes)',
     { min: 0, named: 'both' },
   ),
-  booleanKey('enforceQuota', 'false', 'hard limits are'),
-  yesNoKey('skipACL', 'no', '`yes`: everybody may do everything'),
-  ignoredKey('watchManagerName', null, 'there is one kind of watch table'),
-  ignoredKey('bitHashCacheSize', null, 'likewise'),
-  ignoredKey('watcherCleanThreadsNum', null, 'likewise'),
-  ignoredKey('watcherCleanIntervalInSeconds', null, 'likewise'),
-  ignoredKey('watcherCleanThreshold', null, 'likewise'),
-  ignoredKey('maxInProcessingDeadWatchers', null, 'likewise'),
-  booleanKey(
+  defineBooleanKey('enforceQuota', 'false', 'hard limits are'),
+  defineYesNoKey('skipACL', 'no', '`yes`: everybody may do everything'),
+  defineIgnoredKey('watchManagerName', null, 'there is one kind of watch table'),
+  defineIgnoredKey('bitHashCacheSize', null, 'likewise'),
+  defineIgnoredKey('watcherCleanThreadsNum', null, 'likewise'),
+  defineIgnoredKey('watcherCleanIntervalInSeconds', null, 'likewise'),
+  defineIgnoredKey('watcherCleanThreshold', null, 'likewise'),
+  defineIgnoredKey('maxInProcessingDeadWatchers', null, 'likewise'),
+  defineBooleanKey(
     'zooscope.existsNeedsRead',
     'true',
     'ours: `false` for `exists` without the right to read, as before 3.8.4',
   ),
-  booleanKey(
+  defineBooleanKey(
     'zooscope.eventsNeedRead',
     'true',
     'ours: `false` for watch events without the right to read, as before 3.8.4',
   ),
-  booleanKey(
+  defineBooleanKey(
     'zooscope.replayedEventsNeedRead',
     'true',
     'ours: `false` skips the READ check for the events that are replayed after a reconnect, as before 3.8.7 and 3.9.6',

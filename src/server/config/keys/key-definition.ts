@@ -40,35 +40,35 @@ export interface ConfigKeyDefinition {
 }
 
 type Options = Pick<ConfigKeyDefinition, 'min' | 'named'> & { readonly of?: 'ensemble' };
-type DefineKey = (key: string, standard: string | null, does: string, options?: Options) => ConfigKeyDefinition;
+type KeyDefinitionFactory = (key: string, standard: string | null, does: string, options?: Options) => ConfigKeyDefinition;
 
 const defineSupportedKey =
-  (kind: ConfigValueKind): DefineKey =>
+  (kind: ConfigValueKind): KeyDefinitionFactory =>
   (key, standard, does, { of, ...options } = {}) => ({ key, kind, standard, here: of ?? 'honoured', does, ...options });
 const defineUnsupportedKey =
-  (here: ConfigKeySupport): DefineKey =>
+  (here: ConfigKeySupport): KeyDefinitionFactory =>
   (key, standard, does) => ({ key, kind: 'text', standard, here, does });
 
-export const textKey = defineSupportedKey('text');
-export const integerKey = defineSupportedKey('whole');
-export const hexIntegerKey = defineSupportedKey('hexWhole');
-export const portKey = defineSupportedKey('port');
-export const decimalKey = defineSupportedKey('decimal');
-export const booleanKey = defineSupportedKey('flag');
-export const yesNoKey = defineSupportedKey('yesNo');
+export const defineTextKey = defineSupportedKey('text');
+export const defineIntegerKey = defineSupportedKey('whole');
+export const defineHexIntegerKey = defineSupportedKey('hexWhole');
+export const definePortKey = defineSupportedKey('port');
+export const defineDecimalKey = defineSupportedKey('decimal');
+export const defineBooleanKey = defineSupportedKey('flag');
+export const defineYesNoKey = defineSupportedKey('yesNo');
 /**
  * Defines a key that is accepted but has no effect. Such keys tune or monitor parts of Apache's server that work
  * differently here.
  */
-export const ignoredKey = defineUnsupportedKey('no effect');
+export const defineIgnoredKey = defineUnsupportedKey('no effect');
 /** Defines a key for an optional feature that this server does not implement. Setting it logs a warning. */
-export const ignoredKeyWithWarning: DefineKey = (key, standard, does) => ({
-  ...ignoredKey(key, standard, does),
+export const defineIgnoredKeyWithWarning: KeyDefinitionFactory = (key, standard, does) => ({
+  ...defineIgnoredKey(key, standard, does),
   told: true,
 });
-export const rejectedKey = defineUnsupportedKey('refused');
-export const rejectedKeyIfFeatureEnabled: DefineKey = (key, standard, does, { named } = {}) => ({
-  ...rejectedKey(key, standard, does),
+export const defineRejectedKey = defineUnsupportedKey('refused');
+export const defineKeyRejectedIfEnabled: KeyDefinitionFactory = (key, standard, does, { named } = {}) => ({
+  ...defineRejectedKey(key, standard, does),
   byPart: true,
   ...(named === undefined ? {} : { named }),
 });

@@ -63,10 +63,10 @@ export class ConfigKeyReader {
     );
   }
 
-  #parse<T>(key: string, parse: (name: string, text: string, row: ConfigKeyDefinition) => T): T {
-    const row = getKeyDefinition(key);
-    const entry = this.#lookUp(row);
-    return parse(entry?.name ?? key, entry?.text ?? row.standard ?? '', row);
+  #parse<T>(key: string, parse: (name: string, text: string, definition: ConfigKeyDefinition) => T): T {
+    const definition = getKeyDefinition(key);
+    const entry = this.#lookUp(definition);
+    return parse(entry?.name ?? key, entry?.text ?? definition.standard ?? '', definition);
   }
 
   #lookUp({ key, named }: ConfigKeyDefinition): { readonly name: string; readonly text: string } | null {

@@ -9,7 +9,7 @@ import { ErrorCode } from '../../../core/model/error-code.ts';
 import type { NodeSummary, TreeReader } from '../../tree/tree-reader.ts';
 import {
   computeNodeContentChecksum,
-  computeDigestFromContent,
+  computeNodeDigestFromChecksum,
   isIncludedInDigest,
   updateTreeDigest,
 } from '../../txn/tree-digest.ts';
@@ -201,7 +201,7 @@ export class OutstandingChanges {
 
   #digestOf(node: NodeSummary): number {
     if (!this.#digestEnabled || !isIncludedInDigest(node.path)) return 0;
-    if (node.digest < 0) node.digest = computeDigestFromContent(node.content, node);
+    if (node.digest < 0) node.digest = computeNodeDigestFromChecksum(node.content, node);
     return node.digest;
   }
 }

@@ -17,27 +17,27 @@ import { SetDataRequest } from '../../../core/wire/operations/set-data.ts';
 import { intCodec } from '../../../core/wire/jute/codec.ts';
 import type { Transaction, TxnBody } from '../../txn/transaction.ts';
 import { OpCode, type ServerRequest } from '../server-request.ts';
-import { decodeRequestBody, PrepareContext, type PrepareDeps } from './prepare-context.ts';
-import { prepareCreate } from './prepare-create.ts';
-import { prepareDelete, prepareDeleteContainer } from './prepare-delete.ts';
-import { prepareMulti } from './prepare-multi.ts';
-import { prepareReconfig } from './prepare-reconfig.ts';
+import { decodeRequestBody, PrepRequestContext, type PrepProcessorDeps } from './prepare-context.ts';
+import { prepareCreateTxn } from './prepare-create.ts';
+import { prepareDeleteTxn, prepareDeleteContainerTxn } from './prepare-delete.ts';
+import { prepareMultiTxn } from './prepare-multi.ts';
+import { prepareReconfigTxn } from './prepare-reconfig.ts';
 import { rejectRequest } from '../reject-request.ts';
-import { prepareCloseSession, prepareCreateSession } from './prepare-session.ts';
-import { prepareSetAcl } from './prepare-set-acl.ts';
-import { prepareSetData } from './prepare-set-data.ts';
+import { prepareCloseSessionTxn, prepareCreateSessionTxn } from './prepare-session.ts';
+import { prepareSetAclTxn } from './prepare-set-acl.ts';
+import { prepareSetDataTxn } from './prepare-set-data.ts';
 
-export interface PrepareTimestamps {
+export interface PrepRequestTimestamps {
   readonly wallMs: number;
   readonly monotonicMs: number;
 }
 
 export class PrepRequestProcessor {
-  readonly #deps: PrepareDeps;
+  readonly #deps: PrepProcessorDeps;
   #zxid: bigint;
 
   /** @param lastZxid The zxid of the last logged transaction. */
-  constructor(deps: PrepareDeps, lastZxid: bigint) {
+  constructor(deps: PrepProcessorDeps, lastZxid: bigint) {
     this.#deps = deps;
     this.#zxid = lastZxid;
   }
@@ -48,10 +48,10 @@ export class PrepRequestProcessor {
   }
 
   /** Validates a write and returns its transaction. Every call consumes one zxid. */
-  prepare(request: ServerRequest, now: PrepareTimestamps): Transaction {
+  prepare(request: ServerRequest, now: PrepRequestTimestamps): Transaction {
     const zxid = ++this.#zxid;
     const timeMs = BigInt(Math.floor(now.wallMs));
-    const context = new PrepareContext(this.#deps, request, zxid, timeMs, now.monotonicMs);
+    const context = new PrepRequestContext(this.#deps, request, zxid, timeMs, now.monotonicMs);
     const body = this.#buildBody(context);
     return {
       header: { sessionId: request.sessionId, cxid: request.cxid, zxid, timeMs, type: body.type },
@@ -73,7 +73,7 @@ export class PrepRequestProcessor {
     this.#deps.outstanding.onApplied(zxid);
   }
 
-  #buildBody(context: PrepareContext): TxnBody {
+  #buildBody(context: PrepRequestContext): TxnBody {
     try {
       return prepareBody(context);
     } catch (error) {
@@ -84,33 +84,33 @@ export class PrepRequestProcessor {
   }
 }
 
-function prepareBody(context: PrepareContext): TxnBody {
+function prepareBody(context: PrepRequestContext): TxnBody {
   const { request } = context;
   switch (request.type) {
     case OpCode.create:
     case OpCode.create2:
     case OpCode.createContainer:
-      return prepareCreate(context, request.type, decodeRequestBody(CreateRequest, request));
+      return prepareCreateTxn(context, request.type, decodeRequestBody(CreateRequest, request));
     case OpCode.createTtl: {
       const createRequest = decodeRequestBody(CreateTtlRequest, request);
-      return prepareCreate(context, request.type, createRequest, createRequest.ttl);
+      return prepareCreateTxn(context, request.type, createRequest, createRequest.ttl);
     }
     case OpCode.delete:
-      return prepareDelete(context, decodeRequestBody(DeleteRequest, request));
+      return prepareDeleteTxn(context, decodeRequestBody(DeleteRequest, request));
     case OpCode.setData:
-      return prepareSetData(context, decodeRequestBody(SetDataRequest, request));
+      return prepareSetDataTxn(context, decodeRequestBody(SetDataRequest, request));
     case OpCode.setAcl:
-      return prepareSetAcl(context, decodeRequestBody(SetAclRequest, request));
+      return prepareSetAclTxn(context, decodeRequestBody(SetAclRequest, request));
     case OpCode.multi:
-      return prepareMulti(context, decodeRequestBody(MultiRequest, request));
+      return prepareMultiTxn(context, decodeRequestBody(MultiRequest, request));
     case OpCode.createSession:
-      return prepareCreateSession(context, decodeRequestBody(intCodec, request));
+      return prepareCreateSessionTxn(context, decodeRequestBody(intCodec, request));
     case OpCode.closeSession:
-      return prepareCloseSession(context);
+      return prepareCloseSessionTxn(context);
     case OpCode.deleteContainer:
-      return prepareDeleteContainer(context, decodeUtf8(request.body));
+      return prepareDeleteContainerTxn(context, decodeUtf8(request.body));
     case OpCode.reconfig:
-      return prepareReconfig(context, decodeRequestBody(ReconfigRequest, request));
+      return prepareReconfigTxn(context, decodeRequestBody(ReconfigRequest, request));
     default:
       return rejectRequest(ErrorCode.Unimplemented);
   }

@@ -8,7 +8,7 @@ import {
   assertPathValid,
   assertSessionValid,
   checkAndIncrementVersion,
-  type PrepareContext,
+  type PrepRequestContext,
 } from './prepare-context.ts';
 
 /**
@@ -16,7 +16,7 @@ import {
  *
  * @throws KeeperError with the error code for the client if the check fails.
  */
-export function prepareCheck(context: PrepareContext, request: CheckVersionRequest): TxnBody {
+export function prepareCheckTxn(context: PrepRequestContext, request: CheckVersionRequest): TxnBody {
   assertSessionValid(context);
   const { path } = request;
   assertPathValid(path);

@@ -13,7 +13,7 @@ import type { SessionValidator } from '../sessions.ts';
 import type { OutstandingChanges } from './outstanding-changes.ts';
 import { rejectRequest } from '../reject-request.ts';
 
-export interface PrepareOptions {
+export interface PrepProcessorOptions {
   readonly extendedTypes: boolean;
   readonly digestEnabled: boolean;
   readonly enforceQuota: boolean;
@@ -47,14 +47,14 @@ export type QuotaExceededListener = (
 ) => void;
 
 /** The dependencies that are the same for every write. */
-export interface PrepareDeps {
-  readonly options: PrepareOptions;
+export interface PrepProcessorDeps {
+  readonly options: PrepProcessorOptions;
   readonly tree: TreeReader;
   readonly outstanding: OutstandingChanges;
   readonly access: AccessControl;
   readonly sessions: SessionValidator;
   /** Called when a write would exceed a quota, so that it can be logged. */
-  readonly quotaPassed?: QuotaExceededListener | undefined;
+  readonly onQuotaExceeded?: QuotaExceededListener | undefined;
   /**
    * Builds the new configuration for a reconfig request. It is absent on a standalone server, which cannot be
    * reconfigured.
@@ -66,13 +66,13 @@ export interface PrepareDeps {
  * Holds one write request, its zxid and timestamp, and the shared dependencies. It is a class because copying the
  * dependencies with object spread would take longer than preparing a typical write.
  */
-export class PrepareContext implements PrepareDeps {
-  readonly options: PrepareOptions;
+export class PrepRequestContext implements PrepProcessorDeps {
+  readonly options: PrepProcessorOptions;
   readonly tree: TreeReader;
   readonly outstanding: OutstandingChanges;
   readonly access: AccessControl;
   readonly sessions: SessionValidator;
-  readonly quotaPassed: QuotaExceededListener | undefined;
+  readonly onQuotaExceeded: QuotaExceededListener | undefined;
   readonly reconfigure: ReconfigHandler | undefined;
   readonly request: ServerRequest;
   readonly zxid: bigint;
@@ -80,13 +80,13 @@ export class PrepareContext implements PrepareDeps {
   /** The monotonic time, which is used for session deadlines. */
   readonly nowMs: number;
 
-  constructor(deps: PrepareDeps, request: ServerRequest, zxid: bigint, timeMs: bigint, nowMs: number) {
+  constructor(deps: PrepProcessorDeps, request: ServerRequest, zxid: bigint, timeMs: bigint, nowMs: number) {
     this.options = deps.options;
     this.tree = deps.tree;
     this.outstanding = deps.outstanding;
     this.access = deps.access;
     this.sessions = deps.sessions;
-    this.quotaPassed = deps.quotaPassed;
+    this.onQuotaExceeded = deps.onQuotaExceeded;
     this.reconfigure = deps.reconfigure;
     this.request = request;
     this.zxid = zxid;
@@ -105,7 +105,7 @@ export function decodeRequestBody<T>(codec: JuteCodec<T>, request: ServerRequest
 }
 
 /** @throws KeeperError if the session is unknown, has expired or has moved to another server. */
-export function assertSessionValid(context: PrepareContext): void {
+export function assertSessionValid(context: PrepRequestContext): void {
   const { sessionId, owner } = context.request;
   const code = context.sessions.check(sessionId, owner);
   if (code !== 0) rejectRequest(code);
@@ -117,7 +117,7 @@ export function assertPathValid(path: string): void {
 }
 
 /** @throws KeeperError (NoAuth) if the ACL does not grant the permission to the requester. */
-export function assertAccessAllowed(context: PrepareContext, acl: readonly Acl[], perm: number): void {
+export function assertAccessAllowed(context: PrepRequestContext, acl: readonly Acl[], perm: number): void {
   if (!context.access.allows(acl, perm, context.request.identities)) rejectRequest(ErrorCode.NoAuth);
 }
 
@@ -126,7 +126,7 @@ export function assertAccessAllowed(context: PrepareContext, acl: readonly Acl[]
  *
  * @throws KeeperError (InvalidAcl) if the ACL is invalid.
  */
-export function resolveRequestedAcl(context: PrepareContext, acl: readonly Acl[] | null): readonly Acl[] {
+export function resolveRequestedAcl(context: PrepRequestContext, acl: readonly Acl[] | null): readonly Acl[] {
   return context.access.fixup(acl, context.request.identities) ?? rejectRequest(ErrorCode.InvalidAcl);
 }
 

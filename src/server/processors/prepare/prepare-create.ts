@@ -25,7 +25,7 @@ import {
   assertSessionValid,
   resolveRequestedAcl,
   getUncheckedParentPath,
-  type PrepareContext,
+  type PrepRequestContext,
 } from './prepare-context.ts';
 import { copyNodeSummary } from './outstanding-changes.ts';
 import { checkQuota } from './quota-check.ts';
@@ -46,8 +46,8 @@ export interface CreateRequestFields {
  * @param ttlMs The time to live for createTTL, and -1 for the other operations.
  * @throws KeeperError with the error code for the client if the request is rejected.
  */
-export function prepareCreate(
-  context: PrepareContext,
+export function prepareCreateTxn(
+  context: PrepRequestContext,
   type: number,
   request: CreateRequestFields,
   ttlMs = -1n,
@@ -82,7 +82,7 @@ export function prepareCreate(
 }
 
 /** Validates the flags, the TTL and the session. These checks run before the path is validated. */
-function checkMode(context: PrepareContext, type: number, request: CreateRequestFields, ttl: bigint): CreateMode {
+function checkMode(context: PrepRequestContext, type: number, request: CreateRequestFields, ttl: bigint): CreateMode {
   const { flags: mode } = request;
   if (!isCreateMode(mode)) rejectRequest(ErrorCode.BadArguments);
   if (isTtlMode(mode) && !context.options.extendedTypes) rejectRequest(ErrorCode.Unimplemented);
@@ -102,14 +102,14 @@ function checkMode(context: PrepareContext, type: number, request: CreateRequest
 /**
  * Returns the ephemeralOwner that applying the transaction will store. It depends on the opcode, not only on the flags.
  */
-function getEphemeralOwner(context: PrepareContext, type: number, mode: CreateMode, ttl: bigint): bigint {
+function getEphemeralOwner(context: PrepRequestContext, type: number, mode: CreateMode, ttl: bigint): bigint {
   if (type === OpCode.createContainer) return CONTAINER_EPHEMERAL_OWNER;
   if (type === OpCode.createTtl) return encodeTtlOwner(ttl);
   return isEphemeralMode(mode) ? context.request.sessionId : 0n;
 }
 
 function newNode(
-  context: PrepareContext,
+  context: PrepRequestContext,
   path: string,
   data: Uint8Array | null,
   acl: readonly Acl[],

@@ -15,7 +15,7 @@ import {
   isSpecialPath,
   checkAndIncrementVersion,
   getUncheckedParentPath,
-  type PrepareContext,
+  type PrepRequestContext,
 } from './prepare-context.ts';
 import { copyNodeSummary } from './outstanding-changes.ts';
 import { rejectRequest } from '../reject-request.ts';
@@ -25,7 +25,7 @@ import { rejectRequest } from '../reject-request.ts';
  *
  * @throws KeeperError with the error code for the client if the request is rejected.
  */
-export function prepareDelete(context: PrepareContext, request: DeleteRequest): TxnBody {
+export function prepareDeleteTxn(context: PrepRequestContext, request: DeleteRequest): TxnBody {
   assertSessionValid(context);
   const { path } = request;
   const parent = getValidatedParent(context, path);
@@ -41,7 +41,7 @@ export function prepareDelete(context: PrepareContext, request: DeleteRequest): 
  * Prepares the deletion of an expired container or TTL znode. The znode may have gained a child or been deleted since
  * it was selected.
  */
-export function prepareDeleteContainer(context: PrepareContext, path: string): TxnBody {
+export function prepareDeleteContainerTxn(context: PrepRequestContext, path: string): TxnBody {
   const parent = getValidatedParent(context, path);
   const node = context.outstanding.get(path);
   if (node.childCount > 0) rejectRequest(ErrorCode.NotEmpty);
@@ -51,13 +51,13 @@ export function prepareDeleteContainer(context: PrepareContext, path: string): T
   return { type: 20, path };
 }
 
-function getValidatedParent(context: PrepareContext, path: string): NodeSummary {
+function getValidatedParent(context: PrepRequestContext, path: string): NodeSummary {
   if (!path.includes('/') || path.includes('\0') || isSpecialPath(path)) rejectRequest(ErrorCode.BadArguments);
   return context.outstanding.get(getUncheckedParentPath(path));
 }
 
 /** Records the two changes of a deletion: the update of the parent, then the removal of the znode. */
-export function recordNodeRemoval(context: PrepareContext, parent: NodeSummary, node: NodeSummary): void {
+export function recordNodeRemoval(context: PrepRequestContext, parent: NodeSummary, node: NodeSummary): void {
   const { outstanding, zxid } = context;
   const after = copyNodeSummary(parent);
   after.childCount--;

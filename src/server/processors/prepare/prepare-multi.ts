@@ -12,19 +12,19 @@ import { KeeperError } from '../../../core/model/errors.ts';
 import type { MultiOp } from '../../../core/wire/operations/multi.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
 import { OpCode } from '../server-request.ts';
-import { prepareCheck } from './prepare-check.ts';
-import type { PrepareContext } from './prepare-context.ts';
-import { prepareCreate } from './prepare-create.ts';
-import { prepareDelete } from './prepare-delete.ts';
+import { prepareCheckTxn } from './prepare-check.ts';
+import type { PrepRequestContext } from './prepare-context.ts';
+import { prepareCreateTxn } from './prepare-create.ts';
+import { prepareDeleteTxn } from './prepare-delete.ts';
 import { rejectRequest } from '../reject-request.ts';
-import { prepareSetData } from './prepare-set-data.ts';
+import { prepareSetDataTxn } from './prepare-set-data.ts';
 
 /**
  * Validates a multi and returns its transaction body.
  *
  * @throws KeeperError (MarshallingError) if an operation is malformed. All changes of the multi are then rolled back.
  */
-export function prepareMulti(context: PrepareContext, ops: readonly MultiOp[]): TxnBody {
+export function prepareMultiTxn(context: PrepRequestContext, ops: readonly MultiOp[]): TxnBody {
   if (ops.some(isMalformedCreate)) rejectRequest(ErrorCode.MarshallingError);
   const parts: TxnBody[] = [];
   let failed = false;
@@ -47,22 +47,22 @@ export function prepareMulti(context: PrepareContext, ops: readonly MultiOp[]): 
   return { type: OpCode.multi, parts };
 }
 
-function prepareOp(context: PrepareContext, op: MultiOp): TxnBody {
+function prepareOp(context: PrepRequestContext, op: MultiOp): TxnBody {
   switch (op.type) {
     case OpCode.create:
     case OpCode.create2:
     case OpCode.createContainer:
-      return prepareCreate(context, normalizeCreateType(op.type, op.request.flags), op.request);
+      return prepareCreateTxn(context, normalizeCreateType(op.type, op.request.flags), op.request);
     case OpCode.createTtl:
       return hasTtl(op.request.flags)
-        ? prepareCreate(context, op.type, op.request, op.request.ttl)
-        : prepareCreate(context, normalizeCreateType(op.type, op.request.flags), op.request);
+        ? prepareCreateTxn(context, op.type, op.request, op.request.ttl)
+        : prepareCreateTxn(context, normalizeCreateType(op.type, op.request.flags), op.request);
     case OpCode.delete:
-      return prepareDelete(context, op.request);
+      return prepareDeleteTxn(context, op.request);
     case OpCode.setData:
-      return prepareSetData(context, op.request);
+      return prepareSetDataTxn(context, op.request);
     case OpCode.check:
-      return prepareCheck(context, op.request);
+      return prepareCheckTxn(context, op.request);
   }
 }
 

@@ -8,7 +8,7 @@ import { CONFIG_NODE_PATH } from '../../../core/model/znode-path.ts';
 import { getRequiredPerms } from '../../../core/wire/operation.ts';
 import { RECONFIG_OPERATION, type ReconfigRequest } from '../../../core/wire/operations/reconfig.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
-import { assertAccessAllowed, assertSessionValid, type PrepareContext } from './prepare-context.ts';
+import { assertAccessAllowed, assertSessionValid, type PrepRequestContext } from './prepare-context.ts';
 import { copyNodeSummary } from './outstanding-changes.ts';
 import { rejectRequest } from '../reject-request.ts';
 
@@ -20,7 +20,7 @@ const CONFIG_ZNODE_VERSION = -1;
  *
  * @throws KeeperError with the error code for the client if the request is rejected.
  */
-export function prepareReconfig(context: PrepareContext, request: ReconfigRequest): TxnBody {
+export function prepareReconfigTxn(context: PrepRequestContext, request: ReconfigRequest): TxnBody {
   if (!context.options.reconfigEnabled) return rejectRequest(ErrorCode.ReconfigDisabled);
   assertSessionValid(context);
   const { reconfigure, outstanding, zxid, timeMs } = context;

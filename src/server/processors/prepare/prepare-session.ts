@@ -2,7 +2,7 @@
 
 import { encodeUtf8 } from '../../../core/base/utf8.ts';
 import type { TxnBody } from '../../txn/transaction.ts';
-import type { PrepareContext } from './prepare-context.ts';
+import type { PrepRequestContext } from './prepare-context.ts';
 import { getUncheckedParentPath } from './prepare-context.ts';
 import { recordNodeRemoval } from './prepare-delete.ts';
 
@@ -12,7 +12,7 @@ const LENGTH_BYTES = 4;
 const MAX_BYTES_PER_CODE_UNIT = 3;
 
 /** Starts tracking the session immediately, so that the client's next requests pass the session check. */
-export function prepareCreateSession(context: PrepareContext, timeoutMs: number): TxnBody {
+export function prepareCreateSessionTxn(context: PrepRequestContext, timeoutMs: number): TxnBody {
   const { sessionId, owner = 0 } = context.request;
   context.sessions.track(sessionId, timeoutMs, context.nowMs);
   context.sessions.setOwner(sessionId, owner);
@@ -23,7 +23,7 @@ export function prepareCreateSession(context: PrepareContext, timeoutMs: number)
  * Prepares the closing of a session, which deletes its ephemeral znodes. The transaction normally lists their paths. If
  * the list would be too large, it is omitted as before ZooKeeper 3.6, and each server finds the znodes itself.
  */
-export function prepareCloseSession(context: PrepareContext): TxnBody {
+export function prepareCloseSessionTxn(context: PrepRequestContext): TxnBody {
   const { outstanding, request } = context;
   const paths = outstanding.ephemeralsOf(request.sessionId);
   for (const path of paths) {

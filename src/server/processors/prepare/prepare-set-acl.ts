@@ -12,7 +12,7 @@ import {
   assertSessionValid,
   resolveRequestedAcl,
   checkAndIncrementVersion,
-  type PrepareContext,
+  type PrepRequestContext,
 } from './prepare-context.ts';
 import { copyNodeSummary } from './outstanding-changes.ts';
 
@@ -21,7 +21,7 @@ import { copyNodeSummary } from './outstanding-changes.ts';
  *
  * @throws KeeperError with the error code for the client if the request is rejected.
  */
-export function prepareSetAcl(context: PrepareContext, request: SetAclRequest): TxnBody {
+export function prepareSetAclTxn(context: PrepRequestContext, request: SetAclRequest): TxnBody {
   assertSessionValid(context);
   const { path } = request;
   assertPathValid(path);

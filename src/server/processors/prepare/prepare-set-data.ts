@@ -8,7 +8,7 @@ import {
   assertPathValid,
   assertSessionValid,
   checkAndIncrementVersion,
-  type PrepareContext,
+  type PrepRequestContext,
 } from './prepare-context.ts';
 import { copyNodeSummary } from './outstanding-changes.ts';
 import { checkQuota } from './quota-check.ts';
@@ -19,7 +19,7 @@ import { validateQuotaNode } from './quota-validation.ts';
  *
  * @throws KeeperError with the error code for the client if the request is rejected.
  */
-export function prepareSetData(context: PrepareContext, request: SetDataRequest): TxnBody {
+export function prepareSetDataTxn(context: PrepRequestContext, request: SetDataRequest): TxnBody {
   assertSessionValid(context);
   const { path, data } = request;
   assertPathValid(path);

@@ -7,7 +7,7 @@ import { ErrorCode } from '../../../core/model/error-code.ts';
 import { listPathsFromRoot } from '../../../core/model/znode-path.ts';
 import { getQuotaLimitsPath, parseQuota, getQuotaStatsPath } from '../../../core/model/quota-nodes.ts';
 import type { TreeReader } from '../../tree/tree-reader.ts';
-import type { PrepareContext } from './prepare-context.ts';
+import type { PrepRequestContext } from './prepare-context.ts';
 import { rejectRequest } from '../reject-request.ts';
 
 /**
@@ -17,7 +17,7 @@ import { rejectRequest } from '../reject-request.ts';
  * @param addedNodes The change in the number of znodes that the write causes.
  * @throws KeeperError (QuotaExceeded) if the write would exceed a hard limit.
  */
-export function checkQuota(context: PrepareContext, path: string, addedBytes: number, addedNodes: number): void {
+export function checkQuota(context: PrepRequestContext, path: string, addedBytes: number, addedNodes: number): void {
   if (!context.options.enforceQuota) return;
   const quotaRoot = findQuotaRoot(context.tree, path);
   if (quotaRoot === null) return;
@@ -29,7 +29,7 @@ export function checkQuota(context: PrepareContext, path: string, addedBytes: nu
     const limit = hard > -1 ? hard : (limits.get(limitKind) ?? -1);
     const used = (stats.get(limitKind) ?? -1) + delta;
     if (delta === 0 || limit < 0 || used <= limit) return;
-    context.quotaPassed?.(quotaRoot, limitKind, used, limit, hard > -1);
+    context.onQuotaExceeded?.(quotaRoot, limitKind, used, limit, hard > -1);
     if (hard > -1) rejectRequest(ErrorCode.QuotaExceeded);
   };
   check('count', 'countHardLimit', addedNodes);

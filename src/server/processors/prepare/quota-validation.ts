@@ -17,7 +17,7 @@ import { rejectRequest } from '../reject-request.ts';
  * The limits and stats znodes directly under /zookeeper/quota. They are invalid, because they would set a quota on the
  * empty path.
  */
-const NODES_WITHOUT_SUBJECT = [getQuotaLimitsPath(''), getQuotaStatsPath('')];
+const EMPTY_PATH_QUOTA_NODES = [getQuotaLimitsPath(''), getQuotaStatsPath('')];
 
 /**
  * Validates a write to a quota's limits or stats znode.
@@ -26,7 +26,7 @@ const NODES_WITHOUT_SUBJECT = [getQuotaLimitsPath(''), getQuotaStatsPath('')];
  */
 export function validateQuotaNode(path: string, data: Uint8Array | null): void {
   if (!path.startsWith(QUOTA_ROOT)) return;
-  if (NODES_WITHOUT_SUBJECT.includes(path)) rejectRequest(ErrorCode.BadArguments);
+  if (EMPTY_PATH_QUOTA_NODES.includes(path)) rejectRequest(ErrorCode.BadArguments);
   if (resolveQuotaTargetPath(path) === path) return;
   if (data === null || !splitLikeJava(decodeUtf8(data), /[,;]+/).every(isValidEntry))
     rejectRequest(ErrorCode.BadArguments);

@@ -96,7 +96,7 @@ function readExists(deps: ReadHandlerDeps, { connection, request }: ReadRequestC
 
 export const ZNODE_READ_HANDLERS: readonly (readonly [number, ReadHandler])[] = [
   [EXISTS_OPERATION.code, readExists],
-  defineNodeHandler(GET_DATA_OPERATION, (_tools, node) => node, 'data'),
+  defineNodeHandler(GET_DATA_OPERATION, (_deps, node) => node, 'data'),
   defineChildrenHandler(GET_CHILDREN_OPERATION),
   defineChildrenHandler(GET_CHILDREN2_OPERATION),
   defineNodeHandler(GET_ALL_CHILDREN_NUMBER_OPERATION, (deps, { path }) => ({
@@ -113,10 +113,10 @@ export const ZNODE_READ_HANDLERS: readonly (readonly [number, ReadHandler])[] = 
   // A standalone server is always up to date, so sync only echoes the path, which may be null.
   [
     OpCode.sync,
-    (_tools, { request }) => createReplyPayload(nullableUstringCodec, readRequestBody(nullableUstringCodec, request)),
+    (_deps, { request }) => createReplyPayload(nullableUstringCodec, readRequestBody(nullableUstringCodec, request)),
   ],
   // Each operation succeeds or fails independently, and none registers a watch.
-  defineReadHandler(MULTI_READ_OPERATION, (deps, ops, { request }) => readMany(deps, ops, request.identities)),
+  defineReadHandler(MULTI_READ_OPERATION, (deps, ops, { request }) => executeMultiRead(deps, ops, request.identities)),
 ];
 
 /** Hides the password hash of a digest entry from clients that lack the ADMIN permission. */
@@ -148,7 +148,7 @@ const MULTI_READ_PERMS = {
  *
  * @throws KeeperError (BadArguments) if the request or its response exceeds a limit.
  */
-function readMany(deps: ReadHandlerDeps, ops: readonly MultiReadOp[], identities: readonly Id[]): MultiResult[] {
+function executeMultiRead(deps: ReadHandlerDeps, ops: readonly MultiReadOp[], identities: readonly Id[]): MultiResult[] {
   const { multiReadMaxOps: maxOps, multiReadMaxResponseBytes: maxBytes } = deps.options;
   if (maxOps > 0 && ops.length > maxOps) rejectRequest(ErrorCode.BadArguments);
   let bytes = 0;

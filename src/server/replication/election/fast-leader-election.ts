@@ -202,7 +202,7 @@ export class FastLeaderElection {
       this.#sendVote(sid, this.#vote, this.#vote.round);
       return;
     }
-    if (message.state === PEER_STATE.looking && message.round < this.#round && !this.#undecided)
+    if (message.state === PEER_STATE.looking && message.round < this.#round && !this.#hasNoCandidate)
       this.#sendVote(sid, this.#proposal, this.#round);
     this.#consider(sid, message, this.#looking, nowMs);
   }
@@ -253,7 +253,7 @@ export class FastLeaderElection {
   /** Handles a notification from a server that is also LOOKING. */
   #considerLooking(sid: bigint, message: ElectionNotification, looking: ActiveElection, nowMs: number): void {
     const own = this.#ownCandidate(looking.standing);
-    if (own.zxid === NO_ZXID || message.zxid === NO_ZXID || (message.round < this.#round && !this.#undecided)) return;
+    if (own.zxid === NO_ZXID || message.zxid === NO_ZXID || (message.round < this.#round && !this.#hasNoCandidate)) return;
     if (message.round !== this.#round) {
       this.#round = message.round;
       looking.received.clear();
@@ -364,7 +364,7 @@ export class FastLeaderElection {
    * Whether this server may not lead and has not yet seen a candidate. It then adopts even an older round, because the
    * voters will not advance to its round and may need its vote for a pending configuration.
    */
-  get #undecided(): boolean {
+  get #hasNoCandidate(): boolean {
     return this.#proposal.leader === MIN_LONG;
   }
 

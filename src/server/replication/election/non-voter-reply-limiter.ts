@@ -9,7 +9,7 @@ const MAX_TRACKED_SERVERS = 64;
 
 export class NonVoterReplyLimiter {
   readonly #intervalMs: number;
-  readonly #last = new Map<bigint, { readonly words: string; readonly atMs: number }>();
+  readonly #last = new Map<bigint, { readonly fingerprint: string; readonly atMs: number }>();
 
   /** @param intervalMs The value of fastleader.minNotificationInterval. */
   constructor(intervalMs: number) {
@@ -23,9 +23,9 @@ export class NonVoterReplyLimiter {
    */
   shouldReply(sid: bigint, fingerprint: string, nowMs: number): boolean {
     const last = this.#last.get(sid);
-    if (last?.words === fingerprint && nowMs - last.atMs < this.#intervalMs) return false;
+    if (last?.fingerprint === fingerprint && nowMs - last.atMs < this.#intervalMs) return false;
     if (last === undefined && this.#last.size >= MAX_TRACKED_SERVERS) this.#last.clear();
-    this.#last.set(sid, { words: fingerprint, atMs: nowMs });
+    this.#last.set(sid, { fingerprint: fingerprint, atMs: nowMs });
     return true;
   }
 }

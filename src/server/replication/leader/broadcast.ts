@@ -106,12 +106,12 @@ export class ZabBroadcast {
       const txn = proposals.takeCommitted();
       if (txn === null) return;
       const { zxid } = txn.header;
-      this.#out.answerSyncs(this.#syncs.takeBefore(zxid), this.#learners);
+      this.#out.replyToSyncs(this.#syncs.takeBefore(zxid), this.#learners);
       this.#options.committedLog.add(txn);
       this.#out.apply(txn);
       if (txn.body.type === RECONFIG) this.#activate(txn, proposals.acked);
       else this.#sendToAll((observer) => (observer ? { kind: 'inform', txn } : { kind: 'commit', zxid }));
-      this.#out.answerSyncs(this.#syncs.takeReady(zxid), this.#learners);
+      this.#out.replyToSyncs(this.#syncs.takeReady(zxid), this.#learners);
     }
   }
 
@@ -131,12 +131,12 @@ export class ZabBroadcast {
   confirmSyncs(nowMs: number): void {
     if (
       this.#retired ||
-      !this.#syncs.doubtful ||
+      !this.#syncs.needsConfirmation ||
       !this.#liveness.hasQuorumLease(this.#options.sid, getRequiredQuorumRules(this.#options), nowMs)
     )
       return;
     this.#syncs.confirm();
-    this.#out.answerSyncs(this.#syncs.takeReady(this.lastCommitted), this.#learners);
+    this.#out.replyToSyncs(this.#syncs.takeReady(this.lastCommitted), this.#learners);
   }
 
   /**
@@ -145,8 +145,8 @@ export class ZabBroadcast {
    */
   checkDisk(nowMs: number): void {
     const { tickMs, syncLimit } = this.#options;
-    const { durable = 0n, waitsForSelf = 0n } = this.#proposals ?? {};
-    if (this.#disk.measureLagMs(durable, waitsForSelf, nowMs) > tickMs * syncLimit)
+    const { durable = 0n, zxidAwaitingLocalLog = 0n } = this.#proposals ?? {};
+    if (this.#disk.measureLagMs(durable, zxidAwaitingLocalLog, nowMs) > tickMs * syncLimit)
       this.#out.end(`this server’s disk did not take in for ${syncLimit} ticks what the others have`);
   }
 

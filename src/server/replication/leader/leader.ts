@@ -175,8 +175,8 @@ export class LeaderStateMachine {
       return;
     }
     // If the same server has reconnected, its previous connection is dead, even though this side has not noticed yet.
-    const former = this.#learners.findBySid(info.sid);
-    if (former !== undefined && !(info.observer && former.observer)) this.#drop(former.link, true);
+    const previous = this.#learners.findBySid(info.sid);
+    if (previous !== undefined && !(info.observer && previous.observer)) this.#drop(previous.link, true);
     this.#learners.add({ link, sid: info.sid, observer: info.observer, stage: 'epoch', peerZxid: 0n });
     this.#liveness.add(link, info.observer ? null : info.sid, nowMs);
     const hadEpoch = this.#agreement.epoch !== null;

@@ -29,13 +29,13 @@ interface LinkState {
    * The last zxid that the learner has acknowledged. Its initial value is the last zxid proposed before the learner
    * finished synchronizing.
    */
-  reached: bigint;
+  lastAckedZxid: bigint;
   readonly syncLimit: SyncLimitCheck;
   /**
    * The send time of the last ping that the learner replied to. Unless it disconnects, the learner keeps following for
    * at least syncLimit ticks after this time.
    */
-  answeredMs: number;
+  lastConfirmedPingMs: number;
 }
 
 export class LearnerLivenessTracker {
@@ -58,9 +58,9 @@ export class LearnerLivenessTracker {
       deadlineMs: nowMs + tickMs * (initLimit + syncLimit),
       synced: false,
       pings: [],
-      reached: 0n,
+      lastAckedZxid: 0n,
       syncLimit: new SyncLimitCheck(),
-      answeredMs: -Infinity,
+      lastConfirmedPingMs: -Infinity,
     });
   }
 
@@ -83,8 +83,8 @@ export class LearnerLivenessTracker {
     const state = this.#links.get(link);
     if (state === undefined) return;
     state.synced = true;
-    state.reached = zxid;
-    state.answeredMs = nowMs;
+    state.lastAckedZxid = zxid;
+    state.lastConfirmedPingMs = nowMs;
     this.recordActivity(link, nowMs);
   }
 
@@ -97,13 +97,13 @@ export class LearnerLivenessTracker {
   recordPingReply(link: LearnerLinkId): void {
     const state = this.#links.get(link);
     const sentMs = state?.pings.shift();
-    if (state !== undefined && sentMs !== undefined) state.answeredMs = sentMs;
+    if (state !== undefined && sentMs !== undefined) state.lastConfirmedPingMs = sentMs;
   }
 
   /** Records that the learner has logged this transaction. */
   recordAck(link: LearnerLinkId, zxid: bigint): void {
     const state = this.#links.get(link);
-    if (state !== undefined && zxid > state.reached) state.reached = zxid;
+    if (state !== undefined && zxid > state.lastAckedZxid) state.lastAckedZxid = zxid;
   }
 
   recordActivity(link: LearnerLinkId, nowMs: number): void {
@@ -126,8 +126,8 @@ export class LearnerLivenessTracker {
   findUnresponsive(proposed: bigint, nowMs: number): LearnerLinkId[] {
     const limitMs = this.#options.tickMs * this.#options.syncLimit;
     return [...this.#links]
-      .filter(([, { sid, synced, deadlineMs, pings, reached, syncLimit }]) => {
-        const behindMs = sid !== null && synced ? syncLimit.measureLagMs(reached, proposed, nowMs) : 0;
+      .filter(([, { sid, synced, deadlineMs, pings, lastAckedZxid, syncLimit }]) => {
+        const behindMs = sid !== null && synced ? syncLimit.measureLagMs(lastAckedZxid, proposed, nowMs) : 0;
         return nowMs > deadlineMs || behindMs > limitMs || nowMs - (pings[0] ?? nowMs) > limitMs;
       })
       .map(([link]) => link);
@@ -149,8 +149,8 @@ export class LearnerLivenessTracker {
   hasQuorumLease(self: bigint, rules: readonly QuorumRule[], nowMs: number): boolean {
     const { tickMs, syncLimit } = this.#options;
     const confirmed = new Set([self]);
-    for (const { sid, synced, answeredMs } of this.#links.values())
-      if (sid !== null && synced && nowMs <= answeredMs + tickMs * syncLimit) confirmed.add(sid);
+    for (const { sid, synced, lastConfirmedPingMs } of this.#links.values())
+      if (sid !== null && synced && nowMs <= lastConfirmedPingMs + tickMs * syncLimit) confirmed.add(sid);
     return rules.every((rule) => rule.hasQuorum(confirmed));
   }
 }

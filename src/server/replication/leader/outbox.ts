@@ -48,7 +48,7 @@ export class LeaderOutbox {
   }
 
   /** Replies to sync requests in order. Requests from learners that have disconnected are skipped. */
-  answerSyncs(requesters: readonly SyncRequester[], learners: LearnerRegistry): void {
+  replyToSyncs(requesters: readonly SyncRequester[], learners: LearnerRegistry): void {
     for (const requester of requesters) {
       if (requester === null) this.event({ kind: 'synced', count: 1 });
       else if (learners.get(requester) !== undefined) this.send(requester, { kind: 'sync' });

@@ -9,11 +9,11 @@ import type { LearnerLinkId } from '../messages.ts';
 export type SyncRequester = LearnerLinkId | null;
 
 interface PendingSync {
-  readonly asker: SyncRequester;
+  readonly requester: SyncRequester;
   /** The last zxid that was proposed before this sync. */
   readonly behind: bigint;
   /** Whether this server's leadership was confirmed after the sync arrived. */
-  sure: boolean;
+  isConfirmed: boolean;
 }
 
 export class PendingSyncQueue {
@@ -24,22 +24,22 @@ export class PendingSyncQueue {
   }
 
   /** Whether the newest sync is still waiting for confirmation that this server leads. */
-  get doubtful(): boolean {
-    return this.#queue.at(-1)?.sure === false;
+  get needsConfirmation(): boolean {
+    return this.#queue.at(-1)?.isConfirmed === false;
   }
 
   enqueue(requester: SyncRequester, behind: bigint): void {
-    this.#queue.push({ asker: requester, behind, sure: false });
+    this.#queue.push({ requester: requester, behind, isConfirmed: false });
   }
 
   /** Marks all queued syncs as confirmed, because this server is known to still be the leader. */
   confirm(): void {
-    for (const sync of this.#queue) sync.sure = true;
+    for (const sync of this.#queue) sync.isConfirmed = true;
   }
 
   /** Removes and returns, in order, the sync requests that can get a reply now that this zxid is committed. */
   takeReady(committed: bigint): SyncRequester[] {
-    return this.#take(({ behind, sure }) => sure && behind <= committed);
+    return this.#take(({ behind, isConfirmed }) => isConfirmed && behind <= committed);
   }
 
   /**
@@ -50,8 +50,8 @@ export class PendingSyncQueue {
     return this.#take(({ behind }) => behind < zxid);
   }
 
-  #take(canAnswer: (sync: PendingSync) => boolean): SyncRequester[] {
-    const stop = this.#queue.findIndex((sync) => !canAnswer(sync));
-    return this.#queue.splice(0, stop === -1 ? this.#queue.length : stop).map(({ asker: requester }) => requester);
+  #take(canReply: (sync: PendingSync) => boolean): SyncRequester[] {
+    const stop = this.#queue.findIndex((sync) => !canReply(sync));
+    return this.#queue.splice(0, stop === -1 ? this.#queue.length : stop).map(({ requester: requester }) => requester);
   }
 }

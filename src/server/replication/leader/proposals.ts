@@ -97,7 +97,7 @@ export class OutstandingProposals {
   }
 
   /** The zxid of the oldest proposal if a quorum has logged it but this server has not, and 0 otherwise. */
-  get waitsForSelf(): bigint {
+  get zxidAwaitingLocalLog(): bigint {
     const [next] = this.#outstanding;
     return next !== undefined && this.durable < next.txn.header.zxid && this.#quorumHas(next)
       ? next.txn.header.zxid

@@ -5,13 +5,13 @@
  */
 
 import { randomIntBelow, type Random } from '../../../../src/core/base/random.ts';
-import { requestBody } from '../../../interop/server-scenario.ts';
+import { requestBodyEncoders } from '../../../interop/server-scenario.ts';
 import { encodeConnectPayload, jute, parseReply } from '../../../support/raw-client.ts';
 import type { SimScheduler } from '../scheduler.ts';
 import type { SimNetwork, SimSocket } from '../sim-network.ts';
-import { createFinalRequest, createNextRequests, type WorkloadRequest, type ReconfigScope } from './workload.ts';
+import { createFinalWorkloadWrite, createRandomWorkloadRequests, type WorkloadRequest, type AllowedReconfigurations } from './workload.ts';
 
-export interface RecordedCall {
+export interface RecordedClientCall {
   /** The position of the request in the global order of all clients' requests and replies. */
   readonly order: number;
   readonly connection: ClientConnectionRecord;
@@ -57,7 +57,7 @@ export interface ClientSessionRecord {
   expired: boolean;
 }
 
-export interface EnsembleClientDeps {
+export interface SimEnsembleClientDeps {
   readonly name: string;
   readonly random: Random;
   /** A separate random source for the sizes of values. */
@@ -67,7 +67,7 @@ export interface EnsembleClientDeps {
   /** Returns the host to connect to next. */
   readonly server: () => string;
   readonly timeoutMs: number;
-  readonly reconfigurable: ReconfigScope;
+  readonly reconfigurable: AllowedReconfigurations;
   /** Returns the next value of a counter that all clients share, which gives their events a global order. */
   readonly count: () => number;
   readonly fail: (what: string) => void;
@@ -80,20 +80,20 @@ const MAX_IN_FLIGHT = 5;
 const CONNECT_TIMEOUT_MS = 600;
 const RETRY_MS = 60;
 
-export class EnsembleClient {
-  readonly calls: RecordedCall[] = [];
+export class SimEnsembleClient {
+  readonly calls: RecordedClientCall[] = [];
   readonly connections: ClientConnectionRecord[] = [];
   readonly sessions: ClientSessionRecord[] = [];
   readonly name: string;
   /** When true, the client stops writing but keeps its session alive. */
   resting = false;
   answeredWrites = 0;
-  readonly #deps: EnsembleClientDeps;
+  readonly #deps: SimEnsembleClientDeps;
   #socket: SimSocket | null = null;
   #record: ClientConnectionRecord | null = null;
   #session: ClientSessionRecord | null = null;
   #received: Buffer = Buffer.alloc(0);
-  #sent: (RecordedCall | { readonly xid: number; readonly sentMs: number })[] = [];
+  #sent: (RecordedClientCall | { readonly xid: number; readonly sentMs: number })[] = [];
   #sentMs = new Map<number, number>();
   #lastZxidSeen = 0n;
   #xid = 0;
@@ -101,7 +101,7 @@ export class EnsembleClient {
   #ready = false;
   #lastReceivedMs = 0;
 
-  constructor(deps: EnsembleClientDeps) {
+  constructor(deps: SimEnsembleClientDeps) {
     this.name = deps.name;
     this.#deps = deps;
     deps.scheduler.after(randomIntBelow(deps.random, 2_000), () => this.#connect());
@@ -120,7 +120,7 @@ export class EnsembleClient {
   /** Sends one final write if the client is connected. */
   writeLast(): void {
     if (this.#ready && this.#session?.closing === false)
-      this.#call(createFinalRequest(this.#deps.sizes, `${this.name}:${this.#xid}`));
+      this.#call(createFinalWorkloadWrite(this.#deps.sizes, `${this.name}:${this.#xid}`));
   }
 
   #loop(): void {
@@ -142,7 +142,7 @@ export class EnsembleClient {
     }
     const batchSize = 1 + randomIntBelow(random, 3);
     for (let i = 0; i < batchSize && this.#sent.length < MAX_IN_FLIGHT && this.#session?.closing === false; i++) {
-      for (const request of createNextRequests(
+      for (const request of createRandomWorkloadRequests(
         random,
         this.#deps.sizes,
         `${this.name}:${this.#xid}`,
@@ -156,7 +156,7 @@ export class EnsembleClient {
     const record = this.#record;
     const session = this.#session;
     if (record === null || session === null) return;
-    const call: RecordedCall = {
+    const call: RecordedClientCall = {
       order: this.#deps.count(),
       connection: record,
       sessionId: session.id,
@@ -267,14 +267,14 @@ export class EnsembleClient {
     const id = payload.readBigInt64BE(8);
     this.#deps.note(`  ${this.name} has session ${id.toString(16)} at ${this.#record?.server ?? ''}`);
     if (payload.at(-1) !== 0) this.#deps.fail(`${this.name} may not read only, and is answered by a read-only server`);
-    const former = this.session;
+    const previousSession = this.session;
     if (timeoutMs === 0) {
-      if (former !== null) former.expired = true;
+      if (previousSession !== null) previousSession.expired = true;
       this.#forgetSession();
       this.#disconnect();
       return;
     }
-    if (former === null) {
+    if (previousSession === null) {
       this.#session = {
         id,
         password: Buffer.from(payload.subarray(20, 36)),
@@ -283,11 +283,11 @@ export class EnsembleClient {
         expired: false,
       };
       this.sessions.push(this.#session);
-    } else if (former.id !== id) this.#deps.fail(`${this.name} asked for session ${former.id} and got ${id}`);
+    } else if (previousSession.id !== id) this.#deps.fail(`${this.name} asked for session ${previousSession.id} and got ${id}`);
     (this.#session as ClientSessionRecord).heard.push(this.#sentMs.get(0) ?? 0);
     this.#ready = true;
     const record = this.#record as ClientConnectionRecord;
-    const before = former === null ? [] : (this.connections.at(-1)?.watches ?? []).filter(({ fired }) => !fired);
+    const before = previousSession === null ? [] : (this.connections.at(-1)?.watches ?? []).filter(({ fired }) => !fired);
     this.connections.push(record);
     this.#restoreWatches(record, before);
   }
@@ -312,7 +312,7 @@ export class EnsembleClient {
       type: 101,
       kind: 'setWatches',
       path: '',
-      body: requestBody.setWatches(this.#lastZxidSeen, paths('data'), [], paths('child')),
+      body: requestBodyEncoders.setWatches(this.#lastZxidSeen, paths('data'), [], paths('child')),
     });
   }
 
@@ -342,7 +342,7 @@ export class EnsembleClient {
   }
 
   #completeCall(
-    call: RecordedCall,
+    call: RecordedClientCall,
     reply: { readonly zxid: bigint; readonly err: number; readonly body: Buffer },
   ): void {
     Object.assign(call, { answered: this.#deps.count(), zxid: reply.zxid, err: reply.err, body: reply.body });

@@ -10,15 +10,15 @@ import { parseZooCfg, type ZooCfg } from '../../../../src/server/config/zoo-cfg.
 import type { EnsembleMembership } from '../../../../src/server/replication/quorum/membership.ts';
 import { SimScheduler } from '../scheduler.ts';
 import { SimNetwork } from '../sim-network.ts';
-import { EnsembleClient } from './ensemble-client.ts';
-import { planFaults, type PlannedFault, type ProcessFault } from './faults.ts';
+import { SimEnsembleClient } from './ensemble-client.ts';
+import { planFaults, type PlannedFault, type ProcessFaultKind } from './faults.ts';
 import { CommitHistory } from './history.ts';
 import { verifyClientRecords } from './verify-clients.ts';
 import { createSimMembership } from './member-network.ts';
-import { setProbeListener } from './probes.ts';
-import { setOldMemberPredicate } from './old-member.ts';
-import { ReadOnlyClient } from './read-only-client.ts';
-import { SimMember, type SimProcess } from './sim-member.ts';
+import { setServerInstrumentationListener } from './probes.ts';
+import { setOldReleasePredicate } from './old-member.ts';
+import { SimReadOnlyClient } from './read-only-client.ts';
+import { SimEnsembleMember, type SimServerProcess } from './sim-member.ts';
 import { describeTreeDifference } from './tree-difference.ts';
 
 export interface EnsembleSimulationOptions {
@@ -83,10 +83,10 @@ class EnsembleSimulation {
   readonly #sizes: Random;
   readonly #network: SimNetwork;
   readonly #membership: EnsembleMembership;
-  readonly #members: SimMember[];
-  readonly #clients: EnsembleClient[];
+  readonly #members: SimEnsembleMember[];
+  readonly #clients: SimEnsembleClient[];
   /** A read-only client, in the runs that enable read-only mode for servers without a leader. */
-  readonly #reader: ReadOnlyClient | null;
+  readonly #reader: SimReadOnlyClient | null;
   readonly #history: CommitHistory;
   readonly #plan: readonly PlannedFault[];
   readonly #epochs = new Map<number, number>();
@@ -106,7 +106,7 @@ class EnsembleSimulation {
   readonly #localSessions: boolean;
   readonly #withLogs: boolean;
   readonly #withOld: boolean;
-  #current: SimProcess | null = null;
+  #current: SimServerProcess | null = null;
   #count = 0;
   #steps = 0;
 
@@ -133,7 +133,7 @@ class EnsembleSimulation {
     this.#clients = Array.from({ length: 2 + randomIntBelow(this.#random, 2) }, (_, i) => this.#createClient(i));
     this.#reader =
       seed % 3 === 0
-        ? new ReadOnlyClient({
+        ? new SimReadOnlyClient({
             seed,
             scheduler: this.#scheduler,
             network: this.#network,
@@ -149,21 +149,21 @@ class EnsembleSimulation {
   }
 
   async run(): Promise<EnsembleSimulationReport> {
-    setOldMemberPredicate(() => this.#withOld && this.#current?.of.sid === OLD_MEMBER_SID);
-    setProbeListener({
+    setOldReleasePredicate(() => this.#withOld && this.#current?.of.sid === OLD_MEMBER_SID);
+    setServerInstrumentationListener({
       getCurrentProcess: () => this.#current,
-      onApplied: (life, database, txn, before) => {
-        this.#history.recordApplied(life.of.sid, txn, before);
+      onApplied: (serverProcess, database, txn, before) => {
+        this.#history.recordApplied(serverProcess.of.sid, txn, before);
         if (database.digestMismatches > 0)
-          this.#fail(`${life.of.sid} has another digest than ${formatHexId(txn.header.zxid)} carries`);
+          this.#fail(`${serverProcess.of.sid} has another digest than ${formatHexId(txn.header.zxid)} carries`);
       },
       onEpochStarted: ({ of: { sid } }, epoch, start) => {
         this.#log(`${sid} serves epoch ${epoch} from ${formatHexId(start)}`);
         this.#history.recordEpochStart({ epoch, sid, start });
       },
       onConfigActivated: ({ of: { sid } }, membership) => this.#history.recordActivatedConfig(sid, membership),
-      onLearnerSync: (how) => {
-        this.#syncs[how]++;
+      onLearnerSync: (syncKind) => {
+        this.#syncs[syncKind]++;
       },
       onProtocolViolation: (message) => this.#fail(message),
     });
@@ -172,7 +172,7 @@ class EnsembleSimulation {
     } catch (error) {
       this.#fail(`it threw ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
     } finally {
-      setProbeListener(null);
+      setServerInstrumentationListener(null);
     }
     const { violations, trace } = this;
     const answers = this.#clients.reduce(
@@ -241,9 +241,9 @@ class EnsembleSimulation {
    * writes.
    */
   async #replaceDisk(): Promise<void> {
-    const one = this.#members[randomIntBelow(this.#random, this.#members.length)] as SimMember;
-    this.#log(`${one.sid} gets an empty disk`);
-    one.replaceDisk();
+    const target = this.#members[randomIntBelow(this.#random, this.#members.length)] as SimEnsembleMember;
+    this.#log(`${target.sid} gets an empty disk`);
+    target.replaceDisk();
     await this.#runUntilConverged(0);
   }
 
@@ -255,7 +255,7 @@ class EnsembleSimulation {
     );
     if (!done)
       this.#fail(
-        `not alike: ${this.#members.map(({ sid, mode, life }) => `${sid} ${mode} ${formatHexId(life?.stored?.database.tree.lastZxid ?? -1n)} ${life?.stored?.database.sessions.size}`).join(', ')}`,
+        `not alike: ${this.#members.map(({ sid, mode, life: serverProcess }) => `${sid} ${mode} ${formatHexId(serverProcess?.stored?.database.tree.lastZxid ?? -1n)} ${serverProcess?.stored?.database.sessions.size}`).join(', ')}`,
       );
   }
 
@@ -275,8 +275,8 @@ class EnsembleSimulation {
     );
     this.#reader?.verifyHistory(this.#history);
     const expected = tree.walk();
-    for (const { sid, life } of this.#members) {
-      const database = life?.stored?.database;
+    for (const { sid, life: serverProcess } of this.#members) {
+      const database = serverProcess?.stored?.database;
       if (database === undefined) continue;
       if (database.digestMismatches > 0) this.#fail(`${sid} counts ${database.digestMismatches} wrong digests`);
       if (database.tree.digest !== tree.digest()) this.#fail(`${sid} has another digest than the history`);
@@ -307,16 +307,16 @@ class EnsembleSimulation {
 
   #injectFault(number: number, { kind, a, b, forMs }: PlannedFault): void {
     const leader = this.#members.find(({ mode }) => mode === 'leader');
-    const one = kind.startsWith('leader') && leader !== undefined ? leader : (this.#members[a] as SimMember);
-    const other = this.#members[b] as SimMember;
-    this.#log(`fault ${number}: ${kind} ${one.sid} ${other.sid} ${forMs} ms`);
+    const target = kind.startsWith('leader') && leader !== undefined ? leader : (this.#members[a] as SimEnsembleMember);
+    const other = this.#members[b] as SimEnsembleMember;
+    this.#log(`fault ${number}: ${kind} ${target.sid} ${other.sid} ${forMs} ms`);
     switch (kind) {
       case 'part':
-        this.#network.partition(one.host, other.host);
+        this.#network.partition(target.host, other.host);
         return;
       case 'alone':
       case 'leaderAlone':
-        this.#isolate(one, forMs);
+        this.#isolate(target, forMs);
         return;
       case 'clientsAway':
         for (const { name } of this.#clients) for (const { host } of this.#members) this.#network.partition(host, name);
@@ -329,45 +329,45 @@ class EnsembleSimulation {
         this.#network.heal();
         return;
       case 'slowDisk':
-        one.slowUntilMs = this.#scheduler.nowMs + forMs;
+        target.slowUntilMs = this.#scheduler.nowMs + forMs;
         return;
       case 'badSync':
-        one.disk.badSyncs = 1;
+        target.disk.badSyncs = 1;
         return;
       case 'diskFull':
-        one.disk.full = true;
+        target.disk.full = true;
         this.#scheduler.after(forMs, () => {
-          one.disk.full = false;
+          target.disk.full = false;
         });
         return;
       case 'clockJump':
-        one.skewMs += (forMs % 2 === 0 ? 10 : -10) * forMs;
+        target.skewMs += (forMs % 2 === 0 ? 10 : -10) * forMs;
         return;
       default:
-        this.#injectProcessFault(kind, one, forMs);
+        this.#injectProcessFault(kind, target, forMs);
     }
   }
 
-  #injectProcessFault(kind: ProcessFault, one: SimMember, forMs: number): void {
+  #injectProcessFault(kind: ProcessFaultKind, target: SimEnsembleMember, forMs: number): void {
     switch (kind) {
       case 'kill':
       case 'leaderKill':
-        this.#crash(one, false, false, forMs);
+        this.#crash(target, false, false, forMs);
         return;
       case 'powerCut':
       case 'leaderPowerCut':
       case 'silentPowerCut':
-        this.#crash(one, true, kind === 'silentPowerCut', forMs);
+        this.#crash(target, true, kind === 'silentPowerCut', forMs);
         return;
       case 'restart':
-        this.#crash(one, false, false, 1);
+        this.#crash(target, false, false, 1);
         return;
       case 'blackout':
         for (const member of this.#members) this.#crash(member, true, false, 100 + randomIntBelow(this.#random, forMs));
         return;
       case 'stall':
       case 'leaderStall':
-        one.stall(forMs);
+        target.stall(forMs);
     }
   }
 
@@ -375,15 +375,15 @@ class EnsembleSimulation {
    * Cuts a server off from all other servers, and sometimes also from all clients. Sometimes the server also loses
    * power before the network heals.
    */
-  #isolate(one: SimMember, forMs: number): void {
-    for (const member of this.#members) this.#network.partition(one.host, member.host);
-    if (forMs % 4 === 0) for (const { name } of this.#clients) this.#network.partition(one.host, name);
-    if (forMs % 5 === 0) this.#scheduler.after(forMs / 2, () => this.#crash(one, true, false, forMs));
+  #isolate(target: SimEnsembleMember, forMs: number): void {
+    for (const member of this.#members) this.#network.partition(target.host, member.host);
+    if (forMs % 4 === 0) for (const { name } of this.#clients) this.#network.partition(target.host, name);
+    if (forMs % 5 === 0) this.#scheduler.after(forMs / 2, () => this.#crash(target, true, false, forMs));
     this.#scheduler.after(forMs, () => this.#network.heal());
   }
 
-  #crash(member: SimMember, power: boolean, silently: boolean, forMs: number): void {
-    member.crash(power, silently);
+  #crash(member: SimEnsembleMember, isPowerCut: boolean, silently: boolean, forMs: number): void {
+    member.crash(isPowerCut, silently);
     this.#scheduler.after(forMs, () => member.start());
   }
 
@@ -392,7 +392,7 @@ class EnsembleSimulation {
     const modes = this.#members.map(({ mode }) => mode);
     if (modes.filter((mode) => mode === 'leader').length !== 1) return false;
     if (modes.some((mode) => mode === 'down' || mode === 'looking')) return false;
-    return new Set(this.#members.map(({ life }) => life?.member?.state.epoch)).size === 1;
+    return new Set(this.#members.map(({ life: serverProcess }) => serverProcess?.member?.state.epoch)).size === 1;
   }
 
   #lastZxid(): bigint {
@@ -403,14 +403,14 @@ class EnsembleSimulation {
   #hasConverged(): boolean {
     if (!this.#hasStableLeader()) return false;
     const last = this.#lastZxid();
-    const held = new Set(this.#clients.flatMap(({ session }) => (session === null ? [] : [session.id])));
+    const heldSessions = new Set(this.#clients.flatMap(({ session }) => (session === null ? [] : [session.id])));
     if (!this.#clients.every(({ serving }) => serving)) return false;
-    return this.#members.every(({ life }) => {
-      const database = life?.stored?.database;
+    return this.#members.every(({ life: serverProcess }) => {
+      const database = serverProcess?.stored?.database;
       // If the current epoch has no transaction yet, the followers keep their previous last zxid.
       const isUpToDate = database?.tree.lastZxid === last || (last & 0xffff_ffffn) === 0n;
-      const known = Array.from(database?.sessions.entries() ?? [], ([id]) => id);
-      return isUpToDate && known.every((id) => held.has(id)) && (this.#localSessions || known.length === held.size);
+      const knownSessions = Array.from(database?.sessions.entries() ?? [], ([id]) => id);
+      return isUpToDate && knownSessions.every((id) => heldSessions.has(id)) && (this.#localSessions || knownSessions.length === heldSessions.size);
     });
   }
 
@@ -433,10 +433,10 @@ class EnsembleSimulation {
     return true;
   }
 
-  #createMember(i: number, voters: number): SimMember {
+  #createMember(i: number, voters: number): SimEnsembleMember {
     // A joining server's initial configuration lists the first server and itself, as a voter or as an observer.
     const membership = this.#grows && i > 0 ? createSimMembership([1, i + 1], 1 + (i % 2)) : this.#membership;
-    return new SimMember(BigInt(i + 1), i >= voters, this.#config(), {
+    return new SimEnsembleMember(BigInt(i + 1), i >= voters, this.#config(), {
       scheduler: this.#scheduler,
       network: this.#network,
       random: this.#random,
@@ -444,8 +444,8 @@ class EnsembleSimulation {
       standaloneEnabled: !this.#grows,
       initLimit: INIT_LIMIT,
       syncLimit: SYNC_LIMIT,
-      onEnter: (life) => {
-        this.#current = life;
+      onEnter: (serverProcess) => {
+        this.#current = serverProcess;
       },
       onAppend: (member, bytes) => this.#history.recordAppend(member.sid, bytes, this.#scheduler.nowMs),
       onAccept: (wire, epoch) => void this.#epochs.set(wire, epoch),
@@ -455,8 +455,8 @@ class EnsembleSimulation {
     });
   }
 
-  #createClient(i: number): EnsembleClient {
-    return new EnsembleClient({
+  #createClient(i: number): SimEnsembleClient {
+    return new SimEnsembleClient({
       name: `c${i + 1}`,
       random: this.#random,
       sizes: this.#sizes,
@@ -481,8 +481,8 @@ class EnsembleSimulation {
    */
   #pickServer(): string {
     const leader = this.#members.find(({ mode }) => mode === 'leader');
-    const one = this.#members[randomIntBelow(this.#random, this.#members.length)] as SimMember;
-    return randomIntBelow(this.#random, 3) === 0 && leader !== undefined ? leader.host : one.host;
+    const target = this.#members[randomIntBelow(this.#random, this.#members.length)] as SimEnsembleMember;
+    return randomIntBelow(this.#random, 3) === 0 && leader !== undefined ? leader.host : target.host;
   }
 
   #config(): ZooCfg {

@@ -3,7 +3,7 @@
 import { randomIntBelow, type Random } from '../../../../src/core/base/random.ts';
 
 /** A fault that affects one server process, or all of them. */
-export type ProcessFault =
+export type ProcessFaultKind =
   | 'kill'
   | 'powerCut'
   | 'silentPowerCut'
@@ -15,7 +15,7 @@ export type ProcessFault =
   | 'leaderStall';
 
 export type PlannedFaultKind =
-  | ProcessFault
+  | ProcessFaultKind
   | 'diskFull'
   | 'clockJump'
   | 'part'

@@ -161,7 +161,7 @@ export class CommitHistory {
       if (epoch <= getZxidEpoch(zxid) && membership.version > newest.version) newest = membership;
     }
     for (const [
-      of,
+      reconfigZxid,
       {
         txn: { body },
       },
@@ -169,9 +169,9 @@ export class CommitHistory {
       if (
         body.type !== RECONFIG ||
         body.data === null ||
-        of > zxid ||
-        of < newest.version ||
-        this.#findTruncatingEpoch(of) !== undefined
+        reconfigZxid > zxid ||
+        reconfigZxid < newest.version ||
+        this.#findTruncatingEpoch(reconfigZxid) !== undefined
       )
         continue;
       newest = parseMembershipText(String(Buffer.from(body.data)), { standaloneEnabled: false });

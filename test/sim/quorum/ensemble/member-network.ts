@@ -9,13 +9,13 @@ import type {
 import { createMembership, type EnsembleMembership } from '../../../../src/server/replication/quorum/membership.ts';
 import type { SimScheduler } from '../scheduler.ts';
 import type { SimSocketHandler, SimNetwork, SimSocket } from '../sim-network.ts';
-import { SimSocketAdapter, type RunInProcess } from './sim-socket-adapter.ts';
+import { SimSocketAdapter, type SimProcessCallbackRunner } from './sim-socket-adapter.ts';
 
-export interface MemberNetworkContext {
+export interface SimMemberNetworkContext {
   readonly host: string;
   readonly scheduler: SimScheduler;
   readonly network: SimNetwork;
-  readonly enter: RunInProcess;
+  readonly enter: SimProcessCallbackRunner;
   readonly alive: () => boolean;
 }
 
@@ -47,12 +47,12 @@ type Accept = (socket: SimSocketAdapter) => SocketHandler | null;
  * @param address The port to listen on. Any host in it is ignored.
  */
 export function listenOnSimNetwork(
-  context: MemberNetworkContext,
-  at: { readonly port: number },
+  context: SimMemberNetworkContext,
+  address: { readonly port: number },
   accept: Accept,
 ): Promise<SocketListener> {
   const { host, scheduler, network, enter } = context;
-  const stop = network.listen(host, at.port, (socket) => {
+  const stop = network.listen(host, address.port, (socket) => {
     const adapter = new SimSocketAdapter(scheduler, socket, enter);
     // The kernel accepts the connection immediately. The process learns of it when it next runs.
     enter(() => {
@@ -64,7 +64,7 @@ export function listenOnSimNetwork(
   });
   return Promise.resolve({
     host,
-    port: at.port,
+    port: address.port,
     close: () => {
       stop();
       return Promise.resolve();
@@ -72,11 +72,11 @@ export function listenOnSimNetwork(
   });
 }
 
-export function createSimQuorumNetwork(context: MemberNetworkContext): QuorumNetwork {
+export function createSimQuorumNetwork(context: SimMemberNetworkContext): QuorumNetwork {
   const { host, scheduler, network, enter, alive } = context;
   return {
     election: (onInput) => new SimElectionNetwork(context, onInput),
-    listen: (at, accept) => listenOnSimNetwork(context, at, accept),
+    listen: (address, accept) => listenOnSimNetwork(context, address, accept),
     connect({ to, timeoutMs }, onOpen, onFail) {
       network.connect(
         host,
@@ -97,14 +97,14 @@ export function createSimQuorumNetwork(context: MemberNetworkContext): QuorumNet
 }
 
 class SimElectionNetwork implements ElectionNetwork {
-  readonly #context: MemberNetworkContext;
+  readonly #context: SimMemberNetworkContext;
   readonly #onInput: (input: ElectionNetworkInput) => void;
   readonly #sockets = new Map<number, SimSocket>();
   #nextLink = 1;
   #stop: () => void = () => undefined;
   #closed = false;
 
-  constructor(context: MemberNetworkContext, onInput: (input: ElectionNetworkInput) => void) {
+  constructor(context: SimMemberNetworkContext, onInput: (input: ElectionNetworkInput) => void) {
     this.#context = context;
     this.#onInput = onInput;
   }

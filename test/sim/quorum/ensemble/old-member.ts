@@ -5,11 +5,11 @@
 
 import { ConfigError } from '../../../../src/server/config/config-error.ts';
 
-let isOld = (): boolean => false;
+let isOldRelease = (): boolean => false;
 
 /** Sets the function that tells whether the currently running server acts as the older release. */
-export function setOldMemberPredicate(predicate: () => boolean): void {
-  isOld = predicate;
+export function setOldReleasePredicate(predicate: () => boolean): void {
+  isOldRelease = predicate;
 }
 
 /**
@@ -22,6 +22,6 @@ const INITIAL_VERSION_PATTERN = /version=[0-9a-f]+0{8}$/;
  * Throws a ConfigError if the currently running server acts as the older release, unless `text` is the ensemble's first
  * configuration.
  */
-export function refuseForOld(text: string): void {
-  if (isOld() && !INITIAL_VERSION_PATTERN.test(text)) throw new ConfigError('a later version has made it');
+export function rejectNewConfigOnOldRelease(text: string): void {
+  if (isOldRelease() && !INITIAL_VERSION_PATTERN.test(text)) throw new ConfigError('a later version has made it');
 }

@@ -13,26 +13,26 @@ import type { LearnerLinkId } from '../../../../src/server/replication/messages.
 import type { EnsembleMembership } from '../../../../src/server/replication/quorum/membership.ts';
 import { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
 import type { Transaction } from '../../../../src/server/txn/transaction.ts';
-import type { SimProcess } from './sim-member.ts';
+import type { SimServerProcess } from './sim-member.ts';
 
-export interface ProbeListener {
+export interface ServerInstrumentationListener {
   /** Returns the server process that is running in the current step. */
-  getCurrentProcess(): SimProcess | null;
-  onApplied(life: SimProcess, database: ZkDatabase, txn: Transaction, before: bigint): void;
-  onEpochStarted(life: SimProcess, epoch: number, start: bigint): void;
+  getCurrentProcess(): SimServerProcess | null;
+  onApplied(serverProcess: SimServerProcess, database: ZkDatabase, txn: Transaction, before: bigint): void;
+  onEpochStarted(serverProcess: SimServerProcess, epoch: number, start: bigint): void;
   /** Called when a leader activates a configuration and remains the leader. */
-  onConfigActivated(life: SimProcess, membership: EnsembleMembership): void;
+  onConfigActivated(serverProcess: SimServerProcess, membership: EnsembleMembership): void;
   /** Called when a leader sends DIFF, TRUNC or SNAP to a learner. */
-  onLearnerSync(how: 'diff' | 'trunc' | 'snap'): void;
+  onLearnerSync(syncKind: 'diff' | 'trunc' | 'snap'): void;
   /** Called when a leader or a learner violates the replication protocol. */
   onProtocolViolation(message: string): void;
 }
 
-let listener: ProbeListener | null = null;
+let listener: ServerInstrumentationListener | null = null;
 let installed = false;
 
 /** Sets the listener that the patched server classes report to. Null removes it. The first call patches the classes. */
-export function setProbeListener(next: ProbeListener | null): void {
+export function setServerInstrumentationListener(next: ServerInstrumentationListener | null): void {
   listener = next;
   if (!installed) install();
   installed = true;
@@ -41,23 +41,23 @@ export function setProbeListener(next: ProbeListener | null): void {
 function install(): void {
   const open = MemberDatabase.open.bind(MemberDatabase);
   MemberDatabase.open = async (...args) => {
-    const life = listener?.getCurrentProcess() ?? null;
+    const serverProcess = listener?.getCurrentProcess() ?? null;
     const stored = await open(...args);
-    if (life !== null) life.stored = stored;
+    if (serverProcess !== null) serverProcess.stored = stored;
     return stored;
   };
 
   const { beginEpoch } = MemberDatabase.prototype;
   MemberDatabase.prototype.beginEpoch = function (this: MemberDatabase, zxid) {
-    const life = listener?.getCurrentProcess();
-    if (life != null) listener?.onEpochStarted(life, getZxidEpoch(zxid), this.lastLogged);
+    const serverProcess = listener?.getCurrentProcess();
+    if (serverProcess != null) listener?.onEpochStarted(serverProcess, getZxidEpoch(zxid), this.lastLogged);
     beginEpoch.call(this, zxid);
   };
 
   const { activate } = QuorumConfigTracker.prototype;
   QuorumConfigTracker.prototype.activate = function (this: QuorumConfigTracker, next, sid, leader, designated) {
-    const life = listener?.getCurrentProcess();
-    if (life != null && leader === sid && designated === sid) listener?.onConfigActivated(life, next);
+    const serverProcess = listener?.getCurrentProcess();
+    if (serverProcess != null && leader === sid && designated === sid) listener?.onConfigActivated(serverProcess, next);
     return activate.call(this, next, sid, leader, designated);
   };
 
@@ -65,24 +65,24 @@ function install(): void {
   ZkDatabase.prototype.apply = function (this: ZkDatabase, txn) {
     const before = this.tree.lastZxid;
     const applied = apply.call(this, txn);
-    const life = listener?.getCurrentProcess();
-    if (life != null) listener?.onApplied(life, this, txn, before);
+    const serverProcess = listener?.getCurrentProcess();
+    if (serverProcess != null) listener?.onApplied(serverProcess, this, txn, before);
     return applied;
   };
 
   const { step } = LeaderStateMachine.prototype;
   LeaderStateMachine.prototype.step = function (this: LeaderStateMachine, input) {
     const effects = step.call(this, input);
-    const own = learnerLastZxids.get(this) ?? new Map<LearnerLinkId, bigint>();
-    learnerLastZxids.set(this, own);
-    if (input.kind === 'message' && input.message.kind === 'ackEpoch') own.set(input.link, input.message.lastZxid);
-    checkSyncMessages(effects, own);
+    const lastZxidByLink = learnerLastZxids.get(this) ?? new Map<LearnerLinkId, bigint>();
+    learnerLastZxids.set(this, lastZxidByLink);
+    if (input.kind === 'message' && input.message.kind === 'ackEpoch') lastZxidByLink.set(input.link, input.message.lastZxid);
+    checkSyncMessages(effects, lastZxidByLink);
     return effects;
   };
 
-  const { step: learn } = LearnerStateMachine.prototype;
+  const { step: learnerStep } = LearnerStateMachine.prototype;
   LearnerStateMachine.prototype.step = function (this: LearnerStateMachine, input) {
-    const effects = learn.call(this, input);
+    const effects = learnerStep.call(this, input);
     // A leader's stream must have no gaps. A gap is a violation even if the learner detects it.
     if (effects.ended !== null && STREAM_GAP_PATTERN.test(effects.ended)) listener?.onProtocolViolation(effects.ended);
     return effects;

@@ -5,13 +5,13 @@
 
 import { randomIntBelow, createSeededRandom, type Random } from '../../../../src/core/base/random.ts';
 import { formatHexId } from '../../../../src/core/model/zxid.ts';
-import { requestBody } from '../../../interop/server-scenario.ts';
+import { requestBodyEncoders } from '../../../interop/server-scenario.ts';
 import { encodeConnectPayload, jute, parseReply } from '../../../support/raw-client.ts';
 import type { SimScheduler } from '../scheduler.ts';
 import type { SimNetwork, SimSocket } from '../sim-network.ts';
 import type { CommitHistory } from './history.ts';
 
-export interface ReadOnlyClientDeps {
+export interface SimReadOnlyClientDeps {
   readonly seed: number;
   readonly scheduler: SimScheduler;
   readonly network: SimNetwork;
@@ -26,31 +26,31 @@ const NOT_READ_ONLY = -119;
 const NO_NODE = -101;
 /** Requests that write or need a leader, which a read-only server must reject. */
 const WRITES: readonly (readonly [number, Uint8Array])[] = [
-  [1, requestBody.create('/from-reader', 'x')],
-  [1, requestBody.create('/from-reader', 'x', 1)],
-  [2, requestBody.delete('/from-reader')],
-  [5, requestBody.setData('/', 'x')],
-  [9, requestBody.path('/')],
-  [14, requestBody.multi([5, requestBody.setData('/', 'x')])],
-  [15, requestBody.create('/from-reader', 'x', 2)],
+  [1, requestBodyEncoders.create('/from-reader', 'x')],
+  [1, requestBodyEncoders.create('/from-reader', 'x', 1)],
+  [2, requestBodyEncoders.delete('/from-reader')],
+  [5, requestBodyEncoders.setData('/', 'x')],
+  [9, requestBodyEncoders.path('/')],
+  [14, requestBodyEncoders.multi([5, requestBodyEncoders.setData('/', 'x')])],
+  [15, requestBodyEncoders.create('/from-reader', 'x', 2)],
 ];
 const READS: readonly (readonly [number, Uint8Array])[] = [
-  [3, requestBody.read('/from-reader')],
-  [4, requestBody.read('/')],
-  [12, requestBody.read('/', true)],
+  [3, requestBodyEncoders.read('/from-reader')],
+  [4, requestBodyEncoders.read('/')],
+  [12, requestBodyEncoders.read('/', true)],
   [11, Buffer.alloc(0)],
 ];
 
-export class ReadOnlyClient {
+export class SimReadOnlyClient {
   resting = false;
   /** The number of replies received from read-only servers. */
   answers = 0;
   /** The sessions that read-only servers created. No transaction may contain one of these ids. */
   readonly #sessions = new Set<bigint>();
-  readonly #deps: ReadOnlyClientDeps;
+  readonly #deps: SimReadOnlyClientDeps;
   readonly #random: Random;
 
-  constructor(deps: ReadOnlyClientDeps) {
+  constructor(deps: SimReadOnlyClientDeps) {
     this.#deps = deps;
     this.#random = createSeededRandom(deps.seed);
     this.#loop();
@@ -110,19 +110,19 @@ export class ReadOnlyClient {
     const { timeoutMs } = this.#deps;
     const order = [...WRITES, ...READS, ...WRITES].slice(randomIntBelow(this.#random, WRITES.length));
     let at = 0;
-    let answered = -1;
+    let replyCount = -1;
     this.#open(host, toFrame(encodeConnectPayload({ timeoutMs, readOnly: true })), (bytes, socket) => {
-      for (; bytes.length >= at + 4 && bytes.length >= at + 4 + bytes.readInt32BE(at); answered++) {
+      for (; bytes.length >= at + 4 && bytes.length >= at + 4 + bytes.readInt32BE(at); replyCount++) {
         const frame = bytes.subarray(at + 4, at + 4 + bytes.readInt32BE(at));
         at += 4 + frame.length;
-        if (answered >= 0) this.#verifyReply(host, order[answered] as readonly [number, Uint8Array], frame);
+        if (replyCount >= 0) this.#verifyReply(host, order[replyCount] as readonly [number, Uint8Array], frame);
         else if (this.#onConnectResponse(frame))
           order.forEach(([type, body], i) =>
             socket.write(new Uint8Array(toFrame(Buffer.concat([jute.int(i + 1), jute.int(type), body])))),
           );
         else socket.close();
       }
-      if (answered === order.length) socket.close();
+      if (replyCount === order.length) socket.close();
     });
   }
 

@@ -20,9 +20,9 @@ import { nodeGzip } from '../../../../src/platform/runtime/node-gzip.ts';
 import { SimDisk } from '../../sim-disk.ts';
 import type { SimScheduler } from '../scheduler.ts';
 import type { SimNetwork } from '../sim-network.ts';
-import { listenOnSimNetwork, createSimQuorumNetwork, type MemberNetworkContext } from './member-network.ts';
+import { listenOnSimNetwork, createSimQuorumNetwork, type SimMemberNetworkContext } from './member-network.ts';
 
-export interface SimMemberDeps {
+export interface SimEnsembleMemberDeps {
   readonly scheduler: SimScheduler;
   readonly network: SimNetwork;
   readonly random: Random;
@@ -32,8 +32,8 @@ export interface SimMemberDeps {
   readonly initLimit: number;
   readonly syncLimit: number;
   /** Called each time before code runs in a process of this server. */
-  readonly onEnter: (life: SimProcess) => void;
-  readonly onAppend: (member: SimMember, bytes: Uint8Array) => void;
+  readonly onEnter: (serverProcess: SimServerProcess) => void;
+  readonly onAppend: (member: SimEnsembleMember, bytes: Uint8Array) => void;
   /** Called when the server accepts a client connection, with the server's current epoch. */
   readonly onAccept: (wire: number, epoch: number) => void;
   /** Called when the server fails, or cannot start, for a reason other than a disk error. */
@@ -43,8 +43,8 @@ export interface SimMemberDeps {
 }
 
 /** The state of one server process, from its start until it crashes. */
-export interface SimProcess {
-  readonly of: SimMember;
+export interface SimServerProcess {
+  readonly of: SimEnsembleMember;
   over: boolean;
   failed: boolean;
   member: QuorumPeer | null;
@@ -56,20 +56,20 @@ export interface SimProcess {
 const WALL_MS = 1_700_000_000_000;
 const SLOW_SYNC_MS = 400;
 
-export class SimMember {
+export class SimEnsembleMember {
   readonly sid: bigint;
   readonly host: string;
   readonly observer: boolean;
   readonly disk: SimDisk;
   /** The periods in which the server was stalled, as [from, to] in simulated time. */
   readonly stalls: [number, number][] = [];
-  life: SimProcess | null = null;
+  life: SimServerProcess | null = null;
   /** Disk operations are slow until this simulated time. */
   slowUntilMs = 0;
   /** The offset of this server's wall clock. */
   skewMs: number;
   starts = 0;
-  readonly #deps: SimMemberDeps;
+  readonly #deps: SimEnsembleMemberDeps;
   readonly #config: ZooCfg;
   readonly #rate: number;
   /** The active configuration that the last reconfiguration saved to zoo.cfg, or null if there was none. */
@@ -79,7 +79,7 @@ export class SimMember {
   #stalledUntilMs = 0;
   #backlog: (() => void)[] = [];
 
-  constructor(sid: bigint, observer: boolean, config: ZooCfg, deps: SimMemberDeps) {
+  constructor(sid: bigint, observer: boolean, config: ZooCfg, deps: SimEnsembleMemberDeps) {
     this.sid = sid;
     this.host = `n${sid}`;
     this.observer = observer;
@@ -99,13 +99,13 @@ export class SimMember {
 
   start(): void {
     if (this.life !== null) return;
-    const life: SimProcess = { of: this, over: false, failed: false, member: null, stored: null, environment: null };
-    this.life = life;
+    const serverProcess: SimServerProcess = { of: this, over: false, failed: false, member: null, stored: null, environment: null };
+    this.life = serverProcess;
     this.starts++;
     this.#deps.note(`${this.sid} starts`);
     const { standaloneEnabled, initLimit, syncLimit, onBroken, onEnter } = this.#deps;
-    onEnter(life);
-    life.environment = this.#createEnvironment(life);
+    onEnter(serverProcess);
+    serverProcess.environment = this.#createEnvironment(serverProcess);
     const options = {
       config: this.#config,
       configText: '',
@@ -117,27 +117,27 @@ export class SimMember {
       membership: this.#getStartupMembership(),
       configFiles: {
         saveNext: (text: string) => {
-          if (!life.over) this.#nextConfigText = text;
+          if (!serverProcess.over) this.#nextConfigText = text;
         },
         next: () => this.#nextConfigText,
         deleteNext: () => {
-          if (!life.over) this.#nextConfigText = null;
+          if (!serverProcess.over) this.#nextConfigText = null;
         },
         saveCurrent: (saved: EnsembleMembership) => {
-          if (life.over) return;
+          if (serverProcess.over) return;
           this.#savedMembership = saved;
           if (this.#nextConfigText === formatMembership(saved)) this.#nextConfigText = null;
         },
       },
-      onFailure: (error: unknown) => this.#onFailure(life, error),
+      onFailure: (error: unknown) => this.#onFailure(serverProcess, error),
     };
-    QuorumPeer.start(life.environment, options).then(
+    QuorumPeer.start(serverProcess.environment, options).then(
       (member) => {
-        if (!life.over) life.member = member;
+        if (!serverProcess.over) serverProcess.member = member;
       },
       (error: unknown) => {
-        if (life.over) return;
-        if (/ENOSPC|EIO/.test(String(error))) this.#onFailure(life, error);
+        if (serverProcess.over) return;
+        if (/ENOSPC|EIO/.test(String(error))) this.#onFailure(serverProcess, error);
         else onBroken(`${this.sid} does not start: ${String(error)}`);
       },
     );
@@ -149,15 +149,15 @@ export class SimMember {
    * @param isPowerCut Whether the disk also loses its unsynced data.
    * @param silently Whether the host disappears without its peers seeing their connections close.
    */
-  crash(power: boolean, silently: boolean): void {
-    const { life } = this;
-    if (life === null) return;
-    life.over = true;
+  crash(isPowerCut: boolean, silently: boolean): void {
+    const { life: serverProcess } = this;
+    if (serverProcess === null) return;
+    serverProcess.over = true;
     this.life = null;
     this.#backlog = [];
     this.#stalledUntilMs = 0;
     this.#deps.network.crash(this.host, silently);
-    if (power) this.disk.powerCut();
+    if (isPowerCut) this.disk.powerCut();
     else this.disk.onProcessKilled();
   }
 
@@ -185,47 +185,47 @@ export class SimMember {
   /** Gives the process no CPU time for `ms` milliseconds. Events that arrive in the meantime are queued. */
   stall(ms: number): void {
     const { scheduler } = this.#deps;
-    const { life } = this;
-    if (life === null || this.#stalledUntilMs > scheduler.nowMs) return;
+    const { life: serverProcess } = this;
+    if (serverProcess === null || this.#stalledUntilMs > scheduler.nowMs) return;
     this.#stalledUntilMs = scheduler.nowMs + ms;
     this.stalls.push([scheduler.nowMs, this.#stalledUntilMs]);
-    scheduler.after(ms, () => this.#catchUp(life));
+    scheduler.after(ms, () => this.#catchUp(serverProcess));
   }
 
   /**
    * Runs the queued events one per scheduler step, so that the consequences of each complete before the next one
    * starts.
    */
-  #catchUp(life: SimProcess): void {
-    if (life.over) return;
+  #catchUp(serverProcess: SimServerProcess): void {
+    if (serverProcess.over) return;
     const next = this.#backlog.shift();
     if (next === undefined) {
       this.#stalledUntilMs = 0;
       return;
     }
-    this.#deps.onEnter(life);
-    this.#deps.scheduler.after(0, () => this.#catchUp(life));
+    this.#deps.onEnter(serverProcess);
+    this.#deps.scheduler.after(0, () => this.#catchUp(serverProcess));
     next();
   }
 
-  #enter(life: SimProcess, fn: () => void): void {
-    if (life.over) return;
+  #enter(serverProcess: SimServerProcess, fn: () => void): void {
+    if (serverProcess.over) return;
     if (this.#stalledUntilMs > 0) {
       this.#backlog.push(fn);
       return;
     }
-    this.#deps.onEnter(life);
+    this.#deps.onEnter(serverProcess);
     fn();
   }
 
-  #onFailure(life: SimProcess, error: unknown): void {
-    if (life.over || life.failed) return;
-    life.failed = true;
+  #onFailure(serverProcess: SimServerProcess, error: unknown): void {
+    if (serverProcess.over || serverProcess.failed) return;
+    serverProcess.failed = true;
     this.#deps.note(`${this.sid} stops: ${String(error)}`);
     if (!/ENOSPC|EIO/.test(String(error))) this.#deps.onBroken(`${this.sid} fails: ${String(error)}`);
     // A failed process takes a short time to exit, and must not violate any guarantee in that time.
     this.#deps.scheduler.after(randomIntBelow(this.#deps.random, 100), () => {
-      if (life.over) return;
+      if (serverProcess.over) return;
       this.crash(false, false);
       this.#deps.scheduler.after(500, () => this.start());
     });
@@ -233,25 +233,25 @@ export class SimMember {
 
   #scheduleDiskStep(): void {
     const { scheduler, random } = this.#deps;
-    const { life } = this;
+    const { life: serverProcess } = this;
     const slow = this.slowUntilMs > scheduler.nowMs;
     scheduler.after(randomIntBelow(random, slow ? SLOW_SYNC_MS : 4), () => {
-      if (life !== null) this.#enter(life, () => this.disk.step());
+      if (serverProcess !== null) this.#enter(serverProcess, () => this.disk.step());
     });
   }
 
-  #createEnvironment(life: SimProcess): QuorumPeerEnvironment {
+  #createEnvironment(serverProcess: SimServerProcess): QuorumPeerEnvironment {
     const { scheduler, network, random, onAccept } = this.#deps;
     // Discard the disk operations that the previous process started while it was exiting.
     this.disk.onProcessKilled();
     const storage = this.disk.open();
-    const enter = (fn: () => void): void => this.#enter(life, fn);
-    const networkContext: MemberNetworkContext = {
+    const enter = (fn: () => void): void => this.#enter(serverProcess, fn);
+    const networkContext: SimMemberNetworkContext = {
       host: this.host,
       scheduler,
       network,
       enter,
-      alive: () => !life.over,
+      alive: () => !serverProcess.over,
     };
     return {
       clock: this.#createClock(enter),
@@ -268,7 +268,7 @@ export class SimMember {
       listenHttp: () => Promise.reject(new Error('no HTTP here')),
       listen: (at, accept) =>
         listenOnSimNetwork(networkContext, at, (socket) => {
-          onAccept(socket.remotePort, life.member?.state.epoch ?? 0);
+          onAccept(socket.remotePort, serverProcess.member?.state.epoch ?? 0);
           return accept(socket);
         }),
       quorum: createSimQuorumNetwork(networkContext),

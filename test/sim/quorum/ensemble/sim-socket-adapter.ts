@@ -9,7 +9,7 @@ import type { SimScheduler } from '../scheduler.ts';
 import type { SimSocketHandler, SimSocket } from '../sim-network.ts';
 
 /** Runs a callback in the context of a simulated process. Does nothing if the process has crashed. */
-export type RunInProcess = (fn: () => void) => void;
+export type SimProcessCallbackRunner = (fn: () => void) => void;
 
 export class SimSocketAdapter implements ClientSocket, SimSocketHandler {
   readonly remoteAddress = '127.0.0.1';
@@ -18,13 +18,13 @@ export class SimSocketAdapter implements ClientSocket, SimSocketHandler {
   handler: SocketHandler | null = null;
   readonly #socket: SimSocket;
   readonly #scheduler: SimScheduler;
-  readonly #runInProcess: RunInProcess;
+  readonly #runInProcess: SimProcessCallbackRunner;
   #buffered: Uint8Array[] = [];
   #paused = false;
   #closed = false;
   #isCloseReported = false;
 
-  constructor(scheduler: SimScheduler, socket: SimSocket, runInProcess: RunInProcess) {
+  constructor(scheduler: SimScheduler, socket: SimSocket, runInProcess: SimProcessCallbackRunner) {
     this.#scheduler = scheduler;
     this.#socket = socket;
     this.#runInProcess = runInProcess;

@@ -1,21 +1,21 @@
 /** Compares a server's tree with the tree that the commit history produces. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { walkTree, type WalkedNode } from '../../../unit/server/tree/walk.ts';
+import { listComparableZnodes, type ComparableZnode } from '../../../unit/server/tree/walk.ts';
 
 /**
  * Removes /zookeeper/config from the list. That znode differs between servers, because each one writes it without a
  * transaction.
  */
-const omitConfigNode = (nodes: readonly WalkedNode[]): WalkedNode[] =>
+const omitConfigNode = (nodes: readonly ComparableZnode[]): ComparableZnode[] =>
   nodes.filter(({ path }) => path !== '/zookeeper/config');
 
 /** @returns A description of the first znode that differs, or null if the trees are equal. */
 export function describeTreeDifference(
-  tree: Parameters<typeof walkTree>[0],
-  history: readonly WalkedNode[],
+  tree: Parameters<typeof listComparableZnodes>[0],
+  history: readonly ComparableZnode[],
 ): string | null {
-  const actual = omitConfigNode(walkTree(tree));
+  const actual = omitConfigNode(listComparableZnodes(tree));
   const expected = omitConfigNode(history);
   if (isDeepStrictEqual(actual, expected)) return null;
   const i = actual.findIndex((node, at) => !isDeepStrictEqual(node, expected[at]));

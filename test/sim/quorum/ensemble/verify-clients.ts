@@ -8,7 +8,7 @@ import type { TxnApplyResult } from '../../../../src/server/tree/tree-reader.ts'
 import type { Stat } from '../../../../src/core/model/stat.ts';
 import type { Transaction, TxnBody } from '../../../../src/server/txn/transaction.ts';
 import { ReferenceDataTree } from '../../../unit/server/tree/reference-tree.ts';
-import type { RecordedCall, EnsembleClient, WatchRecord } from './ensemble-client.ts';
+import type { RecordedClientCall, SimEnsembleClient, WatchRecord } from './ensemble-client.ts';
 import type { CommitHistory, ProposedTransaction } from './history.ts';
 
 const NO_NODE = -101;
@@ -16,10 +16,10 @@ const BAD_VERSION = -103;
 const NODE_EXISTS = -110;
 const parentOf = (path: string): string => path.slice(0, Math.max(1, path.lastIndexOf('/')));
 
-export interface VerificationInput {
+export interface ClientVerificationInput {
   readonly history: CommitHistory;
   readonly committed: readonly ProposedTransaction[];
-  readonly clients: readonly EnsembleClient[];
+  readonly clients: readonly SimEnsembleClient[];
   /** Returns the epoch in which a server accepted the connection. */
   readonly epochOf: (wire: number) => number;
   /** Whether local sessions are enabled. Sessions then start without a transaction, and most also end without one. */
@@ -29,12 +29,12 @@ export interface VerificationInput {
 }
 
 /** The tree and the open sessions after the whole history has been replayed. */
-export interface ReplayResult {
+export interface HistoryReplayResult {
   readonly tree: ReferenceDataTree;
   readonly openSessions: ReadonlySet<bigint>;
 }
 
-export function verifyClientRecords(input: VerificationInput, fail: (message: string) => void): ReplayResult {
+export function verifyClientRecords(input: ClientVerificationInput, fail: (message: string) => void): HistoryReplayResult {
   const byZxid = new Map(input.committed.map((proposed) => [proposed.txn.header.zxid, proposed]));
   const calls = input.clients.flatMap(({ calls: own }) => own);
   verifyWrites(input, fail);
@@ -59,8 +59,8 @@ export function verifyClientRecords(input: VerificationInput, fail: (message: st
  * Checks that every committed write was requested by a client, was committed only once, and is in the order in which
  * its client sent it.
  */
-function verifyWrites({ committed, clients }: VerificationInput, fail: (message: string) => void): void {
-  const asked = new Map<string, RecordedCall>();
+function verifyWrites({ committed, clients }: ClientVerificationInput, fail: (message: string) => void): void {
+  const asked = new Map<string, RecordedClientCall>();
   for (const { calls } of clients) for (const call of calls) asked.set(`${call.sessionId} ${call.xid}`, call);
   const last = new Map<bigint, number>();
   const done = new Set<string>();
@@ -103,7 +103,7 @@ function verifyWrites({ committed, clients }: VerificationInput, fail: (message:
  * Whether the call must produce a transaction. With local sessions enabled, a close is exempt: it produces none for a
  * local session, and the client cannot know whether its session is local.
  */
-function isTransaction({ asked: { writes, kind } }: RecordedCall, localSessions: boolean): boolean {
+function isTransaction({ asked: { writes, kind } }: RecordedClientCall, localSessions: boolean): boolean {
   return writes === true && !(localSessions && kind === 'close');
 }
 
@@ -118,7 +118,7 @@ function takesEffect(body: TxnBody): boolean {
   );
 }
 
-function matchesRequest({ asked }: RecordedCall, body: TxnBody): boolean {
+function matchesRequest({ asked }: RecordedClientCall, body: TxnBody): boolean {
   switch (body.type) {
     case -1:
       return true;
@@ -151,8 +151,8 @@ function matchesRequest({ asked }: RecordedCall, body: TxnBody): boolean {
  * cover all writes that were acknowledged before it.
  */
 function verifyOrder(
-  { clients, epochOf, committed, localSessions }: VerificationInput,
-  calls: readonly RecordedCall[],
+  { clients, epochOf, committed, localSessions }: ClientVerificationInput,
+  calls: readonly RecordedClientCall[],
   byZxid: ReadonlyMap<bigint, ProposedTransaction>,
   fail: (message: string) => void,
 ): void {
@@ -178,8 +178,8 @@ function verifyOrder(
   let newest = 0n;
   const newestOfEpoch = new Map<number, bigint>();
   for (const call of [...calls].sort((a, b) => a.order - b.order)) {
-    for (; seen < acked.length && ((acked[seen] as RecordedCall).answered as number) < call.order; seen++) {
-      const { zxid } = acked[seen] as RecordedCall;
+    for (; seen < acked.length && ((acked[seen] as RecordedClientCall).answered as number) < call.order; seen++) {
+      const { zxid } = acked[seen] as RecordedClientCall;
       if (zxid > newest) newest = zxid;
       const epoch = Number(zxid >> 32n);
       if (zxid > (newestOfEpoch.get(epoch) ?? 0n)) newestOfEpoch.set(epoch, zxid);
@@ -199,7 +199,7 @@ function verifyOrder(
     }
   }
   for (const { calls: own, name } of clients) {
-    let before: RecordedCall | null = null;
+    let before: RecordedClientCall | null = null;
     for (const call of own) {
       if (call.answered === null) continue;
       if (
@@ -225,14 +225,14 @@ class Replay {
   readonly open = new Set<bigint>();
   readonly made = new Set<bigint>();
   readonly triggers: Trigger[] = [];
-  readonly #input: VerificationInput;
-  readonly #reads: RecordedCall[];
-  readonly #writes = new Map<bigint, RecordedCall>();
+  readonly #input: ClientVerificationInput;
+  readonly #reads: RecordedClientCall[];
+  readonly #writes = new Map<bigint, RecordedClientCall>();
   readonly #fail: (message: string) => void;
   readonly #applied = new Set<bigint>();
   #at = 0;
 
-  constructor(input: VerificationInput, calls: readonly RecordedCall[], fail: (message: string) => void) {
+  constructor(input: ClientVerificationInput, calls: readonly RecordedClientCall[], fail: (message: string) => void) {
     this.#input = input;
     this.#fail = fail;
     const answered = calls.filter((call) => call.answered !== null);
@@ -263,7 +263,7 @@ class Replay {
   /** Checks the reads whose reply has a zxid below `zxid`. With null, checks all remaining reads. */
   verifyReadsBefore(zxid: bigint | null): void {
     for (; this.#at < this.#reads.length; this.#at++) {
-      const call = this.#reads[this.#at] as RecordedCall;
+      const call = this.#reads[this.#at] as RecordedClientCall;
       if (zxid !== null && call.zxid >= zxid) return;
       this.#verifyRead(call);
     }
@@ -289,7 +289,7 @@ class Replay {
 
   /** Checks a write's error code against the state of the reference tree just before the write. */
   #verifyErrorCode(
-    { asked: { kind, path, version, sequential } }: RecordedCall,
+    { asked: { kind, path, version, sequential } }: RecordedClientCall,
     { header: { zxid }, body }: Transaction,
   ): void {
     const err = body.type === -1 ? body.err : 0;
@@ -306,7 +306,7 @@ class Replay {
     if (wrong) this.#fail(`${kind} ${path} at ${formatHexId(zxid)} was decided ${err}, and ${expected} was due`);
   }
 
-  #verifyWriteReply({ err, body, asked: { kind } }: RecordedCall, result: TxnApplyResult): void {
+  #verifyWriteReply({ err, body, asked: { kind } }: RecordedClientCall, result: TxnApplyResult): void {
     const expected = result.type === 14 ? 0 : result.err;
     if (err !== expected) this.#fail(`a ${kind} was answered ${err}, and ${expected} was due`);
     if (err !== 0) return;
@@ -315,7 +315,7 @@ class Replay {
       this.#fail('a create was answered with another stat');
   }
 
-  #verifyRead(call: RecordedCall): void {
+  #verifyRead(call: RecordedClientCall): void {
     const {
       asked: { kind, path },
       zxid,
@@ -378,7 +378,7 @@ function matchesStat(body: Buffer, at: number, expected: Stat): boolean {
  * change.
  */
 function verifyWatch(
-  client: EnsembleClient,
+  client: SimEnsembleClient,
   { kind, path, since, seenBefore, fired, seenAfter }: WatchRecord,
   triggers: readonly Trigger[],
   fail: (message: string) => void,

@@ -5,7 +5,7 @@
 
 import { randomIntBelow, type Random } from '../../../../src/core/base/random.ts';
 import { jute } from '../../../support/raw-client.ts';
-import { requestBody } from '../../../interop/server-scenario.ts';
+import { requestBodyEncoders } from '../../../interop/server-scenario.ts';
 
 export interface WorkloadRequest {
   readonly type: number;
@@ -48,11 +48,11 @@ const padOccasionally = (random: Random, tag: string): string =>
   randomIntBelow(random, LARGE_ONE_IN) === 0 ? padToRandomSize(random, tag) : tag;
 
 /** Returns the last write of a run. Its value is usually larger than the rest of the tree. */
-export const createFinalRequest = (random: Random, tag: string): WorkloadRequest =>
+export const createFinalWorkloadWrite = (random: Random, tag: string): WorkloadRequest =>
   create('/last', padToRandomSize(random, tag), 0, 1);
 
 /** The reconfigurations that clients are allowed to request. */
-export interface ReconfigScope {
+export interface AllowedReconfigurations {
   /** The number of servers whose role may be changed. 0 disables reconfiguration. */
   readonly members: number;
   /** The id of the first server whose role may be changed. The default is 1. */
@@ -67,11 +67,11 @@ export interface ReconfigScope {
  * @param sizes A separate random source that is used only for the sizes of values.
  * @param tag A unique value that no other request writes.
  */
-export function createNextRequests(
+export function createRandomWorkloadRequests(
   random: Random,
   sizes: Random,
   tag: string,
-  { members, leave, from = 1 }: ReconfigScope,
+  { members, leave, from = 1 }: AllowedReconfigurations,
 ): WorkloadRequest[] {
   if (members > 0 && randomIntBelow(random, 30) === 0) {
     const sid = from + randomIntBelow(random, members);
@@ -95,18 +95,18 @@ export function createNextRequests(
       return [multi(random, path, tag)];
     case 8:
     case 9:
-      return [{ type: 4, kind: 'read', path, body: requestBody.read(path) }];
+      return [{ type: 4, kind: 'read', path, body: requestBodyEncoders.read(path) }];
     case 10:
-      return [{ type: 12, kind: 'children', path, body: requestBody.read(path) }];
+      return [{ type: 12, kind: 'children', path, body: requestBodyEncoders.read(path) }];
     case 11:
-      return [{ type: 3, kind: 'exists', path, body: requestBody.read(path) }];
+      return [{ type: 3, kind: 'exists', path, body: requestBodyEncoders.read(path) }];
     case 12:
     case 13:
-      return [sync(path), { type: 4, kind: 'read', path, body: requestBody.read(path), synced: true }];
+      return [sync(path), { type: 4, kind: 'read', path, body: requestBodyEncoders.read(path), synced: true }];
     case 14:
-      return [{ type: 4, kind: 'read', path, body: requestBody.read(path, true), watch: 'data' }];
+      return [{ type: 4, kind: 'read', path, body: requestBodyEncoders.read(path, true), watch: 'data' }];
     case 15:
-      return [{ type: 12, kind: 'children', path, body: requestBody.read(path, true), watch: 'child' }];
+      return [{ type: 12, kind: 'children', path, body: requestBodyEncoders.read(path, true), watch: 'child' }];
     case 16:
       return randomIntBelow(random, 12) === 0
         ? [{ type: -11, kind: 'close', path: '', body: Buffer.alloc(0), writes: true }]
@@ -119,11 +119,11 @@ export function createNextRequests(
 }
 
 function create(path: string, data: string, flags: number, type: number): WorkloadRequest {
-  return { type, kind: 'create', path, data, writes: true, body: requestBody.create(path, data, flags) };
+  return { type, kind: 'create', path, data, writes: true, body: requestBodyEncoders.create(path, data, flags) };
 }
 
 function remove(path: string, version: number): WorkloadRequest {
-  return { type: 2, kind: 'delete', path, version, writes: true, body: requestBody.delete(path, version) };
+  return { type: 2, kind: 'delete', path, version, writes: true, body: requestBodyEncoders.delete(path, version) };
 }
 
 function setData(path: string, data: string, version: number): WorkloadRequest {
@@ -134,7 +134,7 @@ function setData(path: string, data: string, version: number): WorkloadRequest {
     data,
     version,
     writes: true,
-    body: requestBody.setData(path, data, version),
+    body: requestBodyEncoders.setData(path, data, version),
   };
 }
 
@@ -157,11 +157,11 @@ function reconfig(joins: string | null, leaves: string | null): WorkloadRequest 
 
 function multi(random: Random, path: string, data: string): WorkloadRequest {
   const parts: (readonly [number, Uint8Array])[] = [
-    [1, requestBody.create(`${path}/m`, data)],
-    [5, requestBody.setData(path, data)],
-    [2, requestBody.delete(`${path}/m`)],
-    [13, requestBody.delete(path, randomIntBelow(random, 3))],
+    [1, requestBodyEncoders.create(`${path}/m`, data)],
+    [5, requestBodyEncoders.setData(path, data)],
+    [2, requestBodyEncoders.delete(`${path}/m`)],
+    [13, requestBodyEncoders.delete(path, randomIntBelow(random, 3))],
   ];
-  const body = requestBody.multi(...parts.filter(() => randomIntBelow(random, 3) > 0));
+  const body = requestBodyEncoders.multi(...parts.filter(() => randomIntBelow(random, 3) > 0));
   return { type: 14, kind: 'multi', path, data, writes: true, body };
 }

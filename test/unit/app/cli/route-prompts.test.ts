@@ -37,7 +37,7 @@ function createPrompter(): {
     };
   const terminal: Terminal = {
     isTty: true,
-    ask: createAskFake('shown'),
+    prompt: createAskFake('shown'),
     askHidden: createAskFake('hidden'),
     print: (text) => void output.push(`said: ${text}`),
   };
@@ -82,7 +82,7 @@ test('an aborted prompt lets the next one start, and a notice does not block oth
 test('there is no prompter without a terminal', () => {
   const terminal: Terminal = {
     isTty: false,
-    ask: () => Promise.resolve(null),
+    prompt: () => Promise.resolve(null),
     askHidden: () => Promise.resolve(null),
     print: () => undefined,
   };

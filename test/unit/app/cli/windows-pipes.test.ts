@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { quoteFileArgument, quoteZnodePath } from '../../../../src/app/cli/shell-quoting.ts';
 import {
   checkPipedInput,
-  createOutputFilter,
-  guessPipePeer,
-  type WindowsPipePeer,
+  createWindowsPipeFilter,
+  guessWindowsPipeShell,
+  type WindowsPipeShell,
 } from '../../../../src/app/cli/windows-pipes.ts';
 
 const SYSTEM = String.raw`C:\Program Files\WindowsPowerShell\Modules;C:\Windows\system32\WindowsPowerShell\v1.0\Modules`;
@@ -19,13 +19,13 @@ test("PowerShell is detected by the user's module folder, only on Windows and un
     { PSModulePath: SYSTEM },
     { ...powerShell5Env, ZOOSCOPE_RAW_PIPES: '1' },
   ];
-  expect(peers.map((env) => guessPipePeer('win32', env))).toEqual(['powershell5', 'powershell7', 'unknown', null]);
-  expect(guessPipePeer('linux', powerShell5Env)).toBeNull();
+  expect(peers.map((env) => guessWindowsPipeShell('win32', env))).toEqual(['powershell5', 'powershell7', 'unknown', null]);
+  expect(guessWindowsPipeShell('linux', powerShell5Env)).toBeNull();
 });
 
 test('JSON output becomes ASCII, and text and raw values stay unchanged with one warning', () => {
   const warnings: string[] = [];
-  const filter = createOutputFilter('powershell5', (text) => warnings.push(text));
+  const filter = createWindowsPipeFilter('powershell5', (text) => warnings.push(text));
   expect(filter('{"a":"中"}\n{"b":"😀"}\n')).toBe('{"a":"\\u4e2d"}\n{"b":"\\ud83d\\ude00"}\n');
   expect(filter('{\n  "a": "é"\n}\n')).toBe('{\n  "a": "\\u00e9"\n}\n');
   expect([filter('plain\n'), warnings]).toEqual(['plain\n', []]);
@@ -34,7 +34,7 @@ test('JSON output becomes ASCII, and text and raw values stay unchanged with one
   expect(warnings).toEqual([expect.stringContaining('PowerShell may garble it')]);
 });
 
-async function pipe(text: string, kind: 'text' | 'value', peer: WindowsPipePeer | null): Promise<string[]> {
+async function pipe(text: string, kind: 'text' | 'value', peer: WindowsPipeShell | null): Promise<string[]> {
   const warnings: string[] = [];
   const chunks = checkPipedInput(Readable.from([Buffer.from(text)]), kind, peer, (each) => warnings.push(each));
   for await (const chunk of chunks) expect(chunk.toString()).toBe(text);

@@ -38,7 +38,7 @@ describe('the composed app', () => {
   };
   const connectApi = (app: ComposedApp): Api => {
     const { link, host } = createMemoryLinkPair();
-    serveRenderer(host, app.openDoor, silentLogger);
+    serveRenderer(host, app.createDispatcher, silentLogger);
     return createApi(link);
   };
   afterEach(async () => {

@@ -8,8 +8,8 @@ import { MAX_LOCAL_ENSEMBLES } from '../../../../src/features/local-ensemble/ser
 import { MAX_OPEN_FILES } from '../../../../src/app/service/sources/opened-files.ts';
 import { MAX_USER_WATCHES } from '../../../../src/app/service/watches/watches-service.ts';
 import { createLocalEnsembleOptions } from '../../../support/local-ensemble-options.ts';
-import { buildExport, createNodeRecord } from '../../core/transfer/memory-export.ts';
-import { createServiceHarness, createProfileDraft, toBytes } from './service-harness.ts';
+import { buildExportText, createNodeRecord } from '../../core/transfer/memory-export.ts';
+import { createServiceHarness, createProfileDraft, toUtf8Bytes } from './service-harness.ts';
 
 const EXCESS_CALLS = 5;
 
@@ -34,7 +34,7 @@ test('the limit on opened files holds for concurrent calls', async () => {
   const h = createServiceHarness();
   await expectCapacity(MAX_OPEN_FILES, (index) => {
     const file = `/exports/${index}.jsonl`;
-    h.transfer.files.contents.set(file, toBytes(buildExport([createNodeRecord('')]).text));
+    h.transfer.files.contents.set(file, toUtf8Bytes(buildExportText([createNodeRecord('')]).text));
     return h.call('connections.openFile', { file });
   });
 });

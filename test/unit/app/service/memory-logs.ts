@@ -1,7 +1,7 @@
 /** In-memory logs and export files. Tests can make log writes fail. */
 
 import { UsageError } from '../../../../src/core/model/errors.ts';
-import { nodeTransferTools } from '../../../../src/platform/transfer/tools.ts';
+import { nodeTransferPlatformUtils } from '../../../../src/platform/transfer/tools.ts';
 import type { ExportFileSystem, LogFolder, TransferPorts } from '../../../../src/app/service/ports.ts';
 import type { AppendOnlyLog, ExportOutput } from '../../../../src/core/transfer/ports.ts';
 
@@ -104,7 +104,7 @@ export interface MemoryTransferPorts extends TransferPorts {
 
 export function createMemoryTransferPorts(): MemoryTransferPorts {
   return {
-    tools: nodeTransferTools,
+    tools: nodeTransferPlatformUtils,
     files: createMemoryExportFiles(),
     jobs: createMemoryLogFolder(),
     history: createMemoryLogFolder(),

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { ConnectionLostError } from '../../../../src/core/model/errors.ts';
 import { WORLD_ANYONE_ID, Perms, type Acl } from '../../../../src/core/model/acl.ts';
-import { createServiceHarness, toBytes } from './service-harness.ts';
+import { createServiceHarness, toUtf8Bytes } from './service-harness.ts';
 
 const readOnlyAcl: Acl[] = [{ perms: Perms.READ, id: { scheme: 'world', id: 'anyone' } }];
 
@@ -12,7 +12,7 @@ describe('node.read and node.stat', () => {
     h.ensemble.put('/null', null);
     h.ensemble.put('/empty', '');
     expect((await h.call('node.read', { connectionId, path: '/null', watch: false })).data).toBeNull();
-    expect((await h.call('node.read', { connectionId, path: '/empty', watch: false })).data).toEqual(toBytes(''));
+    expect((await h.call('node.read', { connectionId, path: '/empty', watch: false })).data).toEqual(toUtf8Bytes(''));
   });
 
   test('returns a null stat for a missing znode', async () => {
@@ -28,7 +28,7 @@ describe('node.write', () => {
     const h = createServiceHarness();
     const connectionId = await h.open();
     h.ensemble.put('/a', 'one');
-    const outcome = await h.call('node.write', { connectionId, path: '/a', data: toBytes('two'), version: 0 });
+    const outcome = await h.call('node.write', { connectionId, path: '/a', data: toUtf8Bytes('two'), version: 0 });
     expect(outcome).toMatchObject({ kind: 'written', stat: { version: 1, dataLength: 3 } });
     const feed = await h.call('feed.history', { connectionId, afterSeq: 0 });
     expect(feed.at(-1)).toMatchObject({ kind: 'write', type: 'setData', path: '/a', server: 'zk1:2181' });
@@ -39,8 +39,8 @@ describe('node.write', () => {
     const connectionId = await h.open();
     h.ensemble.put('/a', 'one');
     h.ensemble.put('/a', 'theirs');
-    const outcome = await h.call('node.write', { connectionId, path: '/a', data: toBytes('mine'), version: 0 });
-    expect(outcome).toMatchObject({ kind: 'conflict', current: { data: toBytes('theirs'), stat: { version: 1 } } });
+    const outcome = await h.call('node.write', { connectionId, path: '/a', data: toUtf8Bytes('mine'), version: 0 });
+    expect(outcome).toMatchObject({ kind: 'conflict', current: { data: toUtf8Bytes('theirs'), stat: { version: 1 } } });
     expect(h.ensemble.node('/a').stat.version).toBe(1);
     const feed = await h.call('feed.history', { connectionId, afterSeq: 0 });
     expect(feed.some(({ kind }) => kind === 'write')).toBe(false);
@@ -53,10 +53,10 @@ describe('node.write', () => {
     const shown = (await h.call('node.read', { connectionId, path: '/a', watch: false })).stat;
     h.ensemble.remove('/a');
     h.ensemble.put('/a', 'theirs');
-    const write = { connectionId, path: '/a', data: toBytes('mine'), version: 0 };
+    const write = { connectionId, path: '/a', data: toUtf8Bytes('mine'), version: 0 };
     expect(await h.call('node.write', { ...write, shown })).toMatchObject({
       kind: 'conflict',
-      current: { data: toBytes('theirs') },
+      current: { data: toUtf8Bytes('theirs') },
     });
     const acl = { connectionId, path: '/a', acl: [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }], aversion: 0 };
     expect(await h.call('acl.write', { ...acl, shown })).toMatchObject({ kind: 'conflict', current: { path: '/a' } });

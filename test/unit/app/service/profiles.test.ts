@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { createServiceHarness, createProfileDraft, createMemoryStore } from './service-harness.ts';
+import { createServiceHarness, createProfileDraft, createMemoryDocumentStore } from './service-harness.ts';
 
 describe('profiles', () => {
   test('are listed without their secrets after saving, and emit a change event', async () => {
@@ -112,7 +112,7 @@ describe('profiles', () => {
   });
 
   test('retry an unreadable store, and never overwrite it meanwhile', async () => {
-    const profiles = createMemoryStore({ kind: 'document', value: { schema: 1, profiles: [] } });
+    const profiles = createMemoryDocumentStore({ kind: 'document', value: { schema: 1, profiles: [] } });
     const { load } = profiles;
     profiles.load = () => Promise.reject(new RangeError('permission denied'));
     const h = createServiceHarness({ stores: { profiles } });
@@ -134,7 +134,7 @@ describe('profiles', () => {
     ['is no JSON', { kind: 'damaged', reason: 'unexpected end' }, 'StoredDocumentDamaged'],
     ['has another shape', { kind: 'document', value: { schema: 1, profiles: [{ id: 7 }] } }, 'StoredDocumentDamaged'],
   ] as const)('move aside and report a document that %s', async (_what, stored, code) => {
-    const profiles = createMemoryStore(stored);
+    const profiles = createMemoryDocumentStore(stored);
     const h = createServiceHarness({ stores: { profiles } });
     expect(await h.call('profiles.list', {})).toEqual([]);
     expect(profiles.aside).toEqual([stored]);

@@ -19,7 +19,7 @@ import type {
 } from '../../../../src/app/contract/contract.ts';
 import type { ApacheInstallationInfo } from '../../../../src/features/local-ensemble/contract.ts';
 import type { Failure } from '../../../../src/app/contract/shapes.ts';
-import { createNodeConsoleMachine } from '../../../../src/features/console/node/console-machine.ts';
+import { createNodeConsoleEnvironment } from '../../../../src/features/console/node/console-machine.ts';
 import { nodeMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
 import { createCallDispatcher, type CallDispatcher } from '../../../../src/app/node/dispatcher.ts';
 import type {
@@ -42,19 +42,19 @@ import { expect } from 'vitest';
 import { createFakeClock, flushAsyncWork, type FakeClock } from './fake-clock.ts';
 import { createMemoryTransferPorts, type MemoryTransferPorts } from './memory-logs.ts';
 import { FakeEnsemble, FakeZooKeeper } from './fake-zookeeper.ts';
-import { createTestServices, type TestPorts } from '../../../support/features.ts';
+import { createTestServices, type TestBackendPorts } from '../../../support/features.ts';
 
 type StoreName = 'profiles' | 'settings' | 'lab';
 
-export interface MemoryStore extends DocumentStore {
+export interface MemoryDocumentStore extends DocumentStore {
   stored: DocumentLoadResult;
   aside: unknown[];
   saves: number;
   failing: boolean;
 }
 
-export function createMemoryStore(stored: DocumentLoadResult = { kind: 'none' }): MemoryStore {
-  const store: MemoryStore = {
+export function createMemoryDocumentStore(stored: DocumentLoadResult = { kind: 'none' }): MemoryDocumentStore {
+  const store: MemoryDocumentStore = {
     stored,
     aside: [],
     saves: 0,
@@ -91,7 +91,7 @@ export function createMemorySecretStore(): SecretStore & { readonly map: Map<str
   };
   return {
     map,
-    keeping: { changed, state: async () => state, unlock: emitState, keep: emitState },
+    keeping: { changed, state: async () => state, unlock: emitState, changeStorage: emitState },
     get: async (key) => map.get(key) ?? null,
     set: async (key, secret) => void map.set(key, secret),
     remove: async (key) => void map.delete(key),
@@ -267,14 +267,14 @@ export function createFakeTransport(
 
 export interface ServiceHarness {
   readonly transfer: MemoryTransferPorts;
-  readonly ports: TestPorts;
+  readonly ports: TestBackendPorts;
   readonly services: AppServices;
   readonly dispatcher: CallDispatcher;
   readonly clock: FakeClock;
   readonly ensemble: FakeEnsemble;
   readonly clients: FakeZooKeeper[];
   readonly client: FakeZooKeeper;
-  readonly stores: Record<StoreName, MemoryStore>;
+  readonly stores: Record<StoreName, MemoryDocumentStore>;
   readonly secrets: ReturnType<typeof createMemorySecretStore>;
   readonly localServers: FakeLocalServers;
   /** The connect strings that currently have sample clients running. */
@@ -300,7 +300,7 @@ export interface ServiceHarness {
 }
 
 export interface ServiceHarnessOptions {
-  readonly stores?: Partial<Record<StoreName, MemoryStore>>;
+  readonly stores?: Partial<Record<StoreName, MemoryDocumentStore>>;
   /**
    * Whether clients connect automatically. If false, they stay in the connecting state until the test connects them.
    */
@@ -312,7 +312,7 @@ export interface ServiceHarnessOptions {
   /** Whether local servers may keep running after the app exits. */
   readonly serversMayStay?: boolean;
   /** The dependencies of the Health feature. If they are omitted, connections are not monitored. */
-  readonly monitoring?: TestPorts['monitoring'];
+  readonly monitoring?: TestBackendPorts['monitoring'];
 }
 
 export function createProfileDraft(draft: Partial<ProfileDraft> = {}): ProfileDraft {
@@ -324,9 +324,9 @@ export function createServiceHarness(options: ServiceHarnessOptions = {}): Servi
   const ensemble = new FakeEnsemble();
   const clients: FakeZooKeeper[] = [];
   const stores = {
-    profiles: createMemoryStore(),
-    settings: createMemoryStore(),
-    lab: createMemoryStore(),
+    profiles: createMemoryDocumentStore(),
+    settings: createMemoryDocumentStore(),
+    lab: createMemoryDocumentStore(),
     ...options.stores,
   };
   const secrets = createMemorySecretStore();
@@ -346,7 +346,7 @@ export function createServiceHarness(options: ServiceHarnessOptions = {}): Servi
     return typeof reply === 'string' ? reply : reply();
   };
   const transfer = options.transfer ?? createMemoryTransferPorts();
-  const ports: TestPorts = {
+  const ports: TestBackendPorts = {
     app: {
       version: '0.0.0',
       host: 'web',
@@ -363,7 +363,7 @@ export function createServiceHarness(options: ServiceHarnessOptions = {}): Servi
     },
     transport,
     consoleMachine: {
-      ...createNodeConsoleMachine({ dataDirectory: '.', folder: '.' }),
+      ...createNodeConsoleEnvironment({ dataDirectory: '.', folder: '.' }),
       histories: createMemoryTransferPorts().history,
     },
     resolver: { lookup: async (host) => names.get(host) ?? { ok: true, addresses: ['10.0.0.1'] } },
@@ -438,4 +438,4 @@ export function createServiceHarness(options: ServiceHarnessOptions = {}): Servi
   return harness;
 }
 
-export const toBytes = (value: string): Uint8Array<ArrayBuffer> => new TextEncoder().encode(value);
+export const toUtf8Bytes = (value: string): Uint8Array<ArrayBuffer> => new TextEncoder().encode(value);

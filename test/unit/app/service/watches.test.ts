@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { flushAsyncWork } from './fake-clock.ts';
 import { Perms } from '../../../../src/core/model/acl.ts';
-import { createServiceHarness, toBytes, type ServiceHarness } from './service-harness.ts';
+import { createServiceHarness, toUtf8Bytes, type ServiceHarness } from './service-harness.ts';
 
 const digestOf = (pair: string): string =>
   `${pair.split(':')[0] as string}:${createHash('sha1').update(pair).digest('base64')}`;
@@ -29,8 +29,8 @@ describe('watches', () => {
         path: '/a',
         watchId: watch.watchId,
         watchKind: 'data',
-        before: toBytes('one'),
-        after: toBytes('three'),
+        before: toUtf8Bytes('one'),
+        after: toUtf8Bytes('three'),
       },
     ]);
     // Adding the same watch again replaces the watch that has ended. Once a one-shot watch has fired, a new session
@@ -60,8 +60,8 @@ describe('watches', () => {
     h.ensemble.put('/a/b');
     const feed = await readWatchEvents(h, connectionId);
     expect(feed.map(({ type, before, after }) => [type, before, after])).toEqual([
-      ['NodeDataChanged', toBytes('one'), toBytes('two')],
-      ['NodeDataChanged', toBytes('two'), toBytes('three')],
+      ['NodeDataChanged', toUtf8Bytes('one'), toUtf8Bytes('two')],
+      ['NodeDataChanged', toUtf8Bytes('two'), toUtf8Bytes('three')],
       ['NodeChildrenChanged', undefined, undefined],
     ]);
     expect(feed.every((entry) => entry.watchId === watchId)).toBe(true);
@@ -244,7 +244,7 @@ describe('feed events', () => {
     await h.clock.advance(400);
     const sent = h.emitted('feed.entries').flat().slice(before);
     expect(sent.map(({ type, after }) => [type, after])).toEqual([
-      ['NodeDataChanged', toBytes('two')],
+      ['NodeDataChanged', toUtf8Bytes('two')],
       ['NodeChildrenChanged', undefined],
     ]);
   });

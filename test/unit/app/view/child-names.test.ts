@@ -6,10 +6,10 @@ import {
   NATURAL_NAME_ORDER,
   type NameOrder,
 } from '../../../../src/app/view/base/tree/name-order.ts';
-import { NamesError, readNameOffsets, PackedNames } from '../../../../src/app/view/base/tree/child-names.ts';
+import { NamesError, readNameOffsets, PackedChildNames } from '../../../../src/app/view/base/tree/child-names.ts';
 import { sortNameVector } from '../../../../src/app/view/base/tree/sort-names.ts';
 
-const parseNames = (raw: Uint8Array): string[] => [...new PackedNames(raw, runSlicedTaskSync(readNameOffsets(raw)))];
+const parseNames = (raw: Uint8Array): string[] => [...new PackedChildNames(raw, runSlicedTaskSync(readNameOffsets(raw)))];
 const sortNames = (names: readonly string[], order: NameOrder): string[] => [
   ...runSlicedTaskSync(sortNameVector(encodeVector(names), order)),
 ];

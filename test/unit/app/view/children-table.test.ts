@@ -3,14 +3,14 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { effectScope, ref } from 'vue';
 import { provideBackend } from '../../../../src/app/view/stores/backend.ts';
 import { useChildrenTable } from '../../../../src/app/view/stores/children-table.ts';
-import { createFakeApi, createNodeValue, flushMicrotasks } from './fake-api.ts';
+import { createFakeApi, createNodeReadResult, flushMicrotasks } from './fake-api.ts';
 
 /** A jute vector that holds the one name "a". */
 const NAMES = Uint8Array.of(0, 0, 0, 1, 0, 0, 0, 1, 0x61);
 
 test('showing the children table again never lists a wide znode without a request from the user', async () => {
   const api = createFakeApi();
-  const { stat, read } = createNodeValue('', 0);
+  const { stat, read } = createNodeReadResult('', 0);
   let listings = 0;
   api.stub('tree.children', ({ wideAbove }) => {
     if (wideAbove !== null) return { kind: 'wide', count: 1_000_000, stat, read };

@@ -13,7 +13,7 @@ import { closeTab, isViewTabPath, EMPTY_TAB_SET, openTab } from '../../../../src
 import { listConnectionViews } from '../../../../src/app/view/base/views.ts';
 import { getCommandLabelKey } from '../../../../src/app/view/i18n/command-name.ts';
 import { i18n } from '../../../../src/app/view/i18n/i18n.ts';
-import { findDialog } from '../../../../src/app/view/stores/dialogs.ts';
+import { findRegisteredDialog } from '../../../../src/app/view/stores/dialogs.ts';
 import './load-features.ts';
 
 describe('commands', () => {
@@ -79,9 +79,9 @@ describe('commands', () => {
 
 test('a registered dialog gets its props from the request', () => {
   const node = { connectionId: 'c', path: '/a' };
-  expect(findDialog({ kind: 'quota', ...node })?.props).toEqual({ key: '/a', ...node });
-  expect(findDialog({ kind: 'transfer', what: 'copy', ...node })?.props).toEqual({ kind: 'copy', ...node });
-  expect(findDialog({ kind: 'settings' })).toBeUndefined();
+  expect(findRegisteredDialog({ kind: 'quota', ...node })?.props).toEqual({ key: '/a', ...node });
+  expect(findRegisteredDialog({ kind: 'transfer', what: 'copy', ...node })?.props).toEqual({ kind: 'copy', ...node });
+  expect(findRegisteredDialog({ kind: 'settings' })).toBeUndefined();
 });
 
 describe('views', () => {

@@ -3,9 +3,9 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { computed, shallowRef } from 'vue';
 import type { ConnectionState } from '../../../../src/app/contract/connections.ts';
 import { provideBackend } from '../../../../src/app/view/stores/backend.ts';
-import { onConnectionClosed, useConnectionState } from '../../../../src/app/view/stores/connection-state.ts';
+import { onConnectionClosed, usePerConnectionState } from '../../../../src/app/view/stores/connection-state.ts';
 import { useConnectionsStore } from '../../../../src/app/view/stores/connections.ts';
-import { deleteEntry, setEntry } from '../../../../src/app/view/stores/map-ref.ts';
+import { deleteMapRefEntry, setMapRefEntry } from '../../../../src/app/view/stores/map-ref.ts';
 import { createFakeApi, type FakeApi } from './fake-api.ts';
 
 const INITIAL = { count: 0, name: '' };
@@ -22,13 +22,13 @@ beforeEach(async () => {
 
 describe('useConnectionState', () => {
   it('returns the initial state for an unknown connection without storing it', () => {
-    const { byConnection, of } = useConnectionState(INITIAL);
+    const { byConnection, of } = usePerConnectionState(INITIAL);
     expect(of('a')).toBe(INITIAL);
     expect(byConnection.value.size).toBe(0);
   });
 
   it('merges fields into the state of one connection and updates computed values', () => {
-    const { of, put, set } = useConnectionState(INITIAL);
+    const { of, put, set } = usePerConnectionState(INITIAL);
     const state = computed(() => of('a'));
     expect(state.value).toBe(INITIAL);
     set('a', { count: 1, name: 'orders' });
@@ -39,7 +39,7 @@ describe('useConnectionState', () => {
 
   it('deletes the state of a closed connection after the cleanup, including what the cleanup writes', () => {
     const counts: number[] = [];
-    const { byConnection, of, put } = useConnectionState(INITIAL, (connectionId) => {
+    const { byConnection, of, put } = usePerConnectionState(INITIAL, (connectionId) => {
       counts.push(of(connectionId).count);
       put(connectionId, { count: 0 });
     });
@@ -66,8 +66,8 @@ describe('setEntry and deleteEntry', () => {
   it('replace the Map, leave the old one unchanged and keep the order of keys', () => {
     const before = new Map(Object.entries({ a: 1, b: 2, c: 3 }));
     const map = shallowRef<ReadonlyMap<string, number>>(before);
-    deleteEntry(map, 'b');
-    setEntry(map, 'a', 4);
+    deleteMapRefEntry(map, 'b');
+    setMapRefEntry(map, 'a', 4);
     expect([...map.value.values()]).toEqual([4, 3]);
     expect([...before.values()]).toEqual([1, 2, 3]);
   });

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { PROFILE_DEFAULTS, type ConnectionTestStep } from '../../../../src/app/contract/connections.ts';
 import {
-  isSafeToAutoTest,
+  isConnectionSafeToAutoTest,
   isConnectStringComplete,
 } from '../../../../src/app/view/components/connection/auto-test-rules.ts';
 import {
@@ -42,7 +42,7 @@ describe('the automatic connection test', () => {
     ['SASL', { ...access, sasl: { mechanism: 'DIGEST-MD5' as const, user: 'ann' } }, [], false],
     ['credentials', access, [{ id: null, scheme: 'digest', user: 'ann', secret: 'x' }], false],
   ])('runs only if it needs no credentials: %s', (_, settings, auth, expected) =>
-    expect(isSafeToAutoTest({ access: settings, auth })).toBe(expected),
+    expect(isConnectionSafeToAutoTest({ access: settings, auth })).toBe(expected),
   );
 
   test.each([

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import {
-  getNodesToApply,
+  getDifferenceNodesToWrite,
   hasCheckedAncestor,
   isPathChecked,
   type SelectableDifference,
@@ -20,28 +20,28 @@ const paths = (selected: readonly { path: string; below: boolean }[]): string[] 
 
 describe('the selection in a comparison', () => {
   test('expands a checked branch to every listed difference below it', () => {
-    expect(paths(getNodesToApply(ITEMS, new Set(['config']), 'remove', true))).toEqual([
+    expect(paths(getDifferenceNodesToWrite(ITEMS, new Set(['config']), 'remove', true))).toEqual([
       'config',
       'config/db',
       'config/db/replica',
       'config/old',
     ]);
-    expect(paths(getNodesToApply(ITEMS, new Set(['']), 'remove', true))).toHaveLength(ITEMS.length);
+    expect(paths(getDifferenceNodesToWrite(ITEMS, new Set(['']), 'remove', true))).toHaveLength(ITEMS.length);
   });
 
   test('includes each missing ancestor once, before its descendant', () => {
-    expect(paths(getNodesToApply(ITEMS, new Set(['config/db/replica']), 'create', true))).toEqual([
+    expect(paths(getDifferenceNodesToWrite(ITEMS, new Set(['config/db/replica']), 'create', true))).toEqual([
       'config/db',
       'config/db/replica',
     ]);
     // Applying the difference in the other direction deletes the znode, so no ancestor has to be created.
-    expect(paths(getNodesToApply(ITEMS, new Set(['config/db/replica']), 'remove', true))).toEqual([
+    expect(paths(getDifferenceNodesToWrite(ITEMS, new Set(['config/db/replica']), 'remove', true))).toEqual([
       'config/db/replica',
     ]);
   });
 
   test('selects the whole subtree of a branch if the list of differences is incomplete', () => {
-    expect(paths(getNodesToApply(ITEMS, new Set(['config', 'config/db', 'limits']), 'create', false))).toEqual([
+    expect(paths(getDifferenceNodesToWrite(ITEMS, new Set(['config', 'config/db', 'limits']), 'create', false))).toEqual([
       'config/**',
       'limits/**',
     ]);
@@ -79,6 +79,6 @@ describe('the tree of differences', () => {
   test('handles 20,000 differences below one znode', () => {
     const differences = Array.from({ length: 20_000 }, (_, i) => item(`wide/n-${i}`, 'change'));
     expect(buildDifferenceRows(differences, new Set(), 'root')).toHaveLength(20_002);
-    expect(getNodesToApply(differences, new Set(['wide']), 'create', true)).toHaveLength(20_000);
+    expect(getDifferenceNodesToWrite(differences, new Set(['wide']), 'create', true)).toHaveLength(20_000);
   });
 });

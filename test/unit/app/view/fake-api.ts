@@ -65,7 +65,7 @@ export function createApiError(code: string, message = code, kind: Failure['kind
 }
 
 /** Builds the result of reading a znode with the given data and version. */
-export function createNodeValue(
+export function createNodeReadResult(
   text: string | null,
   version: number,
   overrides: { readonly mzxid?: bigint; readonly path?: string } = {},

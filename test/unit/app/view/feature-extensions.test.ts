@@ -2,9 +2,9 @@ import { createPinia, setActivePinia } from 'pinia';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { getInitialNodeViewTab, rememberNodeViewTab } from '../../../../src/app/view/components/node/last-node-tab.ts';
 import { provideBackend } from '../../../../src/app/view/stores/backend.ts';
-import { sourceMovedListeners } from '../../../../src/app/view/stores/source-events.ts';
+import { pointInTimeChangedListeners } from '../../../../src/app/view/stores/source-events.ts';
 import type { SearchHit } from '../../../../src/features/search/contract.ts';
-import { knownPathSources } from '../../../../src/app/view/stores/path-completion.ts';
+import { pathSuggestionProviders } from '../../../../src/app/view/stores/path-completion.ts';
 import { useSearchStore } from '../../../../src/features/search/view/store.ts';
 import { createFakeApi } from './fake-api.ts';
 import './load-features.ts';
@@ -23,10 +23,10 @@ describe('what features add to the app', () => {
   });
 
   it('suggests search hits as paths until the source moves to another point in time', () => {
-    const listKnown = (): string[] => knownPathSources.items.flatMap((listPaths) => listPaths('c'));
+    const listKnown = (): string[] => pathSuggestionProviders.items.flatMap((listPaths) => listPaths('c'));
     useSearchStore().of('c').search.hits = [{ path: '/found' } as SearchHit];
     expect(listKnown()).toEqual(['/found']);
-    for (const listener of sourceMovedListeners.items) listener('c');
+    for (const listener of pointInTimeChangedListeners.items) listener('c');
     expect(listKnown()).toEqual([]);
   });
 });

@@ -1,8 +1,8 @@
 import { describe, expect, test, vi } from 'vitest';
 import { runSlicedTaskSync } from '../../../../src/app/view/base/time-slicing.ts';
 import type { ChildNames } from '../../../../src/app/view/base/tree/child-names.ts';
-import { FlatTree, NOTE_ROW, type TreeNodeRef } from '../../../../src/app/view/base/tree/flat-tree.ts';
-import type { ListingNote } from '../../../../src/app/view/base/tree/listing.ts';
+import { FlatTree, STATUS_NOTE_ROW_INDEX, type TreeNodeRef } from '../../../../src/app/view/base/tree/flat-tree.ts';
+import type { ChildListingStatusNote } from '../../../../src/app/view/base/tree/listing.ts';
 import { compareNames, NATURAL_NAME_ORDER } from '../../../../src/app/view/base/tree/name-order.ts';
 
 /** A simple reference implementation of the tree, which uses objects and recomputes all rows on every call. */
@@ -39,7 +39,7 @@ class ReferenceTree {
 interface ReferenceNode {
   name: string;
   children: ReferenceNode[] | null;
-  note: ListingNote | null;
+  note: ChildListingStatusNote | null;
   expanded: boolean;
 }
 
@@ -48,7 +48,7 @@ const createReferenceNode = (name: string): ReferenceNode => ({ name, children: 
 function rowsOf(tree: FlatTree): string[] {
   return Array.from({ length: tree.rowCount }, (_, row) => {
     const position = tree.at(row);
-    if (position.index === NOTE_ROW)
+    if (position.index === STATUS_NOTE_ROW_INDEX)
       return `${position.listing.depth} (${position.listing.note?.kind}) ${position.listing.path}`;
     return `${position.listing.depth} ${tree.pathOf(position)}`;
   });
@@ -60,7 +60,7 @@ function locate(tree: FlatTree, path: string): TreeNodeRef {
   return position;
 }
 
-function listChildren(tree: FlatTree, path: string, names: string[], note: ListingNote | null = null): void {
+function listChildren(tree: FlatTree, path: string, names: string[], note: ChildListingStatusNote | null = null): void {
   tree.setChildren(locate(tree, path), names, note);
   tree.expand(locate(tree, path));
 }
@@ -92,7 +92,7 @@ describe('the flat tree', () => {
     tree.setChildren(locate(tree, '/'), ['d', 'b', '0'], null);
     expect(rowsOf(tree)).toEqual(['0 /', '1 /0', '1 /b', '2 /b/n-9', '2 /b/n-10', '1 /d']);
     const { listing, index } = locate(tree, '/b');
-    expect([listing.marks[index], listing.counts[index], listing.askedAtMs[index]]).toEqual([3, 7, 5]);
+    expect([listing.marks[index], listing.counts[index], listing.requestedAtMs[index]]).toEqual([3, 7, 5]);
     expect(tree.locate('/a')).toBeNull();
   });
 
@@ -167,7 +167,7 @@ describe('the flat tree', () => {
     tree.setOrder({ ...NATURAL_NAME_ORDER, by: 'codeUnit' });
     expect(rowsOf(tree)).toEqual(['0 /', '1 /a', '1 /b', '2 /b/n-10', '2 /b/n-9', '1 /c']);
     const { listing, index } = locate(tree, '/b/n-9');
-    expect([listing.marks[index], listing.counts[index], listing.askedAtMs[index]]).toEqual([3, 4, 5]);
+    expect([listing.marks[index], listing.counts[index], listing.requestedAtMs[index]]).toEqual([3, 4, 5]);
   });
 
   test('returns expanded paths parents first, up to the limit', () => {
@@ -187,7 +187,7 @@ function createRandom(seed: number): (below: number) => number {
   };
 }
 
-const NOTES: readonly (ListingNote | null)[] = [
+const NOTES: readonly (ChildListingStatusNote | null)[] = [
   null,
   null,
   null,
@@ -209,7 +209,7 @@ function applyRandomOperation(tree: FlatTree, reference: ReferenceTree, pick: (b
     case 0:
     case 1: {
       const names = [...new Set(Array.from({ length: pick(6) }, () => `${'ab'[pick(2)] as string}${pick(12)}`))];
-      const note = NOTES[pick(NOTES.length)] as ListingNote | null;
+      const note = NOTES[pick(NOTES.length)] as ChildListingStatusNote | null;
       tree.setChildren(position, names, note);
       const old = node.children ?? [];
       node.children = names
@@ -235,7 +235,7 @@ function applyRandomOperation(tree: FlatTree, reference: ReferenceTree, pick: (b
     }
     default: {
       const listing = tree.listingOf(position);
-      const note = NOTES[pick(NOTES.length)] as ListingNote | null;
+      const note = NOTES[pick(NOTES.length)] as ChildListingStatusNote | null;
       if (listing !== undefined) {
         tree.setNote(listing, note);
         node.note = note;

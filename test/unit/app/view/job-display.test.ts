@@ -3,9 +3,9 @@ import { createFakeTransferItems, createFakeTransferJobs } from '../../../suppor
 import { useJobItemDescription } from '../../../../src/app/view/components/jobs/use-item-description.ts';
 import {
   getJobKind,
-  getJobNodeCount,
+  getDisplayedJobNodeCount,
   formatJobPaths,
-  listJobSides,
+  listJobSourceAndTarget,
 } from '../../../../src/app/view/components/jobs/job-display.ts';
 import { useFormat } from '../../../../src/app/view/i18n/use-format.ts';
 
@@ -17,18 +17,18 @@ const findJob = (kind: string) => {
 
 describe('the description of a job', () => {
   test('names both ends of a copy with their ensembles, so that a preview shows where it writes', () => {
-    expect(listJobSides(findJob('copy'))).toEqual([
+    expect(listJobSourceAndTarget(findJob('copy'))).toEqual([
       { name: 'orders-prod', place: '/config' },
       { name: 'orders-staging', place: '/config' },
     ]);
   });
 
   test('names the file as the target of an export and as the source of an import', () => {
-    expect(listJobSides(findJob('export'))).toEqual([
+    expect(listJobSourceAndTarget(findJob('export'))).toEqual([
       { name: 'orders-prod', place: '/services' },
       { name: null, place: 'orders-services-2026-11-21.jsonl.gz' },
     ]);
-    expect(listJobSides(findJob('import'))[0]).toEqual({ name: null, place: 'orders-services-2026-11-18.jsonl.gz' });
+    expect(listJobSourceAndTarget(findJob('import'))[0]).toEqual({ name: null, place: 'orders-services-2026-11-18.jsonl.gz' });
     expect(formatJobPaths(findJob('import'))).toBe('orders-services-2026-11-18.jsonl.gz → /services');
   });
 
@@ -46,8 +46,8 @@ describe('the description of a job', () => {
     expect([
       getJobKind(restore),
       formatJobPaths(restore),
-      getJobNodeCount(restore),
-      getJobNodeCount({ ...restore, endedAtMs: null }),
+      getDisplayedJobNodeCount(restore),
+      getDisplayedJobNodeCount({ ...restore, endedAtMs: null }),
     ]).toEqual(['putBack', '/config', 1, 17]);
   });
 
@@ -57,7 +57,7 @@ describe('the description of a job', () => {
       fromName: null,
       work: { kind: 'delete', connectionId: 'c2', path: '/old', acl: true, ephemerals: true },
     } as const;
-    expect(listJobSides(deletion)).toEqual([{ name: 'orders-staging', place: '/old' }]);
+    expect(listJobSourceAndTarget(deletion)).toEqual([{ name: 'orders-staging', place: '/old' }]);
   });
 });
 

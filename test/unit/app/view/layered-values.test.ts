@@ -13,7 +13,7 @@ import {
 } from '../../../../src/app/view/editor/value/layered-value.ts';
 import { createTextReplaceEdit } from '../../../../src/app/view/editor/value/value-edits.ts';
 import {
-  toPathPattern,
+  toSimilarPathPattern,
   saveValueViewPreference,
   loadValueViewPreference,
 } from '../../../../src/app/view/stores/value-view-preferences.ts';
@@ -63,7 +63,7 @@ test('similar objects in an array or a map form a table, and long numbers keep a
 
 test('view preferences apply to all paths of the same pattern, even if the stored data is invalid', () => {
   expect(
-    ['/', '/brokers/ids/12', '/s/a/123e4567-e89b-12d3-a456-426614174000', '/config/app/db'].map(toPathPattern),
+    ['/', '/brokers/ids/12', '/s/a/123e4567-e89b-12d3-a456-426614174000', '/config/app/db'].map(toSimilarPathPattern),
   ).toEqual(['/', '/brokers/*/*', '/s/*/*', '/config/*/db']);
   for (const storage of ['null', '{', '{"version":1,"kinds":{"/b":{"layers":["rar"],"mode":7}}}'].map(createStorage)) {
     saveValueViewPreference('p', '/a/job-1', { mode: 'hex' }, storage);

@@ -13,7 +13,7 @@ import { getSizeLimitSeverity, findLargestSubtrees } from '../../../../src/featu
 import { getColumnSortDirection } from '../../../../src/app/view/components/patterns/table-rows.ts';
 import { useRowSelection } from '../../../../src/app/view/components/patterns/use-row-selection.ts';
 import { useFormat } from '../../../../src/app/view/i18n/use-format.ts';
-import { en, zhCn } from '../../../support/messages.ts';
+import { englishMessages, chineseMessages } from '../../../support/messages.ts';
 import { flattenMessages } from './message-texts.ts';
 
 const SRC = join(import.meta.dirname, '../../../../src');
@@ -21,8 +21,8 @@ const UI_FILE = /^(app\/view\/(base|components|pages|stores)|features\/[^/]+\/vi
 const sources = readdirSync(SRC, { recursive: true, encoding: 'utf8' })
   .filter((file) => UI_FILE.test(file.replaceAll(sep, '/')))
   .map((file) => ({ name: basename(file), text: readFileSync(join(SRC, file), 'utf8') }));
-const english = flattenMessages(en);
-const chinese = flattenMessages(zhCn);
+const english = flattenMessages(englishMessages);
+const chinese = flattenMessages(chineseMessages);
 
 describe('UI text', () => {
   test('ends with an ellipsis in both languages or in neither', () => {

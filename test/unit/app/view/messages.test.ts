@@ -8,10 +8,10 @@ import { FAILURE_HINT_KEYS } from '../../../../src/app/contract/hints.ts';
 import { FAILURE_REASON_NAMES } from '../../../../src/app/contract/reasons.ts';
 import { ErrorCode, describeErrorCode } from '../../../../src/core/model/error-code.ts';
 import { describeSocketError } from '../../../../src/platform/network/socket-error.ts';
-import { translateErrorCause, listCausePatterns } from '../../../../src/app/view/i18n/causes.ts';
+import { translateErrorCause, listTranslatedErrorPatterns } from '../../../../src/app/view/i18n/causes.ts';
 import { i18n, pickSupportedLanguage } from '../../../../src/app/view/i18n/i18n.ts';
 import { registerMessages } from '../../../../src/app/view/i18n/messages.ts';
-import { en, zhCn } from '../../../support/messages.ts';
+import { englishMessages, chineseMessages } from '../../../support/messages.ts';
 import { flattenMessages } from './message-texts.ts';
 
 const SRC = join(import.meta.dirname, '../../../../src');
@@ -21,8 +21,8 @@ const sourceFiles = readdirSync(SRC, { recursive: true, encoding: 'utf8' })
   .sort();
 const MESSAGE_FILE = /\/view\/(i18n\/|messages\/|en\.ts|zh-cn\.ts)/;
 
-const english = flattenMessages(en);
-const chinese = flattenMessages(zhCn);
+const english = flattenMessages(englishMessages);
+const chinese = flattenMessages(chineseMessages);
 const parametersOf = (text: string): string[] => [...new Set(text.match(/\{\w+\}/g) ?? [])].sort();
 
 describe('messages', () => {
@@ -90,7 +90,7 @@ describe('messages', () => {
     const features = sourceFiles.flatMap((file) => /^features\/([^/]+)\/view\/en\.ts$/.exec(file)?.[1] ?? []);
     expect(features.length).toBeGreaterThan(10);
     for (const name of features)
-      expect(en).toHaveProperty(name.replace(/-(.)/g, (_dash, letter: string) => letter.toUpperCase()));
+      expect(englishMessages).toHaveProperty(name.replace(/-(.)/g, (_dash, letter: string) => letter.toUpperCase()));
   });
 
   test('the failure texts of features join those of the app', () => {
@@ -100,7 +100,7 @@ describe('messages', () => {
   });
 
   test('a namespace cannot be registered twice', () => {
-    expect(() => registerMessages('quotas', { en: en.quotas, 'zh-CN': zhCn.quotas })).toThrow('already in use');
+    expect(() => registerMessages('quotas', { en: englishMessages.quotas, 'zh-CN': chineseMessages.quotas })).toThrow('already in use');
   });
 
   test('exist for every entry type of the live feed', () => {
@@ -163,7 +163,7 @@ describe('the translation of error causes', () => {
   });
 
   test('error patterns are matched in this order: the Lab, the app, then the other features', () => {
-    const patterns = listCausePatterns('zh-CN');
+    const patterns = listTranslatedErrorPatterns('zh-CN');
     expect(patterns[0]).toBe('line {n}: “{text}”: {cause}');
     expect(patterns.indexOf('its servers run: stop them first')).toBeGreaterThan(patterns.indexOf('interrupted'));
   });
@@ -172,7 +172,7 @@ describe('the translation of error causes', () => {
     // The UI shows errors from the backend and from the renderer's API layer, so those sources are searched. The
     // embedded server is excluded, because its errors go only to its log.
     const sources = readSources(/^(?!server\/|.*\/view\/(?!api\/))/).join('\n');
-    const fragments = listCausePatterns('zh-CN')
+    const fragments = listTranslatedErrorPatterns('zh-CN')
       .flatMap((english) => english.split(/\{\w+\}/))
       .map((part) => part.trim());
     expect(fragments.filter((part) => part !== '' && !sources.includes(part))).toEqual([]);

@@ -13,10 +13,10 @@ import {
   revertNodeEdit,
   isSameNodeData,
 } from '../../../../src/app/view/stores/node-doc.ts';
-import { toUtf8Bytes, createApiError, createNodeValue } from './fake-api.ts';
+import { toUtf8Bytes, createApiError, createNodeReadResult } from './fake-api.ts';
 
 const openDoc = (text: string | null, version: number) =>
-  applyNodeRead(createNodeEditorState('c', '/a'), createNodeValue(text, version));
+  applyNodeRead(createNodeEditorState('c', '/a'), createNodeReadResult(text, version));
 const displayedText = (doc: ReturnType<typeof openDoc>): string | null => {
   const data = getCurrentNodeData(doc);
   return data === null ? null : new TextDecoder().decode(data);
@@ -31,16 +31,16 @@ describe('an open znode', () => {
   });
 
   it('follows the server while it is not edited, and counts the refreshes', () => {
-    const doc = applyNodeRead(openDoc('one', 0), createNodeValue('two', 1));
+    const doc = applyNodeRead(openDoc('one', 0), createNodeReadResult('two', 1));
     expect(displayedText(doc)).toBe('two');
     expect(doc.refreshes).toBe(1);
-    expect(applyNodeRead(doc, createNodeValue('two', 2)).refreshes).toBe(1);
+    expect(applyNodeRead(doc, createNodeReadResult('two', 2)).refreshes).toBe(1);
     // Reverting to the value that was read does not count as a refresh.
     expect(revertNodeEdit(applyNodeEdit(doc, toUtf8Bytes('mine'))).refreshes).toBe(1);
   });
 
   it('keeps an edit when a newer value is read, and stores that value separately', () => {
-    const doc = applyNodeRead(applyNodeEdit(openDoc('one', 0), toUtf8Bytes('mine')), createNodeValue('theirs', 1));
+    const doc = applyNodeRead(applyNodeEdit(openDoc('one', 0), toUtf8Bytes('mine')), createNodeReadResult('theirs', 1));
     expect(displayedText(doc)).toBe('mine');
     expect(doc.base?.stat.version).toBe(0);
     expect(doc.theirs?.stat.version).toBe(1);
@@ -49,27 +49,27 @@ describe('an open znode', () => {
 
   it('shows the banner again for a value newer than the one that the user has seen', () => {
     const seen = {
-      ...applyNodeRead(applyNodeEdit(openDoc('one', 0), toUtf8Bytes('mine')), createNodeValue('two', 1)),
+      ...applyNodeRead(applyNodeEdit(openDoc('one', 0), toUtf8Bytes('mine')), createNodeReadResult('two', 1)),
       theirsSeen: true,
     };
-    expect(applyNodeRead(seen, createNodeValue('two', 1)).theirsSeen).toBe(true);
-    expect(applyNodeRead(seen, createNodeValue('three', 2)).theirsSeen).toBe(false);
+    expect(applyNodeRead(seen, createNodeReadResult('two', 1)).theirsSeen).toBe(true);
+    expect(applyNodeRead(seen, createNodeReadResult('three', 2)).theirsSeen).toBe(false);
   });
 
   it('ends the edit when the server already has the same data', () => {
-    const doc = applyNodeRead(applyNodeEdit(openDoc('one', 0), toUtf8Bytes('same')), createNodeValue('same', 1));
+    const doc = applyNodeRead(applyNodeEdit(openDoc('one', 0), toUtf8Bytes('same')), createNodeReadResult('same', 1));
     expect(hasUnsavedData(doc)).toBe(false);
     expect(doc.base?.stat.version).toBe(1);
   });
 
   it('treats a recreated znode as a different one, although the versions are equal', () => {
     const doc = applyNodeEdit(openDoc('one', 0), toUtf8Bytes('mine'));
-    const other = createNodeValue('other', 0, { mzxid: 500n });
+    const other = createNodeReadResult('other', 0, { mzxid: 500n });
     expect(applyNodeRead(doc, { ...other, stat: { ...other.stat, czxid: 500n } }).theirs).not.toBeNull();
   });
 
   it('switches to the newer value when the user types the original text again', () => {
-    const doc = applyNodeRead(applyNodeEdit(openDoc('one', 0), toUtf8Bytes('mine')), createNodeValue('two', 1));
+    const doc = applyNodeRead(applyNodeEdit(openDoc('one', 0), toUtf8Bytes('mine')), createNodeReadResult('two', 1));
     const undone = applyNodeEdit(doc, toUtf8Bytes('one'));
     expect(hasUnsavedData(undone)).toBe(false);
     expect(displayedText(undone)).toBe('two');
@@ -82,8 +82,8 @@ describe('an open znode', () => {
     );
     const doc = applyNodeWriteOutcome(typing, toUtf8Bytes('sent'), {
       kind: 'written',
-      stat: createNodeValue('', 1).stat,
-      read: createNodeValue('', 1).read,
+      stat: createNodeReadResult('', 1).stat,
+      read: createNodeReadResult('', 1).read,
     });
     expect(displayedText(doc)).toBe('sent and more');
     expect(doc.base?.stat.version).toBe(1);
@@ -93,7 +93,7 @@ describe('an open znode', () => {
   it('keeps both values in a conflict, and rebases onto exactly the version that was compared', () => {
     const doc = applyNodeWriteOutcome(applyNodeEdit(openDoc('one', 0), toUtf8Bytes('mine')), toUtf8Bytes('mine'), {
       kind: 'conflict',
-      current: createNodeValue('theirs', 5),
+      current: createNodeReadResult('theirs', 5),
     });
     expect(displayedText(doc)).toBe('mine');
     expect(doc.conflict?.stat.version).toBe(5);
@@ -124,7 +124,7 @@ describe('an open znode', () => {
 
   it('accepts a new stat only if it describes the same data', () => {
     const doc = openDoc('one', 3);
-    const newer = createNodeValue('x', 4);
+    const newer = createNodeReadResult('x', 4);
     expect(applyNodeStat(doc, newer.stat, newer.read)).toBe(doc);
     const grown = { ...doc.base!.stat, numChildren: 9 };
     expect(applyNodeStat(doc, grown, newer.read).base?.stat.numChildren).toBe(9);

@@ -10,7 +10,7 @@ import {
   createApiError,
   createFakeApi,
   flushMicrotasks,
-  createNodeValue,
+  createNodeReadResult,
   type FakeApi,
 } from './fake-api.ts';
 
@@ -27,7 +27,7 @@ beforeEach(() => {
   store = useNodeStore();
 });
 
-async function openNode(value: NodeReadResult = createNodeValue('one', 0)): Promise<void> {
+async function openNode(value: NodeReadResult = createNodeReadResult('one', 0)): Promise<void> {
   api.stub('node.read', () => value);
   store.open('c', '/a');
   await flushMicrotasks();
@@ -46,11 +46,11 @@ describe('the node store', () => {
   });
 
   it('saves with the version that was shown', async () => {
-    await openNode(createNodeValue('one', 7));
+    await openNode(createNodeReadResult('one', 7));
     api.stub('node.write', () => ({
       kind: 'written',
-      stat: createNodeValue('two', 8).stat,
-      read: createNodeValue('two', 8).read,
+      stat: createNodeReadResult('two', 8).stat,
+      read: createNodeReadResult('two', 8).read,
     }));
     store.edit('c', '/a', toUtf8Bytes('two'));
     expect(store.dirtyDocs).toHaveLength(1);
@@ -70,11 +70,11 @@ describe('the node store', () => {
   });
 
   it('sends one write for two quick saves, and uses the new version for the next write', async () => {
-    await openNode(createNodeValue('one', 7));
+    await openNode(createNodeReadResult('one', 7));
     api.stub('node.write', () => ({
       kind: 'written',
-      stat: createNodeValue('two', 8).stat,
-      read: createNodeValue('two', 8).read,
+      stat: createNodeReadResult('two', 8).stat,
+      read: createNodeReadResult('two', 8).read,
     }));
     store.edit('c', '/a', toUtf8Bytes('two'));
     await Promise.all([store.save('c', '/a'), store.save('c', '/a')]);
@@ -87,18 +87,18 @@ describe('the node store', () => {
   });
 
   it('flushes pending editor input before a save or a read, so that it is neither missed nor replaced', async () => {
-    await openNode(createNodeValue('one', 7));
+    await openNode(createNodeReadResult('one', 7));
     let typed = 'two';
     const stop = onFlushPendingEdits(() => store.edit('c', '/a', toUtf8Bytes(typed)));
     api.stub('node.write', () => ({
       kind: 'written',
-      stat: createNodeValue('two', 8).stat,
-      read: createNodeValue('two', 8).read,
+      stat: createNodeReadResult('two', 8).stat,
+      read: createNodeReadResult('two', 8).read,
     }));
     expect(await store.save('c', '/a')).toBe(true);
     expect(api.calls.at(-1)?.params).toMatchObject({ data: toUtf8Bytes('two') });
     typed = 'three';
-    api.stub('node.read', () => createNodeValue('theirs', 9));
+    api.stub('node.read', () => createNodeReadResult('theirs', 9));
     await store.read('c', '/a');
     stop();
     expect(displayedText()).toBe('three');
@@ -109,8 +109,8 @@ describe('the node store', () => {
     await openNode();
     api.stub('node.write', ({ version }) =>
       version === 4
-        ? { kind: 'written', stat: createNodeValue('mine', 5).stat, read: createNodeValue('mine', 5).read }
-        : { kind: 'conflict', current: createNodeValue('theirs', 4) },
+        ? { kind: 'written', stat: createNodeReadResult('mine', 5).stat, read: createNodeReadResult('mine', 5).read }
+        : { kind: 'conflict', current: createNodeReadResult('theirs', 4) },
     );
     store.edit('c', '/a', toUtf8Bytes('mine'));
     expect(await store.save('c', '/a')).toBe(false);
@@ -140,13 +140,13 @@ describe('the node store', () => {
     api.stub('node.read', () => new Promise<NodeReadResult>((resolve) => (resolveRead = resolve)));
     api.stub('node.write', () => ({
       kind: 'written',
-      stat: createNodeValue('two', 1).stat,
-      read: createNodeValue('two', 1).read,
+      stat: createNodeReadResult('two', 1).stat,
+      read: createNodeReadResult('two', 1).read,
     }));
     const reading = store.read('c', '/a');
     store.edit('c', '/a', toUtf8Bytes('two'));
     await store.save('c', '/a');
-    resolveRead!(createNodeValue('one', 0));
+    resolveRead!(createNodeReadResult('one', 0));
     await reading;
     expect(displayedText()).toBe('two');
     expect(store.doc('c', '/a')?.theirs).toBeNull();
@@ -155,7 +155,7 @@ describe('the node store', () => {
   it('reads again after stale events, and throttles those reads', async () => {
     vi.useFakeTimers();
     await openNode();
-    api.stub('node.read', () => createNodeValue('two', 1));
+    api.stub('node.read', () => createNodeReadResult('two', 1));
     for (let i = 0; i < 20; i++) api.emit('tree.stale', { connectionId: 'c', path: '/a', what: 'data' });
     await vi.advanceTimersByTimeAsync(300);
     expect(countCalls('node.read')).toBe(2);
@@ -168,7 +168,7 @@ describe('the node store', () => {
     api.emit('tree.stale', { connectionId: 'c', path: '/a', what: 'deleted' });
     expect(store.doc('c', '/a')).toMatchObject({ gone: true });
     expect(displayedText()).toBe('mine');
-    const recreated = createNodeValue('mine', 0, { mzxid: 900n });
+    const recreated = createNodeReadResult('mine', 0, { mzxid: 900n });
     api.stub('node.create', () => ({ path: '/a', stat: recreated.stat, read: recreated.read, createdParents: [] }));
     api.stub('node.read', () => recreated);
     expect(await store.recreate('c', '/a', { acl: [...READ_ACL] })).toMatchObject({ path: '/a' });
@@ -181,7 +181,7 @@ describe('the node store', () => {
     let release: (() => void) | undefined;
     api.stub('node.write', async () => {
       await new Promise<void>((resolve) => (release = resolve));
-      return { kind: 'written', stat: createNodeValue('two', 1).stat, read: createNodeValue('two', 1).read };
+      return { kind: 'written', stat: createNodeReadResult('two', 1).stat, read: createNodeReadResult('two', 1).read };
     });
     store.edit('c', '/a', toUtf8Bytes('two'));
     const first = store.save('c', '/a');

@@ -5,7 +5,7 @@ import type { ServerStatus } from '../../../../src/app/contract/cluster.ts';
 import type { AclReadResult } from '../../../../src/app/contract/nodes.ts';
 import { getInitialNodeViewTab, rememberNodeViewTab } from '../../../../src/app/view/components/node/last-node-tab.ts';
 import {
-  isSequentialKind,
+  isSequentialCreateMode,
   validateNewNodePath,
   getParentOfPathInput,
   resolveRenameTarget,
@@ -24,11 +24,11 @@ import {
 } from '../../../../src/app/view/stores/acl-doc.ts';
 import { findServerOutliers } from '../../../../src/app/view/stores/cluster-outliers.ts';
 import { NODE_CREATE_MODES } from '../../../../src/app/view/stores/node-jobs.ts';
-import { createNodeValue } from './fake-api.ts';
+import { createNodeReadResult } from './fake-api.ts';
 
 describe('the form for a new znode', () => {
   it('recognizes the sequential kinds', () => {
-    expect(NODE_CREATE_MODES.filter(isSequentialKind)).toEqual([
+    expect(NODE_CREATE_MODES.filter(isSequentialCreateMode)).toEqual([
       'persistentSequential',
       'ephemeralSequential',
       'ttlSequential',
@@ -170,7 +170,7 @@ describe('an ACL edit', () => {
   const readable = [{ perms: 1, id: { scheme: 'world', id: 'anyone' } }];
   const rights = { read: true, write: true, create: true, delete: true, admin: true };
   const value = (acl: typeof open, aversion: number): AclReadResult => {
-    const { stat, read } = createNodeValue('', 0);
+    const { stat, read } = createNodeReadResult('', 0);
     return { path: '/a', acl, stat: { ...stat, aversion }, rights, identities: null, masked: false, read };
   };
 

@@ -8,11 +8,11 @@ import {
   sortPaletteEntries,
 } from '../../../../src/app/view/base/palette-order.ts';
 import { getCommandLabelKey } from '../../../../src/app/view/i18n/command-name.ts';
-import { en, zhCn } from '../../../support/messages.ts';
+import { englishMessages, chineseMessages } from '../../../support/messages.ts';
 import { flattenMessages } from './message-texts.ts';
 import './load-features.ts';
 
-const ALL = { en: flattenMessages(en), 'zh-CN': flattenMessages(zhCn) };
+const ALL = { en: flattenMessages(englishMessages), 'zh-CN': flattenMessages(chineseMessages) };
 
 test.each(['en', 'zh-CN'] as const)(
   'a destructive command is never preselected, whatever is typed (%s)',

@@ -4,8 +4,8 @@ import { describe, expect, test } from 'vitest';
 import { createSeededRandom, randomIntBelow } from '../../../../src/core/base/random.ts';
 import { validateConnectString } from '../../../../src/app/view/base/connect-string.ts';
 import { parsePastedConnectionSettings } from '../../../../src/app/view/base/paste/parse-pasted-settings.ts';
-import { JAAS_PROPERTIES, JAAS_SAMPLES } from '../../../support/jaas-samples.ts';
-import { pickForSuite } from '../../../support/soak.ts';
+import { JAAS_SAMPLE_JVM_OPTION, JAAS_SAMPLES } from '../../../support/jaas-samples.ts';
+import { pickRegularOrSoak } from '../../../support/soak.ts';
 
 const THREE_SERVERS = 'zk1.example:2181,zk2.example:2181,zk3.example:2181';
 
@@ -194,7 +194,7 @@ describe('a pasted jaas.conf', () => {
   });
 
   test.each(JAAS_SAMPLES)('is parsed as Java parses it: %s', (_title, text, user, password) => {
-    expect(parsePastedConnectionSettings(`${text}\n${JAAS_PROPERTIES}`)).toMatchObject({
+    expect(parsePastedConnectionSettings(`${text}\n${JAAS_SAMPLE_JVM_OPTION}`)).toMatchObject({
       sasl: { user },
       secrets: { sasl: password },
     });
@@ -281,7 +281,7 @@ test('servers extracted from random text always form a valid connect string', ()
     '\\',
   ];
   let taken = 0;
-  const rounds = pickForSuite({ regular: 4_000, soak: 20_000 });
+  const rounds = pickRegularOrSoak({ regular: 4_000, soak: 20_000 });
   for (let round = 0; round < rounds; round++) {
     const text = Array.from(
       { length: 1 + randomIntBelow(random, 12) },

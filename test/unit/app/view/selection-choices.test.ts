@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { getNodesForDifference } from '../../../../src/app/view/base/difference-selection.ts';
+import { getNodesToWriteForDifference } from '../../../../src/app/view/base/difference-selection.ts';
 import { toTransferSelection } from '../../../../src/app/view/base/selection-choices.ts';
 
 test('search results are transferred without descendants, and their parents only where missing', () => {
@@ -19,7 +19,7 @@ test('a parent inside a selected subtree is transferred like any other descendan
 
 test('applying a changed root applies the root alone', () => {
   const root = { path: '', action: 'change' };
-  expect(getNodesForDifference([root, { path: 'a', action: 'remove' }], root, 'create')).toEqual([
+  expect(getNodesToWriteForDifference([root, { path: 'a', action: 'remove' }], root, 'create')).toEqual([
     { path: '', below: false },
   ]);
 });

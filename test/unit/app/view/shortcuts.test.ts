@@ -5,7 +5,7 @@ import {
   findCommandForKeyPress,
   listKeyBindings,
   getPrimaryShortcut,
-  keysOnPlatform,
+  adaptShortcutsToPlatform,
   keyPressToShortcut,
   formatShortcut,
   type KeyPress,
@@ -17,7 +17,7 @@ const BINDINGS = [
   ...listKeyBindings(),
   ...listConnectionViews(undefined).map(({ keys = [] }) => ({ keys, scope: 'global' })),
 ];
-const listKeys = (mac: boolean): string[] => BINDINGS.flatMap(({ keys }) => keysOnPlatform(keys, mac));
+const listKeys = (mac: boolean): string[] => BINDINGS.flatMap(({ keys }) => adaptShortcutsToPlatform(keys, mac));
 
 const NO_MODIFIERS = { ctrlKey: false, metaKey: false, altKey: false, shiftKey: false };
 const findCommand = (key: string, code: string, held: Partial<KeyPress>, mac: boolean): string | null =>
@@ -25,7 +25,7 @@ const findCommand = (key: string, code: string, held: Partial<KeyPress>, mac: bo
 
 describe.each([true, false])('with mac = %s', (mac) => {
   test('no two commands of a scope share a shortcut', () => {
-    const all = BINDINGS.flatMap(({ keys, scope }) => keysOnPlatform(keys, mac).map((key) => `${scope} ${key}`));
+    const all = BINDINGS.flatMap(({ keys, scope }) => adaptShortcutsToPlatform(keys, mac).map((key) => `${scope} ${key}`));
     expect(all).toEqual([...new Set(all)]);
   });
 

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { CommandResult } from '../../../../src/app/contract/contract.ts';
 import { TreeNodeFlag } from '../../../../src/app/view/base/tree/listing.ts';
 import { NATURAL_NAME_ORDER } from '../../../../src/app/view/base/tree/name-order.ts';
-import { buildTreeRowView } from '../../../../src/app/view/components/tree/tree-row-view.ts';
+import { buildTreeRowViewModel } from '../../../../src/app/view/components/tree/tree-row-view.ts';
 import { provideBackend } from '../../../../src/app/view/stores/backend.ts';
 import { resolveTypedPath } from '../../../../src/app/view/stores/tree/existence.ts';
 import { TreeSession } from '../../../../src/app/view/stores/tree/tree-session.ts';
@@ -67,7 +67,7 @@ const callsTo = (name: string): readonly unknown[] =>
   fixture.api.calls.filter((call) => call.name === name).map(({ params }) => params);
 
 describe('a locked row', () => {
-  const isLocked = (): boolean => buildTreeRowView(fixture.tree, fixture.tree.rowOf('/a')).locked;
+  const isLocked = (): boolean => buildTreeRowViewModel(fixture.tree, fixture.tree.rowOf('/a')).locked;
 
   test.each(['read', 'listed'])('is unlocked after a refresh if its znode is %s meanwhile', async (action) => {
     const { tree, nodes, api } = fixture;
@@ -105,7 +105,7 @@ describe('a tree session', () => {
     expect(callsTo('tree.children')).toHaveLength(2);
     fixture.tree.collapse(locate('/a'));
     fixture.nodes.put('/a/z');
-    fixture.tree.stale({ path: '/a', what: 'children' });
+    fixture.tree.handleWatchEvent({ path: '/a', what: 'children' });
     await fixture.tree.expand(locate('/a'));
     expect(rows()).toContain('/a/z');
   });
@@ -114,7 +114,7 @@ describe('a tree session', () => {
     await fixture.tree.start(['/'], []);
     fixture.tree.setQuery('no such name');
     fixture.nodes.put('/new');
-    fixture.tree.stale({ path: '/', what: 'children' });
+    fixture.tree.handleWatchEvent({ path: '/', what: 'children' });
     fixture.tree.setQuery('');
     await vi.waitFor(() => expect(rows()).toContain('/new'));
   });
@@ -266,7 +266,7 @@ describe('after a watch event', () => {
       // Sorting pauses after each slow step. Make every step appear slow, so that the watch event arrives during the
       // first pause.
       vi.spyOn(performance, 'now').mockImplementation(() => {
-        if (!isNotified) queueMicrotask(() => fixture.tree.stale({ path, what: 'children' }));
+        if (!isNotified) queueMicrotask(() => fixture.tree.handleWatchEvent({ path, what: 'children' }));
         isNotified = true;
         return (nowMs += 100);
       });
@@ -278,9 +278,9 @@ describe('after a watch event', () => {
 
   test('a deleted and recreated znode is shown again', async () => {
     await fixture.tree.start(['/', '/a'], []);
-    fixture.tree.stale({ path: '/a', what: 'deleted' });
+    fixture.tree.handleWatchEvent({ path: '/a', what: 'deleted' });
     expect(rows()).toContain('(gone)');
-    fixture.tree.stale({ path: '/', what: 'children' });
+    fixture.tree.handleWatchEvent({ path: '/', what: 'children' });
     await vi.waitFor(() => expect(rows()).toContain('/a/x'));
     expect((locate('/a').listing.marks[locate('/a').index] ?? 0) & TreeNodeFlag.gone).toBe(0);
   });
@@ -290,7 +290,7 @@ describe('after a watch event', () => {
     fixture.tree.select('/c/deep/er');
     fixture.nodes.put('/0');
     fixture.nodes.remove('/e');
-    fixture.tree.stale({ path: '/', what: 'children' });
+    fixture.tree.handleWatchEvent({ path: '/', what: 'children' });
     await vi.waitFor(() => expect(rows()).toEqual(['/', '/0', '/a', '/b', '/c', '/c/deep', '/c/deep/er']));
     expect(fixture.tree.cursor.value).toBe('/c/deep/er');
   });
@@ -300,7 +300,7 @@ describe('after a watch event', () => {
     fixture.tree.setVisibleRows(4, 5);
     fixture.nodes.put('/00');
     fixture.nodes.put('/01');
-    fixture.tree.stale({ path: '/', what: 'children' });
+    fixture.tree.handleWatchEvent({ path: '/', what: 'children' });
     await vi.waitFor(() => expect(fixture.tree.shift.value).toEqual({ rows: 2 }));
   });
 
@@ -309,7 +309,7 @@ describe('after a watch event', () => {
     await fixture.tree.start(['/'], []);
     await fixture.tree.listAnyway('/b');
     const before = callsTo('tree.children').length;
-    fixture.tree.stale({ path: '/b', what: 'children' });
+    fixture.tree.handleWatchEvent({ path: '/b', what: 'children' });
     expect(rows().slice(2, 4)).toEqual(['/b', '(stale)']);
     expect(callsTo('tree.children')).toHaveLength(before);
   });
@@ -324,7 +324,7 @@ describe('after a watch event', () => {
       running--;
       return listChildren(fixture.nodes, path, wideAbove);
     });
-    for (let i = 0; i < 200; i++) fixture.tree.stale({ path: '/', what: 'children' });
+    for (let i = 0; i < 200; i++) fixture.tree.handleWatchEvent({ path: '/', what: 'children' });
     fixture.nodes.put('/last');
     await vi.waitFor(() => expect(rows()).toContain('/last'));
     expect(maxRunning).toBe(1);
@@ -333,7 +333,7 @@ describe('after a watch event', () => {
 
   test('a deleted additional root is shown as gone', async () => {
     await fixture.tree.start(['/x', '/c/deep'], ['/c/deep']);
-    fixture.tree.stale({ path: '/c/deep', what: 'deleted' });
+    fixture.tree.handleWatchEvent({ path: '/c/deep', what: 'deleted' });
     expect(rows()).toContain('(gone)');
   });
 });
@@ -429,10 +429,10 @@ describe('the child counts of visible rows', () => {
 
   test('are hidden and requested again when they are known to be stale', async () => {
     fixture.tree.setVisibleRows(0, 4);
-    const countOf = (path: string): number | null => buildTreeRowView(fixture.tree, fixture.tree.rowOf(path)).count;
+    const countOf = (path: string): number | null => buildTreeRowViewModel(fixture.tree, fixture.tree.rowOf(path)).count;
     await vi.waitFor(() => expect(countOf('/c')).toBe(1));
     fixture.nodes.put('/c/more');
-    fixture.tree.stale({ path: '/c', what: 'children' });
+    fixture.tree.handleWatchEvent({ path: '/c', what: 'children' });
     expect(countOf('/c')).toBeNull();
     fixture.tree.setVisibleRows(0, 4);
     await vi.waitFor(() => expect(countOf('/c')).toBe(2));
@@ -444,7 +444,7 @@ describe('the child counts of visible rows', () => {
     fixture.nodes.put('/c/more');
     const requested = callsTo('tree.stats').length;
     fixture.tree.applyStat('/c', { numChildren: 2, ephemeralOwner: 0n });
-    expect(buildTreeRowView(fixture.tree, fixture.tree.rowOf('/c')).count).toBe(2);
+    expect(buildTreeRowViewModel(fixture.tree, fixture.tree.rowOf('/c')).count).toBe(2);
     expect(callsTo('tree.stats')).toHaveLength(requested);
     await fixture.tree.expand(locate('/c'));
     expect(rows()).toContain('/c/more');
@@ -454,12 +454,12 @@ describe('the child counts of visible rows', () => {
     await fixture.tree.expand(locate('/c'));
     fixture.tree.collapse(locate('/c'));
     fixture.tree.setVisibleRows(0, 4);
-    await vi.waitFor(() => expect(buildTreeRowView(fixture.tree, fixture.tree.rowOf('/a')).count).toBe(2));
+    await vi.waitFor(() => expect(buildTreeRowViewModel(fixture.tree, fixture.tree.rowOf('/a')).count).toBe(2));
     fixture.nodes.put('/a/z');
     fixture.nodes.put('/c/more');
     await fixture.tree.refreshAll();
     fixture.tree.setVisibleRows(0, 4);
-    await vi.waitFor(() => expect(buildTreeRowView(fixture.tree, fixture.tree.rowOf('/a')).count).toBe(3));
+    await vi.waitFor(() => expect(buildTreeRowViewModel(fixture.tree, fixture.tree.rowOf('/a')).count).toBe(3));
     await fixture.tree.expand(locate('/c'));
     expect(rows()).toContain('/c/more');
   });

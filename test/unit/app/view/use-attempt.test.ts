@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { useAttempt } from '../../../../src/app/view/components/base/use-attempt.ts';
+import { useAsyncActionState } from '../../../../src/app/view/components/base/use-attempt.ts';
 import { createApiError } from './fake-api.ts';
 
 describe('useAttempt', () => {
   it('starts the work synchronously and is busy until it ends', async () => {
-    const { busy, failure, attempt } = useAttempt();
+    const { busy, failure, attempt } = useAsyncActionState();
     let busyAtStart = false;
     const done = attempt(async () => void (busyAtStart = busy.value));
     expect([busyAtStart, busy.value]).toEqual([true, true]);
@@ -13,7 +13,7 @@ describe('useAttempt', () => {
   });
 
   it('stores an error instead of rejecting, and clears it when the next attempt starts', async () => {
-    const { busy, failure, attempt } = useAttempt();
+    const { busy, failure, attempt } = useAsyncActionState();
     await attempt(() => Promise.reject(createApiError('NoAuth')));
     expect([busy.value, failure.value?.code]).toEqual([false, 'NoAuth']);
     const retry = attempt(() => Promise.resolve());
@@ -22,7 +22,7 @@ describe('useAttempt', () => {
   });
 
   it('keeps a failure that the work itself sets', async () => {
-    const { failure, attempt } = useAttempt();
+    const { failure, attempt } = useAsyncActionState();
     await attempt(async () => void (failure.value = createApiError('BadVersion').failure));
     expect(failure.value?.code).toBe('BadVersion');
   });

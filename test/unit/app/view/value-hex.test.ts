@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import {
   createHexEditorState,
-  redo,
+  redoHexEdit,
   setHexDigit,
   spliceHexBytes,
-  undo,
+  undoHexEdit,
   type HexEditorState,
 } from '../../../../src/app/view/editor/value/hex-buffer.ts';
 import {
@@ -61,18 +61,18 @@ describe('editing hex', () => {
     }
     const last = state.bytes;
     for (let i = seen.length - 2; i >= 0; i--) {
-      state = undo(state).state;
+      state = undoHexEdit(state).state;
       expect(state.bytes).toEqual(seen[i]);
     }
-    expect(undo(state).at).toBeNull();
-    for (let i = 1; i < seen.length; i++) state = redo(state).state;
+    expect(undoHexEdit(state).at).toBeNull();
+    for (let i = 1; i < seen.length; i++) state = redoHexEdit(state).state;
     expect(state.bytes).toEqual(last);
-    expect(redo(state).at).toBeNull();
+    expect(redoHexEdit(state).at).toBeNull();
   });
 
   it('clears the redo history after a new edit', () => {
-    const undone = undo(spliceHexBytes(createHexEditorState(bytes(1)), 0, 1, bytes(2))).state;
-    expect(redo(spliceHexBytes(undone, 0, 0, bytes(9))).at).toBeNull();
+    const undone = undoHexEdit(spliceHexBytes(createHexEditorState(bytes(1)), 0, 1, bytes(2))).state;
+    expect(redoHexEdit(spliceHexBytes(undone, 0, 0, bytes(9))).at).toBeNull();
   });
 });
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatJson, findJsonSyntaxProblem, minifyJson } from '../../../../src/core/values/json-text.ts';
 import { formatXml, minifyXml } from '../../../../src/app/view/editor/value/xml-layout.ts';
-import { findXmlProblem } from '../../../../src/app/view/editor/value/xml-text.ts';
+import { findXmlSyntaxProblem } from '../../../../src/app/view/editor/value/xml-text.ts';
 
 describe('JSON', () => {
   const valid = [
@@ -115,7 +115,7 @@ describe('XML', () => {
     '<?xml version="1.0"?>\r\n<a\r\n  b="1">\r\n</a>\r\n',
     '<!DOCTYPE a [<!ENTITY e "<unclosed>">]><a>&e;</a>',
     '<!DOCTYPE a SYSTEM "missing.dtd"><a>&declaredThere;</a>',
-  ])('accepts %s as well-formed', (text) => expect(findXmlProblem(text)).toBeNull());
+  ])('accepts %s as well-formed', (text) => expect(findXmlSyntaxProblem(text)).toBeNull());
 
   it.each([
     ['', 'empty'],
@@ -142,7 +142,7 @@ describe('XML', () => {
     ['<a><!-- x -- y --></a>', 'character'],
     ['<a><![CDATA[x</a>', 'comment'],
     ['<?xml encoding="UTF-8"?><a/>', 'declaration'],
-  ])('rejects %s with the fault %s', (text, fault) => expect(findXmlProblem(text)?.fault).toBe(fault));
+  ])('rejects %s with the fault %s', (text, fault) => expect(findXmlSyntaxProblem(text)?.fault).toBe(fault));
 
   it('formats only between elements, and preserves text content', () => {
     const line =
@@ -168,17 +168,17 @@ describe('XML', () => {
   });
 
   it('counts columns in UTF-16 units and CRLF as one line break', () => {
-    expect(findXmlProblem('<a>😀\r\n😀</b>')).toEqual({ fault: 'mismatch', at: 9, line: 2, column: 3 });
+    expect(findXmlSyntaxProblem('<a>😀\r\n😀</b>')).toEqual({ fault: 'mismatch', at: 9, line: 2, column: 3 });
   });
 
   it('checks 300,000 lines with CRLF within the test timeout', () => {
-    expect(findXmlProblem(`<a>${'x\r\n'.repeat(300_000)}</a>`)).toBeNull();
+    expect(findXmlSyntaxProblem(`<a>${'x\r\n'.repeat(300_000)}</a>`)).toBeNull();
   });
 
   it('reports nesting that is too deep for the parser instead of throwing', () => {
-    expect(findXmlProblem('<a>'.repeat(200_000))?.fault).toBe('deep');
+    expect(findXmlSyntaxProblem('<a>'.repeat(200_000))?.fault).toBe('deep');
   });
 
   it('reports the position of an error', () =>
-    expect(findXmlProblem('<a>\n <b>\n </c>\n</a>')).toMatchObject({ line: 3, column: 2 }));
+    expect(findXmlSyntaxProblem('<a>\n <b>\n </c>\n</a>')).toMatchObject({ line: 3, column: 2 }));
 });

@@ -15,7 +15,7 @@ import {
 } from '../../../../src/app/view/base/path-completion.ts';
 import { ScrollMap } from '../../../../src/app/view/base/tree/scroll-map.ts';
 import { findTypeaheadRow } from '../../../../src/app/view/base/tree/typeahead.ts';
-import { en } from '../../../support/messages.ts';
+import { englishMessages } from '../../../support/messages.ts';
 import './load-features.ts';
 
 const NO_MODIFIERS = { ctrlKey: false, metaKey: false, altKey: false, shiftKey: false };
@@ -34,7 +34,7 @@ describe('key bindings', () => {
 
   test('all belong to a named command', () => {
     for (const { command } of listKeyBindings())
-      expect(en).toHaveProperty(getCommandDefinition(command)?.title ?? command);
+      expect(englishMessages).toHaveProperty(getCommandDefinition(command)?.title ?? command);
   });
 
   test('map Mod to Control, or to Command on a Mac', () => {

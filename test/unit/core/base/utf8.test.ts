@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import { randomIntBelow, createSeededRandom, type Random } from '../../../../src/core/base/random.ts';
 import { decodeUtf8, encodeUtf8, setNativeUtf8Codec } from '../../../../src/core/base/utf8.ts';
-import { nodeTextRoutines } from '../../../../src/platform/runtime/node-text.ts';
+import { nodeUtf8Codec } from '../../../../src/platform/runtime/node-text.ts';
 
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 const encoder = new TextEncoder();
@@ -43,7 +43,7 @@ function randomText(random: Random): string {
 
 describe.each([
   ['the pure routines', null],
-  ["Node's routines", nodeTextRoutines],
+  ["Node's routines", nodeUtf8Codec],
 ])('%s', (_name, routines) => {
   test('decode 20,000 almost valid UTF-8 byte strings like TextDecoder', () => {
     setNativeUtf8Codec(routines);

@@ -13,7 +13,7 @@ import { PathRecord } from '../../../../src/core/wire/operations/get-acl.ts';
 import { GetDataResponse } from '../../../../src/core/wire/operations/get-data.ts';
 import { createClientFixture } from './client-fixture.ts';
 import { flushPromises } from './fake-clock.ts';
-import type { FakeLink } from './fake-net.ts';
+import type { FakeServerConnection } from './fake-net.ts';
 
 const STAT = {
   ...{ czxid: 7n, mzxid: 7n, pzxid: 7n, ctime: 1_000n, mtime: 1_000n, ephemeralOwner: 0n },
@@ -22,7 +22,7 @@ const STAT = {
 const MEMBERS = 'server.1=a:2888:3888:participant\nserver.2=b:2888:3888:participant\nversion=0';
 const formatSrvr = (version: string, mode = 'follower'): string =>
   `Zookeeper version: ${version}-abc, built on 2020\nMode: ${mode}\n`;
-const listSent = (link: FakeLink): string[] => link.requests().map(({ type }) => getOperationName(type));
+const listSent = (link: FakeServerConnection): string[] => link.requests().map(({ type }) => getOperationName(type));
 
 /** Connects a client to the servers `a` and `b`. A server without an entry in `versions` never replies to `srvr`. */
 async function connect(versions: Record<string, string>, connectString = 'a:1,b:2') {

@@ -4,22 +4,22 @@ import { createSeededRandom } from '../../../../src/core/base/random.ts';
 import type { ClientOptions, StateChange, ZooKeeper } from '../../../../src/core/client/api.ts';
 import { connectZooKeeper } from '../../../../src/core/client/connect-zookeeper.ts';
 import { FakeClock, flushPromises } from './fake-clock.ts';
-import { FakeNet, type FakeLink } from './fake-net.ts';
+import { FakeClientTransport, type FakeServerConnection } from './fake-net.ts';
 
 export interface ClientFixture {
   readonly clock: FakeClock;
-  readonly net: FakeNet;
+  readonly net: FakeClientTransport;
   readonly zk: ZooKeeper;
   readonly changes: StateChange[];
   /** The lines that the client has logged. */
   readonly logs: string[];
   /** Opens the latest connection attempt and completes its handshake. */
-  accept(response?: Parameters<FakeLink['sendConnectResponse']>[0]): Promise<FakeLink>;
+  accept(response?: Parameters<FakeServerConnection['sendConnectResponse']>[0]): Promise<FakeServerConnection>;
 }
 
 export function createClientFixture(options: Partial<ClientOptions> = {}): ClientFixture {
   const clock = new FakeClock();
-  const net = new FakeNet();
+  const net = new FakeClientTransport();
   const logs: string[] = [];
   const zk = connectZooKeeper({
     connectString: 'a:1,b:2',

@@ -10,14 +10,14 @@ import { JuteReader } from '../../../../src/core/wire/jute/jute-reader.ts';
 import { ConnectRequest, ConnectResponse } from '../../../../src/core/wire/records/connect.ts';
 import { ReplyHeader, RequestHeader, WatcherEvent, ReservedXid } from '../../../../src/core/wire/records/headers.ts';
 
-export interface FakeRequest {
+export interface ReceivedClientRequest {
   readonly xid: number;
   readonly type: number;
   readonly reader: JuteReader;
 }
 
 /** One connection, seen from the server side. */
-export class FakeLink implements Connection {
+export class FakeServerConnection implements Connection {
   readonly address: ServerAddress;
   readonly #events: ConnectionEvents;
   readonly #decoder = new FrameDecoder();
@@ -102,7 +102,7 @@ export class FakeLink implements Connection {
   }
 
   /** Returns the requests that were received after the handshake. */
-  requests(): FakeRequest[] {
+  requests(): ReceivedClientRequest[] {
     return this.received.slice(1).map((payload) => {
       const reader = new JuteReader(payload);
       return { ...RequestHeader.read(reader), reader };
@@ -110,19 +110,19 @@ export class FakeLink implements Connection {
   }
 }
 
-export class FakeNet implements Transport {
-  readonly links: FakeLink[] = [];
+export class FakeClientTransport implements Transport {
+  readonly links: FakeServerConnection[] = [];
   /** Called for each connection attempt. */
-  onConnect: ((link: FakeLink) => void) | null = null;
+  onConnect: ((link: FakeServerConnection) => void) | null = null;
 
   connect(address: ServerAddress, events: ConnectionEvents): Connection {
-    const link = new FakeLink(address, events);
+    const link = new FakeServerConnection(address, events);
     this.links.push(link);
     this.onConnect?.(link);
     return link;
   }
 
-  get last(): FakeLink {
+  get last(): FakeServerConnection {
     return this.links.at(-1)!;
   }
 }

@@ -3,9 +3,9 @@
 import { describe, expect, test } from 'vitest';
 import { InvariantError } from '../../../../src/core/base/invariant.ts';
 import { createSeededRandom } from '../../../../src/core/base/random.ts';
-import { opsWithChroot, resultsWithoutChroot, withChroot, withoutChroot } from '../../../../src/core/client/chroot.ts';
+import { addChrootToOps, removeChrootFromResults, withChroot, withoutChroot } from '../../../../src/core/client/chroot.ts';
 import { ClientCall } from '../../../../src/core/client/call.ts';
-import { DELETE_CALL } from '../../../../src/core/client/call-kinds.ts';
+import { DELETE_REQUEST_DEFINITION } from '../../../../src/core/client/call-kinds.ts';
 import { FifoQueue } from '../../../../src/core/client/fifo.ts';
 import { HostProvider } from '../../../../src/core/client/host-provider.ts';
 import { PendingCalls } from '../../../../src/core/client/pending-calls.ts';
@@ -95,9 +95,9 @@ describe('chroot', () => {
 
   test('applies to the operations and results of a multi', () => {
     const ops = [{ type: 2, request: { path: '/a', version: 0 } }] as const;
-    expect(opsWithChroot('/r', ops)).toEqual([{ type: 2, request: { path: '/r/a', version: 0 } }]);
-    expect(opsWithChroot('', ops)).toBe(ops);
-    expect(resultsWithoutChroot('/r', [{ type: 1, path: '/r/a' }, { type: 2 }])).toEqual([
+    expect(addChrootToOps('/r', ops)).toEqual([{ type: 2, request: { path: '/r/a', version: 0 } }]);
+    expect(addChrootToOps('', ops)).toBe(ops);
+    expect(removeChrootFromResults('/r', [{ type: 1, path: '/r/a' }, { type: 2 }])).toEqual([
       { type: 1, path: '/a' },
       { type: 2 },
     ]);
@@ -141,7 +141,7 @@ describe('PendingCalls', () => {
   const call = (log: string[] = [], name = ''): ClientCall =>
     new ClientCall(
       {
-        kind: DELETE_CALL,
+        kind: DELETE_REQUEST_DEFINITION,
         path: '/a',
         serverPath: '/a',
         chroot: '',

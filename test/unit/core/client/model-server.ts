@@ -12,7 +12,7 @@ import { SetDataRequest } from '../../../../src/core/wire/operations/set-data.ts
 import { SetWatchesRequest } from '../../../../src/core/wire/operations/watches.ts';
 import { ConnectRequest, ConnectResponse } from '../../../../src/core/wire/records/connect.ts';
 import { ReplyHeader, RequestHeader, WatcherEvent } from '../../../../src/core/wire/records/headers.ts';
-import type { FakeLink, FakeNet } from './fake-net.ts';
+import type { FakeServerConnection, FakeClientTransport } from './fake-net.ts';
 
 interface Node {
   version: number;
@@ -21,7 +21,7 @@ interface Node {
 }
 
 class ServerLink {
-  readonly link: FakeLink;
+  readonly link: FakeServerConnection;
   /** Requests that were received but not yet processed. */
   readonly inbox: Uint8Array[] = [];
   /** Bytes that are not yet delivered to the client. */
@@ -30,7 +30,7 @@ class ServerLink {
   sessionId = 0n;
   readonly watched = new Set<string>();
 
-  constructor(link: FakeLink) {
+  constructor(link: FakeServerConnection) {
     this.link = link;
   }
 
@@ -39,7 +39,7 @@ class ServerLink {
   }
 }
 
-export class ModelServer {
+export class SimulatedZooKeeperServer {
   readonly nodes = new Map<string, Node>();
   readonly sessions = new Set<bigint>();
   /** Counts how often each write was applied. The key is the data that was written. */
@@ -51,7 +51,7 @@ export class ModelServer {
   #nextSession = 0x100n;
   #links: ServerLink[] = [];
 
-  constructor(net: FakeNet, timeoutMs: number) {
+  constructor(net: FakeClientTransport, timeoutMs: number) {
     this.timeoutMs = timeoutMs;
     net.onConnect = (link) => {
       const server = new ServerLink(link);

@@ -13,7 +13,7 @@ import { DigestMd5ServerExchange } from '../../../../src/core/wire/sasl/digest-m
 import { nodeMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
 import { createClientFixture } from './client-fixture.ts';
 import { flushPromises } from './fake-clock.ts';
-import type { FakeLink } from './fake-net.ts';
+import type { FakeServerConnection } from './fake-net.ts';
 
 const SASL = 102;
 const AUTH = 100;
@@ -21,7 +21,7 @@ const tools = { random: createSeededRandom(3), digests: nodeMessageDigests };
 const sasl = createDigestMd5Login({ ...tools, user: 'bob', password: 'secret' });
 
 /** Replies to the latest SASL request with the next step of the server's `exchange`. */
-async function replyToSaslRequest(link: FakeLink, exchange: DigestMd5ServerExchange): Promise<void> {
+async function replyToSaslRequest(link: FakeServerConnection, exchange: DigestMd5ServerExchange): Promise<void> {
   const request = link.requests().at(-1)!;
   expect(request.type).toBe(SASL);
   const step = exchange.next(SaslToken.read(request.reader).token!);

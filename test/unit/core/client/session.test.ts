@@ -17,7 +17,7 @@ import { createClientFixture } from './client-fixture.ts';
 import { flushPromises } from './fake-clock.ts';
 import { createSeededRandom } from '../../../../src/core/base/random.ts';
 import { FakeClock } from './fake-clock.ts';
-import { FakeNet } from './fake-net.ts';
+import { FakeClientTransport } from './fake-net.ts';
 import { connectZooKeeper } from '../../../../src/core/client/connect-zookeeper.ts';
 
 const stat = {
@@ -292,31 +292,31 @@ describe('a connection', () => {
   test.each([
     [
       'a reply out of turn',
-      (link: ReturnType<FakeNet['links']['at']>) => link!.reply(2, 1n, 0, dataReply),
+      (link: ReturnType<FakeClientTransport['links']['at']>) => link!.reply(2, 1n, 0, dataReply),
       ConnectionLostError,
       /xid 2 where 1 is due/,
     ],
     [
       'a body cut short',
-      (link: ReturnType<FakeNet['links']['at']>) => link!.reply(1, 1n, 0, rawFramePart(new Uint8Array(9))),
+      (link: ReturnType<FakeClientTransport['links']['at']>) => link!.reply(1, 1n, 0, rawFramePart(new Uint8Array(9))),
       WireError,
       /truncated/,
     ],
     [
       'a negative length',
-      (link: ReturnType<FakeNet['links']['at']>) => link!.send(new Uint8Array([255, 0, 0, 0])),
+      (link: ReturnType<FakeClientTransport['links']['at']>) => link!.send(new Uint8Array([255, 0, 0, 0])),
       ConnectionLostError,
       /not ZooKeeper's protocol/,
     ],
     [
       'a reply above the limit',
-      (link: ReturnType<FakeNet['links']['at']>) => link!.send(new Uint8Array([16, 0, 0, 1])),
+      (link: ReturnType<FakeClientTransport['links']['at']>) => link!.send(new Uint8Array([16, 0, 0, 1])),
       ConnectionLostError,
       /268435457 bytes; the limit is 268435456/,
     ],
     [
       'an unasked reply to credentials',
-      (link: ReturnType<FakeNet['links']['at']>) => link!.reply(-4, 0n, 0),
+      (link: ReturnType<FakeClientTransport['links']['at']>) => link!.reply(-4, 0n, 0),
       ConnectionLostError,
       /credentials/,
     ],
@@ -656,7 +656,7 @@ describe('read-only servers', () => {
 
 test('two clients in one process do not share state', async () => {
   const clock = new FakeClock();
-  const nets = [new FakeNet(), new FakeNet()];
+  const nets = [new FakeClientTransport(), new FakeClientTransport()];
   const clients = nets.map((transport) =>
     connectZooKeeper({ connectString: 'a', transport, clock, random: createSeededRandom(1) }),
   );

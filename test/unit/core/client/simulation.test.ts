@@ -18,9 +18,9 @@ import { connectZooKeeper } from '../../../../src/core/client/connect-zookeeper.
 import type { WatchedEvent, ZooKeeper } from '../../../../src/core/client/api.ts';
 import { EventType } from '../../../../src/core/model/watch.ts';
 import { FakeClock, flushPromises } from './fake-clock.ts';
-import { FakeNet } from './fake-net.ts';
-import { ModelServer } from './model-server.ts';
-import { pickForSuite } from '../../../support/soak.ts';
+import { FakeClientTransport } from './fake-net.ts';
+import { SimulatedZooKeeperServer } from './model-server.ts';
+import { pickRegularOrSoak } from '../../../support/soak.ts';
 
 const PATHS = ['/a', '/b', '/c'];
 const MAX_IN_FLIGHT = 4;
@@ -46,8 +46,8 @@ interface Watch {
 class SimulationRun {
   readonly random: Random;
   readonly clock = new FakeClock();
-  readonly net = new FakeNet();
-  readonly server = new ModelServer(this.net, TIMEOUT_MS);
+  readonly net = new FakeClientTransport();
+  readonly server = new SimulatedZooKeeperServer(this.net, TIMEOUT_MS);
   readonly asked: TrackedRequest[] = [];
   readonly watches: Watch[] = [];
   readonly zk: ZooKeeper;
@@ -214,7 +214,7 @@ async function runSimulation(seed: number): Promise<SimulationRun> {
   return run;
 }
 
-const RUN_COUNT = pickForSuite({ regular: 400, soak: 2_000 });
+const RUN_COUNT = pickRegularOrSoak({ regular: 400, soak: 2_000 });
 
 test('a session keeps its guarantees in random runs with faults', { timeout: 120_000 }, async () => {
   const onlySeed = process.env['ZOOSCOPE_SEED'];

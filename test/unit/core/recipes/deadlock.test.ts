@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { randomIntBelow, createSeededRandom } from '../../../../src/core/base/random.ts';
-import { findDeadlocks, type LockSessions } from '../../../../src/core/recipes/deadlock.ts';
+import { findDeadlocks, type LockHoldersAndWaiters } from '../../../../src/core/recipes/deadlock.ts';
 
 test("finds two sessions that each wait for the other's lock", () => {
   const locks = [
@@ -32,7 +32,7 @@ test('on random input, reports only real cycles, and reports none exactly when a
   const random = createSeededRandom(3);
   for (let round = 0; round < 3_000; round++) {
     const session = (): bigint => BigInt(1 + randomIntBelow(random, 6));
-    const locks: LockSessions[] = Array.from({ length: 1 + randomIntBelow(random, 6) }, (_, index) => ({
+    const locks: LockHoldersAndWaiters[] = Array.from({ length: 1 + randomIntBelow(random, 6) }, (_, index) => ({
       path: `/l${index}`,
       holders: [session()],
       waiting: Array.from({ length: randomIntBelow(random, 3) }, session),

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { parseAclEntries, formatAclAt, createEnsembleWithAcls } from './acl-helpers.ts';
-import { createLiveSide, runJob } from './engine-helpers.ts';
+import { parseAclEntries, formatZnodeAcl, createEnsembleWithAcls } from './acl-helpers.ts';
+import { createLiveSubtreeRef, runJob } from './engine-helpers.ts';
 
 test.each(['/a', '/'])('setAcl on %s skips an excluded branch, but not a similarly named sibling', async (root) => {
   const paths = ['/a', '/a/secret', '/a/secret/key', '/a/secret2'];
   const ensemble = createEnsembleWithAcls(Object.fromEntries(paths.map((path) => [path, 'v'])));
-  const at = createLiveSide(ensemble.source(), root);
+  const at = createLiveSubtreeRef(ensemble.source(), root);
   await runJob({ kind: 'setAcl', at, acl: parseAclEntries('ip:10.0.0.1:r'), mode: 'add', excludePaths: ['/a/secret'] });
-  expect(paths.filter((path) => formatAclAt(ensemble, path).includes('ip:'))).toEqual(['/a', '/a/secret2']);
+  expect(paths.filter((path) => formatZnodeAcl(ensemble, path).includes('ip:'))).toEqual(['/a', '/a/secret2']);
 });

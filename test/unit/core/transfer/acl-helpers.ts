@@ -3,15 +3,15 @@
 import { formatAcl, parseAcl, type Acl, type Id } from '../../../../src/core/model/acl.ts';
 import type { SubtreeRef, JobSpec } from '../../../../src/core/transfer/api.ts';
 import type { JobSessionProvider } from '../../../../src/core/transfer/endpoint.ts';
-import { FakeTransferEnsemble, createLiveSide, createSeededRandom } from './engine-helpers.ts';
+import { FakeTransferEnsemble, createLiveSubtreeRef, createSeededRandom } from './engine-helpers.ts';
 
-export const ALICE_ID: Id = { scheme: 'digest', id: 'alice:hash' };
-export const SUPER_ID: Id = { scheme: 'super', id: '' };
+export const ALICE_IDENTITY: Id = { scheme: 'digest', id: 'alice:hash' };
+export const SUPER_USER_IDENTITY: Id = { scheme: 'super', id: '' };
 
 export const parseAclEntries = (...entries: string[]): Acl[] => entries.map((entry) => parseAcl(entry) as Acl);
-export const formatAclAt = (ensemble: FakeTransferEnsemble, path: string): string =>
+export const formatZnodeAcl = (ensemble: FakeTransferEnsemble, path: string): string =>
   ensemble.node(path).acl.map(formatAcl).join();
-export const readTextAt = (ensemble: FakeTransferEnsemble, path: string): string =>
+export const readZnodeText = (ensemble: FakeTransferEnsemble, path: string): string =>
   new TextDecoder().decode(ensemble.node(path).data ?? undefined);
 
 /**
@@ -27,18 +27,18 @@ export function createEnsembleWithAcls(nodes: Record<string, string> = {}, seed 
   return ensemble;
 }
 
-type WriteWork = Extract<JobSpec, { kind: 'write' }>;
+type WriteJobSpec = Extract<JobSpec, { kind: 'write' }>;
 
-export function createWriteWork(
+export function createWriteJobSpec(
   from: SubtreeRef,
   to: JobSessionProvider,
   path: string,
-  overrides: Partial<WriteWork> = {},
-): WriteWork {
+  overrides: Partial<WriteJobSpec> = {},
+): WriteJobSpec {
   return {
     kind: 'write',
     from,
-    to: createLiveSide(to, path),
+    to: createLiveSubtreeRef(to, path),
     policy: 'stop',
     removeExtra: false,
     only: null,
@@ -47,11 +47,11 @@ export function createWriteWork(
 }
 
 /** Returns the spec of a job that copies /a. The job reads the source ensemble as the super user. */
-export function createCopyWork(
+export function createCopyJobSpec(
   from: FakeTransferEnsemble,
   to: JobSessionProvider,
-  overrides: Partial<WriteWork> = {},
+  overrides: Partial<WriteJobSpec> = {},
   path = '/a',
-): WriteWork {
-  return createWriteWork(createLiveSide(from.source({ ids: [SUPER_ID] }), '/a'), to, path, overrides);
+): WriteJobSpec {
+  return createWriteJobSpec(createLiveSubtreeRef(from.source({ ids: [SUPER_USER_IDENTITY] }), '/a'), to, path, overrides);
 }

@@ -8,18 +8,18 @@ import { CancelledError } from '../../../../src/core/model/errors.ts';
 import type { JobSpec } from '../../../../src/core/transfer/api.ts';
 import {
   parseAclEntries,
-  formatAclAt,
-  ALICE_ID,
-  createCopyWork,
+  formatZnodeAcl,
+  ALICE_IDENTITY,
+  createCopyJobSpec,
   createEnsembleWithAcls,
-  readTextAt,
-  SUPER_ID,
-  createWriteWork,
+  readZnodeText,
+  SUPER_USER_IDENTITY,
+  createWriteJobSpec,
 } from './acl-helpers.ts';
 import {
-  createFileSide,
-  listOutcomesAt,
-  createLiveSide,
+  createFileSubtreeRef,
+  listJobOutcomesForPath,
+  createLiveSubtreeRef,
   MemoryExportFile,
   runJob,
   startJob,
@@ -28,7 +28,7 @@ import {
 const PRIVATE = 'digest:alice:hash:cdrwa';
 const LOCAL = 'ip:127.0.0.0/8:cdrwa';
 const OLD_SERVER = { server: { product: 'zookeeper', version: '3.6.4' } } as const;
-const fileSideOf = (text: string) => createFileSide(new MemoryExportFile(encodeUtf8(text)));
+const fileSideOf = (text: string) => createFileSubtreeRef(new MemoryExportFile(encodeUtf8(text)));
 
 describe('temporary ACLs', () => {
   test.each([
@@ -38,25 +38,25 @@ describe('temporary ACLs', () => {
     [
       'a login is preferred to the address',
       'world:anyone:r',
-      { ids: [ALICE_ID] },
+      { ids: [ALICE_IDENTITY] },
       'world:anyone:r,digest:alice:hash:ca',
     ],
   ])('%s', async (_title, finalAcl, session, initial) => {
     const target = createEnsembleWithAcls();
     const seen: string[] = [];
-    target.after = (operation) => void (operation === 'create' && seen.push(formatAclAt(target, '/a')));
+    target.after = (operation) => void (operation === 'create' && seen.push(formatZnodeAcl(target, '/a')));
     await runJob(
-      createCopyWork(createEnsembleWithAcls({ '/a': `v ${finalAcl}`, '/a/b': 'v' }), target.source(session)),
+      createCopyJobSpec(createEnsembleWithAcls({ '/a': `v ${finalAcl}`, '/a/b': 'v' }), target.source(session)),
     );
     expect(seen).toEqual([initial, initial]);
-    expect(formatAclAt(target, '/a')).toBe(finalAcl);
+    expect(formatZnodeAcl(target, '/a')).toBe(finalAcl);
   });
 
   test('a session without any known identity is refused', async () => {
     const target = createEnsembleWithAcls();
     const source = createEnsembleWithAcls({ '/a': 'v world:anyone:r', '/a/b': 'v' });
-    const { items } = await runJob(createCopyWork(source, target.source(OLD_SERVER)));
-    expect(listOutcomesAt(items, '')).toEqual(['fail needsLogin']);
+    const { items } = await runJob(createCopyJobSpec(source, target.source(OLD_SERVER)));
+    expect(listJobOutcomesForPath(items, '')).toEqual(['fail needsLogin']);
     expect(target.nodes.has('/a')).toBe(false);
   });
 
@@ -69,10 +69,10 @@ describe('temporary ACLs', () => {
     ])('repairs %s with a leftover %s and the data %s', async (finalAcl, leftover, data) => {
       const target = createEnsembleWithAcls({ '/a': `${data} ${finalAcl},${leftover}` });
       const source = createEnsembleWithAcls({ '/earlier': 'v', '/a': `v ${finalAcl}`, '/a/b': 'v' });
-      const { items } = await runJob(createCopyWork(source, target.source(), { policy }));
-      expect(formatAclAt(target, '/a')).toBe(finalAcl);
-      expect(readTextAt(target, '/a')).toBe(data);
-      expect(listOutcomesAt(items, '')).toContain('change aclRepaired');
+      const { items } = await runJob(createCopyJobSpec(source, target.source(), { policy }));
+      expect(formatZnodeAcl(target, '/a')).toBe(finalAcl);
+      expect(readZnodeText(target, '/a')).toBe(data);
+      expect(listJobOutcomesForPath(items, '')).toContain('change aclRepaired');
       expect(target.nodes.has('/a/b')).toBe(data === 'v' || policy !== 'stop');
     });
   });
@@ -81,9 +81,9 @@ describe('temporary ACLs', () => {
     const target = createEnsembleWithAcls({ '/a': 'v' });
     target.setAcl('/a', parseAclEntries(LOCAL, 'world:anyone:ca'));
     const { items } = await runJob(
-      createCopyWork(createEnsembleWithAcls({ '/a': `v ${LOCAL}` }), target.source(), { policy: 'skip' }),
+      createCopyJobSpec(createEnsembleWithAcls({ '/a': `v ${LOCAL}` }), target.source(), { policy: 'skip' }),
     );
-    expect(listOutcomesAt(items, '')).toEqual(['leave exists']);
+    expect(listJobOutcomesForPath(items, '')).toEqual(['leave exists']);
   });
 
   test.each(['cancel', 'outage'])('after %s, each temporary ACL is either replaced or reported', async (cause) => {
@@ -91,7 +91,7 @@ describe('temporary ACLs', () => {
     for (let i = 0; i < 300; i++) source.put(`/a/n${i}`);
     source.put('/a/z');
     const target = createEnsembleWithAcls();
-    const { job } = startJob(createCopyWork(source, target.source()), {}, { patienceMs: 20 });
+    const { job } = startJob(createCopyJobSpec(source, target.source()), {}, { patienceMs: 20 });
     target.after = (_operation, path) => {
       if (path === '/a/n1' && cause === 'cancel') job.cancel();
       if (path === '/a/n1' && cause === 'outage') for (const session of target.sessions) disconnect(session);
@@ -99,7 +99,7 @@ describe('temporary ACLs', () => {
     const { warnings = [] } = await job.run();
     const reported = warnings.find(({ kind }) => kind === 'temporaryAcl')?.paths;
     expect(reported).toEqual(cause === 'cancel' ? undefined : ['/a']);
-    expect(formatAclAt(target, '/a') === 'world:anyone:r').toBe(cause === 'cancel');
+    expect(formatZnodeAcl(target, '/a') === 'world:anyone:r').toBe(cause === 'cancel');
   });
 });
 
@@ -116,27 +116,27 @@ describe('inherited ACLs', () => {
     ['a zk_shell file without ACLs', '{"/x/y":{"content":""}}', ['/p/a', '/p/a/x', '/p/a/x/y']],
   ])('znodes and parents from %s inherit from the nearest ancestor', async (_title, text, paths) => {
     const target = createEnsembleWithAcls({ '/p': `v ${PRIVATE}` });
-    await runJob(createWriteWork(fileSideOf(text), target.source({ ids: [ALICE_ID] }), '/p/a'));
-    expect(paths.map((path) => formatAclAt(target, path))).toEqual(paths.map(() => PRIVATE));
+    await runJob(createWriteJobSpec(fileSideOf(text), target.source({ ids: [ALICE_IDENTITY] }), '/p/a'));
+    expect(paths.map((path) => formatZnodeAcl(target, path))).toEqual(paths.map(() => PRIVATE));
   });
 
   test('a copy without ACLs inherits from each existing parent', async () => {
     const source = createEnsembleWithAcls({ '/a': 'v', '/a/x': 'v', '/a/x/new': 'v', '/a/y': 'v' });
     const target = createEnsembleWithAcls({ '/a': `v ${LOCAL}`, '/a/x': `v ${PRIVATE}` });
-    await runJob(createCopyWork(source, target.source({ ids: [ALICE_ID] })), { acl: false });
-    expect([formatAclAt(target, '/a/x/new'), formatAclAt(target, '/a/y')]).toEqual([PRIVATE, LOCAL]);
+    await runJob(createCopyJobSpec(source, target.source({ ids: [ALICE_IDENTITY] })), { acl: false });
+    expect([formatZnodeAcl(target, '/a/x/new'), formatZnodeAcl(target, '/a/y')]).toEqual([PRIVATE, LOCAL]);
   });
 
   test('a copy with openAcl creates open znodes, even below a parent whose ACL is hidden', async () => {
     const target = createEnsembleWithAcls({ '/p': 'v world:anyone:c' });
-    const work = createCopyWork(
+    const work = createCopyJobSpec(
       createEnsembleWithAcls({ '/a': 'v', '/a/x': `v ${LOCAL}` }),
       target.source(),
       {},
       '/p/a',
     );
     await runJob(work, { acl: false, openAcl: true });
-    expect([formatAclAt(target, '/p/a'), formatAclAt(target, '/p/a/x')]).toEqual([
+    expect([formatZnodeAcl(target, '/p/a'), formatZnodeAcl(target, '/p/a/x')]).toEqual([
       'world:anyone:cdrwa',
       'world:anyone:cdrwa',
     ]);
@@ -149,8 +149,8 @@ describe('inherited ACLs', () => {
       { path: '', below: false, ifMissing: true },
       { path: 'b', below: true },
     ];
-    await runJob(createCopyWork(source, target.source(), { only }, '/p/a'));
-    expect([formatAclAt(target, '/p/a'), formatAclAt(target, '/p/a/b')]).toEqual([
+    await runJob(createCopyJobSpec(source, target.source(), { only }, '/p/a'));
+    expect([formatZnodeAcl(target, '/p/a'), formatZnodeAcl(target, '/p/a/b')]).toEqual([
       'ip:127.0.0.0/8:cdr',
       'world:anyone:cdrwa',
     ]);
@@ -158,25 +158,25 @@ describe('inherited ACLs', () => {
 
   test.each([`${PRIVATE},world:anyone:cr`, 'world:anyone:c'])('nothing inherits from a hidden %s', async (parent) => {
     const target = createEnsembleWithAcls({ '/p': `v ${parent}` });
-    const { items } = await runJob(createCopyWork(createEnsembleWithAcls({ '/a': 'v' }), target.source(), {}, '/p/a'), {
+    const { items } = await runJob(createCopyJobSpec(createEnsembleWithAcls({ '/a': 'v' }), target.source(), {}, '/p/a'), {
       acl: false,
     });
-    expect(listOutcomesAt(items, '')).toEqual(['fail parentAclUnknown']);
+    expect(listJobOutcomesForPath(items, '')).toEqual(['fail parentAclUnknown']);
   });
 
   test('a file without ACLs does not open a znode that it overwrites', async () => {
     const target = createEnsembleWithAcls({ '/a': 'v', '/a/x': `old ${LOCAL}` });
     await runJob(
-      createWriteWork(fileSideOf('{"/x":{"content":"bmV3"}}'), target.source(), '/a', { policy: 'overwrite' }),
+      createWriteJobSpec(fileSideOf('{"/x":{"content":"bmV3"}}'), target.source(), '/a', { policy: 'overwrite' }),
     );
-    expect([readTextAt(target, '/a/x'), formatAclAt(target, '/a/x')]).toEqual(['new', LOCAL]);
+    expect([readZnodeText(target, '/a/x'), formatZnodeAcl(target, '/a/x')]).toEqual(['new', LOCAL]);
   });
 
   test('a masked digest in a third-party file is not written', async () => {
     const target = createEnsembleWithAcls();
     const text = '{"/":{"content":"","acls":[{"perms":31,"id":{"scheme":"digest","id":"bob:x"}}]}}';
-    const { items } = await runJob(createWriteWork(fileSideOf(text), target.source(), '/a'));
-    expect(listOutcomesAt(items, '')).toEqual(['fail aclMasked']);
+    const { items } = await runJob(createWriteJobSpec(fileSideOf(text), target.source(), '/a'));
+    expect(listJobOutcomesForPath(items, '')).toEqual(['fail aclMasked']);
   });
 });
 
@@ -191,11 +191,11 @@ describe('overwriting with a narrower ACL', () => {
         target.fault = (operation) => (operation.startsWith('set') && writes++ === lostAt ? 'cut' : null);
         target.after = () => {
           const isPublic = (getGrantedPerms(target.node('/a').acl, WORLD_ANYONE_ID) & Perms.READ) !== 0;
-          exposed ||= isPublic && readTextAt(target, '/a') === 'secret';
+          exposed ||= isPublic && readZnodeText(target, '/a') === 'secret';
         };
-        const work = createCopyWork(source, target.source({ ids: [ALICE_ID] }), { policy: 'overwrite' });
+        const work = createCopyJobSpec(source, target.source({ ids: [ALICE_IDENTITY] }), { policy: 'overwrite' });
         const { end, images } = await runJob(work);
-        expect([exposed, readTextAt(target, '/a'), formatAclAt(target, '/a')]).toEqual([false, 'secret', finalAcl]);
+        expect([exposed, readZnodeText(target, '/a'), formatZnodeAcl(target, '/a')]).toEqual([false, 'secret', finalAcl]);
         expect(end.progress.counts).toMatchObject({ change: 1, create: 1, fail: 0, leave: 0 });
         expect(images.map(({ action }) => action)).toEqual(['setData', 'setAcl', 'create']);
       }
@@ -207,16 +207,16 @@ describe('overwriting with a narrower ACL', () => {
     async (oldAcl) => {
       const source = createEnsembleWithAcls({ '/a': `secret ${PRIVATE}` });
       const target = createEnsembleWithAcls({ '/a': `old ${oldAcl}` });
-      const from = createLiveSide(source.source({ ids: [SUPER_ID] }), '/a');
+      const from = createLiveSubtreeRef(source.source({ ids: [SUPER_USER_IDENTITY] }), '/a');
       const work: JobSpec = {
         kind: 'move',
         from,
-        to: createLiveSide(target.source({ ids: [ALICE_ID] }), '/a'),
+        to: createLiveSubtreeRef(target.source({ ids: [ALICE_IDENTITY] }), '/a'),
         policy: 'overwrite',
       };
       const { items } = await runJob(work);
-      expect(listOutcomesAt(items, '')).toEqual(['fail wouldExpose']);
-      expect([readTextAt(source, '/a'), readTextAt(target, '/a')]).toEqual(['secret', 'old']);
+      expect(listJobOutcomesForPath(items, '')).toEqual(['fail wouldExpose']);
+      expect([readZnodeText(source, '/a'), readZnodeText(target, '/a')]).toEqual(['secret', 'old']);
     },
   );
 });
@@ -225,7 +225,7 @@ describe.each([true, false])('warnings with dryRun %s', (dryRun) => {
   test('name the znodes that lock the session out or become more accessible', async () => {
     const source = createEnsembleWithAcls({ '/a': 'v', '/a/local': `v ${LOCAL}`, '/a/private': `v ${PRIVATE}` });
     const target = createEnsembleWithAcls({ '/a': `v ${LOCAL}` });
-    const { end, items } = await runJob(createCopyWork(source, target.source(), { policy: 'overwrite' }), { dryRun });
+    const { end, items } = await runJob(createCopyJobSpec(source, target.source(), { policy: 'overwrite' }), { dryRun });
     expect(end.warnings).toEqual([
       { kind: 'lockout', count: 1, paths: ['/a/private'] },
       { kind: 'widensAccess', count: 1, paths: ['/a'] },
@@ -234,7 +234,7 @@ describe.each([true, false])('warnings with dryRun %s', (dryRun) => {
   });
 
   test('are tentative where the server does not report the address', async () => {
-    const work = createCopyWork(
+    const work = createCopyJobSpec(
       createEnsembleWithAcls({ '/a': `v ${LOCAL}` }),
       createEnsembleWithAcls().source(OLD_SERVER),
     );
@@ -245,7 +245,7 @@ describe.each([true, false])('warnings with dryRun %s', (dryRun) => {
 test('setAcl skips a znode whose ACL was not approved', async () => {
   const ensemble = createEnsembleWithAcls({ '/a': `v ${LOCAL},world:anyone:r`, '/a/b': 'v' });
   const onlyIfAcl = [parseAclEntries('world:anyone:r', LOCAL)];
-  const at = createLiveSide(ensemble.source(), '/a');
+  const at = createLiveSubtreeRef(ensemble.source(), '/a');
   const { items } = await runJob({ kind: 'setAcl', at, acl: parseAclEntries(LOCAL), mode: 'replace', onlyIfAcl });
-  expect([...listOutcomesAt(items, ''), ...listOutcomesAt(items, 'b')]).toEqual(['change', 'leave aclChanged']);
+  expect([...listJobOutcomesForPath(items, ''), ...listJobOutcomesForPath(items, 'b')]).toEqual(['change', 'leave aclChanged']);
 });

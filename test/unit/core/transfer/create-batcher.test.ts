@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { OPEN_ACL, Perms, type Acl } from '../../../../src/core/model/acl.ts';
 import { MAX_REQUEST_WINDOW } from '../../../../src/core/transfer/concurrency-limiter.ts';
 import { SINGLE_CREATES_BEFORE_BATCHING } from '../../../../src/core/transfer/write/create-batcher.ts';
-import { FakeTransferEnsemble, listOutcomesAt, createLiveSide, runJob, createSeededRandom } from './engine-helpers.ts';
+import { FakeTransferEnsemble, listJobOutcomesForPath, createLiveSubtreeRef, runJob, createSeededRandom } from './engine-helpers.ts';
 
 const LEAVES = SINGLE_CREATES_BEFORE_BATCHING + 800;
 const READ_ONLY: readonly Acl[] = [{ perms: Perms.READ, id: { scheme: 'world', id: 'anyone' } }];
@@ -25,8 +25,8 @@ function setUp({ seed = 1, folderAcl = OPEN_ACL } = {}) {
   const copy = () =>
     runJob({
       kind: 'write',
-      from: createLiveSide(from.source(), '/a'),
-      to: createLiveSide(to.source(), '/a'),
+      from: createLiveSubtreeRef(from.source(), '/a'),
+      to: createLiveSubtreeRef(to.source(), '/a'),
       policy: 'skip',
       removeExtra: false,
       only: null,
@@ -51,7 +51,7 @@ test('a znode that another client creates meanwhile is kept, and the rest of its
     return null;
   };
   const { items } = await copy();
-  expect(listOutcomesAt(items, contestedPath.slice('/a/'.length))).toEqual(['leave exists']);
+  expect(listJobOutcomesForPath(items, contestedPath.slice('/a/'.length))).toEqual(['leave exists']);
   from.put(contestedPath, 'theirs');
   expect(to.dump('/a')).toEqual(from.dump('/a'));
   expect(maxInFlight).toBeLessThanOrEqual(MAX_REQUEST_WINDOW);

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
-import { nodeTransferTools as tools } from '../../../../src/platform/transfer/tools.ts';
+import { nodeTransferPlatformUtils as tools } from '../../../../src/platform/transfer/tools.ts';
 import { EDITED_EXPORT_MESSAGE_KEY } from '../../../../src/core/transfer/format/layout.ts';
 import { validateExportFile } from '../../../../src/core/transfer/format/open.ts';
-import { buildExport, createMemoryInput, createNodeRecord } from './memory-export.ts';
+import { buildExportText, createMemoryExportInput, createNodeRecord } from './memory-export.ts';
 
 const exportWith = (value: string): string =>
-  buildExport([createNodeRecord(''), createNodeRecord('a', { data: encodeUtf8(value) })]).text;
+  buildExportText([createNodeRecord(''), createNodeRecord('a', { data: encodeUtf8(value) })]).text;
 const check = (file: string | Uint8Array, edited = false): Promise<unknown> =>
   validateExportFile(
-    { ...createMemoryInput(typeof file === 'string' ? encodeUtf8(file) : file), edited },
+    { ...createMemoryExportInput(typeof file === 'string' ? encodeUtf8(file) : file), edited },
     tools,
     () => undefined,
   );

@@ -11,7 +11,7 @@ import {
   dumpCopyableNodes,
   FakeTransferEnsemble,
   createRandomEnsemble,
-  createLiveSide,
+  createLiveSubtreeRef,
   MemoryExportFile,
   MemoryAppendLog,
   runJob,
@@ -99,7 +99,7 @@ describe('a running job', () => {
     const ensemble = createOpenTree(3_000);
     const states: string[] = [];
     const { job } = startJob(
-      { kind: 'delete', at: createLiveSide(ensemble.source(), '/src') },
+      { kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/src') },
       {},
       { onProgress: ({ state }) => states.push(state) },
     );
@@ -122,7 +122,7 @@ describe('a running job', () => {
   test('reports exact counts when it is cancelled, and can resume from its log', async () => {
     const ensemble = createOpenTree(3_000);
     const log = new MemoryAppendLog();
-    const work = { kind: 'delete', at: createLiveSide(ensemble.source(), '/src') } as const;
+    const work = { kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/src') } as const;
     const { job } = startJob(work, {}, { log });
     const running = job.run();
     await waitUntil(() => ensemble.nodes.size < 2_000);
@@ -141,7 +141,7 @@ describe('a running job', () => {
     const ensemble = createOpenTree(500);
     const updates: JobProgress[] = [];
     const { end } = await runJob(
-      { kind: 'export', from: createLiveSide(ensemble.source(), '/src'), to: new MemoryExportFile() },
+      { kind: 'export', from: createLiveSubtreeRef(ensemble.source(), '/src'), to: new MemoryExportFile() },
       {},
       { onProgress: (progress) => updates.push(progress) },
     );
@@ -166,8 +166,8 @@ describe('a running job', () => {
     const shared = connectAsAlice(ensemble);
     const { end } = await runJob({
       kind: 'write',
-      from: createLiveSide(shared, '/src'),
-      to: createLiveSide(shared, '/dst'),
+      from: createLiveSubtreeRef(shared, '/src'),
+      to: createLiveSubtreeRef(shared, '/dst'),
       policy: 'stop',
       removeExtra: false,
       only: null,
@@ -182,8 +182,8 @@ describe('a running job', () => {
     const source = ensemble.source({ ids: [ALICE], server: { product: 'zookeeper', version: '3.5.10' } });
     const { end } = await runJob({
       kind: 'write',
-      from: createLiveSide(source, '/src'),
-      to: createLiveSide(source, '/dst'),
+      from: createLiveSubtreeRef(source, '/src'),
+      to: createLiveSubtreeRef(source, '/dst'),
       policy: 'stop',
       removeExtra: false,
       only: null,
@@ -198,7 +198,7 @@ describe('a job that ends early', () => {
   test('stops when the disk is full, and resumes when there is space', async () => {
     const ensemble = createRandomEnsemble(33, 2_000);
     const work = (to: MemoryExportFile) =>
-      ({ kind: 'export', from: createLiveSide(connectAsAlice(ensemble), '/src'), to }) as const;
+      ({ kind: 'export', from: createLiveSubtreeRef(connectAsAlice(ensemble), '/src'), to }) as const;
     const complete = new MemoryExportFile();
     await runJob(work(complete));
     class SmallDisk extends MemoryExportFile {
@@ -229,7 +229,7 @@ describe('a job that ends early', () => {
       }
     }
     const { end } = await runJob(
-      { kind: 'delete', at: createLiveSide(connectAsAlice(ensemble), '/src') },
+      { kind: 'delete', at: createLiveSubtreeRef(connectAsAlice(ensemble), '/src') },
       {},
       { log: new FullLog() },
     );
@@ -241,7 +241,7 @@ describe('a job that ends early', () => {
     const before = ensemble.dump('/');
     const save = (): Promise<void> => Promise.reject(new UsageError('FileFailed', 'no space left on the device'));
     const { end } = await runJob(
-      { kind: 'delete', at: createLiveSide(connectAsAlice(ensemble), '/src') },
+      { kind: 'delete', at: createLiveSubtreeRef(connectAsAlice(ensemble), '/src') },
       {},
       { before: { save } },
     );
@@ -270,8 +270,8 @@ describe('a job that ends early', () => {
     };
     const work = {
       kind: 'write',
-      from: createLiveSide(connectAsAlice(ensemble), '/src'),
-      to: createLiveSide(connectAsAlice(ensemble), '/dst'),
+      from: createLiveSubtreeRef(connectAsAlice(ensemble), '/src'),
+      to: createLiveSubtreeRef(connectAsAlice(ensemble), '/dst'),
       policy: 'overwrite',
       removeExtra: true,
       only: null,
@@ -297,8 +297,8 @@ describe('a job that ends early', () => {
     };
     const work = {
       kind: 'write',
-      from: createLiveSide(failing, '/src'),
-      to: createLiveSide(failing, '/dst'),
+      from: createLiveSubtreeRef(failing, '/src'),
+      to: createLiveSubtreeRef(failing, '/dst'),
       policy: 'stop',
       removeExtra: false,
       only: null,
@@ -319,7 +319,7 @@ describe('a job that ends early', () => {
       ...connectAsAlice(ensemble),
       open: () => Promise.reject(new UsageError('BadConnectString', 'no such host')),
     };
-    const { end } = await runJob({ kind: 'delete', at: createLiveSide(unreachable, '/src') }, {}, { patienceMs: 50 });
+    const { end } = await runJob({ kind: 'delete', at: createLiveSubtreeRef(unreachable, '/src') }, {}, { patienceMs: 50 });
     expect(end).toMatchObject({ state: 'stopped', failure: { code: 'BadConnectString' } });
     const silent = { ...connectAsAlice(ensemble), open: () => source().then((client) => (client.cut(), client)) };
     const source = async () =>
@@ -337,7 +337,7 @@ describe('a job that ends early', () => {
         }),
     };
     const late = await runJob(
-      { kind: 'delete', at: createLiveSide(neverReady, '/src') },
+      { kind: 'delete', at: createLiveSubtreeRef(neverReady, '/src') },
       {},
       { patienceMs: 50, log: new MemoryAppendLog() },
     );
@@ -346,7 +346,7 @@ describe('a job that ends early', () => {
 
   test('resumes successfully if it had already deleted its last znode', async () => {
     const ensemble = createOpenTree(20);
-    const work = { kind: 'delete', at: createLiveSide(ensemble.source(), '/src') } as const;
+    const work = { kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/src') } as const;
     const log = new MemoryAppendLog();
     await runJob(work, {}, { log });
     expect((await runJob(work, {}, { log: new MemoryAppendLog(log.lines) })).end.state).toBe('done');
@@ -356,8 +356,8 @@ describe('a job that ends early', () => {
   test('rejects the log of a different job', async () => {
     const ensemble = createOpenTree(5);
     const log = new MemoryAppendLog();
-    await runJob({ kind: 'delete', at: createLiveSide(ensemble.source(), '/src/1') }, {}, { log });
-    const { end } = await runJob({ kind: 'delete', at: createLiveSide(ensemble.source(), '/src/2') }, {}, { log });
+    await runJob({ kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/src/1') }, {}, { log });
+    const { end } = await runJob({ kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/src/2') }, {}, { log });
     expect(end).toMatchObject({ state: 'stopped', failure: { code: 'LogMismatch' } });
     expect(ensemble.nodes.has('/src/2')).toBe(true);
   });
@@ -375,8 +375,8 @@ describe('selections and mirrors', () => {
     ];
     const work = {
       kind: 'write',
-      from: createLiveSide(ensemble.source(), '/a'),
-      to: createLiveSide(ensemble.source(), '/b'),
+      from: createLiveSubtreeRef(ensemble.source(), '/a'),
+      to: createLiveSubtreeRef(ensemble.source(), '/b'),
       policy: 'overwrite',
       removeExtra: true,
       only,
@@ -393,8 +393,8 @@ describe('selections and mirrors', () => {
       to.put(path, 'v');
     await runJob({
       kind: 'write',
-      from: createLiveSide(from.source(), '/'),
-      to: createLiveSide(to.source(), '/'),
+      from: createLiveSubtreeRef(from.source(), '/'),
+      to: createLiveSubtreeRef(to.source(), '/'),
       policy: 'overwrite',
       removeExtra: true,
       only: null,
@@ -409,8 +409,8 @@ describe('selections and mirrors', () => {
     ensemble.put('/dst');
     const work = {
       kind: 'write',
-      from: createLiveSide(ensemble.source(), '/src'),
-      to: createLiveSide(ensemble.source(), '/dst'),
+      from: createLiveSubtreeRef(ensemble.source(), '/src'),
+      to: createLiveSubtreeRef(ensemble.source(), '/dst'),
       policy: 'stop',
       removeExtra: false,
       only: [{ path: '7', below: true }],

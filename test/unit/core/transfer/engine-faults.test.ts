@@ -10,16 +10,16 @@ import { nodeClock } from '../../../../src/platform/runtime/node-clock.ts';
 import type { JobResult, JobSpec } from '../../../../src/core/transfer/api.ts';
 import {
   dumpCopyableNodes,
-  createFileSide,
+  createFileSubtreeRef,
   FakeTransferEnsemble,
   createRandomEnsemble,
-  createLiveSide,
+  createLiveSubtreeRef,
   MemoryExportFile,
   MemoryAppendLog,
   runJob,
   startJob,
 } from './engine-helpers.ts';
-import { pickForSuite } from '../../../support/soak.ts';
+import { pickRegularOrSoak } from '../../../support/soak.ts';
 
 const ALICE = { scheme: 'digest', id: 'alice:hash' };
 const OTHER_ACL: readonly Acl[] = [{ perms: 31, id: ALICE }];
@@ -64,7 +64,7 @@ const superSource = (keeper: FakeTransferEnsemble) => keeper.source({ ids: [{ sc
 async function exportRandomTree(seed: number): Promise<MemoryExportFile> {
   const keeper = createRandomEnsemble(seed, NODES);
   const file = new MemoryExportFile();
-  await runJob({ kind: 'export', from: createLiveSide(source(keeper), '/src'), to: file });
+  await runJob({ kind: 'export', from: createLiveSubtreeRef(source(keeper), '/src'), to: file });
   return file;
 }
 
@@ -75,7 +75,7 @@ const SCENARIOS: Readonly<Record<string, (seed: number) => Promise<Scenario>>> =
     return Promise.resolve({
       keeper,
       file,
-      work: { kind: 'export', from: createLiveSide(source(keeper), '/src'), to: file },
+      work: { kind: 'export', from: createLiveSubtreeRef(source(keeper), '/src'), to: file },
     });
   },
   import: async (seed) => {
@@ -83,18 +83,18 @@ const SCENARIOS: Readonly<Record<string, (seed: number) => Promise<Scenario>>> =
     const keeper = new FakeTransferEnsemble(createSeededRandom(seed));
     // This session is anonymous and would be locked out of znodes that only alice may access. The job therefore creates
     // them with a temporary ACL and sets the final ACL later.
-    const to = createLiveSide(keeper.source(), '/dst');
+    const to = createLiveSubtreeRef(keeper.source(), '/dst');
     return {
       keeper,
       file,
-      work: { kind: 'write', from: createFileSide(file), to, policy: 'skip', removeExtra: false, only: null },
+      work: { kind: 'write', from: createFileSubtreeRef(file), to, policy: 'skip', removeExtra: false, only: null },
     };
   },
   'copy over': async (seed) => {
     const keeper = createDivergentTrees(seed);
     const file = new MemoryExportFile();
-    const from = createLiveSide(superSource(keeper), '/src');
-    const to = createLiveSide(superSource(keeper), '/dst');
+    const from = createLiveSubtreeRef(superSource(keeper), '/src');
+    const to = createLiveSubtreeRef(superSource(keeper), '/dst');
     return Promise.resolve({
       keeper,
       file,
@@ -109,8 +109,8 @@ const SCENARIOS: Readonly<Record<string, (seed: number) => Promise<Scenario>>> =
       file,
       work: {
         kind: 'move',
-        from: createLiveSide(superSource(keeper), '/src'),
-        to: createLiveSide(superSource(keeper), '/dst'),
+        from: createLiveSubtreeRef(superSource(keeper), '/src'),
+        to: createLiveSubtreeRef(superSource(keeper), '/dst'),
         policy: 'skip',
       },
     });
@@ -120,7 +120,7 @@ const SCENARIOS: Readonly<Record<string, (seed: number) => Promise<Scenario>>> =
     return Promise.resolve({
       keeper,
       file: new MemoryExportFile(),
-      work: { kind: 'delete', at: createLiveSide(source(keeper), '/src') },
+      work: { kind: 'delete', at: createLiveSubtreeRef(source(keeper), '/src') },
     });
   },
   setAcl: async (seed) => {
@@ -128,7 +128,7 @@ const SCENARIOS: Readonly<Record<string, (seed: number) => Promise<Scenario>>> =
     return Promise.resolve({
       keeper,
       file: new MemoryExportFile(),
-      work: { kind: 'setAcl', at: createLiveSide(source(keeper), '/src'), acl: OTHER_ACL, mode: 'replace' },
+      work: { kind: 'setAcl', at: createLiveSubtreeRef(source(keeper), '/src'), acl: OTHER_ACL, mode: 'replace' },
     });
   },
 };
@@ -180,7 +180,7 @@ describe.each(Object.keys(SCENARIOS))('the %s job', (name) => {
     if (name === 'export') expect(end.progress.counts.create).toBe(expected?.size);
   });
 
-  test.each(pickForSuite({ regular: [1], soak: [1, 2, 3] }))(
+  test.each(pickRegularOrSoak({ regular: [1], soak: [1, 2, 3] }))(
     'gives the same result with lost connections and expired sessions (seed %i)',
     async (seed) => {
       const expected = await runBaseline(name, seed);

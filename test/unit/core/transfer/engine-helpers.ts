@@ -9,7 +9,7 @@ import { OPEN_ACL, type Acl } from '../../../../src/core/model/acl.ts';
 import { CreateMode } from '../../../../src/core/model/create-mode.ts';
 import { joinPath, describeInvalidPath } from '../../../../src/core/model/znode-path.ts';
 import { nodeClock } from '../../../../src/platform/runtime/node-clock.ts';
-import { nodeTransferTools } from '../../../../src/platform/transfer/tools.ts';
+import { nodeTransferPlatformUtils } from '../../../../src/platform/transfer/tools.ts';
 import type {
   BeforeImage,
   JobHandle,
@@ -207,7 +207,7 @@ export function startJob(work: JobSpec, options: Partial<JobOptions> = {}, deps:
     { ...DEFAULT_JOB_OPTIONS, ...options },
     {
       clock: nodeClock,
-      tools: nodeTransferTools,
+      tools: nodeTransferPlatformUtils,
       log: null,
       before: { save: (newImages) => nextTurn().then(() => void images.push(...newImages)) },
       onItems: (batch) => items.push(...batch),
@@ -228,14 +228,14 @@ export async function runJob(
   return { job, end, items, images };
 }
 
-export function createLiveSide(
+export function createLiveSubtreeRef(
   source: JobSessionProvider,
   path: string,
 ): { readonly kind: 'live'; readonly source: JobSessionProvider; readonly path: string } {
   return { kind: 'live', source, path };
 }
 
-export const createFileSide = (
+export const createFileSubtreeRef = (
   input: ExportInput,
   subtree = '',
 ): { readonly kind: 'file'; readonly input: ExportInput; readonly below: string } => ({
@@ -254,7 +254,7 @@ export function createRandomEnsemble(seed: number, count: number): FakeTransferE
 }
 
 /** Returns what a job reported for `path`. Each string is an action, followed by the reason if there is one. */
-export function listOutcomesAt(items: readonly JobNodeResult[], path: string): string[] {
+export function listJobOutcomesForPath(items: readonly JobNodeResult[], path: string): string[] {
   return items
     .filter((item) => item.path === path)
     .map(({ action, reason }) => (reason === null ? action : `${action} ${reason}`));

@@ -5,14 +5,14 @@ import { decodeUtf8 } from '../../../../src/core/base/utf8.ts';
 import type { Acl } from '../../../../src/core/model/acl.ts';
 import { CreateMode } from '../../../../src/core/model/create-mode.ts';
 import { validateExportFile } from '../../../../src/core/transfer/format/open.ts';
-import { nodeTransferTools } from '../../../../src/platform/transfer/tools.ts';
+import { nodeTransferPlatformUtils } from '../../../../src/platform/transfer/tools.ts';
 import {
   dumpCopyableNodes,
-  createFileSide,
+  createFileSubtreeRef,
   FakeTransferEnsemble,
-  listOutcomesAt,
+  listJobOutcomesForPath,
   createRandomEnsemble,
-  createLiveSide,
+  createLiveSubtreeRef,
   MemoryExportFile,
   MemoryAppendLog,
   runJob,
@@ -30,14 +30,14 @@ describe('export and import', () => {
     const file = new MemoryExportFile();
     const { end } = await runJob({
       kind: 'export',
-      from: createLiveSide(ensemble.source({ ids: [ALICE] }), '/src'),
+      from: createLiveSubtreeRef(ensemble.source({ ids: [ALICE] }), '/src'),
       to: file,
     });
     const expected = dumpCopyableNodes(ensemble, '/src');
     expect(end).toMatchObject({ state: 'done', failure: null, changed: 0 });
     expect(end.progress.counts.create).toBe(expected.size);
     expect(file.finished).toBe(true);
-    const checked = await validateExportFile(file, nodeTransferTools, () => undefined);
+    const checked = await validateExportFile(file, nodeTransferPlatformUtils, () => undefined);
     expect(checked.nodes).toBe(expected.size);
 
     const target = createEmptyEnsemble();
@@ -45,8 +45,8 @@ describe('export and import', () => {
     target.remove('/dst');
     const imported = await runJob({
       kind: 'write',
-      from: createFileSide(file),
-      to: createLiveSide(target.source({ ids: [ALICE] }), '/dst'),
+      from: createFileSubtreeRef(file),
+      to: createLiveSubtreeRef(target.source({ ids: [ALICE] }), '/dst'),
       ...writeOptions,
     });
     expect(imported.end.state).toBe('done');
@@ -57,22 +57,22 @@ describe('export and import', () => {
   test('a subtree of a file can be imported, and a missing subtree is an error', async () => {
     const ensemble = createRandomEnsemble(4, 200);
     const file = new MemoryExportFile();
-    await runJob({ kind: 'export', from: createLiveSide(ensemble.source({ ids: [ALICE] }), '/src'), to: file });
+    await runJob({ kind: 'export', from: createLiveSubtreeRef(ensemble.source({ ids: [ALICE] }), '/src'), to: file });
     const part = [...dumpCopyableNodes(ensemble, '/src').keys()].find(
       (path) => dumpCopyableNodes(ensemble, `/src/${path}`).size > 5 && path !== '',
     ) as string;
     const target = createEmptyEnsemble();
     await runJob({
       kind: 'write',
-      from: createFileSide(file, part),
-      to: createLiveSide(target.source({ ids: [ALICE] }), '/part'),
+      from: createFileSubtreeRef(file, part),
+      to: createLiveSubtreeRef(target.source({ ids: [ALICE] }), '/part'),
       ...writeOptions,
     });
     expect(target.dump('/part')).toEqual(dumpCopyableNodes(ensemble, `/src/${part}`));
     const { end } = await runJob({
       kind: 'write',
-      from: createFileSide(file, 'no/such'),
-      to: createLiveSide(target.source(), '/part2'),
+      from: createFileSubtreeRef(file, 'no/such'),
+      to: createLiveSubtreeRef(target.source(), '/part2'),
       ...writeOptions,
     });
     expect(end.failure?.code).toBe('NotInFile');
@@ -81,13 +81,13 @@ describe('export and import', () => {
   test('a damaged file is rejected before anything is written', async () => {
     const ensemble = createRandomEnsemble(5, 50);
     const file = new MemoryExportFile();
-    await runJob({ kind: 'export', from: createLiveSide(ensemble.source(), '/src'), to: file });
+    await runJob({ kind: 'export', from: createLiveSubtreeRef(ensemble.source(), '/src'), to: file });
     const target = createEmptyEnsemble();
     const truncated = new MemoryExportFile(file.bytes.slice(0, file.bytes.length - 20));
     const { end } = await runJob({
       kind: 'write',
-      from: createFileSide(truncated),
-      to: createLiveSide(target.source(), '/dst'),
+      from: createFileSubtreeRef(truncated),
+      to: createLiveSubtreeRef(target.source(), '/dst'),
       ...writeOptions,
     });
     expect(end).toMatchObject({ state: 'stopped', resumable: false, failure: { code: 'BadExport' } });
@@ -101,11 +101,11 @@ describe('export and import', () => {
     ensemble.put('/a/secret', 'y', ALL_ALICE);
     ensemble.put('/a/secret/below', 'z');
     const file = new MemoryExportFile();
-    const { end, items } = await runJob({ kind: 'export', from: createLiveSide(ensemble.source(), '/'), to: file });
+    const { end, items } = await runJob({ kind: 'export', from: createLiveSubtreeRef(ensemble.source(), '/'), to: file });
     expect(end.progress.leftOut).toEqual({ ephemeral: 1, system: 1, unreadable: 1 });
-    expect(listOutcomesAt(items, 'a/eph')).toEqual(['leave ephemeral']);
-    expect(listOutcomesAt(items, 'zookeeper')).toEqual(['leave system']);
-    expect(listOutcomesAt(items, 'a/secret')).toEqual(['leave unreadable']);
+    expect(listJobOutcomesForPath(items, 'a/eph')).toEqual(['leave ephemeral']);
+    expect(listJobOutcomesForPath(items, 'zookeeper')).toEqual(['leave system']);
+    expect(listJobOutcomesForPath(items, 'a/secret')).toEqual(['leave unreadable']);
     expect(decodeUtf8(file.bytes)).toContain('"left":{"ephemeral":1,"system":1,"unreadable":1,"vanished":0}');
   });
 
@@ -114,7 +114,7 @@ describe('export and import', () => {
     for (const path of ['/root', '/root/zookeeper', '/root/x']) ensemble.put(path, path);
     const { end } = await runJob({
       kind: 'export',
-      from: createLiveSide(ensemble.source({ chroot: '/root' }), '/'),
+      from: createLiveSubtreeRef(ensemble.source({ chroot: '/root' }), '/'),
       to: new MemoryExportFile(),
     });
     expect(end.progress.counts).toMatchObject({ create: 3, leave: 0 });
@@ -125,13 +125,13 @@ describe('export and import', () => {
     ensemble.put('/secret', null, ALL_ALICE);
     const none = await runJob({
       kind: 'export',
-      from: createLiveSide(ensemble.source(), '/none'),
+      from: createLiveSubtreeRef(ensemble.source(), '/none'),
       to: new MemoryExportFile(),
     });
     expect(none.end).toMatchObject({ state: 'stopped', failure: { code: 'NoNode' } });
     const secret = await runJob({
       kind: 'export',
-      from: createLiveSide(ensemble.source(), '/secret'),
+      from: createLiveSubtreeRef(ensemble.source(), '/secret'),
       to: new MemoryExportFile(),
     });
     expect(secret.end).toMatchObject({ state: 'stopped', failure: { code: 'NoAuth' } });
@@ -145,8 +145,8 @@ describe('export and import', () => {
       if (operation === 'multiRead' && seen++ === 0) ensemble.set('/src', new Uint8Array([1]));
       if (operation === 'sync' && seen === 0) ensemble.put('/src/zz', 'late');
     };
-    const { end, items } = await runJob({ kind: 'export', from: createLiveSide(ensemble.source(), '/src'), to: file });
-    expect(listOutcomesAt(items, 'zz')).toEqual(['create changed']);
+    const { end, items } = await runJob({ kind: 'export', from: createLiveSubtreeRef(ensemble.source(), '/src'), to: file });
+    expect(listJobOutcomesForPath(items, 'zz')).toEqual(['create changed']);
     expect(end.changed).toBeGreaterThanOrEqual(1);
     expect(decodeUtf8(file.bytes)).toContain('"changed":true');
   });
@@ -155,7 +155,7 @@ describe('export and import', () => {
     const ensemble = createRandomEnsemble(7, 60);
     const file = new MemoryExportFile();
     const { end } = await runJob(
-      { kind: 'export', from: createLiveSide(ensemble.source(), '/src'), to: file },
+      { kind: 'export', from: createLiveSubtreeRef(ensemble.source(), '/src'), to: file },
       { dryRun: true },
     );
     expect(file.bytes.length).toBe(0);
@@ -164,8 +164,8 @@ describe('export and import', () => {
     const write = await runJob(
       {
         kind: 'write',
-        from: createLiveSide(ensemble.source(), '/src'),
-        to: createLiveSide(ensemble.source(), '/dst'),
+        from: createLiveSubtreeRef(ensemble.source(), '/src'),
+        to: createLiveSubtreeRef(ensemble.source(), '/dst'),
         ...writeOptions,
       },
       { dryRun: true },
@@ -175,7 +175,7 @@ describe('export and import', () => {
       dumpCopyableNodes(ensemble, '/src').size,
     );
     expect(ensemble.dump('/')).toEqual(before);
-    const deletion = await runJob({ kind: 'delete', at: createLiveSide(ensemble.source(), '/src') }, { dryRun: true });
+    const deletion = await runJob({ kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/src') }, { dryRun: true });
     expect(deletion.end.progress.counts.remove).toBeGreaterThan(0);
     expect(ensemble.dump('/')).toEqual(before);
   });
@@ -206,8 +206,8 @@ describe('conflict policies and selections', () => {
   ) =>
     runJob({
       kind: 'write',
-      from: createLiveSide(ensemble.source(), '/a'),
-      to: createLiveSide(ensemble.source(), '/b'),
+      from: createLiveSubtreeRef(ensemble.source(), '/a'),
+      to: createLiveSubtreeRef(ensemble.source(), '/b'),
       policy,
       removeExtra,
       only: null,
@@ -216,7 +216,7 @@ describe('conflict policies and selections', () => {
   test('"skip" keeps existing znodes', async () => {
     const ensemble = createOverlappingTrees();
     const { end, items } = await copy(ensemble, 'skip', true);
-    expect(listOutcomesAt(items, 'other')).toEqual(['leave exists']);
+    expect(listJobOutcomesForPath(items, 'other')).toEqual(['leave exists']);
     expect(ensemble.node('/b/other').data).toEqual(new Uint8Array([9]));
     expect(ensemble.nodes.has('/b/extra')).toBe(true);
     expect(end.progress.counts).toMatchObject({ create: 1, same: 2, leave: 1, remove: 0 });
@@ -246,16 +246,16 @@ describe('conflict policies and selections', () => {
     const ensemble = createEmptyEnsemble();
     for (const path of ['/a', '/a/touched', '/a/as-it-was']) ensemble.put(path, 'then');
     const file = new MemoryExportFile();
-    await runJob({ kind: 'export', from: createLiveSide(ensemble.source(), '/a'), to: file });
+    await runJob({ kind: 'export', from: createLiveSubtreeRef(ensemble.source(), '/a'), to: file });
     ensemble.set('/a/touched', new Uint8Array([1]));
     const { items } = await runJob({
       kind: 'write',
-      from: createFileSide(file),
-      to: createLiveSide(ensemble.source(), '/a'),
+      from: createFileSubtreeRef(file),
+      to: createLiveSubtreeRef(ensemble.source(), '/a'),
       ...writeOptions,
       policy: 'unchanged',
     });
-    expect(listOutcomesAt(items, 'touched')).toEqual(['leave changed']);
+    expect(listJobOutcomesForPath(items, 'touched')).toEqual(['leave changed']);
     expect(ensemble.node('/a/touched').data).toEqual(new Uint8Array([1]));
   });
 
@@ -268,8 +268,8 @@ describe('conflict policies and selections', () => {
     ];
     await runJob({
       kind: 'write',
-      from: createLiveSide(ensemble.source(), '/a'),
-      to: createLiveSide(ensemble.source(), '/b'),
+      from: createLiveSubtreeRef(ensemble.source(), '/a'),
+      to: createLiveSubtreeRef(ensemble.source(), '/b'),
       ...writeOptions,
       only,
     });
@@ -282,8 +282,8 @@ describe('conflict policies and selections', () => {
     const copy = (...names: string[]) =>
       runJob({
         kind: 'write',
-        from: createLiveSide(ensemble.source(), '/a'),
-        to: createLiveSide(ensemble.source(), '/a/kept'),
+        from: createLiveSubtreeRef(ensemble.source(), '/a'),
+        to: createLiveSubtreeRef(ensemble.source(), '/a/kept'),
         ...writeOptions,
         only: names.map((path) => ({ path, below: true })),
       });
@@ -298,15 +298,15 @@ describe('conflict policies and selections', () => {
     const file = new MemoryExportFile();
     const { end } = await runJob({
       kind: 'export',
-      from: createLiveSide(ensemble.source(), '/a'),
+      from: createLiveSubtreeRef(ensemble.source(), '/a'),
       to: file,
       only: [{ path: 'x', below: true }],
     });
     expect(end).toMatchObject({ state: 'done', progress: { nodes: 3, nodesTotal: 3 } });
     await runJob({
       kind: 'write',
-      from: createFileSide(file),
-      to: createLiveSide(ensemble.source(), '/c'),
+      from: createFileSubtreeRef(file),
+      to: createLiveSubtreeRef(ensemble.source(), '/c'),
       ...writeOptions,
     });
     expect([...ensemble.dump('/c').keys()]).toEqual(['', 'x', 'x/1']);
@@ -322,7 +322,7 @@ describe('conflict policies and selections', () => {
     };
     const { items } = await copy(ensemble, 'skip');
     expect(done).toBe(true);
-    expect(listOutcomesAt(items, 'new')).toEqual(['leave exists']);
+    expect(listJobOutcomesForPath(items, 'new')).toEqual(['leave exists']);
   });
 });
 
@@ -335,8 +335,8 @@ describe('ACLs', () => {
     const target = createEmptyEnsemble();
     const work = {
       kind: 'write',
-      from: createLiveSide(ensemble.source({ ids: [ALICE] }), '/a'),
-      to: createLiveSide(target.source(), '/a'),
+      from: createLiveSubtreeRef(ensemble.source({ ids: [ALICE] }), '/a'),
+      to: createLiveSubtreeRef(target.source(), '/a'),
       ...writeOptions,
     } as const;
     const { end } = await runJob(work);
@@ -351,8 +351,8 @@ describe('ACLs', () => {
     const target = createEmptyEnsemble();
     const work = {
       kind: 'write',
-      from: createLiveSide(ensemble.source({ ids: [ALICE] }), '/a'),
-      to: createLiveSide(target.source(), '/a'),
+      from: createLiveSubtreeRef(ensemble.source({ ids: [ALICE] }), '/a'),
+      to: createLiveSubtreeRef(target.source(), '/a'),
       ...writeOptions,
     } as const;
     const readable: string[] = [];
@@ -379,12 +379,12 @@ describe('ACLs', () => {
     const target = createEmptyEnsemble();
     const work = {
       kind: 'write',
-      from: createLiveSide(source.source({ ids: [bob] }), '/a'),
-      to: createLiveSide(target.source({ ids: [bob] }), '/a'),
+      from: createLiveSubtreeRef(source.source({ ids: [bob] }), '/a'),
+      to: createLiveSubtreeRef(target.source({ ids: [bob] }), '/a'),
       ...writeOptions,
     } as const;
     const { items } = await runJob(work);
-    expect(listOutcomesAt(items, '')).toEqual(['create aclMasked']);
+    expect(listJobOutcomesForPath(items, '')).toEqual(['create aclMasked']);
     expect(target.node('/a').acl).toEqual([
       { perms: 1, id: { scheme: 'world', id: 'anyone' } },
       { perms: 31, id: bob },
@@ -413,8 +413,8 @@ describe('ACLs', () => {
     await runJob(
       {
         kind: 'write',
-        from: createLiveSide(source.source({ ids: [ALICE] }), '/a'),
-        to: createLiveSide(target.source(), '/a'),
+        from: createLiveSubtreeRef(source.source({ ids: [ALICE] }), '/a'),
+        to: createLiveSubtreeRef(target.source(), '/a'),
         ...writeOptions,
       },
       { acl: false },
@@ -430,9 +430,9 @@ describe('ACLs', () => {
       { perms: 31, id: ALICE },
     ]);
     const reader: Acl = { perms: 1, id: { scheme: 'ip', id: '10.0.0.1' } };
-    const at = createLiveSide(ensemble.source(), '/a');
+    const at = createLiveSubtreeRef(ensemble.source(), '/a');
     const add = await runJob({ kind: 'setAcl', at, acl: [reader], mode: 'add' });
-    expect(listOutcomesAt(add.items, 'closed')).toEqual(['leave aclMasked']);
+    expect(listJobOutcomesForPath(add.items, 'closed')).toEqual(['leave aclMasked']);
     expect(add.end.progress.counts).toMatchObject({ change: 3, leave: 1 });
     expect(ensemble.node('/a/b/c').acl).toHaveLength(2);
     const repeated = await runJob({ kind: 'setAcl', at, acl: [reader], mode: 'add' });
@@ -454,7 +454,7 @@ describe('delete', () => {
     const before = ensemble.dump('/src');
     const { end, images } = await runJob({
       kind: 'delete',
-      at: createLiveSide(ensemble.source({ ids: [ALICE] }), '/src'),
+      at: createLiveSubtreeRef(ensemble.source({ ids: [ALICE] }), '/src'),
     });
     const { remove, leave, fail } = end.progress.counts;
     expect(remove + leave + fail).toBe(before.size);
@@ -475,11 +475,11 @@ describe('delete', () => {
       ensemble.put('/a/3/new', 'child');
     };
     ensemble.random.uint32();
-    const { items, end } = await runJob({ kind: 'delete', at: createLiveSide(ensemble.source(), '/a') });
+    const { items, end } = await runJob({ kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/a') });
     expect(end.state).toBe('done');
-    expect(listOutcomesAt(items, '2/x')).toEqual(['leave changed']);
-    expect(listOutcomesAt(items, '3')).toEqual(['leave hasChildren']);
-    expect(listOutcomesAt(items, '')).toEqual(['leave hasChildren']);
+    expect(listJobOutcomesForPath(items, '2/x')).toEqual(['leave changed']);
+    expect(listJobOutcomesForPath(items, '3')).toEqual(['leave hasChildren']);
+    expect(listJobOutcomesForPath(items, '')).toEqual(['leave hasChildren']);
     expect([...ensemble.dump('/a').keys()]).toEqual(['', '2', '2/x', '3', '3/new']);
   });
 
@@ -487,10 +487,10 @@ describe('delete', () => {
     const ensemble = createEmptyEnsemble();
     ensemble.put('/a', 'v');
     ensemble.put('/a/e', null, undefined, CreateMode.EPHEMERAL);
-    const { items } = await runJob({ kind: 'delete', at: createLiveSide(ensemble.source(), '/a') });
-    expect(listOutcomesAt(items, 'e')).toEqual(['leave ephemeral']);
-    expect(listOutcomesAt(items, '')).toEqual(['leave hasChildren']);
-    await runJob({ kind: 'delete', at: createLiveSide(ensemble.source(), '/a') }, { ephemerals: true });
+    const { items } = await runJob({ kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/a') });
+    expect(listJobOutcomesForPath(items, 'e')).toEqual(['leave ephemeral']);
+    expect(listJobOutcomesForPath(items, '')).toEqual(['leave hasChildren']);
+    await runJob({ kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/a') }, { ephemerals: true });
     expect(ensemble.nodes.has('/a')).toBe(false);
   });
 
@@ -504,12 +504,12 @@ describe('delete', () => {
       ensemble.put('/a/full', 'x', ALL_ALICE);
       ensemble.put('/a/full/below', 'y');
       const { items, images } = await runJob(
-        { kind: 'delete', at: createLiveSide(ensemble.source(), '/a') },
+        { kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/a') },
         { ephemerals: true },
       );
       expect([...ensemble.dump('/a').keys()]).toEqual(['', 'full', 'full/below']);
-      expect(listOutcomesAt(items, 'closed')).toEqual(['remove unreadable']);
-      expect(listOutcomesAt(items, 'full')).toEqual(['leave hasChildren']);
+      expect(listJobOutcomesForPath(items, 'closed')).toEqual(['remove unreadable']);
+      expect(listJobOutcomesForPath(items, 'full')).toEqual(['leave hasChildren']);
       // The undo record marks the znode as unreadable instead of recording it as empty.
       expect(images.find(({ path }) => path === '/a/closed')).toMatchObject({ after: 'unreadable', acl: null });
     },
@@ -520,10 +520,10 @@ describe('delete', () => {
     ensemble.existsNeedsRead = true;
     ensemble.put('/a', 'v');
     ensemble.put('/a/closed', 'x', ALL_ALICE);
-    const below = await runJob({ kind: 'delete', at: createLiveSide(ensemble.source(), '/a') }, { acl: false });
-    expect(listOutcomesAt(below.items, 'closed')).toEqual(['leave unreadable']);
-    const named = await runJob({ kind: 'delete', at: createLiveSide(ensemble.source(), '/a/closed') }, { acl: false });
-    expect(listOutcomesAt(named.items, '')).toEqual(['remove unreadable']);
+    const below = await runJob({ kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/a') }, { acl: false });
+    expect(listJobOutcomesForPath(below.items, 'closed')).toEqual(['leave unreadable']);
+    const named = await runJob({ kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/a/closed') }, { acl: false });
+    expect(listJobOutcomesForPath(named.items, '')).toEqual(['remove unreadable']);
     expect(ensemble.nodes.has('/a/closed')).toBe(false);
   });
 
@@ -532,8 +532,8 @@ describe('delete', () => {
     ensemble.existsNeedsRead = true;
     ensemble.put('/a', 'v', [{ perms: 16, id: { scheme: 'world', id: 'anyone' } }]);
     ensemble.after = (operation) => void (operation === 'getACL' && ensemble.set('/a', null));
-    const { items } = await runJob({ kind: 'delete', at: createLiveSide(ensemble.source(), '/a') });
-    expect(listOutcomesAt(items, '')).toEqual(['leave changed']);
+    const { items } = await runJob({ kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/a') });
+    expect(listJobOutcomesForPath(items, '')).toEqual(['leave changed']);
   });
 });
 
@@ -551,9 +551,9 @@ describe('a znode that another client deletes and recreates during a job', () =>
       ensemble.remove('/a');
       ensemble.put('/a', 'new');
     };
-    const { items, images } = await runJob({ kind: 'delete', at: createLiveSide(ensemble.source(), '/a') });
+    const { items, images } = await runJob({ kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/a') });
     expect(ensemble.nodes.get('/a')?.data).toEqual(new TextEncoder().encode('new'));
-    expect(listOutcomesAt(items, '')).toEqual(['leave changed']);
+    expect(listJobOutcomesForPath(items, '')).toEqual(['leave changed']);
     expect(images.map(({ data }) => decodeUtf8(data as Uint8Array))).toEqual(['old', 'old', 'old']);
   });
 
@@ -572,13 +572,13 @@ describe('a znode that another client deletes and recreates during a job', () =>
     };
     const work = {
       kind: 'write',
-      from: createLiveSide(ensemble.source(), '/a'),
-      to: createLiveSide(target.source(), '/a'),
+      from: createLiveSubtreeRef(ensemble.source(), '/a'),
+      to: createLiveSubtreeRef(target.source(), '/a'),
       ...writeOptions,
       policy: 'overwrite',
     } as const;
     const { images, items } = await runJob(work);
-    expect(listOutcomesAt(items, 'y')).toEqual(['change']);
+    expect(listJobOutcomesForPath(items, 'y')).toEqual(['change']);
     expect(images.filter(({ path }) => path === '/a/y').map(({ data }) => decodeUtf8(data as Uint8Array))).toEqual([
       'other',
       'new',
@@ -590,13 +590,13 @@ describe('rejected jobs and writes', () => {
   test.each([
     [
       'the root is not deleted',
-      (ensemble: FakeTransferEnsemble) => ({ kind: 'delete', at: createLiveSide(ensemble.source(), '/') }) as const,
+      (ensemble: FakeTransferEnsemble) => ({ kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/') }) as const,
       'RootRefused',
     ],
     [
       '/zookeeper is not deleted',
       (ensemble: FakeTransferEnsemble) =>
-        ({ kind: 'delete', at: createLiveSide(ensemble.source(), '/zookeeper/quota') }) as const,
+        ({ kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/zookeeper/quota') }) as const,
       'SystemPath',
     ],
     [
@@ -604,8 +604,8 @@ describe('rejected jobs and writes', () => {
       (ensemble: FakeTransferEnsemble) =>
         ({
           kind: 'write',
-          from: createLiveSide(ensemble.source(), '/src'),
-          to: createLiveSide(ensemble.source(), '/src/a'),
+          from: createLiveSubtreeRef(ensemble.source(), '/src'),
+          to: createLiveSubtreeRef(ensemble.source(), '/src/a'),
           ...writeOptions,
         }) as const,
       'IntoItself',
@@ -615,8 +615,8 @@ describe('rejected jobs and writes', () => {
       (ensemble: FakeTransferEnsemble) =>
         ({
           kind: 'move',
-          from: createLiveSide(ensemble.source(), '/src'),
-          to: createLiveSide(ensemble.source(), '/src'),
+          from: createLiveSubtreeRef(ensemble.source(), '/src'),
+          to: createLiveSubtreeRef(ensemble.source(), '/src'),
           policy: 'skip',
         }) as const,
       'IntoItself',
@@ -635,7 +635,7 @@ describe('rejected jobs and writes', () => {
     ['two names of one server', (ensemble: FakeTransferEnsemble) => ensemble, 'IntoItself'],
     [
       'two servers, and sessions that leave no transaction',
-      (ensemble: FakeTransferEnsemble) => Object.assign(ensemble, { sessionsCount: false }),
+      (ensemble: FakeTransferEnsemble) => Object.assign(ensemble, { sessionsUseZxids: false }),
       'IntoItself',
     ],
     ['two ensembles that are alike', () => createRandomEnsemble(12, 20), undefined],
@@ -644,9 +644,9 @@ describe('rejected jobs and writes', () => {
     const second = other(ensemble);
     second.zxid = ensemble.zxid;
     const before = ensemble.dump('/');
-    const from = createLiveSide(ensemble.source({ ids: [ALICE] }), '/src');
+    const from = createLiveSubtreeRef(ensemble.source({ ids: [ALICE] }), '/src');
     for (const path of code === undefined ? ['/src'] : ['/src', '/src/a', '/src/below']) {
-      const to = createLiveSide(second.source({ ids: [ALICE], host: 'alias' }), path);
+      const to = createLiveSubtreeRef(second.source({ ids: [ALICE], host: 'alias' }), path);
       const copy = await runJob({ kind: 'write', from, to, ...writeOptions });
       expect(copy.end.failure?.code).toBe(code);
       const move = await runJob({ kind: 'move', from, to, policy: 'overwrite' });
@@ -658,10 +658,10 @@ describe('rejected jobs and writes', () => {
   test('a move onto itself through a chroot and another host name is rejected', async () => {
     const ensemble = createRandomEnsemble(12, 20);
     const before = ensemble.dump('/');
-    const to = createLiveSide(ensemble.source({ ids: [ALICE], host: 'alias', chroot: '/src' }), '/');
+    const to = createLiveSubtreeRef(ensemble.source({ ids: [ALICE], host: 'alias', chroot: '/src' }), '/');
     const { end } = await runJob({
       kind: 'move',
-      from: createLiveSide(ensemble.source({ ids: [ALICE] }), '/src'),
+      from: createLiveSubtreeRef(ensemble.source({ ids: [ALICE] }), '/src'),
       to,
       policy: 'overwrite',
     });
@@ -678,11 +678,11 @@ describe('rejected jobs and writes', () => {
     const target = createEmptyEnsemble();
     const { items, end } = await runJob({
       kind: 'write',
-      from: createLiveSide(ensemble.source(), '/a'),
-      to: createLiveSide(target.source({ requestBytesMax: 1_500 }), '/a'),
+      from: createLiveSubtreeRef(ensemble.source(), '/a'),
+      to: createLiveSubtreeRef(target.source({ requestBytesMax: 1_500 }), '/a'),
       ...writeOptions,
     });
-    expect(listOutcomesAt(items, 'big')).toEqual(['fail tooBig']);
+    expect(listJobOutcomesForPath(items, 'big')).toEqual(['fail tooBig']);
     expect([...target.dump('/a').keys()]).toEqual(['', 'small']);
     expect(end.progress.leftOut['below']).toBe(1);
   });
@@ -698,8 +698,8 @@ describe('rejected jobs and writes', () => {
     const ids = [ALICE];
     const { items, end } = await runJob({
       kind: 'write',
-      from: createLiveSide(ensemble.source({ ids }), '/src'),
-      to: createLiveSide(target.source({ ids }), '/dst'),
+      from: createLiveSubtreeRef(ensemble.source({ ids }), '/src'),
+      to: createLiveSubtreeRef(target.source({ ids }), '/dst'),
       ...writeOptions,
     });
     expect(end.state).toBe('done');
@@ -714,8 +714,8 @@ describe('rejected jobs and writes', () => {
     const ensemble = createRandomEnsemble(15, 20);
     const { end } = await runJob({
       kind: 'write',
-      from: createLiveSide(ensemble.source(), '/src'),
-      to: createLiveSide(ensemble.source(), '/no/such'),
+      from: createLiveSubtreeRef(ensemble.source(), '/src'),
+      to: createLiveSubtreeRef(ensemble.source(), '/no/such'),
       ...writeOptions,
     });
     expect(end).toMatchObject({
@@ -730,18 +730,18 @@ describe('rejected jobs and writes', () => {
     ensemble.put('/drop', 'box', [{ perms: 4, id: { scheme: 'world', id: 'anyone' } }]);
     await runJob({
       kind: 'write',
-      from: createLiveSide(ensemble.source({ ids: [ALICE] }), '/src'),
-      to: createLiveSide(ensemble.source({ ids: [ALICE] }), '/drop/new'),
+      from: createLiveSubtreeRef(ensemble.source({ ids: [ALICE] }), '/src'),
+      to: createLiveSubtreeRef(ensemble.source({ ids: [ALICE] }), '/drop/new'),
       ...writeOptions,
     });
     expect(ensemble.dump('/drop/new')).toEqual(dumpCopyableNodes(ensemble, '/src'));
     const { items } = await runJob({
       kind: 'write',
-      from: createLiveSide(ensemble.source({ ids: [ALICE] }), '/src'),
-      to: createLiveSide(ensemble.source({ ids: [ALICE] }), '/drop'),
+      from: createLiveSubtreeRef(ensemble.source({ ids: [ALICE] }), '/src'),
+      to: createLiveSubtreeRef(ensemble.source({ ids: [ALICE] }), '/drop'),
       ...writeOptions,
     });
-    expect(listOutcomesAt(items, '')).toEqual(['leave unreadable']);
+    expect(listJobOutcomesForPath(items, '')).toEqual(['leave unreadable']);
     const [first] = [...dumpCopyableNodes(ensemble, '/src').keys()].filter((path) => path !== '');
     expect(ensemble.nodes.has(`/drop/${first as string}`)).toBe(true);
   });
@@ -752,8 +752,8 @@ describe('rejected jobs and writes', () => {
     target.setAcl('/', [{ perms: 1, id: { scheme: 'world', id: 'anyone' } }]);
     const { items, end } = await runJob({
       kind: 'write',
-      from: createLiveSide(ensemble.source(), '/src'),
-      to: createLiveSide(target.source(), '/dst'),
+      from: createLiveSubtreeRef(ensemble.source(), '/src'),
+      to: createLiveSubtreeRef(target.source(), '/dst'),
       ...writeOptions,
     });
     expect(items.filter(({ action }) => action === 'fail').map(({ path, reason }) => `${path}:${reason}`)).toEqual([
@@ -773,8 +773,8 @@ describe('move', () => {
     const before = ensemble.dump('/src');
     const { end } = await runJob({
       kind: 'move',
-      from: createLiveSide(ensemble.source(), '/src'),
-      to: createLiveSide(ensemble.source(), '/dst'),
+      from: createLiveSubtreeRef(ensemble.source(), '/src'),
+      to: createLiveSubtreeRef(ensemble.source(), '/dst'),
       policy: 'skip',
     });
     expect(end.state).toBe('done');
@@ -788,8 +788,8 @@ describe('move', () => {
     ensemble.set('/b/y', new Uint8Array([1]));
     const { end } = await runJob({
       kind: 'move',
-      from: createLiveSide(ensemble.source(), '/a'),
-      to: createLiveSide(ensemble.source(), '/b'),
+      from: createLiveSubtreeRef(ensemble.source(), '/a'),
+      to: createLiveSubtreeRef(ensemble.source(), '/b'),
       policy: 'skip',
     });
     expect(end).toMatchObject({ state: 'stopped', failure: { code: 'MoveIncomplete' } });
@@ -801,8 +801,8 @@ describe('move', () => {
     for (const path of ['/a', '/a/x', '/a/y']) ensemble.put(path, 'v');
     const work = {
       kind: 'move',
-      from: createLiveSide(ensemble.source(), '/a'),
-      to: createLiveSide(ensemble.source(), '/b'),
+      from: createLiveSubtreeRef(ensemble.source(), '/a'),
+      to: createLiveSubtreeRef(ensemble.source(), '/b'),
       policy: 'stop',
     } as const;
     let phase = '';
@@ -828,8 +828,8 @@ describe('move', () => {
     ]);
     const { end } = await runJob({
       kind: 'move',
-      from: createLiveSide(ensemble.source(), '/a'),
-      to: createLiveSide(ensemble.source(), '/c'),
+      from: createLiveSubtreeRef(ensemble.source(), '/a'),
+      to: createLiveSubtreeRef(ensemble.source(), '/c'),
       policy: 'skip',
     });
     expect(end).toMatchObject({ state: 'stopped', failure: { code: 'MoveIncomplete' } });
@@ -845,13 +845,13 @@ describe('move', () => {
     };
     const work = {
       kind: 'move',
-      from: createLiveSide(ensemble.source(), '/a'),
-      to: createLiveSide(ensemble.source(), '/b'),
+      from: createLiveSubtreeRef(ensemble.source(), '/a'),
+      to: createLiveSubtreeRef(ensemble.source(), '/b'),
       policy: 'skip',
     } as const;
     const { items, end } = await runJob(work, {}, { onProgress: (progress) => (phase = progress.phase) });
     expect(end.state).toBe('done');
-    expect(listOutcomesAt(items, 'y')).toContain('leave changed');
+    expect(listJobOutcomesForPath(items, 'y')).toContain('leave changed');
     expect([...ensemble.dump('/a').keys()]).toEqual(['', 'y']);
     expect([...ensemble.dump('/b').keys()]).toEqual(['', 'x', 'y']);
   });
@@ -865,8 +865,8 @@ describe('compare', () => {
     ensemble.setAcl('/b/3', ALL_ALICE);
     const { items } = await runJob({
       kind: 'compare',
-      a: createLiveSide(ensemble.source({ ids: [ALICE] }), '/a'),
-      b: createLiveSide(ensemble.source({ ids: [ALICE] }), '/b'),
+      a: createLiveSubtreeRef(ensemble.source({ ids: [ALICE] }), '/a'),
+      b: createLiveSubtreeRef(ensemble.source({ ids: [ALICE] }), '/b'),
     });
     expect(items.map(({ path, action, differences }) => `${path} ${action} ${differences.join()}`)).toEqual([
       ' same ',

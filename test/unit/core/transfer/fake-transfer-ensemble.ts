@@ -59,7 +59,7 @@ export interface FakeZnode {
  * A fault to inject before a request is executed. `cut` breaks the connection, and some requests in flight may still be
  * applied. `drop` breaks it without applying any request. `expire` expires the session.
  */
-export type InjectedFault = 'cut' | 'drop' | 'expire' | null;
+export type InjectedConnectionFault = 'cut' | 'drop' | 'expire' | null;
 
 /**
  * The number of fake ensembles so far. It gives each ensemble a unique host name, because jobs identify an ensemble by
@@ -69,11 +69,11 @@ let ensembleCount = 0;
 
 export class FakeTransferEnsemble {
   readonly nodes = new Map<string, FakeZnode>();
-  readonly sessions = new Set<FakeSession>();
+  readonly sessions = new Set<FakeTransferSession>();
   zxid = 0x1_0000_0000n;
   requests = new Map<string, number>();
   /** Called before each request. Returns the fault to inject, or null. */
-  fault: (operation: string, path: string, session: FakeSession) => InjectedFault = () => null;
+  fault: (operation: string, path: string, session: FakeTransferSession) => InjectedConnectionFault = () => null;
   /** Called after each request that was executed. */
   after: (operation: string, path: string) => void = () => undefined;
   /** Whether `exists` requires the READ permission, as it does since ZooKeeper 3.8.4 and 3.9.2. */
@@ -203,7 +203,7 @@ export class FakeTransferEnsemble {
       open: () => {
         if (this.sessionsUseZxids) this.zxid++;
         return Promise.resolve(
-          Object.assign(new FakeSession(this, ids, chroot, host), { capabilities: deriveCapabilities(server) }),
+          Object.assign(new FakeTransferSession(this, ids, chroot, host), { capabilities: deriveCapabilities(server) }),
         );
       },
       close: (client) => client.close(),
@@ -232,7 +232,7 @@ interface QueuedRequest {
   readonly reject: (error: ZooError) => void;
 }
 
-export class FakeSession implements ZooKeeper {
+export class FakeTransferSession implements ZooKeeper {
   readonly keeper: FakeTransferEnsemble;
   readonly ids: readonly Id[];
   readonly chroot: string;

@@ -3,29 +3,29 @@ import { describe, expect, test } from 'vitest';
 import { createSeededRandom } from '../../../../src/core/base/random.ts';
 import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
 import { OPEN_ACL } from '../../../../src/core/model/acl.ts';
-import { nodeTransferTools as tools } from '../../../../src/platform/transfer/tools.ts';
+import { nodeTransferPlatformUtils as tools } from '../../../../src/platform/transfer/tools.ts';
 import { createBadExportError } from '../../../../src/core/transfer/format/layout.ts';
 import { validateExportFile } from '../../../../src/core/transfer/format/open.ts';
 import { validateExport, ExportReader, readExport } from '../../../../src/core/transfer/format/read.ts';
 import { formatExportHeaderLine, formatExportNodeLine } from '../../../../src/core/transfer/format/write.ts';
 import type { NodeRecord } from '../../../../src/core/transfer/record.ts';
 import {
-  buildExport,
+  buildExportText,
   SAMPLE_EXPORT_HEADER,
-  createMemoryInput,
-  generateRandomRecords,
+  createMemoryExportInput,
+  generateRandomNodeRecords,
   createNodeRecord,
 } from './memory-export.ts';
-import { pickForSuite } from '../../../support/soak.ts';
+import { pickRegularOrSoak } from '../../../support/soak.ts';
 
 async function readAll(bytes: Uint8Array, chunkBytes?: number): Promise<NodeRecord[]> {
   const nodes: NodeRecord[] = [];
-  for await (const part of readExport(createMemoryInput(bytes, chunkBytes), tools))
+  for await (const part of readExport(createMemoryExportInput(bytes, chunkBytes), tools))
     if (part.kind === 'nodes') nodes.push(...part.nodes);
   return nodes;
 }
 const check = (text: string | Uint8Array): Promise<unknown> =>
-  validateExport(createMemoryInput(typeof text === 'string' ? encodeUtf8(text) : text), tools);
+  validateExport(createMemoryExportInput(typeof text === 'string' ? encodeUtf8(text) : text), tools);
 const badExportAt = (line: number, reason: RegExp): unknown =>
   expect.objectContaining({
     code: 'BadExport',
@@ -35,15 +35,15 @@ const badExportAt = (line: number, reason: RegExp): unknown =>
 describe('the export format', () => {
   test.each(Array.from({ length: 40 }, (_, seed) => seed))('round-trips random znodes (seed %i)', async (seed) => {
     const random = createSeededRandom(seed);
-    const records = generateRandomRecords(random, 60);
-    const { text, trailer } = buildExport(records);
+    const records = generateRandomNodeRecords(random, 60);
+    const { text, trailer } = buildExportText(records);
     const bytes = encodeUtf8(text);
     expect(await readAll(bytes, seed % 2 === 0 ? bytes.length : 1 + seed)).toStrictEqual(records);
     expect(await check(bytes)).toStrictEqual({ header: SAMPLE_EXPORT_HEADER, trailer });
   });
 
   test('writes each znode as exactly one line of JSON', () => {
-    for (const node of generateRandomRecords(createSeededRandom(99), 300)) {
+    for (const node of generateRandomNodeRecords(createSeededRandom(99), 300)) {
       const line = formatExportNodeLine(node, tools.base64);
       expect(line.indexOf('\n')).toBe(line.length - 1);
       expect(() => JSON.parse(line) as unknown).not.toThrow();
@@ -51,7 +51,7 @@ describe('the export format', () => {
   });
 
   test('computes the checksum as docs/export-format.md specifies', () => {
-    const bytes = Buffer.from(buildExport(generateRandomRecords(createSeededRandom(8), 20)).text);
+    const bytes = Buffer.from(buildExportText(generateRandomNodeRecords(createSeededRandom(8), 20)).text);
     const sum = createHash('sha256').update(bytes.subarray(0, -67)).digest('hex');
     expect(bytes.subarray(-67).toString()).toBe(`${sum}"}\n`);
   });
@@ -66,7 +66,7 @@ describe('the export format', () => {
   });
 
   test('allows an unfinished export to resume after its last complete line', () => {
-    const [first, second] = generateRandomRecords(createSeededRandom(5), 2) as [NodeRecord, NodeRecord];
+    const [first, second] = generateRandomNodeRecords(createSeededRandom(5), 2) as [NodeRecord, NodeRecord];
     const completeLines = encodeUtf8(
       formatExportHeaderLine(SAMPLE_EXPORT_HEADER) + formatExportNodeLine(first, tools.base64),
     );
@@ -83,8 +83,8 @@ describe('the export format', () => {
 });
 
 describe('an export that another program has saved again', () => {
-  const records = generateRandomRecords(createSeededRandom(21), 30);
-  const { text, trailer } = buildExport(records);
+  const records = generateRandomNodeRecords(createSeededRandom(21), 30);
+  const { text, trailer } = buildExportText(records);
   const utf16 = (text: string, littleEndian: boolean): Uint8Array => {
     const bytes = new Uint8Array(2 * text.length);
     const view = new DataView(bytes.buffer);
@@ -103,7 +103,7 @@ describe('an export that another program has saved again', () => {
   ])('is read unchanged: %s', async (_what, bytes) => {
     for (const chunkBytes of [bytes.length, 1, 7]) {
       expect(await readAll(bytes, chunkBytes)).toStrictEqual(records);
-      expect(await validateExport(createMemoryInput(bytes, chunkBytes), tools)).toStrictEqual({
+      expect(await validateExport(createMemoryExportInput(bytes, chunkBytes), tools)).toStrictEqual({
         header: SAMPLE_EXPORT_HEADER,
         trailer,
       });
@@ -113,9 +113,9 @@ describe('an export that another program has saved again', () => {
 
 describe('a deliberately edited export', () => {
   const nodes = [createNodeRecord('', { data: encodeUtf8('one') }), createNodeRecord('a', { data: encodeUtf8('two') })];
-  const { text } = buildExport(nodes);
+  const { text } = buildExportText(nodes);
   const edited = (text: string): Promise<{ readonly trailer: { readonly nodes: number } }> =>
-    validateExport({ ...createMemoryInput(encodeUtf8(text)), edited: true }, tools);
+    validateExport({ ...createMemoryExportInput(encodeUtf8(text)), edited: true }, tools);
   const lines = text.trimEnd().split('\n');
 
   test.each([
@@ -160,7 +160,7 @@ describe('a deliberately edited export', () => {
 
   test('is rejected if it was saved in a code page, which would corrupt its characters', async () => {
     const bytes = Buffer.from(text.replace('"two"', '"zo\u00eb"'), 'latin1');
-    await expect(validateExport({ ...createMemoryInput(bytes), edited: true }, tools)).rejects.toStrictEqual(
+    await expect(validateExport({ ...createMemoryExportInput(bytes), edited: true }, tools)).rejects.toStrictEqual(
       badExportAt(3, /not UTF-8/),
     );
   });
@@ -168,16 +168,16 @@ describe('a deliberately edited export', () => {
   test('is rejected with a specific message if jq pretty-printed it', async () => {
     const prettyPrinted = lines.map((line) => JSON.stringify(JSON.parse(line), null, 2)).join('\n');
     await expect(
-      validateExportFile(createMemoryInput(encodeUtf8(prettyPrinted)), tools, () => undefined),
+      validateExportFile(createMemoryExportInput(encodeUtf8(prettyPrinted)), tools, () => undefined),
     ).rejects.toStrictEqual(badExportAt(1, /an export that was laid out/));
   });
 
   describe('with renamed znodes', () => {
-    const hosts = buildExport(
+    const hosts = buildExportText(
       ['', 'db1', 'db1/port', 'db2', 'db2/port'].map((path) => createNodeRecord(path)),
     ).text.replaceAll('db1', 'pg1');
     const open = (changed: string, edited = true) =>
-      validateExportFile({ ...createMemoryInput(encodeUtf8(changed), 50), edited }, tools, () => undefined);
+      validateExportFile({ ...createMemoryExportInput(encodeUtf8(changed), 50), edited }, tools, () => undefined);
 
     test('is rejected with a hint, and sorted when edits are allowed', async () => {
       await expect(open(hosts, false)).rejects.toMatchObject({
@@ -203,15 +203,15 @@ describe('a deliberately edited export', () => {
 
 test('a manually written export needs no counts in its trailer', async () => {
   const text = `${formatExportHeaderLine(SAMPLE_EXPORT_HEADER)}{"path":"","text":"x"}\n{"end":true}`;
-  expect((await validateExport({ ...createMemoryInput(encodeUtf8(text)), edited: true }, tools)).trailer.nodes).toBe(1);
+  expect((await validateExport({ ...createMemoryExportInput(encodeUtf8(text)), edited: true }, tools)).trailer.nodes).toBe(1);
 });
 
 describe('a damaged export is rejected', () => {
-  const records = generateRandomRecords(createSeededRandom(7), 12);
-  const { text } = buildExport(records);
+  const records = generateRandomNodeRecords(createSeededRandom(7), 12);
+  const { text } = buildExportText(records);
   const bytes = encodeUtf8(text);
 
-  const step = pickForSuite({ regular: 5, soak: 1 });
+  const step = pickRegularOrSoak({ regular: 5, soak: 1 });
 
   test('when it is truncated at any byte', async () => {
     // The loop stops before the last byte. A file without its final line ending is still valid, because editors may
@@ -249,7 +249,7 @@ describe('a damaged export is rejected', () => {
   });
 
   test('when a value or the trailer is edited', async () => {
-    const { text: two } = buildExport([
+    const { text: two } = buildExportText([
       createNodeRecord('', { data: encodeUtf8('one') }),
       createNodeRecord('a', { data: encodeUtf8('two') }),
     ]);
@@ -384,24 +384,24 @@ describe('a damaged export is rejected', () => {
   });
 
   test('when a line exceeds the length limit', async () => {
-    const endless = createMemoryInput(new Uint8Array(80 * 1024 * 1024).fill(0x20), 1024 * 1024);
+    const endless = createMemoryExportInput(new Uint8Array(80 * 1024 * 1024).fill(0x20), 1024 * 1024);
     await expect(validateExport(endless, tools)).rejects.toStrictEqual(badExportAt(1, /longer than 67108864 bytes/));
   });
 
   test('by checkFile, which then returns no records', async () => {
-    const edited = encodeUtf8(buildExport(records).text.replace('"vanished":2', '"vanished":3'));
-    await expect(validateExportFile(createMemoryInput(edited), tools, () => undefined)).rejects.toMatchObject({
+    const edited = encodeUtf8(buildExportText(records).text.replace('"vanished":2', '"vanished":3'));
+    await expect(validateExportFile(createMemoryExportInput(edited), tools, () => undefined)).rejects.toMatchObject({
       code: 'BadExport',
     });
   });
 });
 
 test('checkFile reports progress, and its result yields the same znodes on every read', async () => {
-  const records = generateRandomRecords(createSeededRandom(3), 50);
-  const { text, trailer } = buildExport(records);
+  const records = generateRandomNodeRecords(createSeededRandom(3), 50);
+  const { text, trailer } = buildExportText(records);
   let reportedNodes = 0;
   const file = await validateExportFile(
-    createMemoryInput(encodeUtf8(text), 100),
+    createMemoryExportInput(encodeUtf8(text), 100),
     tools,
     (nodes) => (reportedNodes = nodes),
   );
@@ -427,10 +427,10 @@ test('checkFile reports progress, and its result yields the same znodes on every
 });
 
 test('checkFile stops when its progress callback throws', async () => {
-  const { text } = buildExport(generateRandomRecords(createSeededRandom(3), 50));
+  const { text } = buildExportText(generateRandomNodeRecords(createSeededRandom(3), 50));
   const stop = createBadExportError(0, 'enough');
   await expect(
-    validateExportFile(createMemoryInput(encodeUtf8(text), 100), tools, () => {
+    validateExportFile(createMemoryExportInput(encodeUtf8(text), 100), tools, () => {
       throw stop;
     }),
   ).rejects.toBe(stop);

@@ -9,12 +9,12 @@ import { createSeededRandom } from '../../../../src/core/base/random.ts';
 import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
 import { createFileExportInput } from '../../../../src/platform/transfer/export-input.ts';
 import { createFileExportOutput } from '../../../../src/platform/transfer/export-output.ts';
-import { nodeTransferTools as tools } from '../../../../src/platform/transfer/tools.ts';
+import { nodeTransferPlatformUtils as tools } from '../../../../src/platform/transfer/tools.ts';
 import { createCancelSource } from '../../../../src/core/tasks/cancel.ts';
 import { indexExportFile, type IndexedExportFile } from '../../../../src/core/transfer/format/index-file.ts';
 import type { ExportInput } from '../../../../src/core/transfer/ports.ts';
 import type { NodeRecord } from '../../../../src/core/transfer/record.ts';
-import { buildExport, createMemoryInput, generateRandomRecords, createNodeRecord } from './memory-export.ts';
+import { buildExportText, createMemoryExportInput, generateRandomNodeRecords, createNodeRecord } from './memory-export.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'zooscope-index-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -47,10 +47,10 @@ async function expectSameRecords(file: IndexedExportFile, records: readonly Node
 }
 
 test.each([1, 2, 3])('every znode of a random tree is found, whatever the chunk size (seed %i)', async (seed) => {
-  const records = generateRandomRecords(createSeededRandom(seed), 120);
-  const bytes = encodeUtf8(buildExport(records).text);
-  await expectSameRecords(await open(createMemoryInput(bytes, 777)), records);
-  const file = await open(createMemoryInput(bytes));
+  const records = generateRandomNodeRecords(createSeededRandom(seed), 120);
+  const bytes = encodeUtf8(buildExportText(records).text);
+  await expectSameRecords(await open(createMemoryExportInput(bytes, 777)), records);
+  const file = await open(createMemoryExportInput(bytes));
   expect(file.find('not there')).toBeNull();
   expect(file.find(`${records.at(-1)?.path ?? ''}/below`)).toBeNull();
 });
@@ -58,11 +58,11 @@ test.each([1, 2, 3])('every znode of a random tree is found, whatever the chunk 
 test.each(['none', 'gzip'] as const)(
   'znodes are read at their offset in a Zooscope export with compression %s',
   async (compression) => {
-    const records = generateRandomRecords(createSeededRandom(9), 60);
+    const records = generateRandomNodeRecords(createSeededRandom(9), 60);
     const name = join(folder, `own.${compression}`);
     const output = createFileExportOutput({ file: name, compression, overwrite: false });
     await output.begin(0);
-    for (const line of buildExport(records).text.split(/(?<=\n)/)) {
+    for (const line of buildExportText(records).text.split(/(?<=\n)/)) {
       await output.write(encodeUtf8(line));
       // A checkpoint ends the current gzip member, so each line becomes a separate member.
       await output.checkpoint();
@@ -73,15 +73,15 @@ test.each(['none', 'gzip'] as const)(
 );
 
 test('a file that another program compressed can be read', async () => {
-  const records = generateRandomRecords(createSeededRandom(4), 40);
+  const records = generateRandomNodeRecords(createSeededRandom(4), 40);
   const name = join(folder, 'foreign.gz');
-  writeFileSync(name, gzipSync(buildExport(records).text));
+  writeFileSync(name, gzipSync(buildExportText(records).text));
   await expectSameRecords(await open(createFileExportInput(name)), records);
 });
 
 test("a file with an editor's byte order mark, CRLF or blank lines can be read", async () => {
-  const records = generateRandomRecords(createSeededRandom(6), 30);
-  const { text } = buildExport(records);
+  const records = generateRandomNodeRecords(createSeededRandom(6), 30);
+  const { text } = buildExportText(records);
   const name = join(folder, 'saved.jsonl');
   writeFileSync(name, `\ufeff${text.replaceAll('\n', '\r\n\r\n')}`);
   await expectSameRecords(await open(createFileExportInput(name)), records);
@@ -91,7 +91,7 @@ test("a file with an editor's byte order mark, CRLF or blank lines can be read",
 
 test('a third-party export has no stats, and its parents are implied by their children', async () => {
   const file = await open(
-    createMemoryInput(encodeUtf8('#App Config\n/app/db=host=db1\n/app/db=port=5432\n/other=x=1\n')),
+    createMemoryExportInput(encodeUtf8('#App Config\n/app/db=host=db1\n/app/db=port=5432\n/other=x=1\n')),
   );
   expect(file.facts.format).toBe('zkui');
   const root = file.find('');
@@ -104,12 +104,12 @@ test('a third-party export has no stats, and its parents are implied by their ch
 });
 
 test('an edited export with renamed znodes is sorted', async () => {
-  const { text } = buildExport([
+  const { text } = buildExportText([
     createNodeRecord(''),
     createNodeRecord('a', { data: encodeUtf8('one') }),
     createNodeRecord('b'),
   ]);
-  const file = await open({ ...createMemoryInput(encodeUtf8(text.replace('"path":"a"', '"path":"c"'))), edited: true });
+  const file = await open({ ...createMemoryExportInput(encodeUtf8(text.replace('"path":"a"', '"path":"c"'))), edited: true });
   const root = file.find('');
   const renamed = file.find('c');
   expect(root && file.childNames(root)).toEqual(['b', 'c']);
@@ -117,12 +117,12 @@ test('an edited export with renamed znodes is sorted', async () => {
 });
 
 test('damage is reported with its line number when the file is opened', async () => {
-  const { text } = buildExport([createNodeRecord(''), createNodeRecord('a'), createNodeRecord('b')]);
-  await expect(open(createMemoryInput(encodeUtf8(text.replace('"path":"a"', '"path":"c"'))))).rejects.toMatchObject({
+  const { text } = buildExportText([createNodeRecord(''), createNodeRecord('a'), createNodeRecord('b')]);
+  await expect(open(createMemoryExportInput(encodeUtf8(text.replace('"path":"a"', '"path":"c"'))))).rejects.toMatchObject({
     code: 'BadExport',
     message: expect.stringMatching(/^line 4: b: out of order/),
   });
-  await expect(open(createMemoryInput(encodeUtf8(text.slice(0, -40))))).rejects.toMatchObject({
+  await expect(open(createMemoryExportInput(encodeUtf8(text.slice(0, -40))))).rejects.toMatchObject({
     code: 'BadExport',
     message: expect.stringMatching(/^line 5: truncated/),
   });
@@ -130,9 +130,9 @@ test('damage is reported with its line number when the file is opened', async ()
 
 test('a read fails if the file has changed since it was opened', async () => {
   const name = join(folder, 'changed.jsonl');
-  writeFileSync(name, buildExport([createNodeRecord(''), createNodeRecord('a'), createNodeRecord('b')]).text);
+  writeFileSync(name, buildExportText([createNodeRecord(''), createNodeRecord('a'), createNodeRecord('b')]).text);
   const file = await open(createFileExportInput(name));
-  writeFileSync(name, buildExport([createNodeRecord(''), createNodeRecord('another'), createNodeRecord('b')]).text);
+  writeFileSync(name, buildExportText([createNodeRecord(''), createNodeRecord('another'), createNodeRecord('b')]).text);
   const b = file.find('b');
   if (b === null) throw new Error('not found');
   await expect(file.read('b', b, undefined)).rejects.toMatchObject({
@@ -142,11 +142,11 @@ test('a read fails if the file has changed since it was opened', async () => {
 });
 
 test('indexing reports progress and can be cancelled', async () => {
-  const bytes = encodeUtf8(buildExport(generateRandomRecords(createSeededRandom(5), 200)).text);
+  const bytes = encodeUtf8(buildExportText(generateRandomNodeRecords(createSeededRandom(5), 200)).text);
   const cancel = createCancelSource();
   const progress: number[] = [];
   await expect(
-    indexExportFile(createMemoryInput(bytes, 2_000), tools, cancel.signal, (nodes) => {
+    indexExportFile(createMemoryExportInput(bytes, 2_000), tools, cancel.signal, (nodes) => {
       progress.push(nodes);
       if (nodes > 20) cancel.cancel();
     }),

@@ -155,7 +155,7 @@ describe('the stack of deferred actions', () => {
       act: 'remove',
       version: 2,
       acl: null,
-      former: createRecord(relative, 2, 1),
+      before: createRecord(relative, 2, 1),
       note,
       second: false,
       blocked: false,

@@ -8,8 +8,8 @@ import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
 import { OPEN_ACL } from '../../../../src/core/model/acl.ts';
 import type { JobSpec } from '../../../../src/core/transfer/api.ts';
 import { SINGLE_CREATES_BEFORE_BATCHING } from '../../../../src/core/transfer/write/create-batcher.ts';
-import { parseAclEntries, ALICE_ID, createCopyWork, createEnsembleWithAcls, readTextAt } from './acl-helpers.ts';
-import { listOutcomesAt, createLiveSide, runJob } from './engine-helpers.ts';
+import { parseAclEntries, ALICE_IDENTITY, createCopyJobSpec, createEnsembleWithAcls, readZnodeText } from './acl-helpers.ts';
+import { listJobOutcomesForPath, createLiveSubtreeRef, runJob } from './engine-helpers.ts';
 import type { FakeTransferEnsemble } from './fake-transfer-ensemble.ts';
 
 /**
@@ -34,7 +34,7 @@ test.each(['auth::cdrwa', 'auth::r', 'digest:bob:hash:cdrwa'])('setAcl %s is wri
   const ensemble = createEnsembleWithAcls({ '/t': 'v' });
   for (let i = 0; i < 10; i++) ensemble.put(`/t/n${i}`);
   loseReply(ensemble, 'setACL', undefined, 3);
-  const at = createLiveSide(ensemble.source({ ids: [ALICE_ID] }), '/t');
+  const at = createLiveSubtreeRef(ensemble.source({ ids: [ALICE_IDENTITY] }), '/t');
   const { end, images } = await runJob({ kind: 'setAcl', at, acl: parseAclEntries(entry), mode: 'replace' });
   expect(end.progress.counts).toMatchObject({ change: 11, leave: 0, fail: 0 });
   expect(images.map((image) => image.acl)).toEqual(Array.from({ length: 11 }, () => OPEN_ACL));
@@ -43,7 +43,7 @@ test.each(['auth::cdrwa', 'auth::r', 'digest:bob:hash:cdrwa'])('setAcl %s is wri
 
 test('a repeated setAcl with an auth entry finds nothing to change', async () => {
   const ensemble = createEnsembleWithAcls({ '/t': 'v' });
-  const at = createLiveSide(ensemble.source({ ids: [ALICE_ID] }), '/t');
+  const at = createLiveSubtreeRef(ensemble.source({ ids: [ALICE_IDENTITY] }), '/t');
   const work: JobSpec = { kind: 'setAcl', at, acl: parseAclEntries('auth::cdrwa'), mode: 'replace' };
   await runJob(work);
   expect((await runJob(work)).end.progress.counts).toMatchObject({ same: 1, change: 0 });
@@ -55,10 +55,10 @@ test.each([
 ])('a lost %s is not repeated over a later write of another client', async (operation, nodes) => {
   const target = createEnsembleWithAcls(nodes);
   loseReply(target, operation, () => target.set('/a', encodeUtf8('theirs')));
-  const work = createCopyWork(createEnsembleWithAcls({ '/a': 'ours' }), target.source(), { policy: 'overwrite' });
+  const work = createCopyJobSpec(createEnsembleWithAcls({ '/a': 'ours' }), target.source(), { policy: 'overwrite' });
   const { items, images } = await runJob(work);
-  expect(readTextAt(target, '/a')).toBe('theirs');
-  expect(listOutcomesAt(items, '')).toEqual(['leave changed']);
+  expect(readZnodeText(target, '/a')).toBe('theirs');
+  expect(listJobOutcomesForPath(items, '')).toEqual(['leave changed']);
   expect(images.map(({ action }) => action)).toEqual([operation]);
 });
 
@@ -66,9 +66,9 @@ test('a lost create that locks the session out is counted and recorded', async (
   const target = createEnsembleWithAcls();
   loseReply(target, 'create');
   const { items, images } = await runJob(
-    createCopyWork(createEnsembleWithAcls({ '/a': 'v digest:bob:hash:cdrwa' }), target.source()),
+    createCopyJobSpec(createEnsembleWithAcls({ '/a': 'v digest:bob:hash:cdrwa' }), target.source()),
   );
-  expect(listOutcomesAt(items, '')).toEqual(['create']);
+  expect(listJobOutcomesForPath(items, '')).toEqual(['create']);
   expect(images.map(({ stat }) => stat.czxid)).toEqual([target.node('/a').czxid]);
 });
 
@@ -80,8 +80,8 @@ test('data that was written stays in the journal when its ACL meets a conflict',
   target.after = (operation) => void (operation === 'setData' && target.setAcl('/a', OPEN_ACL));
   const withdrawn: string[] = [];
   const before = { save: () => Promise.resolve(), discard: (_path: string, action: string) => withdrawn.push(action) };
-  await runJob(createCopyWork(source, target.source(), { policy: 'unchanged' }), {}, { before });
-  expect([readTextAt(target, '/a'), withdrawn]).toEqual(['new', []]);
+  await runJob(createCopyJobSpec(source, target.source(), { policy: 'unchanged' }), {}, { before });
+  expect([readZnodeText(target, '/a'), withdrawn]).toEqual(['new', []]);
 });
 
 test('every created znode is recorded with its czxid, also in a multi whose reply is lost', async () => {
@@ -89,7 +89,7 @@ test('every created znode is recorded with its czxid, also in a multi whose repl
   for (let i = 0; i < SINGLE_CREATES_BEFORE_BATCHING + 600; i++) source.put(`/a/n${i}`);
   const target = createEnsembleWithAcls();
   loseReply(target, 'multi', undefined, 5);
-  const { images } = await runJob(createCopyWork(source, target.source()));
+  const { images } = await runJob(createCopyJobSpec(source, target.source()));
   expect(target.requests.get('multi')).toBeGreaterThan(0);
   expect(images).toHaveLength(SINGLE_CREATES_BEFORE_BATCHING + 601);
   expect(images.filter(({ path, stat }) => stat.czxid !== target.node(path).czxid)).toEqual([]);

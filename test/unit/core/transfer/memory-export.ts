@@ -4,7 +4,7 @@ import { randomIntBelow, type Random } from '../../../../src/core/base/random.ts
 import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
 import type { Acl } from '../../../../src/core/model/acl.ts';
 import { describeInvalidPath } from '../../../../src/core/model/znode-path.ts';
-import { nodeTransferTools as tools } from '../../../../src/platform/transfer/tools.ts';
+import { nodeTransferPlatformUtils as tools } from '../../../../src/platform/transfer/tools.ts';
 import type { ExportHeader, ExportTrailer } from '../../../../src/core/transfer/format/layout.ts';
 import {
   formatExportHeaderLine,
@@ -26,7 +26,7 @@ export const SAMPLE_EXPORT_HEADER: ExportHeader = {
 };
 
 /** Wraps bytes as an export input that yields chunks of `chunkBytes` bytes. */
-export function createMemoryInput(bytes: Uint8Array, chunkBytes = bytes.length || 1): ExportInput {
+export function createMemoryExportInput(bytes: Uint8Array, chunkBytes = bytes.length || 1): ExportInput {
   return {
     name: 'memory',
     async *chunks(from = 0) {
@@ -36,7 +36,7 @@ export function createMemoryInput(bytes: Uint8Array, chunkBytes = bytes.length |
 }
 
 /** Returns the text of an export with these records, and its trailer. */
-export function buildExport(
+export function buildExportText(
   records: readonly NodeRecord[],
   header = SAMPLE_EXPORT_HEADER,
 ): { readonly text: string; readonly trailer: ExportTrailer } {
@@ -90,7 +90,7 @@ const NAMES = [
 const IDS = ['anyone', 'bob:hash=', '10.0.0.0/8', 'CN=Bob, O=x:y', '', 'ünïcode'];
 
 /** Generates a random tree in export order, root first, with unusual names, arbitrary data and every znode kind. */
-export function generateRandomRecords(random: Random, count: number): NodeRecord[] {
+export function generateRandomNodeRecords(random: Random, count: number): NodeRecord[] {
   const paths = new Set(['']);
   while (paths.size < count) {
     const parents = [...paths];

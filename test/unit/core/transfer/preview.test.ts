@@ -11,7 +11,7 @@ import {
   type ConflictPolicy,
   type JobSpec,
 } from '../../../../src/core/transfer/api.ts';
-import { addRandomTree, createLiveSide, runJob } from './engine-helpers.ts';
+import { addRandomTree, createLiveSubtreeRef, runJob } from './engine-helpers.ts';
 import { FakeTransferEnsemble } from './fake-transfer-ensemble.ts';
 
 const EMPTY = new Uint8Array(0);
@@ -22,16 +22,16 @@ const SUPER_USER: readonly Id[] = [{ scheme: 'super', id: '' }];
 
 const createCopy = (ensemble: FakeTransferEnsemble, policy: ConflictPolicy, removeExtra = false): JobSpec => ({
   kind: 'write',
-  from: createLiveSide(ensemble.source({ ids: SUPER_USER }), '/a'),
-  to: createLiveSide(ensemble.source({ ids: SUPER_USER }), '/b'),
+  from: createLiveSubtreeRef(ensemble.source({ ids: SUPER_USER }), '/a'),
+  to: createLiveSubtreeRef(ensemble.source({ ids: SUPER_USER }), '/b'),
   policy,
   removeExtra,
   only: null,
 });
 const createMove = (ensemble: FakeTransferEnsemble, policy: ConflictPolicy): JobSpec => ({
   kind: 'move',
-  from: createLiveSide(ensemble.source({ ids: SUPER_USER }), '/a'),
-  to: createLiveSide(ensemble.source({ ids: SUPER_USER }), '/b'),
+  from: createLiveSubtreeRef(ensemble.source({ ids: SUPER_USER }), '/a'),
+  to: createLiveSubtreeRef(ensemble.source({ ids: SUPER_USER }), '/b'),
   policy,
 });
 

@@ -25,9 +25,9 @@ import {
   encodeQuorumPacket,
   type QuorumPacket,
 } from '../../../../src/core/wire/quorum/quorum-packet.ts';
-import { loadCapturedConnections, splitIntoChunks } from './quorum-vectors.ts';
+import { loadCapturedPeerConnections, splitIntoChunks } from './quorum-vectors.ts';
 
-const all = loadCapturedConnections();
+const all = loadCapturedPeerConnections();
 const election = all.filter(({ port }) => port === 'election');
 const quorum = all.filter(({ port }) => port === 'quorum');
 const sizes = [1, 7, 100_000];

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { fromHex } from '../../../../src/core/base/bytes.ts';
 
-export interface CapturedConnection {
+export interface CapturedPeerConnection {
   readonly port: 'election' | 'quorum';
   readonly from: number;
   readonly to: number;
@@ -14,7 +14,7 @@ export interface CapturedConnection {
 
 const file = fileURLToPath(new URL('../../../vectors/quorum/ensemble.json', import.meta.url));
 
-export function loadCapturedConnections(): CapturedConnection[] {
+export function loadCapturedPeerConnections(): CapturedPeerConnection[] {
   interface Entry {
     readonly port: 'election' | 'quorum';
     readonly from: number;

@@ -2,8 +2,8 @@ import { Command } from 'commander';
 import { expect, test } from 'vitest';
 import { formatUnknownCommandError } from '../../../../src/app/cli/usage-help.ts';
 import type { CommandSyntax } from '../../../../src/app/cli/registration.ts';
-import { REGISTRATIONS } from '../../../../src/hosts/cli/command-line.ts';
-import { parseArguments } from '../../../../src/hosts/cli/program.ts';
+import { CLI_REGISTRATIONS } from '../../../../src/hosts/cli/command-line.ts';
+import { parseCommandLineWithSyntaxes } from '../../../../src/hosts/cli/program.ts';
 
 type Syntax = CommandSyntax<{ readonly kind: string; readonly text: string }>;
 
@@ -16,13 +16,13 @@ const createSyntax = (name: string, group: string, order: number): Syntax => ({
 });
 
 test('no two registrations share a kind, a command name or a position', () => {
-  const kinds = REGISTRATIONS.map(({ kind }) => kind);
-  const names = REGISTRATIONS.flatMap((registration) => registration.names);
-  const orders = REGISTRATIONS.map(({ order }) => order);
+  const kinds = CLI_REGISTRATIONS.map(({ kind }) => kind);
+  const names = CLI_REGISTRATIONS.flatMap((registration) => registration.names);
+  const orders = CLI_REGISTRATIONS.map(({ order }) => order);
   for (const list of [kinds, names, orders]) expect([...new Set<unknown>(list)]).toEqual(list);
 });
 
-test.each(REGISTRATIONS)('the registration $kind names exactly the commands that it defines', (registration) => {
+test.each(CLI_REGISTRATIONS)('the registration $kind names exactly the commands that it defines', (registration) => {
   const program = new Command();
   registration.define(program, () => undefined, [], {});
   expect(program.commands.map((command) => command.name()).sort()).toEqual(registration.names.toSorted());
@@ -30,7 +30,7 @@ test.each(REGISTRATIONS)('the registration $kind names exactly the commands that
 
 test('the help sorts groups and commands by their order', () => {
   const syntaxes = [createSyntax('c', 'Second:', 3), createSyntax('b', 'First:', 2), createSyntax('a', 'First:', 1)];
-  expect(parseArguments(syntaxes, ['--help'], '1', {})).toMatchObject({
+  expect(parseCommandLineWithSyntaxes(syntaxes, ['--help'], '1', {})).toMatchObject({
     exitCode: 0,
     out: expect.stringMatching(/First:\s+a\s+b\s+Second:\s+c\s/),
   });
@@ -41,8 +41,8 @@ test('a registration rewrites the arguments of its own commands only', () => {
     { ...createSyntax('a', 'All:', 1), rewriteArguments: () => ['a', 'new'] },
     createSyntax('b', 'All:', 2),
   ];
-  expect(parseArguments(syntaxes, ['a', 'old'], '1', {})).toEqual({ kind: 'a', text: 'new' });
-  expect(parseArguments(syntaxes, ['b', 'old'], '1', {})).toEqual({ kind: 'b', text: 'old' });
+  expect(parseCommandLineWithSyntaxes(syntaxes, ['a', 'old'], '1', {})).toEqual({ kind: 'a', text: 'new' });
+  expect(parseCommandLineWithSyntaxes(syntaxes, ['b', 'old'], '1', {})).toEqual({ kind: 'b', text: 'old' });
 });
 
 test('an unknown command gets the suggested alternative, or else the list of commands', () => {

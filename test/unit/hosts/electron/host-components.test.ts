@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import type { App, MenuItemConstructorOptions, SafeStorage, Shell } from 'electron';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
-import { createAppSchemeHandler, isAppPageUrl, START_URL } from '../../../../src/hosts/electron/app-scheme.ts';
+import { createAppSchemeHandler, isAppPageUrl, RENDERER_START_URL } from '../../../../src/hosts/electron/app-scheme.ts';
 import {
   buildRelaunchArguments,
   parseOpenRequests,
@@ -35,7 +35,7 @@ beforeEach(() => {
 afterEach(() => removeTemporaryDirectory(folder));
 
 describe('isAppPageUrl', () => {
-  test.each([START_URL, 'app://zooscope/', 'app://zooscope/index.html?a#b'])('accepts %s', (url) => {
+  test.each([RENDERER_START_URL, 'app://zooscope/', 'app://zooscope/index.html?a#b'])('accepts %s', (url) => {
     expect(isAppPageUrl(url)).toBe(true);
   });
   test.each([
@@ -62,7 +62,7 @@ describe('the app scheme', () => {
   };
 
   test('serves the renderer with the security headers', async () => {
-    const response = await (await handler())(new Request(START_URL));
+    const response = await (await handler())(new Request(RENDERER_START_URL));
     expect(response.status).toBe(200);
     expect(await response.text()).toBe('<title>view</title>');
     expect(response.headers.get('content-type')).toBe('text/html; charset=utf-8');
@@ -81,7 +81,7 @@ describe('the app scheme', () => {
   });
 
   test('rejects a POST request', async () => {
-    expect((await (await handler())(new Request(START_URL, { method: 'POST' }))).status).toBe(404);
+    expect((await (await handler())(new Request(RENDERER_START_URL, { method: 'POST' }))).status).toBe(404);
   });
 });
 
@@ -110,7 +110,7 @@ describe('the page lockdown', () => {
     for (const url of ['https://evil.example/', 'file:///etc/passwd', 'app://other/', 'javascript:alert(1)']) {
       expect(isPrevented(name, url), url).toBe(true);
     }
-    expect(isPrevented(name, START_URL)).toBe(false);
+    expect(isPrevented(name, RENDERER_START_URL)).toBe(false);
   });
 
   test('denies new windows, and opens allowlisted links in the browser', () => {
@@ -191,7 +191,7 @@ describe('stored passwords', () => {
       expect(await secrets.keeping.state()).toMatchObject({ kind: 'memory', chosen: false });
       await secrets.set('b', 'y');
       expect(JSON.stringify(await openStore().load())).not.toContain('"b"');
-      await secrets.keeping.keep({ kind: 'passphrase', passphrase: 'p' });
+      await secrets.keeping.changeStorage({ kind: 'passphrase', passphrase: 'p' });
       expect(await openStore().load()).toStrictEqual({ kind: 'document', value: { schema: 1, secrets: {} } });
       expect([await secrets.get('a'), await secrets.get('b')]).toStrictEqual(['x', 'y']);
     },

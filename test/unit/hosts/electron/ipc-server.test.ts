@@ -7,7 +7,7 @@ import { EventEmitter } from 'node:events';
 import type { IpcMain } from 'electron';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { silentLogger } from '../../../../src/core/base/logger.ts';
-import { isAppPageUrl, START_URL } from '../../../../src/hosts/electron/app-scheme.ts';
+import { isAppPageUrl, RENDERER_START_URL } from '../../../../src/hosts/electron/app-scheme.ts';
 import { IPC_FRAME_CHANNEL, IPC_OPEN_CHANNEL } from '../../../../src/hosts/electron/channels.ts';
 import { startIpcServer } from '../../../../src/hosts/electron/ipc-server.ts';
 import { createFakeDispatchers, type FakeDispatchers } from '../../../contract/fake-dispatcher.ts';
@@ -21,14 +21,14 @@ let stop: () => void;
 
 beforeEach(() => {
   ipcMain = new EventEmitter();
-  const members = { id: 1, mainFrame: { url: START_URL }, isDestroyed: () => false, send: () => undefined };
+  const members = { id: 1, mainFrame: { url: RENDERER_START_URL }, isDestroyed: () => false, send: () => undefined };
   sender = Object.assign(new EventEmitter(), members);
   backend = createFakeDispatchers({});
   stop = startIpcServer({
     ipcMain: ipcMain as IpcMain,
-    openDoor: backend.open,
+    createDispatcher: backend.open,
     logger: silentLogger,
-    isOurPage: isAppPageUrl,
+    isAppPage: isAppPageUrl,
   });
   ipcMain.emit(IPC_OPEN_CHANNEL, { sender, senderFrame: sender.mainFrame });
 });
@@ -47,15 +47,15 @@ async function reachesBackend(senderFrame: unknown = sender.mainFrame): Promise<
 
 test('accepts calls only from the main frame of our own page', async () => {
   expect(await reachesBackend()).toBe(true);
-  expect(await reachesBackend({ url: START_URL })).toBe(false);
+  expect(await reachesBackend({ url: RENDERER_START_URL })).toBe(false);
   expect(await reachesBackend(null)).toBe(false);
   sender.mainFrame.url = OTHER_URL;
   expect(await reachesBackend()).toBe(false);
 });
 
 test.each([
-  { url: START_URL, isMainFrame: true, isSameDocument: true },
-  { url: START_URL, isMainFrame: false, isSameDocument: false },
+  { url: RENDERER_START_URL, isMainFrame: true, isSameDocument: true },
+  { url: RENDERER_START_URL, isMainFrame: false, isSameDocument: false },
   { url: OTHER_URL, isMainFrame: true, isSameDocument: false },
 ])('keeps serving the page after the start of the navigation %j', async (navigation) => {
   sender.emit('did-start-navigation', navigation);
@@ -63,7 +63,7 @@ test.each([
 });
 
 test.each<[string, unknown[]]>([
-  ['did-start-navigation', [{ url: START_URL, isMainFrame: true, isSameDocument: false }]],
+  ['did-start-navigation', [{ url: RENDERER_START_URL, isMainFrame: true, isSameDocument: false }]],
   ['did-navigate', [{}, OTHER_URL]],
   ['render-process-gone', []],
   ['destroyed', []],

@@ -3,7 +3,7 @@
 import type { MenuItemConstructorOptions } from 'electron';
 import { describe, expect, test } from 'vitest';
 import { createAppMenuTemplate } from '../../../../src/hosts/electron/menu.ts';
-import { systemConfirmsReplace } from '../../../../src/hosts/electron/replace-prompt.ts';
+import { doesSaveDialogConfirmReplace } from '../../../../src/hosts/electron/replace-prompt.ts';
 import { getMainProcessTexts } from '../../../../src/hosts/electron/texts.ts';
 
 test.each([
@@ -17,7 +17,7 @@ test.each([
 ])(
   'detects whether the system save dialog confirms an overwrite: %o',
   async ({ platform, portal, required, gtk4, asks }) => {
-    const result = await systemConfirmsReplace({
+    const result = await doesSaveDialogConfirmReplace({
       platform,
       requiredPortalVersion: required,
       readPortalVersion: () => Promise.resolve(portal),

@@ -161,7 +161,7 @@ describe('the vault without a keychain', () => {
     await vault.set('a', 'x');
     expect(await vault.keeping.state()).toMatchObject({ kind: 'memory', chosen: false });
     expect(await open().get('a')).toBeNull();
-    await vault.keeping.keep({ kind: 'passphrase', passphrase: 'open sesame' });
+    await vault.keeping.changeStorage({ kind: 'passphrase', passphrase: 'open sesame' });
     expect(await vault.keeping.state()).toMatchObject({
       kind: 'passphrase',
       place: 'passphraseFile',
@@ -178,7 +178,7 @@ describe('the vault without a keychain', () => {
   });
 
   test('remembers that the user chose memory storage', async () => {
-    await open().keeping.keep({ kind: 'memory' });
+    await open().keeping.changeStorage({ kind: 'memory' });
     const vault = open({ keychains: [new FakeKeychain()] });
     await vault.set('a', 'x');
     expect(await vault.keeping.state()).toMatchObject({ kind: 'memory', chosen: true });
@@ -189,7 +189,7 @@ describe('the vault without a keychain', () => {
 describe('the vault with a passphrase', () => {
   beforeEach(async () => {
     const vault = open();
-    await vault.keeping.keep({ kind: 'passphrase', passphrase: 'first' });
+    await vault.keeping.changeStorage({ kind: 'passphrase', passphrase: 'first' });
     await vault.set('a', 'x');
   });
 
@@ -245,13 +245,13 @@ describe('the vault with a passphrase', () => {
     const prompts = answerPrompts(running, 'first', 'second');
     expect(await running.get('a')).toBe('x');
     const vault = open();
-    await expect(vault.keeping.keep({ kind: 'passphrase', passphrase: 'second' })).rejects.toMatchObject({
+    await expect(vault.keeping.changeStorage({ kind: 'passphrase', passphrase: 'second' })).rejects.toMatchObject({
       code: 'SecretsLocked',
     });
     await expect(
-      vault.keeping.keep({ kind: 'passphrase', passphrase: 'second', current: 'wrong' }),
+      vault.keeping.changeStorage({ kind: 'passphrase', passphrase: 'second', current: 'wrong' }),
     ).rejects.toMatchObject({ code: 'WrongPassphrase' });
-    await vault.keeping.keep({ kind: 'passphrase', passphrase: 'second', current: 'first' });
+    await vault.keeping.changeStorage({ kind: 'passphrase', passphrase: 'second', current: 'first' });
     expect(await vault.get('a')).toBe('x');
     await running.set('b', 'y');
     expect(prompts.asked).toBe(2);
@@ -261,7 +261,7 @@ describe('the vault with a passphrase', () => {
 
   test('can replace a forgotten passphrase by discarding the stored passwords', async () => {
     const vault = open();
-    await vault.keeping.keep({ kind: 'passphrase', passphrase: 'third', anew: true });
+    await vault.keeping.changeStorage({ kind: 'passphrase', passphrase: 'third', anew: true });
     expect(await vault.get('a')).toBeNull();
     await vault.set('a', 'z');
     expect(await open({ readPassphrase: () => Promise.resolve('third') }).get('a')).toBe('z');
@@ -311,7 +311,7 @@ describe('passwords from an earlier release', () => {
     const vault = open({ former: formerSecretsIn(old) });
     expect(await vault.get('a')).toBe('x');
     expect(old.size).toBe(1);
-    await vault.keeping.keep({ kind: 'passphrase', passphrase: 'p' });
+    await vault.keeping.changeStorage({ kind: 'passphrase', passphrase: 'p' });
     expect(old.size).toBe(0);
     expect(await vault.get('a')).toBe('x');
     expect(await open({ readPassphrase: () => Promise.resolve('p') }).get('a')).toBe('x');

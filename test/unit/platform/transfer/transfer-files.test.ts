@@ -24,7 +24,7 @@ import { createSeededRandom } from '../../../../src/core/base/random.ts';
 import { createFileAppendLog } from '../../../../src/platform/transfer/append-log.ts';
 import { createFileExportInput } from '../../../../src/platform/transfer/export-input.ts';
 import { createFileExportOutput, getPartialExportPath } from '../../../../src/platform/transfer/export-output.ts';
-import { nodeTransferTools as tools } from '../../../../src/platform/transfer/tools.ts';
+import { nodeTransferPlatformUtils as tools } from '../../../../src/platform/transfer/tools.ts';
 
 let folder: string;
 let file: string;

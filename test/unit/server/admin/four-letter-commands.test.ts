@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { executeFourLetterCommand } from '../../../../src/server/admin/four-letter-commands.ts';
 import { formatJavaDouble } from '../../../../src/server/admin/java-format.ts';
 import { SERVER_VERSION } from '../../../../src/server/admin/version.ts';
-import { requestBody } from '../../../interop/server-scenario.ts';
+import { requestBodyEncoders } from '../../../interop/server-scenario.ts';
 import { ServerHarness } from '../server/harness.ts';
 
 const VERSION = `Zookeeper version: ${SERVER_VERSION}\n`;
@@ -23,8 +23,8 @@ describe('four-letter commands', () => {
     const harness = await ServerHarness.start();
     const client = await harness.join({ timeoutMs: 5000 });
     const id = `0x${client.sessionId.toString(16)}`;
-    await client.request(1, requestBody.create('/e', 'x', 1));
-    await client.request(4, requestBody.read('/e', true));
+    await client.request(1, requestBodyEncoders.create('/e', 'x', 1));
+    await client.request(4, requestBodyEncoders.read('/e', true));
     expect(await harness.sendCommand('srvr')).toBe(
       `${VERSION}Latency min/avg/max: 0/0.0/0\nReceived: 4\nSent: 3\nConnections: 2\nOutstanding: 0\nZxid: 0x2\nMode: standalone\nNode count: 6\n`,
     );
@@ -66,7 +66,7 @@ describe('four-letter commands', () => {
   test("include the server's metrics in mntr", async () => {
     const harness = await ServerHarness.start();
     const client = await harness.join();
-    await client.request(3, requestBody.read('/', true));
+    await client.request(3, requestBodyEncoders.read('/', true));
     await harness.clock.advance(1500);
     const text = await harness.sendCommand('mntr');
     const metrics = new Map(

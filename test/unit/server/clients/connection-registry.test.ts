@@ -3,13 +3,13 @@
 import { expect, test } from 'vitest';
 import { ClientConnection, type ClientConnectionOwner } from '../../../../src/server/clients/client-connection.ts';
 import { ClientConnectionRegistry } from '../../../../src/server/clients/connection-registry.ts';
-import { waitUntilIdle, TestClient } from '../server/harness.ts';
+import { waitUntilIdle, TestClientSocket } from '../server/harness.ts';
 
 function addConnection(
   connections: ClientConnectionRegistry,
   outstanding: number,
-): { readonly socket: TestClient; readonly connection: ClientConnection } {
-  const socket = new TestClient('1.1.1.1');
+): { readonly socket: TestClientSocket; readonly connection: ClientConnection } {
+  const socket = new TestClientSocket('1.1.1.1');
   const owner: ClientConnectionOwner = {
     onMessage: () => undefined,
     isOverloaded: () => false,

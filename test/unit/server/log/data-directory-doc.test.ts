@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parseZooCfg, type ZooCfg } from '../../../../src/server/config/zoo-cfg.ts';
 import { readServerSettings, type ServerSettings } from '../../../../src/server/config/server-settings.ts';
-import { encodeLogEntry, encodeLogHeader, parseLogBytes } from '../../../../src/server/log/log-format.ts';
+import { encodeLogEntry, encodeLogHeader, parseInMemoryLog } from '../../../../src/server/log/log-format.ts';
 import { recoverFromDataDir } from '../../../../src/server/log/recovery.ts';
 import { serializeSnapshotFile } from '../../../../src/server/log/snapshot-writer.ts';
 import { StorageError } from '../../../../src/server/log/storage-error.ts';
@@ -12,7 +12,7 @@ import { encodeTransaction } from '../../../../src/server/txn/transaction-codec.
 import { createMemoryDisk, type MemoryDisk } from './memory-disk.ts';
 import {
   snapshotCodecs,
-  getFileBytes,
+  getMemoryDiskFileBytes,
   createTestDatabase,
   createTestDataDir,
   type TestDataDir,
@@ -92,7 +92,7 @@ const removeFiles = async (disk: MemoryDisk, ...names: string[]): Promise<Memory
 const corruptions: Readonly<Record<string, Corrupt>> = {
   'Everything before that byte is sound': async ({ disk, newest }) => {
     await removeFiles(disk, newest);
-    const bytes = getFileBytes(disk, 'log.1').slice();
+    const bytes = getMemoryDiskFileBytes(disk, 'log.1').slice();
     bytes[80] = (bytes[80] as number) ^ 1;
     disk.put('log.1', bytes);
     return disk;
@@ -106,7 +106,7 @@ const corruptions: Readonly<Record<string, Corrupt>> = {
   },
   'transactions are missing: after': ({ disk, newest }) => removeFiles(disk, 'log.1', newest),
   'cannot be used, and without it': ({ disk, newest }) => {
-    disk.put(newest, getFileBytes(disk, newest).slice(0, -1));
+    disk.put(newest, getMemoryDiskFileBytes(disk, newest).slice(0, -1));
     return removeFiles(disk, 'log.b');
   },
   'was written while the server was at work': async ({ disk, database, step, log, newest }) => {
@@ -120,11 +120,11 @@ const corruptions: Readonly<Record<string, Corrupt>> = {
   },
   'there are transaction logs': ({ disk, newest }) => removeFiles(disk, 'snapshot.0', newest),
   'no snapshot can be used': ({ disk, newest }) => {
-    for (const name of ['snapshot.0', newest]) disk.put(name, getFileBytes(disk, name).slice(0, -3));
+    for (const name of ['snapshot.0', newest]) disk.put(name, getMemoryDiskFileBytes(disk, name).slice(0, -3));
     return disk;
   },
   'is compressed in a way': async ({ disk, newest }) => {
-    disk.put('snapshot.14.zst', getFileBytes(disk, newest));
+    disk.put('snapshot.14.zst', getMemoryDiskFileBytes(disk, newest));
     return removeFiles(disk, 'snapshot.0', newest);
   },
   '... cannot be read': ({ disk }) => ({ ...disk, readTail: () => Promise.reject(new Error('EACCES')) }),
@@ -206,8 +206,8 @@ describe('the documented recovery errors', () => {
 
 test('recovery saves a torn log tail under the documented file name', async () => {
   const { disk } = await createTestDataDir(40);
-  const bytes = getFileBytes(disk, 'log.1').slice();
-  const entries = [...parseLogBytes('log.1', bytes)];
+  const bytes = getMemoryDiskFileBytes(disk, 'log.1').slice();
+  const entries = [...parseInMemoryLog('log.1', bytes)];
   const sector = Math.ceil((entries[30]?.offset ?? 0) / 512) * 512;
   bytes.fill(0, sector, sector + 512);
   disk.put('log.1', bytes);

@@ -13,7 +13,7 @@ import { purgeOldDataFiles } from '../../../../src/server/log/purge.ts';
 import { recoverFromDataDir } from '../../../../src/server/log/recovery.ts';
 import { serializeSnapshotFile } from '../../../../src/server/log/snapshot-writer.ts';
 import { createMemoryDisk } from './memory-disk.ts';
-import { snapshotCodecs, getFileBytes, createTestDatabase, createTestDataDir } from './test-data-dir.ts';
+import { snapshotCodecs, getMemoryDiskFileBytes, createTestDatabase, createTestDataDir } from './test-data-dir.ts';
 
 describe('log and snapshot file names', () => {
   test('are parsed as hex zxids and sorted oldest first, ignoring other files', () => {
@@ -107,7 +107,7 @@ describe('purge', () => {
       expect(zxid).toBe(60n);
       expect(target.tree.digest).toBe(written.database.tree.digest);
     }
-    expect(getFileBytes(written.disk, 'log.34').length).toBeGreaterThan(0);
+    expect(getMemoryDiskFileBytes(written.disk, 'log.34').length).toBeGreaterThan(0);
   });
 
   test('rejects a retain count below three', async () => {

@@ -2,13 +2,13 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { parseLogBytes } from '../../../../src/server/log/log-format.ts';
+import { parseInMemoryLog } from '../../../../src/server/log/log-format.ts';
 import { recoverFromDataDir } from '../../../../src/server/log/recovery.ts';
 import { serializeSnapshotFile } from '../../../../src/server/log/snapshot-writer.ts';
 import { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
 import { encodeTransaction } from '../../../../src/server/txn/transaction-codec.ts';
 import { formatHexId } from '../../../../src/core/model/zxid.ts';
-import { walkTree } from '../tree/walk.ts';
+import { listComparableZnodes } from '../tree/walk.ts';
 import { createMemoryDisk } from './memory-disk.ts';
 import { snapshotCodecs } from './test-data-dir.ts';
 
@@ -37,7 +37,7 @@ const tree = JSON.parse(new TextDecoder().decode(readGoldenFile('tree.json'))) a
 const newTarget = (): ZkDatabase => new ZkDatabase({ extendedTypes: true, digestEnabled: true });
 
 function expectGoldenTree(database: ZkDatabase): void {
-  const walked = new Map(walkTree(database.tree).map((node) => [node.path, node]));
+  const walked = new Map(listComparableZnodes(database.tree).map((node) => [node.path, node]));
   expect([...walked.keys()].sort()).toEqual(tree.nodes.map((node) => node.path).sort());
   for (const { path, data, acl, stat } of tree.nodes) {
     const actual = walked.get(path);
@@ -85,13 +85,13 @@ describe('a data directory written by Apache', () => {
 
   test('has its log read to the last byte before the padding', () => {
     const bytes = readGoldenFile('log.1');
-    const entries = [...parseLogBytes('log.1', bytes)];
+    const entries = [...parseInMemoryLog('log.1', bytes)];
     expect(entries.at(-1)?.end).toBe(tree.files.find(({ file }) => file === 'log.1')?.bytes);
     for (const { txn } of entries) expect(txn.digest === null, `zxid ${txn.header.zxid}`).toBe(txn.body.type === -1);
   });
 
   test('has every transaction re-encoded byte for byte', () => {
-    for (const { txn, bytes, offset } of parseLogBytes('log.1', readGoldenFile('log.1'))) {
+    for (const { txn, bytes, offset } of parseInMemoryLog('log.1', readGoldenFile('log.1'))) {
       expect(Buffer.from(encodeTransaction(txn)).toString('hex'), `at ${offset}`).toBe(
         Buffer.from(bytes).toString('hex'),
       );

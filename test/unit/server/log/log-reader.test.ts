@@ -7,7 +7,7 @@ import { randomIntBelow, createSeededRandom } from '../../../../src/core/base/ra
 import {
   encodeLogEntry,
   encodeLogHeader,
-  parseLogBytes,
+  parseInMemoryLog,
   type LogCorruption,
 } from '../../../../src/server/log/log-format.ts';
 import { readLogFile } from '../../../../src/server/log/log-reader.ts';
@@ -24,7 +24,7 @@ interface Outcome {
 function readFromBuffer(bytes: Uint8Array): Outcome {
   const entries: [bigint, number, number][] = [];
   try {
-    const reader = parseLogBytes('log.1', bytes);
+    const reader = parseInMemoryLog('log.1', bytes);
     for (;;) {
       const step = reader.next();
       if (step.done === true) return { entries, damage: step.value };

@@ -5,7 +5,7 @@ import { diagnoseLogTail } from '../../../../src/server/log/log-tail.ts';
 import {
   encodeLogEntry,
   encodeLogHeader,
-  parseLogBytes,
+  parseInMemoryLog,
   type LogCorruption,
 } from '../../../../src/server/log/log-format.ts';
 import { encodeTransaction } from '../../../../src/server/txn/transaction-codec.ts';
@@ -31,7 +31,7 @@ function buildLog(): Uint8Array {
 }
 
 function findDamage(bytes: Uint8Array): { readonly whole: number; readonly damage: LogCorruption | null } {
-  const entries = parseLogBytes('log.1', bytes);
+  const entries = parseInMemoryLog('log.1', bytes);
   for (let whole = 0; ; whole++) {
     const step = entries.next();
     if (step.done === true) return { whole, damage: step.value };

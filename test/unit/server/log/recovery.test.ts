@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest';
 import { randomIntBelow, createSeededRandom } from '../../../../src/core/base/random.ts';
 import { InvariantError } from '../../../../src/core/base/invariant.ts';
-import { encodeLogEntry, parseLogBytes } from '../../../../src/server/log/log-format.ts';
+import { encodeLogEntry, parseInMemoryLog } from '../../../../src/server/log/log-format.ts';
 import { formatSnapshotFileName } from '../../../../src/server/log/file-names.ts';
 import { recoverFromDataDir, type RecoveryResult } from '../../../../src/server/log/recovery.ts';
 import { serializeSnapshotFile, writeSnapshot } from '../../../../src/server/log/snapshot-writer.ts';
@@ -13,11 +13,11 @@ import { StorageError } from '../../../../src/server/log/storage-error.ts';
 import { TxnLog } from '../../../../src/server/log/txn-log.ts';
 import type { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
 import { encodeTransaction } from '../../../../src/server/txn/transaction-codec.ts';
-import { walkTree } from '../tree/walk.ts';
+import { listComparableZnodes } from '../tree/walk.ts';
 import { createMemoryDisk, type MemoryDisk } from './memory-disk.ts';
 import {
   snapshotCodecs,
-  getFileBytes,
+  getMemoryDiskFileBytes,
   createTestDatabase,
   UNCOMPRESSED_SNAPSHOT_OPTIONS,
   createTestDataDir,
@@ -56,12 +56,12 @@ describe('recovery from a new data directory', () => {
 describe('recovery from a torn log tail', () => {
   test('keeps all complete transactions when the log is truncated at any byte of the last three entries', async () => {
     const written = await createTestDataDir(40);
-    const bytes = getFileBytes(written.disk, 'log.1');
-    const entries = [...parseLogBytes('log.1', bytes)];
+    const bytes = getMemoryDiskFileBytes(written.disk, 'log.1');
+    const entries = [...parseInMemoryLog('log.1', bytes)];
     for (let length = entries[36]?.end ?? 0; length <= bytes.length; length++) {
       const completeCount = entries.filter(({ end }) => end <= length).length;
       for (const tail of [bytes.slice(0, length), withZeros(bytes, length)]) {
-        const disk = createMemoryDisk({ 'snapshot.0': getFileBytes(written.disk, 'snapshot.0'), 'log.1': tail });
+        const disk = createMemoryDisk({ 'snapshot.0': getMemoryDiskFileBytes(written.disk, 'snapshot.0'), 'log.1': tail });
         const { target, txnsReplayed } = await runRecovery(disk);
         expect(txnsReplayed).toBe(completeCount);
         expect(target.digestMismatches).toBe(0);
@@ -73,8 +73,8 @@ describe('recovery from a torn log tail', () => {
 
   test('lets the log continue in a new file', async () => {
     const written = await createTestDataDir(10);
-    const bytes = getFileBytes(written.disk, 'log.1');
-    const last = [...parseLogBytes('log.1', bytes)][9];
+    const bytes = getMemoryDiskFileBytes(written.disk, 'log.1');
+    const last = [...parseInMemoryLog('log.1', bytes)][9];
     written.disk.put('log.1', withZeros(bytes, (last?.end ?? 0) - 5));
     const { zxid } = await runRecovery(written.disk);
     expect(zxid).toBe(9n);
@@ -85,13 +85,13 @@ describe('recovery from a torn log tail', () => {
     await log.close();
     const again = await runRecovery(written.disk);
     expect(again).toMatchObject({ zxid: 10n, txnsReplayed: 10 });
-    expect(walkTree(again.target.tree)).toEqual(walkTree(written.database.tree));
+    expect(listComparableZnodes(again.target.tree)).toEqual(listComparableZnodes(written.database.tree));
   });
 
   test.each([0, 5, 16, 30])('removes a last log of %i bytes that has no complete transaction', async (length) => {
     const written = await createTestDataDir(10);
     const entry = Buffer.concat([
-      getFileBytes(written.disk, 'log.1').slice(0, 16),
+      getMemoryDiskFileBytes(written.disk, 'log.1').slice(0, 16),
       encodeLogEntry(new Uint8Array(40).fill(1)),
     ]);
     written.disk.put('log.b', entry.subarray(0, length));
@@ -118,12 +118,12 @@ describe('recovery from snapshots and logs', () => {
     for (let i = 0; i < 5; i++) written.step();
     await written.log.sync();
     expect(await runRecovery(written.disk)).toMatchObject({ snapshot: name, zxid: 35n, txnsReplayed: 5, fresh: false });
-    const bytes = getFileBytes(written.disk, name);
+    const bytes = getMemoryDiskFileBytes(written.disk, name);
     for (const broken of [bytes.slice(0, -1), withZeros(bytes, 100), new Uint8Array(0)]) {
       written.disk.put(name, broken);
       const { target, ...rest } = await runRecovery(written.disk);
       expect(rest).toMatchObject({ snapshot: 'snapshot.0', zxid: 35n, txnsReplayed: 35 });
-      expect(walkTree(target.tree)).toEqual(walkTree(written.database.tree));
+      expect(listComparableZnodes(target.tree)).toEqual(listComparableZnodes(written.database.tree));
     }
   });
 
@@ -139,12 +139,12 @@ describe('recovery from snapshots and logs', () => {
     await written.disk.remove('log.b');
     const { target, txnsReplayed } = await runRecovery(written.disk);
     expect(txnsReplayed).toBe(10);
-    expect(walkTree(target.tree)).toEqual(walkTree(written.database.tree));
+    expect(listComparableZnodes(target.tree)).toEqual(listComparableZnodes(written.database.tree));
   });
 
   test('reads the logs from a separate directory', async () => {
     const written = await createTestDataDir(10);
-    const logs = createMemoryDisk({ 'log.1': getFileBytes(written.disk, 'log.1') });
+    const logs = createMemoryDisk({ 'log.1': getMemoryDiskFileBytes(written.disk, 'log.1') });
     await written.disk.remove('log.1');
     expect(
       await recoverFromDataDir(written.disk, { newTarget: createTestDatabase, codecs: snapshotCodecs, logs }),
@@ -187,7 +187,7 @@ describe('recovery fails with a specific error', () => {
   test('when every snapshot is corrupt', async () => {
     const written = await createTestDataDir(5);
     const name = await putSnapshot(written.disk, written.database);
-    for (const file of ['snapshot.0', name]) written.disk.put(file, getFileBytes(written.disk, file).slice(0, -3));
+    for (const file of ['snapshot.0', name]) written.disk.put(file, getMemoryDiskFileBytes(written.disk, file).slice(0, -3));
     expect(await expectStorageError(written.disk)).toMatchObject({
       code: 'SnapshotCorrupt',
       file: name,
@@ -228,8 +228,8 @@ describe('recovery fails with a specific error', () => {
 
   test('for a changed byte in an entry, reporting the file, the offset and the remedy', async () => {
     const written = await createTestDataDir(10);
-    const bytes = getFileBytes(written.disk, 'log.1').slice();
-    const fifth = [...parseLogBytes('log.1', bytes)][4];
+    const bytes = getMemoryDiskFileBytes(written.disk, 'log.1').slice();
+    const fifth = [...parseInMemoryLog('log.1', bytes)][4];
     if (fifth === undefined) throw new Error('no fifth');
     bytes[fifth.offset + 20] = (bytes[fifth.offset + 20] as number) ^ 1;
     written.disk.put('log.1', bytes);
@@ -245,7 +245,7 @@ describe('recovery fails with a specific error', () => {
       encodeTransaction({ ...(written.txns[2] as (typeof written.txns)[0]), digest: null }),
     );
     unknownTxn.writeInt32BE(99, 28);
-    const header = getFileBytes(written.disk, 'log.1').slice(0, 16);
+    const header = getMemoryDiskFileBytes(written.disk, 'log.1').slice(0, 16);
     written.disk.put('log.4', Buffer.concat([header, encodeLogEntry(unknownTxn)]));
     expect(await expectStorageError(written.disk)).toMatchObject({
       code: 'LogCorrupt',
@@ -261,7 +261,7 @@ describe('recovery fails with a specific error', () => {
     for (let i = 0; i < 10; i++) written.step();
     await written.log.sync();
     const name = await putSnapshot(written.disk, written.database);
-    written.disk.put(name, getFileBytes(written.disk, name).slice(0, -1));
+    written.disk.put(name, getMemoryDiskFileBytes(written.disk, name).slice(0, -1));
     expect(await runRecovery(written.disk)).toMatchObject({ snapshot: 'snapshot.0', zxid: 20n });
     await written.disk.remove('log.b');
     const error = await expectStorageError(written.disk);
@@ -350,7 +350,7 @@ describe('recovery after random corruption', () => {
         Object.fromEntries([...written.disk.files].map(([name, { bytes }]) => [name, bytes])),
       );
       const name = names[randomIntBelow(random, names.length)] as string;
-      const bytes = getFileBytes(disk, name).slice(
+      const bytes = getMemoryDiskFileBytes(disk, name).slice(
         0,
         randomIntBelow(random, 10) === 0 ? randomIntBelow(random, 4000) : undefined,
       );

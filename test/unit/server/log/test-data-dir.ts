@@ -47,7 +47,7 @@ export async function createTestDataDir(count: number, seed = 1): Promise<TestDa
   return { disk, database, txns, log, step };
 }
 
-export function getFileBytes(disk: MemoryDisk, name: string): Uint8Array {
+export function getMemoryDiskFileBytes(disk: MemoryDisk, name: string): Uint8Array {
   const content = disk.files.get(name);
   if (content === undefined) throw new Error(`no ${name}`);
   return content.bytes;

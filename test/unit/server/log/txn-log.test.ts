@@ -1,12 +1,12 @@
 /** Tests TxnLog: file format, group commit, rolling, preallocation, disk failures and power failures. */
 
 import { describe, expect, test } from 'vitest';
-import { encodeLogEntry, parseLogBytes } from '../../../../src/server/log/log-format.ts';
+import { encodeLogEntry, parseInMemoryLog } from '../../../../src/server/log/log-format.ts';
 import { recoverFromDataDir } from '../../../../src/server/log/recovery.ts';
 import { TxnLog } from '../../../../src/server/log/txn-log.ts';
 import { encodeTransaction } from '../../../../src/server/txn/transaction-codec.ts';
 import { createMemoryDisk } from './memory-disk.ts';
-import { snapshotCodecs, getFileBytes, createTestDatabase, createTestDataDir } from './test-data-dir.ts';
+import { snapshotCodecs, getMemoryDiskFileBytes, createTestDatabase, createTestDataDir } from './test-data-dir.ts';
 
 const encodeErrorTxn = (zxid: bigint): Uint8Array =>
   encodeTransaction({
@@ -15,7 +15,7 @@ const encodeErrorTxn = (zxid: bigint): Uint8Array =>
     digest: null,
   });
 const readZxids = (name: string, bytes: Uint8Array): bigint[] =>
-  [...parseLogBytes(name, bytes)].map((entry) => entry.txn.header.zxid);
+  [...parseInMemoryLog(name, bytes)].map((entry) => entry.txn.header.zxid);
 
 describe('the log file', () => {
   test('consists of the header, the entries and zero padding', async () => {
@@ -23,7 +23,7 @@ describe('the log file', () => {
     const log = new TxnLog(disk, { preallocateBytes: 64 });
     log.append(encodeErrorTxn(0xabn), 0xabn);
     await log.sync();
-    const bytes = Buffer.from(getFileBytes(disk, 'log.ab'));
+    const bytes = Buffer.from(getMemoryDiskFileBytes(disk, 'log.ab'));
     const entry = Buffer.from(encodeLogEntry(encodeErrorTxn(0xabn)));
     expect(bytes.subarray(0, 16).toString('hex')).toBe('5a4b4c47' + '00000002' + '0000000000000000');
     expect(bytes.subarray(16, 16 + entry.length).equals(entry)).toBe(true);
@@ -39,12 +39,12 @@ describe('the log file', () => {
     const log = new TxnLog(disk, { preallocateBytes: 65536 });
     log.append(encodeErrorTxn(1n), 1n);
     await log.sync();
-    expect(getFileBytes(disk, 'log.1').length).toBe(16 + 65536);
+    expect(getMemoryDiskFileBytes(disk, 'log.1').length).toBe(16 + 65536);
     for (let zxid = 2n; zxid <= 1400n; zxid++) log.append(encodeErrorTxn(zxid), zxid);
     await log.sync();
     expect(log.fileBytes).toBe(16 + 1400 * 49);
-    expect(getFileBytes(disk, 'log.1').length).toBe(16 + 2 * 65536);
-    expect(readZxids('log.1', getFileBytes(disk, 'log.1')).length).toBe(1400);
+    expect(getMemoryDiskFileBytes(disk, 'log.1').length).toBe(16 + 2 * 65536);
+    expect(readZxids('log.1', getMemoryDiskFileBytes(disk, 'log.1')).length).toBe(1400);
   });
 
   test('ends with its last entry when preallocation is off', async () => {
@@ -52,7 +52,7 @@ describe('the log file', () => {
     const log = new TxnLog(disk, { preallocateBytes: 0 });
     log.append(encodeErrorTxn(1n), 1n);
     await log.close();
-    expect(getFileBytes(disk, 'log.1').length).toBe(16 + 49);
+    expect(getMemoryDiskFileBytes(disk, 'log.1').length).toBe(16 + 49);
   });
 });
 
@@ -130,8 +130,8 @@ describe('log rolling', () => {
     expect(log.bytesAppended).toBe(3 * 49);
     await log.sync();
     expect([...disk.files.keys()]).toEqual(['log.1', 'log.3']);
-    expect(readZxids('log.1', getFileBytes(disk, 'log.1'))).toEqual([1n, 2n]);
-    expect(readZxids('log.3', getFileBytes(disk, 'log.3'))).toEqual([3n]);
+    expect(readZxids('log.1', getMemoryDiskFileBytes(disk, 'log.1'))).toEqual([1n, 2n]);
+    expect(readZxids('log.3', getMemoryDiskFileBytes(disk, 'log.3'))).toEqual([3n]);
   });
 
   test('happens automatically at the configured file size', async () => {
@@ -163,7 +163,7 @@ describe('TxnLog errors', () => {
     disk.failWith(null);
     await expect(log.sync()).rejects.toMatchObject({ code: 'WriteFailed' });
     await expect(log.close()).rejects.toMatchObject({ code: 'WriteFailed' });
-    expect(readZxids('log.1', getFileBytes(disk, 'log.1'))).toEqual([1n]);
+    expect(readZxids('log.1', getMemoryDiskFileBytes(disk, 'log.1'))).toEqual([1n]);
   });
 
   test('append throws for an out-of-order or empty transaction', () => {

@@ -11,14 +11,14 @@ import { LeaderConnection } from '../../../../src/server/peer/leader-connection.
 import { encodeLeaderMessage, encodeSnapshotSignature } from '../../../../src/server/peer/quorum-packet-codec.ts';
 import { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
 import { RandomTxnGenerator } from '../tree/txn-generator.ts';
-import { waitUntilIdle, TestClient } from '../server/harness.ts';
+import { waitUntilIdle, TestClientSocket } from '../server/harness.ts';
 
 const createDatabase = (): ZkDatabase => new ZkDatabase({ extendedTypes: true, digestEnabled: true, hashSeed: 1 });
 /** A chunk that exceeds the learner's limit for buffered snapshot data. */
 const LARGE_CHUNK = new Uint8Array(5 * 1024 * 1024);
 
 test('the learner keeps the socket paused until buffered snapshot data is loaded, even if asked to resume', async () => {
-  const socket = new TestClient('1.1.1.1');
+  const socket = new TestClientSocket('1.1.1.1');
   const link: LeaderConnection = new LeaderConnection(socket, createDatabase, 1000, {
     onMessage: () => undefined,
     // Ask to resume reading on every progress event, as a real learner does when its state machine is idle.
@@ -49,7 +49,7 @@ async function receiveSnapshot(
   const kinds: string[] = [];
   let digest: bigint | undefined;
   let closed: string | null = null;
-  const link = new LeaderConnection(new TestClient('1.1.1.1'), createDatabase, 1000, {
+  const link = new LeaderConnection(new TestClientSocket('1.1.1.1'), createDatabase, 1000, {
     onMessage: ({ kind }, tree) => {
       kinds.push(kind);
       digest ??= tree?.tree.digest;

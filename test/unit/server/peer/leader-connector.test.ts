@@ -8,7 +8,7 @@ import { QuorumConfigTracker } from '../../../../src/server/peer/quorum-config-t
 import { LeaderConnector } from '../../../../src/server/peer/leader-connector.ts';
 import type { QuorumNetwork } from '../../../../src/server/peer/quorum-network.ts';
 import { parseMembershipText } from '../../../../src/server/replication/quorum/membership.ts';
-import { TestClient, TestClock } from '../server/harness.ts';
+import { TestClientSocket, TestClock } from '../server/harness.ts';
 
 const CONNECT_TIMEOUT_MS = 2_000;
 
@@ -35,7 +35,7 @@ function startConnector(getOutcome: (attempt: number) => string | null | true, l
     connect({ timeoutMs }, onOpen, onFail) {
       tries.push([clock.monotonicMs(), timeoutMs]);
       const outcome = getOutcome(tries.length);
-      if (outcome === true) clock.after(1, () => void onOpen(new TestClient('1.1.1.1')));
+      if (outcome === true) clock.after(1, () => void onOpen(new TestClientSocket('1.1.1.1')));
       else clock.after(outcome === null ? timeoutMs : 1, () => onFail(outcome ?? 'it took too long'));
     },
   };

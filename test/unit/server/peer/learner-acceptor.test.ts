@@ -9,7 +9,7 @@ import { encodeLearnerMessage } from '../../../../src/server/peer/quorum-packet-
 import { ServerStats } from '../../../../src/server/processors/server-stats.ts';
 import type { LearnerLinkId } from '../../../../src/server/replication/messages.ts';
 import { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
-import { waitUntilIdle, TestClient, TestClock } from '../server/harness.ts';
+import { waitUntilIdle, TestClientSocket, TestClock } from '../server/harness.ts';
 
 const SILENCE_MS = 1_000;
 const FOLLOWER_INFO = { kind: 'info', sid: 2n, observer: false, acceptedEpoch: 0, configVersion: 0n } as const;
@@ -39,13 +39,13 @@ class LeaderPortFixture {
     );
   }
 
-  connect(): TestClient & { handler: SocketHandler } {
-    const socket = new TestClient('1.1.1.1');
+  connect(): TestClientSocket & { handler: SocketHandler } {
+    const socket = new TestClientSocket('1.1.1.1');
     return Object.assign(socket, { handler: this.links.accept(socket) });
   }
 }
 
-const sendFollowerInfo = (socket: TestClient): void => socket.send(encodeLearnerMessage(FOLLOWER_INFO));
+const sendFollowerInfo = (socket: TestClientSocket): void => socket.send(encodeLearnerMessage(FOLLOWER_INFO));
 
 describe('a silent connection to the leader port', () => {
   test('is closed after initLimit ticks, unlike one that sends its info in time', async () => {

@@ -10,13 +10,13 @@ import { ServerStats } from '../../../../src/server/processors/server-stats.ts';
 import { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
 import type { TxnBody } from '../../../../src/server/txn/transaction.ts';
 import { OPEN_ACL } from '../../../../src/core/model/acl.ts';
-import { TestClient } from '../server/harness.ts';
+import { TestClientSocket } from '../server/harness.ts';
 
 const NODES = 14;
 const NODE_BYTES = 1_000_000;
 
 /** A socket that counts a batch as buffered until all of it has been sent, as Node.js sockets do. */
-class SlowSocket extends TestClient {
+class SlowSocket extends TestClientSocket {
   readonly written: Uint8Array[] = [];
 
   override write(bytes: Uint8Array): void {

@@ -19,7 +19,7 @@ import type { Transaction } from '../../../../src/server/txn/transaction.ts';
 import { nodeMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../../../src/platform/runtime/node-gzip.ts';
 import { createMemoryDisk, type MemoryDisk } from '../log/memory-disk.ts';
-import { getFileBytes, createTestDatabase, createTestDataDir } from '../log/test-data-dir.ts';
+import { getMemoryDiskFileBytes, createTestDatabase, createTestDataDir } from '../log/test-data-dir.ts';
 import { TestClock } from '../server/harness.ts';
 
 async function openDatabase(
@@ -118,7 +118,7 @@ describe('truncation', () => {
   ])('works when Apache’s server has logged transactions twice %s', async (_where, inNewFile) => {
     const { disk, txns } = await createTestDataDir(8);
     const entries = txns.map((txn) => encodeLogEntry(encodeTransaction(txn)));
-    const header = getFileBytes(disk, 'log.1').slice(0, LOG_HEADER_BYTES);
+    const header = getMemoryDiskFileBytes(disk, 'log.1').slice(0, LOG_HEADER_BYTES);
     const log = (...numbers: number[]): Uint8Array[] => numbers.map((number) => entries[number - 1] as Uint8Array);
     disk.put('log.1', Buffer.concat([header, ...log(1, 2, 3, 4, 5, 6, ...(inNewFile ? [] : [4, 5, 6, 7, 8]))]));
     if (inNewFile) disk.put('log.4', Buffer.concat([header, ...log(4, 5, 6, 7, 8)]));

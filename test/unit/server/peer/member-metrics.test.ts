@@ -12,7 +12,7 @@ import {
 } from '../../../../src/server/processors/server-stats.ts';
 import type { LearnerMessage } from '../../../../src/server/replication/messages.ts';
 import { ZkDatabase } from '../../../../src/server/tree/zk-database.ts';
-import { TestClient, TestClock } from '../server/harness.ts';
+import { TestClientSocket, TestClock } from '../server/harness.ts';
 
 const getCounter = (stats: ServerStats, name: ServerCounterName): number => new Map(stats.counters()).get(name) ?? NaN;
 /** Returns the number of samples and their sum. */
@@ -76,7 +76,7 @@ describe('learner sync metrics', () => {
   const EPOCH_START_ZXID = 0x1_0000_0000n;
 
   class FakeLearner {
-    readonly #socket = new TestClient('1.1.1.1');
+    readonly #socket = new TestClientSocket('1.1.1.1');
     readonly link: LearnerHandler;
 
     constructor(syncStats: LearnerSyncStats) {

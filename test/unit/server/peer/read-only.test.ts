@@ -12,11 +12,11 @@ import { parseMembershipText } from '../../../../src/server/replication/quorum/m
 import { OPERATIONS_BY_CODE } from '../../../../src/core/wire/operations.ts';
 import { nodeMessageDigests } from '../../../../src/platform/runtime/node-digests.ts';
 import { nodeGzip } from '../../../../src/platform/runtime/node-gzip.ts';
-import { requestBody } from '../../../interop/server-scenario.ts';
+import { requestBodyEncoders } from '../../../interop/server-scenario.ts';
 import { encodeConnectPayload, type RawConnectOptions } from '../../../support/raw-client.ts';
 import type { MemoryDisk } from '../log/memory-disk.ts';
 import { createTestDataDir } from '../log/test-data-dir.ts';
-import { waitUntilIdle, TestClient, TestClock } from '../server/harness.ts';
+import { waitUntilIdle, TestClientSocket, TestClock } from '../server/harness.ts';
 
 const MEMBERSHIP_TEXT = [1, 2, 3].map((sid) => `server.${sid}=h${sid}:1:2:participant;0.0.0.0:2181`).join('\n');
 
@@ -87,15 +87,15 @@ class IsolatedMember {
     return isolated;
   }
 
-  open(): TestClient {
-    const client = new TestClient('127.0.0.1');
+  open(): TestClientSocket {
+    const client = new TestClientSocket('127.0.0.1');
     client.handler = this.#accept(client);
     return client;
   }
 
   async join(
     options: RawConnectOptions = {},
-  ): Promise<{ readonly client: TestClient; readonly answer: Buffer | undefined }> {
+  ): Promise<{ readonly client: TestClientSocket; readonly answer: Buffer | undefined }> {
     const client = this.open();
     client.sendFrame(encodeConnectPayload({ timeoutMs: 4000, readOnly: true, ...options }));
     await waitUntilIdle();
@@ -143,8 +143,8 @@ describe('read-only mode', () => {
     const before = [...isolated.disk.files].map(([name, { bytes }]) => [name, bytes.length]);
     const { client, answer } = await isolated.join();
     expect(answer?.[36]).toBe(1);
-    expect(await client.request(8, requestBody.read('/'))).toMatchObject({ err: 0, zxid: isolated.lastZxid });
-    expect(await client.request(1, requestBody.create('/new', 'x'))).toMatchObject({
+    expect(await client.request(8, requestBodyEncoders.read('/'))).toMatchObject({ err: 0, zxid: isolated.lastZxid });
+    expect(await client.request(1, requestBodyEncoders.create('/new', 'x'))).toMatchObject({
       err: -119,
       zxid: isolated.lastZxid,
     });

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { CommitProcessor } from '../../../../src/server/processors/commit-processor.ts';
 import { findExpiredContainersAndTtlNodes } from '../../../../src/server/processors/containers.ts';
 import type { ServerRequest } from '../../../../src/server/processors/server-request.ts';
-import { requestBody } from '../../../interop/server-scenario.ts';
+import { requestBodyEncoders } from '../../../interop/server-scenario.ts';
 import { PrepProcessorFixture } from './prepare-fixture.ts';
 
 const createReadRequest = (sessionId: bigint, cxid: number): ServerRequest => ({
@@ -51,10 +51,10 @@ describe('znode expiry', () => {
 
   test('selects an empty container that had children, or that stayed unused for too long', () => {
     const fixture = new PrepProcessorFixture();
-    for (const path of ['/used', '/busy', '/fresh']) fixture.run(19, requestBody.create(path, '', 4));
-    for (const path of ['/used/c', '/busy/c']) fixture.run(1, requestBody.create(path, ''));
+    for (const path of ['/used', '/busy', '/fresh']) fixture.run(19, requestBodyEncoders.create(path, '', 4));
+    for (const path of ['/used/c', '/busy/c']) fixture.run(1, requestBodyEncoders.create(path, ''));
     expect(findExpiredContainersAndTtlNodes(fixture.database.tree, fixture.wallMs, rules)).toEqual([]);
-    fixture.run(2, requestBody.delete('/used/c'));
+    fixture.run(2, requestBodyEncoders.delete('/used/c'));
     expect(findExpiredContainersAndTtlNodes(fixture.database.tree, fixture.wallMs, rules)).toEqual(['/used']);
     expect(findExpiredContainersAndTtlNodes(fixture.database.tree, fixture.wallMs + 5100, rules)).toEqual([
       '/used',
@@ -67,17 +67,17 @@ describe('znode expiry', () => {
 
   test('selects a TTL znode that has no children and was not modified within its TTL', () => {
     const fixture = new PrepProcessorFixture();
-    fixture.run(21, requestBody.createTtl('/t', 1000n));
+    fixture.run(21, requestBodyEncoders.createTtl('/t', 1000n));
     const { wallMs } = fixture;
     const findExpiredAfter = (ms: number): string[] =>
       findExpiredContainersAndTtlNodes(fixture.database.tree, wallMs + ms, rules);
     expect(findExpiredAfter(1000)).toEqual([]);
     expect(findExpiredAfter(1001)).toEqual(['/t']);
-    fixture.run(5, requestBody.setData('/t', 'again'));
+    fixture.run(5, requestBodyEncoders.setData('/t', 'again'));
     expect(findExpiredAfter(1001)).toEqual([]);
-    fixture.run(1, requestBody.create('/t/c', ''));
+    fixture.run(1, requestBodyEncoders.create('/t/c', ''));
     expect(findExpiredAfter(9000)).toEqual([]);
-    fixture.run(2, requestBody.delete('/t/c'));
+    fixture.run(2, requestBodyEncoders.delete('/t/c'));
     expect(findExpiredAfter(9000)).toEqual(['/t']);
   });
 });

@@ -9,7 +9,7 @@ import type { ServerRequest } from '../../../../src/server/processors/server-req
 import { LocalSessionUpgrader } from '../../../../src/server/processors/session-upgrader.ts';
 import { computeFirstSessionId, SessionTracker } from '../../../../src/server/processors/session-tracker.ts';
 import { jute } from '../../../support/raw-client.ts';
-import { requestBody } from '../../../interop/server-scenario.ts';
+import { requestBodyEncoders } from '../../../interop/server-scenario.ts';
 
 const TICK_MS = 1000;
 const EXPIRED = -112;
@@ -132,7 +132,7 @@ describe('LocalSessionUpgrader', () => {
     if (isLocal) sessions.local?.open(OWN_SESSION, 4000, 0);
     return new LocalSessionUpgrader(sessions, upgrades);
   };
-  const EPHEMERAL = requestBody.create('/e', null, 1);
+  const EPHEMERAL = requestBodyEncoders.create('/e', null, 1);
 
   test('inserts createSession once, before the first ephemeral create', () => {
     const screen = createUpgrader();
@@ -162,7 +162,7 @@ describe('LearnerRole', () => {
     sessionId: OWN_SESSION,
     cxid,
     type: 5,
-    body: requestBody.setData('/a', 'x'),
+    body: requestBodyEncoders.setData('/a', 'x'),
     identities: [],
     receivedMs: 0,
     ...extra,

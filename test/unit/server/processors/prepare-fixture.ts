@@ -4,7 +4,7 @@ import { createSeededRandom } from '../../../../src/core/base/random.ts';
 import type { Id } from '../../../../src/core/model/acl.ts';
 import { AccessControl } from '../../../../src/server/processors/auth/access-control.ts';
 import type {
-  PrepareOptions,
+  PrepProcessorOptions,
   QuotaExceededListener,
 } from '../../../../src/server/processors/prepare/prepare-context.ts';
 import { OutstandingChanges } from '../../../../src/server/processors/prepare/outstanding-changes.ts';
@@ -30,8 +30,8 @@ export class PrepProcessorFixture {
   /** The quota violations that were reported. */
   readonly quotaNotes: string[] = [];
 
-  constructor(options: Partial<PrepareOptions> = {}) {
-    const all: PrepareOptions = {
+  constructor(options: Partial<PrepProcessorOptions> = {}) {
+    const all: PrepProcessorOptions = {
       extendedTypes: true,
       digestEnabled: true,
       enforceQuota: false,
@@ -54,7 +54,7 @@ export class PrepProcessorFixture {
       outstanding: this.outstanding,
       access,
       sessions: this.sessions,
-      quotaPassed: this.#noteQuota,
+      onQuotaExceeded: this.#noteQuota,
     };
     this.prepProcessor = new PrepRequestProcessor(tools, 0n);
     for (const id of [SESSION_ID, OTHER_SESSION_ID]) this.run(-10, jute.int(10_000), { sessionId: id });
@@ -99,4 +99,4 @@ export class PrepProcessorFixture {
   }
 }
 
-export const seeded = createSeededRandom;
+export const createTestRandom = createSeededRandom;

@@ -4,9 +4,9 @@ import { decodeTransaction, encodeTransaction } from '../../../../src/server/txn
 import type { TxnBody } from '../../../../src/server/txn/transaction.ts';
 import { encodeJute } from '../../../../src/core/wire/jute/encode.ts';
 import { ReconfigRequest } from '../../../../src/core/wire/operations/reconfig.ts';
-import { requestBody, ENCODED_OPEN_ACL } from '../../../interop/server-scenario.ts';
+import { requestBodyEncoders, ENCODED_OPEN_ACL } from '../../../interop/server-scenario.ts';
 import { jute } from '../../../support/raw-client.ts';
-import { PrepProcessorFixture, OTHER_SESSION_ID, SESSION_ID, seeded } from './prepare-fixture.ts';
+import { PrepProcessorFixture, OTHER_SESSION_ID, SESSION_ID, createTestRandom } from './prepare-fixture.ts';
 
 const restrictedAcl = jute.vector([jute.acl(31, 'digest', 'bob:x')]);
 const acl = (perms: number): Uint8Array => jute.vector([jute.acl(perms, 'world', 'anyone')]);
@@ -14,44 +14,44 @@ const acl = (perms: number): Uint8Array => jute.vector([jute.acl(perms, 'world',
 describe('the order of checks', () => {
   test('determines which error create returns', () => {
     const fixture = new PrepProcessorFixture({ extendedTypes: false });
-    fixture.run(1, requestBody.create('/shut', '', 0, acl(1)));
-    fixture.run(1, requestBody.create('/eph', '', 1));
-    expect(fixture.runForErrorCode(1, requestBody.create('nonsense', '', 99, jute.vector([])))).toBe(-8);
-    expect(fixture.runForErrorCode(1, requestBody.create('nonsense', '', 5))).toBe(-6);
-    expect(fixture.runForErrorCode(1, requestBody.create('/a', '', 1), { sessionId: 9n })).toBe(-112);
-    expect(fixture.runForErrorCode(1, requestBody.create('/a', ''), { sessionId: 9n })).toBe(-12);
-    expect(fixture.runForErrorCode(1, requestBody.create('nonsense', '', 0, jute.vector([])))).toBe(-8);
-    expect(fixture.runForErrorCode(1, requestBody.create('/missing/a', '', 0, jute.vector([])))).toBe(-114);
-    expect(fixture.runForErrorCode(1, requestBody.create('/missing/a//', ''))).toBe(-101);
-    expect(fixture.runForErrorCode(1, requestBody.create('/shut/\u0001', ''))).toBe(-102);
-    expect(fixture.runForErrorCode(1, requestBody.create('/eph/\u0001', ''))).toBe(-8);
-    expect(fixture.runForErrorCode(1, requestBody.create('/eph/a', ''))).toBe(-108);
-    expect(fixture.runForErrorCode(1, requestBody.create('/eph', ''))).toBe(-110);
+    fixture.run(1, requestBodyEncoders.create('/shut', '', 0, acl(1)));
+    fixture.run(1, requestBodyEncoders.create('/eph', '', 1));
+    expect(fixture.runForErrorCode(1, requestBodyEncoders.create('nonsense', '', 99, jute.vector([])))).toBe(-8);
+    expect(fixture.runForErrorCode(1, requestBodyEncoders.create('nonsense', '', 5))).toBe(-6);
+    expect(fixture.runForErrorCode(1, requestBodyEncoders.create('/a', '', 1), { sessionId: 9n })).toBe(-112);
+    expect(fixture.runForErrorCode(1, requestBodyEncoders.create('/a', ''), { sessionId: 9n })).toBe(-12);
+    expect(fixture.runForErrorCode(1, requestBodyEncoders.create('nonsense', '', 0, jute.vector([])))).toBe(-8);
+    expect(fixture.runForErrorCode(1, requestBodyEncoders.create('/missing/a', '', 0, jute.vector([])))).toBe(-114);
+    expect(fixture.runForErrorCode(1, requestBodyEncoders.create('/missing/a//', ''))).toBe(-101);
+    expect(fixture.runForErrorCode(1, requestBodyEncoders.create('/shut/\u0001', ''))).toBe(-102);
+    expect(fixture.runForErrorCode(1, requestBodyEncoders.create('/eph/\u0001', ''))).toBe(-8);
+    expect(fixture.runForErrorCode(1, requestBodyEncoders.create('/eph/a', ''))).toBe(-108);
+    expect(fixture.runForErrorCode(1, requestBodyEncoders.create('/eph', ''))).toBe(-110);
   });
 
   test('determines which error delete, setData and setACL return', () => {
     const fixture = new PrepProcessorFixture();
-    fixture.run(1, requestBody.create('/shut', '', 0, acl(4)));
-    fixture.run(1, requestBody.create('/shut/a', ''));
-    fixture.run(1, requestBody.create('/dir', ''));
-    fixture.run(1, requestBody.create('/dir/a', ''));
-    expect(fixture.runForErrorCode(2, requestBody.delete('/zookeeper', 9), { sessionId: 9n })).toBe(-12);
+    fixture.run(1, requestBodyEncoders.create('/shut', '', 0, acl(4)));
+    fixture.run(1, requestBodyEncoders.create('/shut/a', ''));
+    fixture.run(1, requestBodyEncoders.create('/dir', ''));
+    fixture.run(1, requestBodyEncoders.create('/dir/a', ''));
+    expect(fixture.runForErrorCode(2, requestBodyEncoders.delete('/zookeeper', 9), { sessionId: 9n })).toBe(-12);
     expect(
       ['/', '/zookeeper', '/zookeeper/quota', '/zookeeper/config', '', 'x', '/a\0'].map((path) =>
-        fixture.runForErrorCode(2, requestBody.delete(path)),
+        fixture.runForErrorCode(2, requestBodyEncoders.delete(path)),
       ),
     ).toEqual([-8, -8, -8, -8, -8, -8, -8]);
-    expect(fixture.runForErrorCode(2, requestBody.delete('/shut/missing'))).toBe(-102);
-    expect(fixture.runForErrorCode(2, requestBody.delete('/dir/missing', 5))).toBe(-101);
-    expect(fixture.runForErrorCode(2, requestBody.delete('/dir', 5))).toBe(-103);
-    expect(fixture.runForErrorCode(2, requestBody.delete('/dir', 0))).toBe(-111);
-    expect(fixture.runForErrorCode(5, requestBody.setData('/shut', '', 5))).toBe(-102);
-    expect(fixture.runForErrorCode(5, requestBody.setData('/dir', '', 5))).toBe(-103);
-    expect(fixture.runForErrorCode(7, requestBody.setAcl('/missing', jute.vector([])))).toBe(-114);
-    expect(fixture.runForErrorCode(7, requestBody.setAcl('/missing', ENCODED_OPEN_ACL))).toBe(-101);
-    expect(fixture.runForErrorCode(7, requestBody.setAcl('/shut', ENCODED_OPEN_ACL, 5))).toBe(-102);
-    expect(fixture.runForErrorCode(7, requestBody.setAcl('/dir', ENCODED_OPEN_ACL, 5))).toBe(-103);
-    expect(fixture.runForErrorCode(7, requestBody.setAcl('/dir', ENCODED_OPEN_ACL, 0))).toBe(0);
+    expect(fixture.runForErrorCode(2, requestBodyEncoders.delete('/shut/missing'))).toBe(-102);
+    expect(fixture.runForErrorCode(2, requestBodyEncoders.delete('/dir/missing', 5))).toBe(-101);
+    expect(fixture.runForErrorCode(2, requestBodyEncoders.delete('/dir', 5))).toBe(-103);
+    expect(fixture.runForErrorCode(2, requestBodyEncoders.delete('/dir', 0))).toBe(-111);
+    expect(fixture.runForErrorCode(5, requestBodyEncoders.setData('/shut', '', 5))).toBe(-102);
+    expect(fixture.runForErrorCode(5, requestBodyEncoders.setData('/dir', '', 5))).toBe(-103);
+    expect(fixture.runForErrorCode(7, requestBodyEncoders.setAcl('/missing', jute.vector([])))).toBe(-114);
+    expect(fixture.runForErrorCode(7, requestBodyEncoders.setAcl('/missing', ENCODED_OPEN_ACL))).toBe(-101);
+    expect(fixture.runForErrorCode(7, requestBodyEncoders.setAcl('/shut', ENCODED_OPEN_ACL, 5))).toBe(-102);
+    expect(fixture.runForErrorCode(7, requestBodyEncoders.setAcl('/dir', ENCODED_OPEN_ACL, 5))).toBe(-103);
+    expect(fixture.runForErrorCode(7, requestBodyEncoders.setAcl('/dir', ENCODED_OPEN_ACL, 0))).toBe(0);
   });
 
   test('determines which error reconfig returns', () => {
@@ -71,7 +71,7 @@ describe('a rejected write', () => {
   test('consumes a zxid and changes nothing', () => {
     const fixture = new PrepProcessorFixture();
     const { digest } = fixture.database.tree;
-    const { txn } = fixture.run(5, requestBody.setData('/missing', ''));
+    const { txn } = fixture.run(5, requestBodyEncoders.setData('/missing', ''));
     expect(txn).toMatchObject({
       header: { zxid: 3n, type: -1, cxid: 7, sessionId: SESSION_ID },
       body: { err: -101 },
@@ -86,16 +86,16 @@ describe('outstanding writes', () => {
   test('are visible to later writes', () => {
     const fixture = new PrepProcessorFixture();
     const txns = [
-      fixture.prepare(1, requestBody.create('/a', '1')),
-      fixture.prepare(1, requestBody.create('/a', '2')),
-      fixture.prepare(5, requestBody.setData('/a', '3', 0)),
-      fixture.prepare(5, requestBody.setData('/a', '4', 0)),
-      fixture.prepare(1, requestBody.create('/a/s', '', 2)),
-      fixture.prepare(1, requestBody.create('/a/s', '', 2)),
-      fixture.prepare(2, requestBody.delete('/a')),
-      fixture.prepare(7, requestBody.setAcl('/a', restrictedAcl)),
-      fixture.prepare(5, requestBody.setData('/a', '5')),
-      fixture.prepare(2, requestBody.delete('/a/s0000000000')),
+      fixture.prepare(1, requestBodyEncoders.create('/a', '1')),
+      fixture.prepare(1, requestBodyEncoders.create('/a', '2')),
+      fixture.prepare(5, requestBodyEncoders.setData('/a', '3', 0)),
+      fixture.prepare(5, requestBodyEncoders.setData('/a', '4', 0)),
+      fixture.prepare(1, requestBodyEncoders.create('/a/s', '', 2)),
+      fixture.prepare(1, requestBodyEncoders.create('/a/s', '', 2)),
+      fixture.prepare(2, requestBodyEncoders.delete('/a')),
+      fixture.prepare(7, requestBodyEncoders.setAcl('/a', restrictedAcl)),
+      fixture.prepare(5, requestBodyEncoders.setData('/a', '5')),
+      fixture.prepare(2, requestBodyEncoders.delete('/a/s0000000000')),
     ];
     expect(txns.map(({ body }) => ('path' in body ? body.path : body.type === -1 ? body.err : ''))).toEqual([
       '/a',
@@ -119,16 +119,16 @@ describe('outstanding writes', () => {
 
   test("count when closeSession collects the session's ephemerals", () => {
     const fixture = new PrepProcessorFixture();
-    fixture.run(1, requestBody.create('/old', '', 1));
-    fixture.run(1, requestBody.create('/gone', '', 1));
-    fixture.run(1, requestBody.create('/theirs', '', 1), { sessionId: OTHER_SESSION_ID });
+    fixture.run(1, requestBodyEncoders.create('/old', '', 1));
+    fixture.run(1, requestBodyEncoders.create('/gone', '', 1));
+    fixture.run(1, requestBodyEncoders.create('/theirs', '', 1), { sessionId: OTHER_SESSION_ID });
     const txns = [
-      fixture.prepare(1, requestBody.create('/new', '', 1)),
-      fixture.prepare(2, requestBody.delete('/gone')),
+      fixture.prepare(1, requestBodyEncoders.create('/new', '', 1)),
+      fixture.prepare(2, requestBodyEncoders.delete('/gone')),
       fixture.prepare(-11),
     ];
     expect(txns[2]?.body).toEqual({ type: -11, paths: ['/new', '/old'] });
-    expect(fixture.prepare(1, requestBody.create('/late', '')).body).toEqual({ type: -1, err: -112 });
+    expect(fixture.prepare(1, requestBodyEncoders.create('/late', '')).body).toEqual({ type: -1, err: -112 });
     for (const txn of txns) fixture.apply(txn);
     expect(fixture.database.tree.children('/')).toEqual(['zookeeper', 'theirs']);
     expect(fixture.database.digestMismatches).toBe(0);
@@ -136,7 +136,7 @@ describe('outstanding writes', () => {
 
   test('can include a closeSession without paths, as before 3.6', () => {
     const fixture = new PrepProcessorFixture({ closeSessionPaths: false });
-    fixture.run(1, requestBody.create('/e', '', 1));
+    fixture.run(1, requestBodyEncoders.create('/e', '', 1));
     expect(fixture.run(-11).txn.body).toEqual({ type: -11, paths: null });
     expect(fixture.database.tree.node('/e')).toBeUndefined();
   });
@@ -147,13 +147,13 @@ describe('outstanding writes', () => {
   ])('can include a closeSession with many paths: %s', (_what, requestBytesMax, listsPaths) => {
     const fixture = new PrepProcessorFixture({ requestBytesMax });
     const paths = ['/ä-node', '/ö-node', '/ü-node'];
-    for (const path of paths) fixture.run(1, requestBody.create(path, '', 1));
+    for (const path of paths) fixture.run(1, requestBodyEncoders.create(path, '', 1));
     const { txn } = fixture.run(-11);
     expect(txn.body).toEqual({ type: -11, paths: listsPaths ? expect.arrayContaining(paths) : null });
     expect(txn.digest === null).toBe(!listsPaths);
     const read = decodeTransaction(encodeTransaction(txn));
     expect([read.body, read.digest]).toEqual([txn.body, txn.digest]);
-    fixture.run(1, requestBody.create('/after', ''), { sessionId: OTHER_SESSION_ID });
+    fixture.run(1, requestBodyEncoders.create('/after', ''), { sessionId: OTHER_SESSION_ID });
     expect(fixture.database.tree.children('/')).toEqual(['zookeeper', 'after']);
     expect(fixture.database.digestMismatches).toBe(0);
   });
@@ -171,24 +171,24 @@ describe('multi', () => {
     const fixture = new PrepProcessorFixture();
     const good = fixture.prepare(
       14,
-      requestBody.multi(
-        [1, requestBody.create('/m', '')],
-        [15, requestBody.create('/m/c', '')],
-        [13, requestBody.pathInt('/m', 0)],
-        [2, requestBody.delete('/m/c')],
+      requestBodyEncoders.multi(
+        [1, requestBodyEncoders.create('/m', '')],
+        [15, requestBodyEncoders.create('/m/c', '')],
+        [13, requestBodyEncoders.pathInt('/m', 0)],
+        [2, requestBodyEncoders.delete('/m/c')],
       ),
     );
     const bad = fixture.prepare(
       14,
-      requestBody.multi(
-        [1, requestBody.create('/m/d', '')],
-        [5, requestBody.setData('/m', 'x')],
-        [2, requestBody.delete('/m/c')],
-        [2, requestBody.delete('/m')],
+      requestBodyEncoders.multi(
+        [1, requestBodyEncoders.create('/m/d', '')],
+        [5, requestBodyEncoders.setData('/m', 'x')],
+        [2, requestBodyEncoders.delete('/m/c')],
+        [2, requestBodyEncoders.delete('/m')],
       ),
     );
-    const after = fixture.prepare(5, requestBody.setData('/m', 'y', 0));
-    const onMissingNode = fixture.prepare(5, requestBody.setData('/m/d', ''));
+    const after = fixture.prepare(5, requestBodyEncoders.setData('/m', 'y', 0));
+    const onMissingNode = fixture.prepare(5, requestBodyEncoders.setData('/m/d', ''));
     expect(summarizeOps(good.body)).toEqual(['1 /m', '1 /m/c', '13 /m', '2 /m/c']);
     expect(summarizeOps(bad.body)).toEqual(['1 /m/d', '5 /m', -101, -2]);
     expect(bad.digest).toBe(good.digest);
@@ -202,27 +202,27 @@ describe('multi', () => {
     const fixture = new PrepProcessorFixture();
     const kinds = fixture.run(
       14,
-      requestBody.multi(
-        [1, requestBody.create('/a', '', 4)],
-        [15, requestBody.create('/b', '', 4)],
-        [19, requestBody.create('/c', '')],
-        [21, requestBody.createTtl('/d', 5n)],
+      requestBodyEncoders.multi(
+        [1, requestBodyEncoders.create('/a', '', 4)],
+        [15, requestBodyEncoders.create('/b', '', 4)],
+        [19, requestBodyEncoders.create('/c', '')],
+        [21, requestBodyEncoders.createTtl('/d', 5n)],
       ),
     );
     expect(summarizeOps(kinds.txn.body)).toEqual(['19 /a', '19 /b', '19 /c', '21 /d']);
     for (const flags of [5, 9]) {
       const bad = fixture.prepare(
         14,
-        requestBody.multi([2, requestBody.delete('/nope')], [1, requestBody.create('/f', '', flags)]),
+        requestBodyEncoders.multi([2, requestBodyEncoders.delete('/nope')], [1, requestBodyEncoders.create('/f', '', flags)]),
       );
       expect(bad.body).toEqual({ type: -1, err: -5 });
     }
-    expect(fixture.runForErrorCode(1, requestBody.create('/e', ''))).toBe(0);
+    expect(fixture.runForErrorCode(1, requestBodyEncoders.create('/e', ''))).toBe(0);
     expect(fixture.database.digestMismatches).toBe(0);
   });
 
   test('creates a transaction even when it is empty', () => {
-    expect(new PrepProcessorFixture().run(14, requestBody.multi()).txn).toMatchObject({
+    expect(new PrepProcessorFixture().run(14, requestBodyEncoders.multi()).txn).toMatchObject({
       header: { zxid: 3n, type: 14 },
       body: { parts: [] },
     });
@@ -232,33 +232,33 @@ describe('multi', () => {
 describe('quotas', () => {
   function createWithQuota(limits: string): PrepProcessorFixture {
     const fixture = new PrepProcessorFixture({ enforceQuota: true });
-    fixture.run(1, requestBody.create('/q', 'ab'));
-    fixture.run(1, requestBody.create('/zookeeper/quota/q', ''));
-    fixture.run(1, requestBody.create('/zookeeper/quota/q/zookeeper_limits', limits));
-    fixture.run(1, requestBody.create('/zookeeper/quota/q/zookeeper_stats', 'count=1,bytes=2'));
+    fixture.run(1, requestBodyEncoders.create('/q', 'ab'));
+    fixture.run(1, requestBodyEncoders.create('/zookeeper/quota/q', ''));
+    fixture.run(1, requestBodyEncoders.create('/zookeeper/quota/q/zookeeper_limits', limits));
+    fixture.run(1, requestBodyEncoders.create('/zookeeper/quota/q/zookeeper_stats', 'count=1,bytes=2'));
     return fixture;
   }
 
   test('enforce hard limits on create, setData and multi', () => {
     const fixture = createWithQuota('count=-1,bytes=-1=;byteHardLimit=5;countHardLimit=3');
-    expect(fixture.runForErrorCode(1, requestBody.create('/q/a', 'cd'))).toBe(0);
-    expect(fixture.runForErrorCode(1, requestBody.create('/q/b', 'ef'))).toBe(-125);
-    expect(fixture.runForErrorCode(5, requestBody.setData('/q/a', 'cdef'))).toBe(-125);
-    expect(fixture.runForErrorCode(5, requestBody.setData('/q/a', 'cde'))).toBe(0);
-    expect(fixture.runForErrorCode(1, requestBody.create('/q/b', ''))).toBe(0);
-    expect(fixture.runForErrorCode(1, requestBody.create('/q/c', ''))).toBe(-125);
-    expect(fixture.run(14, requestBody.multi([1, requestBody.create('/q/c', '')])).txn.body).toEqual({
+    expect(fixture.runForErrorCode(1, requestBodyEncoders.create('/q/a', 'cd'))).toBe(0);
+    expect(fixture.runForErrorCode(1, requestBodyEncoders.create('/q/b', 'ef'))).toBe(-125);
+    expect(fixture.runForErrorCode(5, requestBodyEncoders.setData('/q/a', 'cdef'))).toBe(-125);
+    expect(fixture.runForErrorCode(5, requestBodyEncoders.setData('/q/a', 'cde'))).toBe(0);
+    expect(fixture.runForErrorCode(1, requestBodyEncoders.create('/q/b', ''))).toBe(0);
+    expect(fixture.runForErrorCode(1, requestBodyEncoders.create('/q/c', ''))).toBe(-125);
+    expect(fixture.run(14, requestBodyEncoders.multi([1, requestBodyEncoders.create('/q/c', '')])).txn.body).toEqual({
       type: 14,
       parts: [{ type: -1, err: -125 }],
     });
-    expect(fixture.runForErrorCode(1, requestBody.create('/elsewhere', 'abcdefgh'))).toBe(0);
+    expect(fixture.runForErrorCode(1, requestBodyEncoders.create('/elsewhere', 'abcdefgh'))).toBe(0);
   });
 
   test('only report a soft limit, and only if no hard limit is set', () => {
     const fixture = createWithQuota('count=1,bytes=1=;byteHardLimit=9');
-    expect(fixture.runForErrorCode(1, requestBody.create('/q/a', 'abc'))).toBe(0);
-    expect(fixture.runForErrorCode(1, requestBody.create('/elsewhere', 'abc'))).toBe(0);
-    expect(fixture.runForErrorCode(5, requestBody.setData('/q/a', 'abcdefgh'))).toBe(-125);
+    expect(fixture.runForErrorCode(1, requestBodyEncoders.create('/q/a', 'abc'))).toBe(0);
+    expect(fixture.runForErrorCode(1, requestBodyEncoders.create('/elsewhere', 'abc'))).toBe(0);
+    expect(fixture.runForErrorCode(5, requestBodyEncoders.setData('/q/a', 'abcdefgh'))).toBe(-125);
     expect(fixture.quotaNotes).toEqual(['/q count 2/1', '/q bytes 10/9 refused']);
   });
 });
@@ -266,14 +266,14 @@ describe('quotas', () => {
 describe('deleteContainer', () => {
   test('deletes a container, but not one with an outstanding child or another kind of znode', () => {
     const fixture = new PrepProcessorFixture();
-    fixture.run(19, requestBody.create('/c', '', 4));
-    fixture.run(1, requestBody.create('/e', '', 1));
+    fixture.run(19, requestBodyEncoders.create('/c', '', 4));
+    fixture.run(1, requestBodyEncoders.create('/e', '', 1));
     const remove = (path: string): number => fixture.runForErrorCode(20, Buffer.from(path), { sessionId: 0n });
-    const child = fixture.prepare(1, requestBody.create('/c/x', ''));
+    const child = fixture.prepare(1, requestBodyEncoders.create('/c/x', ''));
     const early = fixture.prepare(20, Buffer.from('/c'), { sessionId: 0n });
     expect(early.body).toEqual({ type: -1, err: -111 });
     for (const txn of [child, early]) fixture.apply(txn);
-    fixture.run(2, requestBody.delete('/c/x'));
+    fixture.run(2, requestBodyEncoders.delete('/c/x'));
     expect([remove('/e'), remove('/missing'), remove('/zookeeper'), remove('/c')]).toEqual([-103, -101, -8, 0]);
     expect(fixture.database.digestMismatches).toBe(0);
   });
@@ -285,7 +285,7 @@ describe('deleteContainer', () => {
  */
 describe.each([1, 2, 3, 4])('random writes, seed %i', (seed) => {
   test('are applied exactly as they were prepared', () => {
-    const random = seeded(seed);
+    const random = createTestRandom(seed);
     const pick = <T>(items: readonly T[]): T => items[randomIntBelow(random, items.length)] as T;
     const fixture = new PrepProcessorFixture();
     const paths = ['/a', '/b', '/a/x', '/a/y', '/b/z', '/a/x/1', '/b/z/2', '/'];
@@ -295,13 +295,13 @@ describe.each([1, 2, 3, 4])('random writes, seed %i', (seed) => {
       switch (randomIntBelow(random, 6)) {
         case 0:
         case 1:
-          return [1, requestBody.create(path, 'data'.repeat(randomIntBelow(random, 700)), pick([0, 0, 0, 1, 2, 3]))];
+          return [1, requestBodyEncoders.create(path, 'data'.repeat(randomIntBelow(random, 700)), pick([0, 0, 0, 1, 2, 3]))];
         case 2:
-          return [19, requestBody.create(path, '', 4)];
+          return [19, requestBodyEncoders.create(path, '', 4)];
         case 3:
-          return [2, requestBody.delete(path, version)];
+          return [2, requestBodyEncoders.delete(path, version)];
         default:
-          return [5, requestBody.setData(path, 'x'.repeat(randomIntBelow(random, 3000)), version)];
+          return [5, requestBodyEncoders.setData(path, 'x'.repeat(randomIntBelow(random, 3000)), version)];
       }
     };
     const inFlight = [];
@@ -317,11 +317,11 @@ describe.each([1, 2, 3, 4])('random writes, seed %i', (seed) => {
             : kind < 8
               ? fixture.prepare(
                   14,
-                  requestBody.multi(...Array.from({ length: randomIntBelow(random, 4) }, randomWrite)),
+                  requestBodyEncoders.multi(...Array.from({ length: randomIntBelow(random, 4) }, randomWrite)),
                   { sessionId },
                 )
               : kind < 10
-                ? fixture.prepare(7, requestBody.setAcl(pick(paths), ENCODED_OPEN_ACL), { sessionId })
+                ? fixture.prepare(7, requestBodyEncoders.setAcl(pick(paths), ENCODED_OPEN_ACL), { sessionId })
                 : fixture.prepare(...randomWrite(), { sessionId });
       inFlight.push(txn);
       if (txn.body.type === -11) fixture.sessions.remove(sessionId);

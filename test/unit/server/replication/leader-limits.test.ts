@@ -4,13 +4,13 @@
  */
 
 import { describe, expect, test } from 'vitest';
-import { LeaderDriver } from './replication-drivers.ts';
+import { LeaderTestDriver } from './replication-drivers.ts';
 
 const SYNC_LIMIT_HALF_TICKS = 10;
 
 /** Creates a leader that serves epoch 1 with servers 2 and 3. */
-function createServingLeader(): LeaderDriver {
-  const leader = new LeaderDriver();
+function createServingLeader(): LeaderTestDriver {
+  const leader = new LeaderTestDriver();
   leader
     .info(2)
     .info(3)
@@ -25,7 +25,7 @@ function createServingLeader(): LeaderDriver {
 }
 
 /** Advances the time by `halfTicks` half ticks. The servers in `responders` reply to every ping. */
-function tickWithPingReplies(leader: LeaderDriver, halfTicks: number, responders: readonly number[]): LeaderDriver {
+function tickWithPingReplies(leader: LeaderTestDriver, halfTicks: number, responders: readonly number[]): LeaderTestDriver {
   for (let i = 0; i < halfTicks; i++) {
     leader.ticks(1);
     for (const sid of responders) leader.pong(sid);
@@ -37,7 +37,7 @@ function tickWithPingReplies(leader: LeaderDriver, halfTicks: number, responders
  * Returns the transcript lines that report a disconnected learner or the end of the epoch. Duplicates are removed,
  * because a learner that keeps sending is disconnected repeatedly.
  */
-const takeDisconnects = (leader: LeaderDriver): string[] => [
+const takeDisconnects = (leader: LeaderTestDriver): string[] => [
   ...new Set(leader.takeLines().filter((line) => line.endsWith('is let go') || line.startsWith('END'))),
 ];
 
@@ -101,10 +101,10 @@ describe('a leader with a stalled disk', () => {
 
 describe('a premature acknowledgement', () => {
   test("closes only the learner's connection if no epoch is agreed yet", () => {
-    expect(takeDisconnects(new LeaderDriver().info(2).disconnect(2).info(4, 0, true).ack(4, '1:0'))).toEqual([
+    expect(takeDisconnects(new LeaderTestDriver().info(2).disconnect(2).info(4, 0, true).ack(4, '1:0'))).toEqual([
       '> 4 is let go',
     ]);
-    expect(takeDisconnects(new LeaderDriver().info(2).ack(2, '1:0'))).toEqual(['> 2 is let go']);
+    expect(takeDisconnects(new LeaderTestDriver().info(2).ack(2, '1:0'))).toEqual(['> 2 is let go']);
   });
 
   test("does not count for a transaction before the learner's sync has started", () => {

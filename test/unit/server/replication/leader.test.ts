@@ -2,19 +2,19 @@
 
 import { describe, expect, test } from 'vitest';
 import { parseEpochCounter } from './transcript-format.ts';
-import { LeaderDriver, createNoopTxns } from './replication-drivers.ts';
+import { LeaderTestDriver, createNoopTxns } from './replication-drivers.ts';
 
 /** Creates a leader that serves epoch 1 with server 2 and has no transactions yet. */
-function createServingLeader(): LeaderDriver {
-  const leader = new LeaderDriver();
+function createServingLeader(): LeaderTestDriver {
+  const leader = new LeaderTestDriver();
   leader.info(2).completeDiskTask().ackEpoch(2, 0, '0:0').ack(2, '1:0').completeDiskTask();
   leader.takeLines();
   return leader;
 }
 
 /** Creates a leader that has committed these transactions and serves epoch 3 with server 2. */
-function createLeaderWithHistory(...zxids: string[]): LeaderDriver {
-  const leader = new LeaderDriver({ committed: createNoopTxns(...zxids), acceptedEpoch: 2, currentEpoch: 2 });
+function createLeaderWithHistory(...zxids: string[]): LeaderTestDriver {
+  const leader = new LeaderTestDriver({ committed: createNoopTxns(...zxids), acceptedEpoch: 2, currentEpoch: 2 });
   leader
     .info(2, 2)
     .completeDiskTask()
@@ -28,7 +28,7 @@ function createLeaderWithHistory(...zxids: string[]): LeaderDriver {
 describe('a leader that starts an epoch', () => {
   test('persists acceptedEpoch before LEADERINFO, and serves only when a quorum has the history', () => {
     expect(
-      new LeaderDriver().info(2).completeDiskTask().ackEpoch(2, 0, '0:0').ack(2, '1:0').completeDiskTask().takeLines(),
+      new LeaderTestDriver().info(2).completeDiskTask().ackEpoch(2, 0, '0:0').ack(2, '1:0').completeDiskTask().takeLines(),
     ).toEqual([
       '< 2 FOLLOWERINFO accepted 0',
       'disk: write acceptedEpoch 1',
@@ -47,7 +47,7 @@ describe('a leader that starts an epoch', () => {
 
   test("also serves when the learner's ACK arrives after its own disk write", () => {
     expect(
-      new LeaderDriver().info(2).completeDiskTask().ackEpoch(2, 0, '0:0').completeDiskTask().ack(2, '1:0').takeLines(),
+      new LeaderTestDriver().info(2).completeDiskTask().ackEpoch(2, 0, '0:0').completeDiskTask().ack(2, '1:0').takeLines(),
     ).toEqual([
       '< 2 FOLLOWERINFO accepted 0',
       'disk: write acceptedEpoch 1',
@@ -66,7 +66,7 @@ describe('a leader that starts an epoch', () => {
 
   test('picks an epoch above every acceptedEpoch in the quorum', () => {
     expect(
-      new LeaderDriver({ acceptedEpoch: 3, currentEpoch: 2, lastZxid: '2:9' })
+      new LeaderTestDriver({ acceptedEpoch: 3, currentEpoch: 2, lastZxid: '2:9' })
         .info(2, 7)
         .completeDiskTask()
         .takeLines(),
@@ -92,7 +92,7 @@ describe('a leader that starts an epoch', () => {
 
   test('does not count an observer or a repeated ACKEPOCH towards the quorum', () => {
     expect(
-      new LeaderDriver()
+      new LeaderTestDriver()
         .info(4, 0, true)
         .info(2)
         .completeDiskTask()
@@ -113,7 +113,7 @@ describe('a leader that starts an epoch', () => {
 
   test('disconnects a learner that is ahead of it', () => {
     expect(
-      new LeaderDriver({ lastZxid: '1:5', currentEpoch: 1, acceptedEpoch: 1 })
+      new LeaderTestDriver({ lastZxid: '1:5', currentEpoch: 1, acceptedEpoch: 1 })
         .info(2, 1)
         .completeDiskTask()
         .ackEpoch(2, 1, '1:6')
@@ -127,7 +127,7 @@ describe('a leader that starts an epoch', () => {
       '> 2 is let go',
     ]);
     expect(
-      new LeaderDriver({ lastZxid: '1:5', currentEpoch: 1, acceptedEpoch: 1 })
+      new LeaderTestDriver({ lastZxid: '1:5', currentEpoch: 1, acceptedEpoch: 1 })
         .info(2, 1)
         .completeDiskTask()
         .ackEpoch(2, 2, '1:2')
@@ -143,7 +143,7 @@ describe('a leader that starts an epoch', () => {
   });
 
   test('gives up after initLimit without a quorum', () => {
-    expect(new LeaderDriver().info(4, 0, true).ticks(21).takeLines()).toEqual([
+    expect(new LeaderTestDriver().info(4, 0, true).ticks(21).takeLines()).toEqual([
       '< 4 OBSERVERINFO accepted 0',
       'END no quorum came within 10 ticks',
     ]);
@@ -151,7 +151,7 @@ describe('a leader that starts an epoch', () => {
 
   test('disconnects a learner with a later configuration', () => {
     expect(
-      new LeaderDriver()
+      new LeaderTestDriver()
         .receive(2, { kind: 'info', sid: 2n, observer: false, acceptedEpoch: 0, configVersion: 1n })
         .takeLines(),
     ).toEqual(['< 2 FOLLOWERINFO accepted 0', '> 2 is let go']);
@@ -159,7 +159,7 @@ describe('a leader that starts an epoch', () => {
 });
 
 describe('learner synchronization', () => {
-  const join = (leader: LeaderDriver, lastZxid: string): string[] =>
+  const join = (leader: LeaderTestDriver, lastZxid: string): string[] =>
     leader.info(3, 2).ackEpoch(3, 2, lastZxid).takeLines().slice(2);
 
   test('sends an empty DIFF to a learner that is up to date', () => {
@@ -204,7 +204,7 @@ describe('learner synchronization', () => {
   });
 
   test('sends TRUNC to a learner with uncommitted transactions', () => {
-    const leader = new LeaderDriver({ committed: createNoopTxns('2:1', '2:2'), acceptedEpoch: 2, currentEpoch: 2 });
+    const leader = new LeaderTestDriver({ committed: createNoopTxns('2:1', '2:2'), acceptedEpoch: 2, currentEpoch: 2 });
     leader.info(2, 2).info(3, 2).completeDiskTask().takeLines();
     expect(leader.ackEpoch(2, 2, '2:2').ackEpoch(3, 1, '2:4').takeLines()).toEqual([
       '< 2 ACKEPOCH epoch 2 at 2:2',
@@ -316,7 +316,7 @@ describe('learner synchronization', () => {
   });
 
   test('turns away an observer, but never a voter, while too many syncs of the same type are running', () => {
-    const leader = new LeaderDriver({
+    const leader = new LeaderTestDriver({
       acceptedEpoch: 2,
       currentEpoch: 2,
       committed: createNoopTxns('2:1'),
@@ -544,7 +544,7 @@ describe('the synced set after a reconfiguration', () => {
     ['itself: a further one is counted', 1n, [1n, 2n]],
     ['another: nobody counts for a further one, which would never be committed', 2n, []],
   ] as const)('depends on the designated leader, here %s', (_by, designated, counted) => {
-    const leader = new LeaderDriver({ designated });
+    const leader = new LeaderTestDriver({ designated });
     leader.info(2).completeDiskTask().ackEpoch(2, 0, '0:0').ack(2, '1:0').completeDiskTask();
     expect([...leader.machine.synced]).toEqual([1n, 2n]);
     leader.reconfigure('1:1').durable('1:1').ack(2, '1:1');
@@ -554,7 +554,7 @@ describe('the synced set after a reconfiguration', () => {
 
 test('a proposal after a reconfiguration does not wait for servers that lost their vote', () => {
   let voters: readonly (readonly bigint[])[] = [[1n, 2n]];
-  const leader = new LeaderDriver({ designated: 1n, voters: () => voters });
+  const leader = new LeaderTestDriver({ designated: 1n, voters: () => voters });
   leader.info(2).completeDiskTask().ackEpoch(2, 0, '0:0').ack(2, '1:0').completeDiskTask();
   voters = [[1n, 2n], [1n]];
   leader.reconfigure('1:1').propose('1:2').durable('1:2').ack(2, '1:1');

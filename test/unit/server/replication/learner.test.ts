@@ -1,17 +1,17 @@
 /** Tests the learner state machine, as server 2, through message transcripts. */
 
 import { describe, expect, test } from 'vitest';
-import { LearnerDriver, leaderMessages } from './replication-drivers.ts';
+import { LearnerTestDriver, leaderMessageBuilders } from './replication-drivers.ts';
 
 /** Creates a learner that serves epoch 1 under a new leader. */
-function createServingLearner(observer = false): LearnerDriver {
-  const learner = new LearnerDriver({ observer });
+function createServingLearner(observer = false): LearnerTestDriver {
+  const learner = new LearnerTestDriver({ observer });
   learner
-    .receive(leaderMessages.leaderInfo(1))
+    .receive(leaderMessageBuilders.leaderInfo(1))
     .completeDiskTask()
-    .receive(leaderMessages.diff('0:0'), leaderMessages.newLeader(1))
+    .receive(leaderMessageBuilders.diff('0:0'), leaderMessageBuilders.newLeader(1))
     .completeDiskTask()
-    .receive(leaderMessages.upToDate());
+    .receive(leaderMessageBuilders.upToDate());
   learner.takeLines();
   return learner;
 }
@@ -19,12 +19,12 @@ function createServingLearner(observer = false): LearnerDriver {
 describe('a learner that joins an epoch', () => {
   test('completes the handshake with an empty history', () => {
     expect(
-      new LearnerDriver()
-        .receive(leaderMessages.leaderInfo(1))
+      new LearnerTestDriver()
+        .receive(leaderMessageBuilders.leaderInfo(1))
         .completeDiskTask()
-        .receive(leaderMessages.diff('0:0'), leaderMessages.newLeader(1))
+        .receive(leaderMessageBuilders.diff('0:0'), leaderMessageBuilders.newLeader(1))
         .completeDiskTask()
-        .receive(leaderMessages.upToDate())
+        .receive(leaderMessageBuilders.upToDate())
         .takeLines(),
     ).toEqual([
       '> FOLLOWERINFO accepted 0',
@@ -45,8 +45,8 @@ describe('a learner that joins an epoch', () => {
 
   test('rejects an epoch below its acceptedEpoch', () => {
     expect(
-      new LearnerDriver({ acceptedEpoch: 4, currentEpoch: 3, lastZxid: '3:1' })
-        .receive(leaderMessages.leaderInfo(3))
+      new LearnerTestDriver({ acceptedEpoch: 4, currentEpoch: 3, lastZxid: '3:1' })
+        .receive(leaderMessageBuilders.leaderInfo(3))
         .takeLines(),
     ).toEqual([
       '> FOLLOWERINFO accepted 4',
@@ -57,21 +57,21 @@ describe('a learner that joins an epoch', () => {
 
   test('replies with epoch -1 to an epoch that it has already accepted', () => {
     expect(
-      new LearnerDriver({ acceptedEpoch: 4, currentEpoch: 3, lastZxid: '3:1' })
-        .receive(leaderMessages.leaderInfo(4))
+      new LearnerTestDriver({ acceptedEpoch: 4, currentEpoch: 3, lastZxid: '3:1' })
+        .receive(leaderMessageBuilders.leaderInfo(4))
         .takeLines(),
     ).toEqual(['> FOLLOWERINFO accepted 4', '< LEADERINFO epoch 4', '> ACKEPOCH epoch -1 at 3:1']);
   });
 
   test('requests a snapshot with the reserved zxid, but only when its ACKEPOCH does not count as a vote', () => {
     expect(
-      new LearnerDriver({ acceptedEpoch: 4, currentEpoch: 3, lastZxid: '3:1', wantsTree: true })
-        .receive(leaderMessages.leaderInfo(4))
+      new LearnerTestDriver({ acceptedEpoch: 4, currentEpoch: 3, lastZxid: '3:1', wantsTree: true })
+        .receive(leaderMessageBuilders.leaderInfo(4))
         .takeLines(),
     ).toEqual(['> FOLLOWERINFO accepted 4', '< LEADERINFO epoch 4', '> ACKEPOCH epoch -1 at 0:4294967295']);
     expect(
-      new LearnerDriver({ acceptedEpoch: 4, currentEpoch: 3, lastZxid: '3:1', wantsTree: true })
-        .receive(leaderMessages.leaderInfo(5))
+      new LearnerTestDriver({ acceptedEpoch: 4, currentEpoch: 3, lastZxid: '3:1', wantsTree: true })
+        .receive(leaderMessageBuilders.leaderInfo(5))
         .completeDiskTask()
         .takeLines()
         .at(-1),
@@ -79,13 +79,13 @@ describe('a learner that joins an epoch', () => {
   });
 
   test('logs and applies a DIFF, and acknowledges it as a whole', () => {
-    const learner = new LearnerDriver({ acceptedEpoch: 2, currentEpoch: 2, lastZxid: '2:1' });
-    learner.receive(leaderMessages.leaderInfo(3)).completeDiskTask().takeLines();
+    const learner = new LearnerTestDriver({ acceptedEpoch: 2, currentEpoch: 2, lastZxid: '2:1' });
+    learner.receive(leaderMessageBuilders.leaderInfo(3)).completeDiskTask().takeLines();
     expect(
       learner
-        .receive(leaderMessages.diff('2:2'))
+        .receive(leaderMessageBuilders.diff('2:2'))
         .receiveCommitted('2:2')
-        .receive(leaderMessages.newLeader(3))
+        .receive(leaderMessageBuilders.newLeader(3))
         .durable('2:2')
         .completeDiskTask()
         .takeLines(),
@@ -104,13 +104,13 @@ describe('a learner that joins an epoch', () => {
   });
 
   test('buffers messages after TRUNC until the log is truncated', () => {
-    const learner = new LearnerDriver({ acceptedEpoch: 2, currentEpoch: 2, lastZxid: '2:4' });
-    learner.receive(leaderMessages.leaderInfo(3)).completeDiskTask().takeLines();
+    const learner = new LearnerTestDriver({ acceptedEpoch: 2, currentEpoch: 2, lastZxid: '2:4' });
+    learner.receive(leaderMessageBuilders.leaderInfo(3)).completeDiskTask().takeLines();
     expect(
       learner
-        .receive(leaderMessages.trunc('2:2'))
+        .receive(leaderMessageBuilders.trunc('2:2'))
         .receiveCommitted('3:1')
-        .receive(leaderMessages.newLeader(3))
+        .receive(leaderMessageBuilders.newLeader(3))
         .completeDiskTask()
         .durable('3:1')
         .completeDiskTask()
@@ -133,15 +133,15 @@ describe('a learner that joins an epoch', () => {
   });
 
   test('replaces its whole state on SNAP', () => {
-    const learner = new LearnerDriver({ acceptedEpoch: 2, currentEpoch: 2, lastZxid: '2:4' });
-    learner.receive(leaderMessages.leaderInfo(9)).completeDiskTask().takeLines();
+    const learner = new LearnerTestDriver({ acceptedEpoch: 2, currentEpoch: 2, lastZxid: '2:4' });
+    learner.receive(leaderMessageBuilders.leaderInfo(9)).completeDiskTask().takeLines();
     expect(
       learner
         .receive(
-          leaderMessages.snap('8:5'),
-          leaderMessages.proposal('8:6'),
-          leaderMessages.commit('8:6'),
-          leaderMessages.newLeader(9),
+          leaderMessageBuilders.snap('8:5'),
+          leaderMessageBuilders.proposal('8:6'),
+          leaderMessageBuilders.commit('8:6'),
+          leaderMessageBuilders.newLeader(9),
         )
         .completeDiskTask()
         .durable('8:6')
@@ -164,14 +164,14 @@ describe('a learner that joins an epoch', () => {
   });
 
   test('acknowledges outstanding proposals individually, after NEWLEADER', () => {
-    const learner = new LearnerDriver({ acceptedEpoch: 1, currentEpoch: 1, lastZxid: '1:1' });
-    learner.receive(leaderMessages.leaderInfo(2)).completeDiskTask().takeLines();
+    const learner = new LearnerTestDriver({ acceptedEpoch: 1, currentEpoch: 1, lastZxid: '1:1' });
+    learner.receive(leaderMessageBuilders.leaderInfo(2)).completeDiskTask().takeLines();
     expect(
       learner
-        .receive(leaderMessages.diff('1:1'), leaderMessages.proposal('2:1'), leaderMessages.newLeader(2))
+        .receive(leaderMessageBuilders.diff('1:1'), leaderMessageBuilders.proposal('2:1'), leaderMessageBuilders.newLeader(2))
         .durable('2:1')
         .completeDiskTask()
-        .receive(leaderMessages.upToDate(), leaderMessages.commit('2:1'))
+        .receive(leaderMessageBuilders.upToDate(), leaderMessageBuilders.commit('2:1'))
         .takeLines(),
     ).toEqual([
       '< DIFF 1:1',
@@ -192,18 +192,18 @@ describe('a learner that joins an epoch', () => {
   });
 
   test('logs and acknowledges proposals between NEWLEADER and UPTODATE', () => {
-    const learner = new LearnerDriver();
+    const learner = new LearnerTestDriver();
     learner
-      .receive(leaderMessages.leaderInfo(1))
+      .receive(leaderMessageBuilders.leaderInfo(1))
       .completeDiskTask()
-      .receive(leaderMessages.diff('0:0'), leaderMessages.newLeader(1))
+      .receive(leaderMessageBuilders.diff('0:0'), leaderMessageBuilders.newLeader(1))
       .takeLines();
     expect(
       learner
-        .receive(leaderMessages.proposal('1:1'))
+        .receive(leaderMessageBuilders.proposal('1:1'))
         .completeDiskTask()
         .durable('1:1')
-        .receive(leaderMessages.commit('1:1'), leaderMessages.upToDate())
+        .receive(leaderMessageBuilders.commit('1:1'), leaderMessageBuilders.upToDate())
         .takeLines(),
     ).toEqual([
       '< PROPOSAL 1:1',
@@ -221,31 +221,31 @@ describe('a learner that joins an epoch', () => {
   });
 
   test('leaves a silent leader after initLimit', () => {
-    expect(new LearnerDriver().ticks(21).takeLines()).toEqual([
+    expect(new LearnerTestDriver().ticks(21).takeLines()).toEqual([
       '> FOLLOWERINFO accepted 0',
       'END nothing was heard of the leader for 10 ticks',
     ]);
   });
 
   test('leaves on an out-of-order message', () => {
-    expect(new LearnerDriver().receive(leaderMessages.proposal('1:1')).takeLines()).toEqual([
+    expect(new LearnerTestDriver().receive(leaderMessageBuilders.proposal('1:1')).takeLines()).toEqual([
       '> FOLLOWERINFO accepted 0',
       '< PROPOSAL 1:1',
       'END proposal before the leader said where to begin',
     ]);
     expect(
-      new LearnerDriver()
-        .receive(leaderMessages.leaderInfo(1))
+      new LearnerTestDriver()
+        .receive(leaderMessageBuilders.leaderInfo(1))
         .completeDiskTask()
-        .receive(leaderMessages.diff('0:0'), leaderMessages.newLeader(2))
+        .receive(leaderMessageBuilders.diff('0:0'), leaderMessageBuilders.newLeader(2))
         .takeLines()
         .slice(-1),
     ).toEqual(['END NEWLEADER of epoch 2 is not awaited']);
     expect(
-      new LearnerDriver()
-        .receive(leaderMessages.leaderInfo(1))
+      new LearnerTestDriver()
+        .receive(leaderMessageBuilders.leaderInfo(1))
         .completeDiskTask()
-        .receive(leaderMessages.diff('0:0'), leaderMessages.upToDate())
+        .receive(leaderMessageBuilders.diff('0:0'), leaderMessageBuilders.upToDate())
         .takeLines()
         .slice(-1),
     ).toEqual(['END UPTODATE is not awaited']);
@@ -256,9 +256,9 @@ describe('a learner that receives transactions', () => {
   test('acknowledges them when logged, and applies them when committed', () => {
     expect(
       createServingLearner()
-        .receive(leaderMessages.proposal('1:1'), leaderMessages.proposal('1:2'))
+        .receive(leaderMessageBuilders.proposal('1:1'), leaderMessageBuilders.proposal('1:2'))
         .durable('1:2')
-        .receive(leaderMessages.commit('1:1'), leaderMessages.commit('1:2'))
+        .receive(leaderMessageBuilders.commit('1:1'), leaderMessageBuilders.commit('1:2'))
         .takeLines(),
     ).toEqual([
       '< PROPOSAL 1:1',
@@ -278,7 +278,7 @@ describe('a learner that receives transactions', () => {
   test('delays applying a commit until its own disk has logged the transaction', () => {
     expect(
       createServingLearner()
-        .receive(leaderMessages.proposal('1:1'), leaderMessages.commit('1:1'), leaderMessages.sync())
+        .receive(leaderMessageBuilders.proposal('1:1'), leaderMessageBuilders.commit('1:1'), leaderMessageBuilders.sync())
         .durable('1:1')
         .takeLines(),
     ).toEqual([
@@ -294,7 +294,7 @@ describe('a learner that receives transactions', () => {
   });
 
   test('applies INFORM without acknowledging it if it is an observer', () => {
-    expect(createServingLearner(true).receive(leaderMessages.inform('1:1')).durable('1:1').takeLines()).toEqual([
+    expect(createServingLearner(true).receive(leaderMessageBuilders.inform('1:1')).durable('1:1').takeLines()).toEqual([
       '< INFORM 1:1',
       'disk: log 1:1',
       'disk: has 1:1',
@@ -303,35 +303,35 @@ describe('a learner that receives transactions', () => {
   });
 
   test('leaves on a gap in the proposals or commits', () => {
-    expect(createServingLearner().receive(leaderMessages.proposal('1:2')).takeLines()).toEqual([
+    expect(createServingLearner().receive(leaderMessageBuilders.proposal('1:2')).takeLines()).toEqual([
       '< PROPOSAL 1:2',
       'END the leader proposes 1:2 after 0:0: something is missing between them',
     ]);
     expect(
       createServingLearner()
-        .receive(leaderMessages.proposal('1:1'), leaderMessages.proposal('1:2'), leaderMessages.commit('1:2'))
+        .receive(leaderMessageBuilders.proposal('1:1'), leaderMessageBuilders.proposal('1:2'), leaderMessageBuilders.commit('1:2'))
         .takeLines()
         .slice(-1),
     ).toEqual(['END the leader commits 1:2, which is not the next one']);
   });
 
   test('answers a ping with the sessions that were touched', () => {
-    expect(createServingLearner().receive(leaderMessages.ping('1:0')).takeLines()).toEqual([
+    expect(createServingLearner().receive(leaderMessageBuilders.ping('1:0')).takeLines()).toEqual([
       '< PING 1:0',
       '> PING 1:0 sessions 7',
     ]);
   });
 
   test('does not answer a ping before it acknowledges NEWLEADER, because the leader expects that ACK next', () => {
-    const learner = new LearnerDriver();
-    learner.receive(leaderMessages.leaderInfo(1)).completeDiskTask().takeLines();
+    const learner = new LearnerTestDriver();
+    learner.receive(leaderMessageBuilders.leaderInfo(1)).completeDiskTask().takeLines();
     expect(
       learner
         .receive(
-          leaderMessages.diff('0:0'),
-          leaderMessages.ping('1:0'),
-          leaderMessages.newLeader(1),
-          leaderMessages.ping('1:0'),
+          leaderMessageBuilders.diff('0:0'),
+          leaderMessageBuilders.ping('1:0'),
+          leaderMessageBuilders.newLeader(1),
+          leaderMessageBuilders.ping('1:0'),
         )
         .completeDiskTask()
         .takeLines(),
@@ -347,21 +347,21 @@ describe('a learner that receives transactions', () => {
   });
 
   test('ignores proposals and commits that the leader’s snapshot already contains', () => {
-    const learner = new LearnerDriver();
+    const learner = new LearnerTestDriver();
     learner
-      .receive(leaderMessages.leaderInfo(1))
+      .receive(leaderMessageBuilders.leaderInfo(1))
       .completeDiskTask()
-      .receive(leaderMessages.snap('1:5'))
+      .receive(leaderMessageBuilders.snap('1:5'))
       .completeDiskTask()
       .takeLines();
     expect(
       learner
         .receive(
-          leaderMessages.proposal('1:4'),
-          leaderMessages.proposal('1:5'),
-          leaderMessages.commit('1:4'),
-          leaderMessages.commit('1:5'),
-          leaderMessages.proposal('1:6'),
+          leaderMessageBuilders.proposal('1:4'),
+          leaderMessageBuilders.proposal('1:5'),
+          leaderMessageBuilders.commit('1:4'),
+          leaderMessageBuilders.commit('1:5'),
+          leaderMessageBuilders.proposal('1:6'),
         )
         .takeLines(),
     ).toEqual(['< PROPOSAL 1:4', '< PROPOSAL 1:5', '< COMMIT 1:4', '< COMMIT 1:5', '< PROPOSAL 1:6', 'disk: log 1:6']);
@@ -373,19 +373,19 @@ describe('a learner that receives transactions', () => {
 
   test('leaves when its own disk stalls, but not when the disk is only slow', () => {
     const learner = createServingLearner().receive(
-      leaderMessages.proposal('1:1'),
-      leaderMessages.commit('1:1'),
-      leaderMessages.proposal('1:2'),
+      leaderMessageBuilders.proposal('1:1'),
+      leaderMessageBuilders.commit('1:1'),
+      leaderMessageBuilders.proposal('1:2'),
     );
-    for (let i = 0; i < 11; i++) learner.receive(leaderMessages.ping('1:2')).ticks(1);
+    for (let i = 0; i < 11; i++) learner.receive(leaderMessageBuilders.ping('1:2')).ticks(1);
     expect(learner.machine.serving).toBe(true);
-    learner.receive(leaderMessages.ping('1:2')).ticks(1);
+    learner.receive(leaderMessageBuilders.ping('1:2')).ticks(1);
     expect(learner.takeLines().at(-1)).toBe('END this server’s disk did not take in for 5 ticks what the leader has');
     const slow = createServingLearner();
     for (let i = 1; i <= 8; i++) {
-      slow.receive(leaderMessages.proposal(`1:${i}`));
+      slow.receive(leaderMessageBuilders.proposal(`1:${i}`));
       if (i > 1) slow.durable(`1:${i - 1}`);
-      for (let half = 0; half < 8; half++) slow.receive(leaderMessages.ping('1:0')).ticks(1);
+      for (let half = 0; half < 8; half++) slow.receive(leaderMessageBuilders.ping('1:0')).ticks(1);
     }
     expect(slow.machine.serving).toBe(true);
   });

@@ -4,14 +4,14 @@
  */
 
 import { describe, expect, test } from 'vitest';
-import { LeaderDriver, LearnerDriver, leaderMessages } from './replication-drivers.ts';
+import { LeaderTestDriver, LearnerTestDriver, leaderMessageBuilders } from './replication-drivers.ts';
 
 /**
  * Creates a leader that serves epoch 1 with server 2 and has committed 1:1. Server 3 has not yet acknowledged
  * NEWLEADER.
  */
-function createLeaderWithLateJoiner(): LeaderDriver {
-  const driver = new LeaderDriver();
+function createLeaderWithLateJoiner(): LeaderTestDriver {
+  const driver = new LeaderTestDriver();
   driver.info(2).completeDiskTask().ackEpoch(2, 0, '0:0').ack(2, '1:0').completeDiskTask();
   driver.propose('1:1').durable('1:1').ack(2, '1:1');
   driver.info(3).ackEpoch(3, 0, '0:0').completeDiskTask().takeLines();
@@ -36,20 +36,20 @@ describe('issue 1: a new proposal', () => {
   });
 
   test('is logged by the learner before it serves, and applied on commit', () => {
-    const driver = new LearnerDriver();
+    const driver = new LearnerTestDriver();
     driver
-      .receive(leaderMessages.leaderInfo(1))
+      .receive(leaderMessageBuilders.leaderInfo(1))
       .completeDiskTask()
-      .receive(leaderMessages.diff('1:1'))
+      .receive(leaderMessageBuilders.diff('1:1'))
       .receiveCommitted('1:1')
-      .receive(leaderMessages.newLeader(1))
+      .receive(leaderMessageBuilders.newLeader(1))
       .takeLines();
     expect(
       driver
-        .receive(leaderMessages.proposal('1:2'))
+        .receive(leaderMessageBuilders.proposal('1:2'))
         .durable('1:2')
         .completeDiskTask()
-        .receive(leaderMessages.upToDate(), leaderMessages.commit('1:2'))
+        .receive(leaderMessageBuilders.upToDate(), leaderMessageBuilders.commit('1:2'))
         .takeLines(),
     ).toEqual([
       '< PROPOSAL 1:2',
@@ -71,7 +71,7 @@ describe('issue 1: a new proposal', () => {
 
 describe('issue 2: a proposal that a learner received during its sync', () => {
   test('is not sent again by the broadcast', () => {
-    const driver = new LeaderDriver();
+    const driver = new LeaderTestDriver();
     driver.info(2).completeDiskTask().ackEpoch(2, 0, '0:0').ack(2, '1:0').completeDiskTask();
     driver.propose('1:1').info(3).takeLines();
     expect(

@@ -20,7 +20,7 @@ import {
   formatReplicationEvent,
   formatLeaderMessage,
   formatLearnerMessage,
-  formatEndReason,
+  formatEpochEndReason,
   formatDiskTask,
   formatEpochCounter,
   parseEpochCounter,
@@ -56,7 +56,7 @@ class Transcript {
   }
 }
 
-export interface LeaderDriverOptions {
+export interface LeaderTestDriverOptions {
   /** The transactions in the leader's in-memory committed log. */
   readonly committed?: readonly Transaction[];
   readonly lastZxid?: string;
@@ -75,7 +75,7 @@ export interface LeaderDriverOptions {
  * Drives the leader state machine as server 1. Servers 1 to 3 are voters, and server 4 is an observer. Each learner's
  * connection id equals its server id.
  */
-export class LeaderDriver extends Transcript {
+export class LeaderTestDriver extends Transcript {
   readonly machine: LeaderStateMachine;
 
   constructor({
@@ -87,7 +87,7 @@ export class LeaderDriver extends Transcript {
     designated,
     voters,
     syncsMax = { snap: 10, diff: 100 },
-  }: LeaderDriverOptions = {}) {
+  }: LeaderTestDriverOptions = {}) {
     super();
     const rule = createMajorityVerifier(new Set([1n, 2n, 3n]));
     const options: LeaderOptions = {
@@ -233,12 +233,12 @@ export class LeaderDriver extends Transcript {
           : formatReplicationEvent(step.event),
       );
     for (const link of close) this.note(`> ${link} is let go`);
-    if (ended !== null) this.note(formatEndReason(ended));
+    if (ended !== null) this.note(formatEpochEndReason(ended));
   }
 }
 
 /** Drives server 2 as a follower or an observer. */
-export class LearnerDriver extends Transcript {
+export class LearnerTestDriver extends Transcript {
   readonly machine: LearnerStateMachine;
 
   constructor(
@@ -324,12 +324,12 @@ export class LearnerDriver extends Transcript {
           ? `apply ${formatEpochCounter(step.txn.header.zxid)}`
           : formatReplicationEvent(step.event),
       );
-    if (ended !== null) this.note(formatEndReason(ended));
+    if (ended !== null) this.note(formatEpochEndReason(ended));
   }
 }
 
 /** Builders for the messages that a leader sends to a learner. */
-export const leaderMessages = {
+export const leaderMessageBuilders = {
   leaderInfo: (epoch: number): LeaderMessage => ({ kind: 'leaderInfo', epoch }),
   diff: (zxidText: string): LeaderMessage => ({ kind: 'diff', zxid: parseEpochCounter(zxidText) }),
   trunc: (zxidText: string): LeaderMessage => ({ kind: 'trunc', zxid: parseEpochCounter(zxidText) }),
@@ -344,4 +344,4 @@ export const leaderMessages = {
 };
 
 /** Formats the first zxid of an epoch, which the ACK of NEWLEADER carries. */
-export const formatEpochStart = (epoch: number): string => formatEpochCounter(makeZxid(epoch, 0));
+export const formatEpochStartZxid = (epoch: number): string => formatEpochCounter(makeZxid(epoch, 0));

@@ -12,7 +12,7 @@ export function parseEpochCounter(text: string): bigint {
 
 export const formatEpochCounter = (zxid: bigint): string => `${getZxidEpoch(zxid)}:${getZxidCounter(zxid)}`;
 
-export const formatEndReason = (reason: string): string =>
+export const formatEpochEndReason = (reason: string): string =>
   `END ${reason.replaceAll(/0x[0-9a-f]+/g, (hex) => formatEpochCounter(BigInt(hex)))}`;
 
 export function formatDiskTask(task: ReplicationDiskTask): string {

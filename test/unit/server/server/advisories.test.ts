@@ -23,13 +23,13 @@ import {
 } from '../../../../src/core/wire/sasl/digest-proof.ts';
 import { parseDigestDirectives } from '../../../../src/core/wire/sasl/directives.ts';
 import { MALFORMED_QUOTA_VALUES, VALID_QUOTA_VALUES } from '../../../interop/server-advisory-scenarios.ts';
-import { requestBody } from '../../../interop/server-scenario.ts';
+import { requestBodyEncoders } from '../../../interop/server-scenario.ts';
 import { jute } from '../../../support/raw-client.ts';
-import { ServerHarness, waitUntilIdle, type ServerHarnessOptions, type TestClient } from './harness.ts';
+import { ServerHarness, waitUntilIdle, type ServerHarnessOptions, type TestClientSocket } from './harness.ts';
 
 const { BadArguments, NoAuth, NoNode } = ErrorCode;
 
-async function connect(options: ServerHarnessOptions = {}): Promise<TestClient> {
+async function connect(options: ServerHarnessOptions = {}): Promise<TestClientSocket> {
   return (await ServerHarness.start(options)).join();
 }
 
@@ -41,19 +41,19 @@ describe.each([
   const ALL_EVENTS = [NodeDataChanged, NodeCreated, NodeChildrenChanged];
 
   /** Restores data, exists and child watches on the path, and returns the types of the replayed events. */
-  async function replay(client: TestClient, path: string): Promise<number[]> {
-    client.sendRequest(op, requestBody.setWatches(0n, [path], [path], [path], ...persistentLists));
+  async function replay(client: TestClientSocket, path: string): Promise<number[]> {
+    client.sendRequest(op, requestBodyEncoders.setWatches(0n, [path], [path], [path], ...persistentLists));
     await waitUntilIdle();
     const replies = client.takeReplies();
     expect(replies.pop()?.err).toBe(0);
     return replies.map(({ body }) => body.readInt32BE(0));
   }
 
-  async function createSecret(config = {}): Promise<{ owner: TestClient; other: TestClient }> {
+  async function createSecret(config = {}): Promise<{ owner: TestClientSocket; other: TestClientSocket }> {
     const harness = await ServerHarness.start({ config });
     const owner = await harness.join();
-    await owner.request(OpCode.auth, requestBody.auth('digest', 'bob:secret'), -4);
-    await owner.request(OpCode.create, requestBody.create('/secret', '', 0, jute.vector([jute.acl(31, 'auth', '')])));
+    await owner.request(OpCode.auth, requestBodyEncoders.auth('digest', 'bob:secret'), -4);
+    await owner.request(OpCode.create, requestBodyEncoders.create('/secret', '', 0, jute.vector([jute.acl(31, 'auth', '')])));
     return { owner, other: await harness.join() };
   }
 
@@ -75,38 +75,38 @@ describe.each(['zookeeper_limits', 'zookeeper_stats'])('CVE-2026-100300: %s', (n
 
   test('cannot be created with malformed data, or directly under /zookeeper/quota', async () => {
     const client = await connect();
-    await client.request(OpCode.create, requestBody.create('/zookeeper/quota/q', ''));
-    expect((await client.request(OpCode.create, requestBody.create(`/zookeeper/quota/${name}`, 'count=1'))).err).toBe(
+    await client.request(OpCode.create, requestBodyEncoders.create('/zookeeper/quota/q', ''));
+    expect((await client.request(OpCode.create, requestBodyEncoders.create(`/zookeeper/quota/${name}`, 'count=1'))).err).toBe(
       BadArguments,
     );
-    expect((await client.request(OpCode.create, requestBody.create(path, 'x'))).err).toBe(BadArguments);
-    await client.request(OpCode.multi, requestBody.multi([OpCode.create, requestBody.create(path, 'x')]));
-    expect((await client.request(OpCode.exists, requestBody.read(path))).err).toBe(NoNode);
-    expect((await client.request(OpCode.create, requestBody.create(`/${name}`, 'x'))).err).toBe(0);
+    expect((await client.request(OpCode.create, requestBodyEncoders.create(path, 'x'))).err).toBe(BadArguments);
+    await client.request(OpCode.multi, requestBodyEncoders.multi([OpCode.create, requestBodyEncoders.create(path, 'x')]));
+    expect((await client.request(OpCode.exists, requestBodyEncoders.read(path))).err).toBe(NoNode);
+    expect((await client.request(OpCode.create, requestBodyEncoders.create(`/${name}`, 'x'))).err).toBe(0);
   });
 
   test('can be set only to data that Apache can parse', async () => {
     const client = await connect();
-    await client.request(OpCode.create, requestBody.create('/zookeeper/quota/q', 'x'));
-    await client.request(OpCode.create, requestBody.create(path, ''));
+    await client.request(OpCode.create, requestBodyEncoders.create('/zookeeper/quota/q', 'x'));
+    await client.request(OpCode.create, requestBodyEncoders.create(path, ''));
     const set = async (data: string | null): Promise<number> =>
-      (await client.request(OpCode.setData, requestBody.setData(path, data))).err;
+      (await client.request(OpCode.setData, requestBodyEncoders.setData(path, data))).err;
     for (const data of MALFORMED_QUOTA_VALUES) expect(await set(data), String(data)).toBe(BadArguments);
     for (const data of VALID_QUOTA_VALUES) expect(await set(data), data).toBe(0);
   });
 });
 
 describe('CVE-2026-100302: multiRead', () => {
-  async function sendMultiRead(client: TestClient, op: number, count: number): Promise<number> {
-    const ops = Array.from({ length: count }, () => [op, requestBody.read('/a')] as const);
-    return (await client.request(OpCode.multiRead, requestBody.multi(...ops))).err;
+  async function sendMultiRead(client: TestClientSocket, op: number, count: number): Promise<number> {
+    const ops = Array.from({ length: count }, () => [op, requestBodyEncoders.read('/a')] as const);
+    return (await client.request(OpCode.multiRead, requestBodyEncoders.multi(...ops))).err;
   }
 
   test('is limited to 1000 operations and 64 MiB by default', async () => {
     const client = await connect();
     expect(await sendMultiRead(client, OpCode.getData, 1000)).toBe(0);
     expect(await sendMultiRead(client, OpCode.getData, 1001)).toBe(BadArguments);
-    await client.request(OpCode.create, requestBody.create('/a', 'x'.repeat(1_000_000)));
+    await client.request(OpCode.create, requestBodyEncoders.create('/a', 'x'.repeat(1_000_000)));
     expect(await sendMultiRead(client, OpCode.getData, 68)).toBe(BadArguments);
     expect(await sendMultiRead(client, OpCode.getData, 2)).toBe(0);
   });
@@ -115,8 +115,8 @@ describe('CVE-2026-100302: multiRead', () => {
     'counts the results of operation %i towards the size limit',
     async (op) => {
       const client = await connect({ config: { 'multiRead.maxResponseBytes': '30' } });
-      await client.request(OpCode.create, requestBody.create('/a', '0123456789'));
-      await client.request(OpCode.create, requestBody.create('/a/child1', ''));
+      await client.request(OpCode.create, requestBodyEncoders.create('/a', '0123456789'));
+      await client.request(OpCode.create, requestBodyEncoders.create('/a/child1', ''));
       expect(await sendMultiRead(client, op, 3)).toBe(0);
       expect(await sendMultiRead(client, op, 4)).toBe(BadArguments);
     },
@@ -124,7 +124,7 @@ describe('CVE-2026-100302: multiRead', () => {
 
   test('has no limits if they are set to 0', async () => {
     const client = await connect({ config: { 'multiRead.maxOps': '0', 'multiRead.maxResponseBytes': '0' } });
-    await client.request(OpCode.create, requestBody.create('/a', 'x'));
+    await client.request(OpCode.create, requestBodyEncoders.create('/a', 'x'));
     expect(await sendMultiRead(client, OpCode.getData, 1001)).toBe(0);
   });
 });
@@ -171,13 +171,13 @@ describe('CVE-2026-115448: a deep tree', () => {
 
 test('CVE-2026-100235: requests behind an uncommitted setACL are checked against the new ACL', async () => {
   const client = await connect();
-  await client.request(OpCode.create, requestBody.create('/a', ''));
-  await client.request(OpCode.create, requestBody.create('/a/old', ''));
-  client.sendRequest(OpCode.setAcl, requestBody.setAcl('/a', jute.vector([jute.acl(1, 'world', 'anyone')])));
-  client.sendRequest(OpCode.setData, requestBody.setData('/a', 'x'));
-  client.sendRequest(OpCode.create, requestBody.create('/a/new', ''));
-  client.sendRequest(OpCode.delete, requestBody.delete('/a/old'));
-  client.sendRequest(OpCode.setAcl, requestBody.setAcl('/a', jute.vector([jute.acl(31, 'world', 'anyone')])));
+  await client.request(OpCode.create, requestBodyEncoders.create('/a', ''));
+  await client.request(OpCode.create, requestBodyEncoders.create('/a/old', ''));
+  client.sendRequest(OpCode.setAcl, requestBodyEncoders.setAcl('/a', jute.vector([jute.acl(1, 'world', 'anyone')])));
+  client.sendRequest(OpCode.setData, requestBodyEncoders.setData('/a', 'x'));
+  client.sendRequest(OpCode.create, requestBodyEncoders.create('/a/new', ''));
+  client.sendRequest(OpCode.delete, requestBodyEncoders.delete('/a/old'));
+  client.sendRequest(OpCode.setAcl, requestBodyEncoders.setAcl('/a', jute.vector([jute.acl(31, 'world', 'anyone')])));
   expect(client.takeReplies()).toEqual([]);
   await waitUntilIdle();
   expect(client.takeReplies().map(({ err }) => err)).toEqual([0, NoAuth, NoAuth, NoAuth, NoAuth]);
@@ -214,8 +214,8 @@ test('CVE-2026-84439: a user name cannot add fields or lines to the audit log', 
     config: { 'audit.enable': 'true' },
     logger: { log: (_level, message) => void lines.push(message) },
   });
-  await client.request(OpCode.auth, requestBody.auth('digest', 'bob\tresult=forged\nuser=admin:secret'), -4);
-  await client.request(OpCode.create, requestBody.create('/a', ''));
+  await client.request(OpCode.auth, requestBodyEncoders.auth('digest', 'bob\tresult=forged\nuser=admin:secret'), -4);
+  await client.request(OpCode.create, requestBodyEncoders.create('/a', ''));
   const line = lines.find((text) => text.includes('operation=create'));
   expect(line).toContain('bob\\u0009result=forged\\u000auser=admin');
   expect(line).not.toMatch(/\n|\tresult=forged/);
@@ -225,6 +225,6 @@ test('CVE-2026-84501: an auth packet cannot add lines to the server log', async 
   let log = '';
   const client = await connect({ logger: createStreamLogger((text) => void (log += text), 'warn') });
   log = '';
-  await client.request(OpCode.auth, requestBody.auth('ensemble\nforged', 'name\nforged'), -4);
+  await client.request(OpCode.auth, requestBodyEncoders.auth('ensemble\nforged', 'name\nforged'), -4);
   expect(log).toMatch(/^zooscope: warn: authentication failed [^\n]*\n$/);
 });

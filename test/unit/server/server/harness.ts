@@ -60,7 +60,7 @@ export async function waitUntilIdle(): Promise<void> {
   for (let i = 0; i < 40; i++) await new Promise((resolve) => setImmediate(resolve));
 }
 
-export class TestClient implements ClientSocket {
+export class TestClientSocket implements ClientSocket {
   readonly remoteAddress: string;
   readonly remotePort = 5555;
   /** The number of bytes that wait to be sent to the client. Tests set it to simulate a client that does not read. */
@@ -219,8 +219,8 @@ export class ServerHarness {
   }
 
   /** Opens a connection. Returns undefined if the server refuses it. */
-  open(remoteAddress = '127.0.0.1'): TestClient | undefined {
-    const client = new TestClient(remoteAddress);
+  open(remoteAddress = '127.0.0.1'): TestClientSocket | undefined {
+    const client = new TestClientSocket(remoteAddress);
     client.handler = this.#accept(client);
     return client.handler === null ? undefined : client;
   }
@@ -228,7 +228,7 @@ export class ServerHarness {
   /** Opens a connection and establishes a session. */
   async join(
     options: RawConnectOptions = {},
-  ): Promise<TestClient & { sessionId: bigint; password: Buffer; timeoutMs: number }> {
+  ): Promise<TestClientSocket & { sessionId: bigint; password: Buffer; timeoutMs: number }> {
     const client = this.open();
     if (client === undefined) throw new Error('the server refused the connection');
     client.sendFrame(encodeConnectPayload({ timeoutMs: 5000, ...options }));

@@ -5,14 +5,14 @@
 
 import { expect, test } from 'vitest';
 import { randomIntBelow, createSeededRandom } from '../../../../src/core/base/random.ts';
-import { requestBody } from '../../../interop/server-scenario.ts';
+import { requestBodyEncoders } from '../../../interop/server-scenario.ts';
 import { addFuzzedLengthPrefix, mutateFrame } from '../../../support/mutate.ts';
 import { encodeConnectPayload } from '../../../support/raw-client.ts';
 import { getFrameBytes, loadCapturedFrames } from '../../core/wire/vectors.ts';
 import { ServerHarness, waitUntilIdle } from './harness.ts';
-import { pickForSuite } from '../../../support/soak.ts';
+import { pickRegularOrSoak } from '../../../support/soak.ts';
 
-const FRAMES = Number(process.env['ZOOSCOPE_FRAMES'] ?? pickForSuite({ regular: 6_000, soak: 60_000 }));
+const FRAMES = Number(process.env['ZOOSCOPE_FRAMES'] ?? pickRegularOrSoak({ regular: 6_000, soak: 60_000 }));
 const FRAMES_PER_CONNECTION = 60;
 const MAX_RETAINED_BYTES = 60 * 1024 * 1024;
 
@@ -53,7 +53,7 @@ test.each([1, 2])(
         await waitUntilIdle();
         client.destroy();
         healthyClient.takeFrames();
-        expect((await healthyClient.request(3, requestBody.read('/'))).err, `seed ${seed}`).toBe(0);
+        expect((await healthyClient.request(3, requestBodyEncoders.read('/'))).err, `seed ${seed}`).toBe(0);
       }
     };
     await sendMutatedFrames(FRAMES / 10);

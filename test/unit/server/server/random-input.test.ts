@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { randomIntBelow, createSeededRandom } from '../../../../src/core/base/random.ts';
-import { requestBody, ENCODED_OPEN_ACL } from '../../../interop/server-scenario.ts';
+import { requestBodyEncoders, ENCODED_OPEN_ACL } from '../../../interop/server-scenario.ts';
 import { jute } from '../../../support/raw-client.ts';
 import { createMemoryDisk } from '../log/memory-disk.ts';
 import { ServerHarness, waitUntilIdle } from './harness.ts';
@@ -37,27 +37,27 @@ describe.each([1, 2, 3])('the server with random input (seed %i)', (seed) => {
     ];
     const bodies: readonly (() => Buffer)[] = [
       () =>
-        requestBody.create(
+        requestBodyEncoders.create(
           pick(paths),
           pick(['x', null]),
           randomIntBelow(random, 9) - 1,
           pick([ENCODED_OPEN_ACL, jute.vector(null), bytes(30)]),
         ),
-      () => requestBody.createTtl(pick(paths), BigInt(randomIntBelow(random, 100)) - 50n, randomIntBelow(random, 8)),
-      () => requestBody.setData(pick(paths), 'count=1,bytes=2', randomIntBelow(random, 4) - 1),
-      () => requestBody.delete(pick(paths), randomIntBelow(random, 4) - 1),
-      () => requestBody.read(pick(paths), randomIntBelow(random, 2) === 1),
+      () => requestBodyEncoders.createTtl(pick(paths), BigInt(randomIntBelow(random, 100)) - 50n, randomIntBelow(random, 8)),
+      () => requestBodyEncoders.setData(pick(paths), 'count=1,bytes=2', randomIntBelow(random, 4) - 1),
+      () => requestBodyEncoders.delete(pick(paths), randomIntBelow(random, 4) - 1),
+      () => requestBodyEncoders.read(pick(paths), randomIntBelow(random, 2) === 1),
       () =>
-        requestBody.multi([pick([1, 2, 5, 13, 15, 19, 21, 4]), bytes(40)], [1, requestBody.create(pick(paths), 'x')]),
+        requestBodyEncoders.multi([pick([1, 2, 5, 13, 15, 19, 21, 4]), bytes(40)], [1, requestBodyEncoders.create(pick(paths), 'x')]),
       () =>
-        requestBody.multi(
-          [1, requestBody.create(pick(paths), 'x')],
-          [2, requestBody.delete(pick(paths))],
-          [5, requestBody.setData(pick(paths), 'y')],
+        requestBodyEncoders.multi(
+          [1, requestBodyEncoders.create(pick(paths), 'x')],
+          [2, requestBodyEncoders.delete(pick(paths))],
+          [5, requestBodyEncoders.setData(pick(paths), 'y')],
         ),
-      () => requestBody.setWatches(BigInt(randomIntBelow(random, 50)), paths, paths, paths, paths, paths),
-      () => requestBody.pathInt(pick(paths), randomIntBelow(random, 8) - 1),
-      () => requestBody.auth(pick(['digest', 'ip', 'world', 'x']), pick(['a:b', '', null])),
+      () => requestBodyEncoders.setWatches(BigInt(randomIntBelow(random, 50)), paths, paths, paths, paths, paths),
+      () => requestBodyEncoders.pathInt(pick(paths), randomIntBelow(random, 8) - 1),
+      () => requestBodyEncoders.auth(pick(['digest', 'ip', 'world', 'x']), pick(['a:b', '', null])),
       () => bytes(60),
     ];
     const maybeCorrupt = (payload: Buffer): Buffer => {
@@ -85,7 +85,7 @@ describe.each([1, 2, 3])('the server with random input (seed %i)', (seed) => {
       harness.open()?.send(bytes(200));
       await waitUntilIdle();
       healthyClient.takeFrames();
-      expect((await healthyClient.request(3, requestBody.read('/'))).err).toBe(0);
+      expect((await healthyClient.request(3, requestBodyEncoders.read('/'))).err).toBe(0);
     }
     expect(sent).toBeGreaterThan(2000);
     expect(harness.failures).toEqual([]);

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { decodeUtf8 } from '../../../../src/core/base/utf8.ts';
 import type { HttpResponse } from '../../../../src/server/admin/http/http-types.ts';
-import { requestBody } from '../../../interop/server-scenario.ts';
+import { requestBodyEncoders } from '../../../interop/server-scenario.ts';
 import { createMemoryDisk, type MemoryDisk } from '../log/memory-disk.ts';
 import { ServerHarness, waitUntilIdle } from './harness.ts';
 
@@ -42,7 +42,7 @@ function sendAdminCommand(
 async function createSnapshot(): Promise<Uint8Array> {
   const harness = await ServerHarness.start({ config });
   const client = await harness.join();
-  await client.request(1, requestBody.create('/new', 'x'));
+  await client.request(1, requestBodyEncoders.create('/new', 'x'));
   const bytes = await readBody(await sendAdminCommand(harness, 'snapshot'));
   await harness.server.stop();
   return bytes;
@@ -51,13 +51,13 @@ async function createSnapshot(): Promise<Uint8Array> {
 async function startWithOldNodes(disk?: MemoryDisk): Promise<ServerHarness> {
   const harness = await ServerHarness.start({ config, ...(disk === undefined ? {} : { disk }) });
   const client = await harness.join();
-  for (let i = 0; i < 5; i++) await client.request(1, requestBody.create(`/old${i}`, 'x'));
+  for (let i = 0; i < 5; i++) await client.request(1, requestBodyEncoders.create(`/old${i}`, 'x'));
   return harness;
 }
 
 async function nodeExists(harness: ServerHarness, path: string): Promise<boolean> {
   const client = await harness.join();
-  const { err } = await client.request(3, requestBody.read(path));
+  const { err } = await client.request(3, requestBodyEncoders.read(path));
   expect([0, NO_NODE]).toContain(err);
   return err === 0;
 }
@@ -74,7 +74,7 @@ describe('restore', () => {
     expect(client.closed).toBe(true);
     expect([await nodeExists(harness, '/old0'), await nodeExists(harness, '/new')]).toEqual([false, true]);
     const again = await harness.join();
-    expect((await again.request(1, requestBody.create('/after', 'x'))).zxid > before + 1n).toBe(true);
+    expect((await again.request(1, requestBodyEncoders.create('/after', 'x'))).zxid > before + 1n).toBe(true);
     // A session from the snapshot is restored with its full timeout.
     expect(harness.server.view.sessionCount).toBeGreaterThan(1);
     await harness.server.stop();
@@ -90,7 +90,7 @@ describe('restore', () => {
     disk.writeAtomically = writeWhole;
     expect([await nodeExists(harness, '/old0'), await nodeExists(harness, '/new')]).toEqual([true, false]);
     const client = await harness.join();
-    expect((await client.request(1, requestBody.create('/after', 'x'))).err).toBe(0);
+    expect((await client.request(1, requestBodyEncoders.create('/after', 'x'))).err).toBe(0);
     expect(harness.failures).toEqual([]);
     await harness.server.stop();
     const next = await ServerHarness.start({ config, disk });
@@ -130,11 +130,11 @@ describe('restore', () => {
       config: { ...config, request_throttle_max_requests: '1', request_throttle_stall_time: '5' },
     });
     const client = await harness.join();
-    for (let i = 0; i < 30; i++) client.sendRequest(1, requestBody.create(`/waiting${i}`, 'x'));
+    for (let i = 0; i < 30; i++) client.sendRequest(1, requestBodyEncoders.create(`/waiting${i}`, 'x'));
     expect((await sendAdminCommand(harness, 'restore', await createSnapshot())).status).toBe(200);
     await harness.clock.advance(5000);
     const again = await harness.join();
-    expect((await again.request(1, requestBody.create('/after', 'x'))).err).toBe(0);
+    expect((await again.request(1, requestBodyEncoders.create('/after', 'x'))).err).toBe(0);
     await harness.server.stop();
     const next = await ServerHarness.start({ config, disk });
     expect([...(next.server.view.tree.children('/') ?? [])].sort()).toEqual(['after', 'new', 'zookeeper']);
@@ -148,7 +148,7 @@ describe('restore', () => {
     const { zxid } = { zxid: harness.server.view.tree.lastZxid + 1n };
     expect((await sendAdminCommand(harness, 'restore', await createSnapshot())).status).toBe(200);
     const client = await harness.join();
-    await client.request(1, requestBody.create('/after', 'x'));
+    await client.request(1, requestBodyEncoders.create('/after', 'x'));
     await harness.server.stop();
     disk.files.delete(`snapshot.${zxid.toString(16)}`);
     await expect(ServerHarness.start({ config, disk })).rejects.toThrow(/transactions|missing/);

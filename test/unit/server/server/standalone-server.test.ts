@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest';
 import { JuteReader } from '../../../../src/core/wire/jute/jute-reader.ts';
 import { MultiResponse } from '../../../../src/core/wire/operations/multi.ts';
-import { requestBody } from '../../../interop/server-scenario.ts';
+import { requestBodyEncoders } from '../../../interop/server-scenario.ts';
 import { jute } from '../../../support/raw-client.ts';
 import { createMemoryDisk } from '../log/memory-disk.ts';
 import { ServerHarness, waitUntilIdle } from './harness.ts';
 
-const exists = (path: string): Buffer => requestBody.read(path);
+const exists = (path: string): Buffer => requestBodyEncoders.read(path);
 
 describe('expiry', () => {
   test('ends a silent session on its tick, with its connection and ephemerals', async () => {
     const harness = await ServerHarness.start();
     const silent = await join(harness);
     const active = await join(harness);
-    await silent.request(1, requestBody.create('/mine', '', 1));
-    await active.request(3, requestBody.read('/mine', true));
+    await silent.request(1, requestBodyEncoders.create('/mine', '', 1));
+    await active.request(3, requestBodyEncoders.read('/mine', true));
     for (let second = 0; second < 5; second++) {
       await harness.clock.advance(990);
       await active.request(11, undefined, -2);
@@ -41,7 +41,7 @@ describe('expiry', () => {
     const disk = createMemoryDisk();
     const before = await ServerHarness.start({ disk });
     const client = await join(before);
-    await client.request(1, requestBody.create('/mine', '', 1));
+    await client.request(1, requestBodyEncoders.create('/mine', '', 1));
     await before.server.stop();
     const after = await ServerHarness.start({ disk });
     const watcher = await join(after);
@@ -58,10 +58,10 @@ describe('expiry', () => {
       config: { extendedTypesEnabled: 'true', 'znode.container.checkIntervalMs': '1000', maxSessionTimeout: '600000' },
     });
     const client = await join(harness, 600_000);
-    await client.request(19, requestBody.create('/c', '', 4));
-    await client.request(1, requestBody.create('/c/x', ''));
-    await client.request(21, requestBody.createTtl('/t', 2500n));
-    await client.request(2, requestBody.delete('/c/x'));
+    await client.request(19, requestBodyEncoders.create('/c', '', 4));
+    await client.request(1, requestBodyEncoders.create('/c/x', ''));
+    await client.request(21, requestBodyEncoders.createTtl('/t', 2500n));
+    await client.request(2, requestBodyEncoders.delete('/c/x'));
     await harness.clock.advance(1500);
     expect((await client.request(3, exists('/c'))).err).toBe(-101);
     expect((await client.request(3, exists('/t'))).err).toBe(0);
@@ -79,12 +79,12 @@ describe('expiry', () => {
     });
     const client = await join(harness, 600_000);
     for (const name of ['a', 'b', 'c']) {
-      await client.request(19, requestBody.create(`/${name}`, '', 4));
-      await client.request(1, requestBody.create(`/${name}/x`, ''));
-      await client.request(2, requestBody.delete(`/${name}/x`));
+      await client.request(19, requestBodyEncoders.create(`/${name}`, '', 4));
+      await client.request(1, requestBodyEncoders.create(`/${name}/x`, ''));
+      await client.request(2, requestBodyEncoders.delete(`/${name}/x`));
     }
     const countContainers = async (): Promise<number> =>
-      (await client.request(8, requestBody.read('/'))).body.readInt32BE(0) - 1;
+      (await client.request(8, requestBodyEncoders.read('/'))).body.readInt32BE(0) - 1;
     await harness.clock.advance(1000);
     expect(await countContainers()).toBe(2);
     await harness.clock.advance(2000);
@@ -110,7 +110,7 @@ describe('resource limits', () => {
     const harness = await ServerHarness.start({ config: { globalOutstandingLimit: '10' } });
     const client = await join(harness);
     const other = await join(harness);
-    const frames = Array.from({ length: 30 }, (_, at) => request(at + 1, 1, requestBody.create(`/n${at}`, '')));
+    const frames = Array.from({ length: 30 }, (_, at) => request(at + 1, 1, requestBodyEncoders.create(`/n${at}`, '')));
     client.send(Buffer.concat(frames));
     expect(client.paused).toBe(true);
     expect(other.paused).toBe(false);
@@ -137,9 +137,9 @@ describe('resource limits', () => {
     const harness = await ServerHarness.start();
     const client = await join(harness);
     const other = await join(harness);
-    await client.request(106, requestBody.pathInt('/', 1));
+    await client.request(106, requestBodyEncoders.pathInt('/', 1));
     client.bufferedBytes = 300 * 1024 * 1024;
-    await other.request(1, requestBody.create('/x', ''));
+    await other.request(1, requestBodyEncoders.create('/x', ''));
     expect(client.closed).toBe(true);
     expect(other.closed).toBe(false);
   });
@@ -150,10 +150,10 @@ describe('request processing', () => {
     const harness = await ServerHarness.start();
     const writer = await join(harness);
     const reader = await join(harness);
-    writer.sendRequest(1, requestBody.create('/a', ''));
+    writer.sendRequest(1, requestBodyEncoders.create('/a', ''));
     writer.sendRequest(3, exists('/a'));
     writer.sendRequest(11, undefined, -2);
-    writer.sendRequest(2, requestBody.delete('/a'));
+    writer.sendRequest(2, requestBodyEncoders.delete('/a'));
     writer.sendRequest(3, exists('/a'));
     reader.sendRequest(3, exists('/a'));
     // The disk write is still pending, so only the reader has a reply.
@@ -173,9 +173,9 @@ describe('request processing', () => {
     const harness = await ServerHarness.start();
     const client = await join(harness);
     const bytes = Buffer.concat([
-      request(1, 1, requestBody.create('/a', 'x')),
-      request(2, 4, requestBody.read('/a')),
-      request(3, 14, requestBody.multi()),
+      request(1, 1, requestBodyEncoders.create('/a', 'x')),
+      request(2, 4, requestBodyEncoders.read('/a')),
+      request(3, 14, requestBodyEncoders.multi()),
     ]);
     for (const byte of bytes) client.send(Buffer.of(byte));
     await waitUntilIdle();
@@ -191,7 +191,7 @@ describe('request processing', () => {
     const client = await join(harness);
     const { syncs } = harness.disk;
     client.send(
-      Buffer.concat(Array.from({ length: 200 }, (_, at) => request(at + 1, 1, requestBody.create(`/n${at}`, '')))),
+      Buffer.concat(Array.from({ length: 200 }, (_, at) => request(at + 1, 1, requestBodyEncoders.create(`/n${at}`, '')))),
     );
     await waitUntilIdle();
     expect(client.takeReplies()).toHaveLength(200);
@@ -203,16 +203,16 @@ describe('persistence', () => {
   test('never acknowledges a failed write, and reports a fatal failure', async () => {
     const harness = await ServerHarness.start();
     const client = await join(harness);
-    expect((await client.request(1, requestBody.create('/a', ''))).err).toBe(0);
+    expect((await client.request(1, requestBodyEncoders.create('/a', ''))).err).toBe(0);
     harness.disk.failWith(new Error('EIO'));
-    client.sendRequest(1, requestBody.create('/b', ''));
-    client.sendRequest(1, requestBody.create('/c', ''));
+    client.sendRequest(1, requestBodyEncoders.create('/b', ''));
+    client.sendRequest(1, requestBodyEncoders.create('/c', ''));
     await waitUntilIdle();
     expect(client.takeReplies()).toEqual([]);
     expect(harness.failures).toHaveLength(1);
     expect(String(harness.failures[0])).toContain('EIO');
     harness.disk.failWith(null);
-    client.sendRequest(1, requestBody.create('/d', ''));
+    client.sendRequest(1, requestBodyEncoders.create('/d', ''));
     await waitUntilIdle();
     expect(client.takeReplies()).toEqual([]);
   });
@@ -221,7 +221,7 @@ describe('persistence', () => {
     const disk = createMemoryDisk();
     const before = await ServerHarness.start({ disk, config: { snapCount: '20' } });
     const client = await join(before);
-    for (let at = 0; at < 100; at++) client.sendRequest(1, requestBody.create(`/n${at}`, 'x'));
+    for (let at = 0; at < 100; at++) client.sendRequest(1, requestBodyEncoders.create(`/n${at}`, 'x'));
     for (let turn = 0; turn < 7; turn++) await new Promise((resolve) => setImmediate(resolve));
     const answered = client.takeReplies().map(({ xid }) => xid);
     disk.powerCut();
@@ -235,7 +235,7 @@ describe('persistence', () => {
     const config = { snapCount: '10', 'autopurge.purgeInterval': '1', maxSessionTimeout: '100000000' };
     const harness = await ServerHarness.start({ config });
     const client = await join(harness, 100_000_000);
-    for (let at = 0; at < 120; at++) await client.request(1, requestBody.create(`/n${at}`, ''));
+    for (let at = 0; at < 120; at++) await client.request(1, requestBodyEncoders.create(`/n${at}`, ''));
     const count = async (prefix: string): Promise<number> =>
       (await harness.disk.list()).filter((name) => name.startsWith(prefix)).length;
     expect(await count('snapshot.')).toBeGreaterThan(5);
@@ -249,7 +249,7 @@ describe('persistence', () => {
     const disk = createMemoryDisk();
     const harness = await ServerHarness.start({ disk });
     const client = await join(harness);
-    client.sendRequest(1, requestBody.create('/last', '', 1));
+    client.sendRequest(1, requestBodyEncoders.create('/last', '', 1));
     await harness.server.stop();
     expect(client.takeReplies().map(({ err }) => err)).toEqual([0]);
     await waitUntilIdle();
@@ -267,8 +267,8 @@ describe('read permission checks since 3.8.4', () => {
   test('make exists fail and set no watch without READ', async () => {
     const harness = await ServerHarness.start();
     const client = await join(harness);
-    await client.request(1, requestBody.create('/locked', '', 0, locked));
-    expect((await client.request(3, requestBody.read('/locked', true))).err).toBe(-102);
+    await client.request(1, requestBodyEncoders.create('/locked', '', 0, locked));
+    expect((await client.request(3, requestBodyEncoders.read('/locked', true))).err).toBe(-102);
     expect(await harness.sendCommand('wchs')).toBe('0 connections watching 0 paths\nTotal watches:0\n');
   });
 
@@ -280,8 +280,8 @@ describe('read permission checks since 3.8.4', () => {
       const harness = await ServerHarness.start({ config: { 'zooscope.eventsNeedRead': eventsNeedRead } });
       const a = await join(harness);
       const b = await join(harness);
-      await a.request(106, requestBody.pathInt('/locked', 0));
-      await b.request(1, requestBody.create('/locked', '', 0, locked));
+      await a.request(106, requestBodyEncoders.pathInt('/locked', 0));
+      await b.request(1, requestBodyEncoders.create('/locked', '', 0, locked));
       expect(a.takeReplies()).toHaveLength(seen);
     }
   });
@@ -292,10 +292,10 @@ describe('behaviour since 3.9', () => {
     const harness = await ServerHarness.start();
     const a = await join(harness);
     const b = await join(harness);
-    await a.request(106, requestBody.pathInt('/', 1));
-    await b.request(1, requestBody.create('/x', ''));
-    await b.request(5, requestBody.setData('/x', 'y'));
-    a.sendRequest(101, requestBody.setWatches(0n, ['/x'], [], []));
+    await a.request(106, requestBodyEncoders.pathInt('/', 1));
+    await b.request(1, requestBodyEncoders.create('/x', ''));
+    await b.request(5, requestBodyEncoders.setData('/x', 'y'));
+    a.sendRequest(101, requestBodyEncoders.setWatches(0n, ['/x'], [], []));
     await waitUntilIdle();
     expect(a.takeReplies().map(({ xid, zxid }) => [xid, zxid])).toEqual([
       [-1, 3n],
@@ -310,10 +310,10 @@ describe('behaviour since 3.9', () => {
     const client = await join(harness);
     const { body } = await client.request(
       14,
-      requestBody.multi(
-        [1, requestBody.create('/a', '')],
-        [15, requestBody.create('/b', '')],
-        [2, requestBody.delete('/a')],
+      requestBodyEncoders.multi(
+        [1, requestBodyEncoders.create('/a', '')],
+        [15, requestBodyEncoders.create('/b', '')],
+        [2, requestBodyEncoders.delete('/a')],
       ),
     );
     const results = MultiResponse.read(new JuteReader(new Uint8Array(body)));
@@ -335,7 +335,7 @@ describe('behaviour since 3.9', () => {
       ['world', null],
     ] as const) {
       codes.push(
-        (await client.request(1, requestBody.create('/x', '', 0, jute.vector([jute.acl(31, scheme, id)])))).err,
+        (await client.request(1, requestBodyEncoders.create('/x', '', 0, jute.vector([jute.acl(31, scheme, id)])))).err,
       );
     }
     expect(codes).toEqual([-114, -114, -5, -5]);
@@ -351,7 +351,7 @@ describe('an internal operation sent by a client', () => {
     const harness = await ServerHarness.start();
     const client = await join(harness);
     client.sendRequest(3, exists('/'));
-    client.sendRequest(type, requestBody.pathInt('/', 0));
+    client.sendRequest(type, requestBodyEncoders.pathInt('/', 0));
     client.sendRequest(3, exists('/'));
     await waitUntilIdle();
     expect(client.takeReplies().map(({ zxid, err }) => [zxid, err])).toEqual([
@@ -377,7 +377,7 @@ describe('reconnecting', () => {
   test('does not deliver old replies to a new connection that reuses the key', async () => {
     const harness = await ServerHarness.start();
     const first = await join(harness);
-    first.sendRequest(1, requestBody.create('/a', ''));
+    first.sendRequest(1, requestBodyEncoders.create('/a', ''));
     first.destroy();
     first.handler?.onClose();
     const second = harness.open();

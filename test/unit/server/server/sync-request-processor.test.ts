@@ -1,7 +1,7 @@
 /** Tests when and in which format snapshots are taken, and how a slow or full disk affects the server. */
 
 import { describe, expect, test } from 'vitest';
-import { requestBody } from '../../../interop/server-scenario.ts';
+import { requestBodyEncoders } from '../../../interop/server-scenario.ts';
 import { createMemoryDisk } from '../log/memory-disk.ts';
 import { ServerHarness, waitUntilIdle } from './harness.ts';
 
@@ -12,9 +12,9 @@ describe('snapshots', () => {
   test('are taken when the log exceeds snapSizeLimitInKb', async () => {
     const harness = await ServerHarness.start({ config: { snapSizeLimitInKb: '8' } });
     const client = await harness.join();
-    await client.request(1, requestBody.create('/a', 'small'));
+    await client.request(1, requestBodyEncoders.create('/a', 'small'));
     expect(listSnapshots(harness)).toEqual([]);
-    for (let i = 0; i < 9; i++) await client.request(5, requestBody.setData('/a', 'x'.repeat(1024)));
+    for (let i = 0; i < 9; i++) await client.request(5, requestBodyEncoders.setData('/a', 'x'.repeat(1024)));
     await waitUntilIdle();
     expect(listSnapshots(harness).length).toBeGreaterThan(0);
     await harness.server.stop();
@@ -23,8 +23,8 @@ describe('snapshots', () => {
   test('are not triggered by size when snapSizeLimitInKb is disabled', async () => {
     const harness = await ServerHarness.start({ config: { snapSizeLimitInKb: '-1' } });
     const client = await harness.join();
-    await client.request(1, requestBody.create('/a', ''));
-    for (let i = 0; i < 9; i++) await client.request(5, requestBody.setData('/a', 'x'.repeat(10_000)));
+    await client.request(1, requestBodyEncoders.create('/a', ''));
+    for (let i = 0; i < 9; i++) await client.request(5, requestBodyEncoders.setData('/a', 'x'.repeat(10_000)));
     expect(listSnapshots(harness)).toEqual([]);
   });
 
@@ -33,7 +33,7 @@ describe('snapshots', () => {
     const config = { snapCount: '4', 'snapshot.compression.method': 'snappy' };
     const harness = await ServerHarness.start({ disk, config });
     const client = await harness.join();
-    for (let i = 0; i < 9; i++) await client.request(1, requestBody.create(`/n${i}`, 'data'));
+    for (let i = 0; i < 9; i++) await client.request(1, requestBodyEncoders.create(`/n${i}`, 'data'));
     await waitUntilIdle();
     expect(listSnapshots(harness).every((name) => name.endsWith('.snappy'))).toBe(true);
     expect(listSnapshots(harness).length).toBeGreaterThan(0);
@@ -56,13 +56,13 @@ describe("the server's disk handling", () => {
     await expect(ServerHarness.start({ disk })).rejects.toMatchObject({ code: 'WriteFailed', file: 'snapshot.0' });
     disk.failWith(null);
     const harness = await ServerHarness.start({ disk });
-    expect((await (await harness.join()).request(1, requestBody.create('/a', ''))).err).toBe(0);
+    expect((await (await harness.join()).request(1, requestBodyEncoders.create('/a', ''))).err).toBe(0);
   });
 
   test('counts a slow fsync', async () => {
     const harness = await ServerHarness.start({ config: { 'fsync.warningthresholdms': '20' } });
     const client = await harness.join();
-    client.sendRequest(1, requestBody.create('/a', ''));
+    client.sendRequest(1, requestBodyEncoders.create('/a', ''));
     // The fsync has started, and the clock advances while it runs.
     await new Promise((resolve) => setImmediate(resolve));
     await harness.clock.advance(30);
@@ -74,7 +74,7 @@ describe("the server's disk handling", () => {
     const harness = await ServerHarness.start({ disk });
     const clients = await Promise.all([harness.join(), harness.join()]);
     for (let i = 0; i < 20; i++) {
-      clients[i % 2]?.sendRequest(1, requestBody.create(`/n${i}`, ''));
+      clients[i % 2]?.sendRequest(1, requestBodyEncoders.create(`/n${i}`, ''));
       await new Promise((resolve) => setImmediate(resolve));
     }
     await waitUntilIdle();

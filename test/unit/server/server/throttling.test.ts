@@ -4,7 +4,7 @@
  */
 
 import { expect, test } from 'vitest';
-import { requestBody } from '../../../interop/server-scenario.ts';
+import { requestBodyEncoders } from '../../../interop/server-scenario.ts';
 import { createMemoryDisk, type MemoryDisk } from '../log/memory-disk.ts';
 import { ServerHarness, waitUntilIdle } from './harness.ts';
 
@@ -54,9 +54,9 @@ test('with a limit of one request, requests that wait too long are rejected as t
   const writer = await harness.join();
   const reader = await harness.join();
   hold();
-  writer.sendRequest(1, requestBody.create('/a', 'x'));
-  writer.sendRequest(4, requestBody.read('/a'));
-  reader.sendRequest(3, requestBody.read('/'));
+  writer.sendRequest(1, requestBodyEncoders.create('/a', 'x'));
+  writer.sendRequest(4, requestBodyEncoders.read('/a'));
+  reader.sendRequest(3, requestBodyEncoders.read('/'));
   reader.sendRequest(11, undefined, -2);
   await waitUntilIdle();
   expect(writer.takeReplies()).toEqual([]);
@@ -72,7 +72,7 @@ test('with a limit of one request, requests that wait too long are rejected as t
     [1, -127],
     [-2, 0],
   ]);
-  expect((await reader.request(3, requestBody.read('/a'))).err).toBe(0);
+  expect((await reader.request(3, requestBodyEncoders.read('/a'))).err).toBe(0);
   expect(await readMetric(harness, 'throttled_ops')).toBe('2');
 });
 
@@ -82,16 +82,16 @@ test('the queued requests of a disconnected client are dropped, but its session 
   const busy = await harness.join();
   const disconnected = await harness.join();
   hold();
-  busy.sendRequest(1, requestBody.create('/a', 'x'));
-  disconnected.sendRequest(1, requestBody.create('/b', 'x'));
-  disconnected.sendRequest(1, requestBody.create('/c', 'x'));
+  busy.sendRequest(1, requestBodyEncoders.create('/a', 'x'));
+  disconnected.sendRequest(1, requestBodyEncoders.create('/b', 'x'));
+  disconnected.sendRequest(1, requestBodyEncoders.create('/c', 'x'));
   disconnected.destroy();
   await waitUntilIdle();
   await harness.clock.advance(150);
   release();
   await waitUntilIdle();
-  expect((await busy.request(3, requestBody.read('/b'))).err).toBe(-101);
-  expect((await busy.request(3, requestBody.read('/c'))).err).toBe(-101);
+  expect((await busy.request(3, requestBodyEncoders.read('/b'))).err).toBe(-101);
+  expect((await busy.request(3, requestBodyEncoders.read('/c'))).err).toBe(-101);
   expect(await readMetric(harness, 'stale_requests_dropped')).toBe('1');
   const resumed = await harness.join({ sessionId: disconnected.sessionId, password: disconnected.password });
   expect(resumed.sessionId).toBe(disconnected.sessionId);
@@ -107,16 +107,16 @@ test('a large request is rejected while other large requests use up the byte lim
   const second = await harness.join();
   const small = await harness.join();
   hold();
-  first.sendRequest(1, requestBody.create('/large', 'x'.repeat(700)));
-  second.sendRequest(1, requestBody.create('/other', 'x'.repeat(700)));
-  small.sendRequest(1, requestBody.create('/small', 'x'));
+  first.sendRequest(1, requestBodyEncoders.create('/large', 'x'.repeat(700)));
+  second.sendRequest(1, requestBodyEncoders.create('/other', 'x'.repeat(700)));
+  small.sendRequest(1, requestBodyEncoders.create('/small', 'x'));
   await waitUntilIdle();
   expect(second.closed).toBe(true);
   release();
   await waitUntilIdle();
   expect(first.takeReplies().map(({ err }) => err)).toEqual([0]);
   expect(small.takeReplies().map(({ err }) => err)).toEqual([0]);
-  expect((await first.request(1, requestBody.create('/now', 'x'.repeat(700)))).err).toBe(0);
+  expect((await first.request(1, requestBodyEncoders.create('/now', 'x'.repeat(700)))).err).toBe(0);
   expect(await readMetric(harness, 'large_requests_rejected')).toBe('1');
 });
 

@@ -6,7 +6,7 @@ import type { LeaderInput } from '../../../../src/server/replication/leader/lead
 import type { LearnerInput } from '../../../../src/server/replication/learner/learner.ts';
 import type { ServerEventSink, LabEvent } from '../../../../src/core/model/server-events.ts';
 
-export class ScenarioEventTaps {
+export class ScenarioLabEventRecorder {
   readonly events: LabEvent[] = [];
   readonly #voters: () => readonly number[];
   #tap: LeaderEventTap | null = null;

@@ -21,13 +21,13 @@ import type { Transaction } from '../../../../src/server/txn/transaction.ts';
 import { getZxidEpoch, makeZxid } from '../../../../src/core/model/zxid.ts';
 import {
   getLastLoggedZxid,
-  readLogFrom,
+  readTxnLogFromZxid,
   createForwardedRequest,
   createScenarioTxn,
   type PersistedServerState,
   type InitialServerState,
 } from './server-state.ts';
-import { ScenarioEventTaps } from './event-taps.ts';
+import { ScenarioLabEventRecorder } from './event-taps.ts';
 import {
   describeReplicationEvent,
   formatHexZxid,
@@ -63,7 +63,7 @@ export class ReplicationScenario {
   #nextVoters: readonly number[] | null = null;
   #leader: { readonly sid: number; readonly machine: LeaderStateMachine } | null = null;
   #nowMs = 0;
-  readonly taps = new ScenarioEventTaps(() => this.#voters);
+  readonly taps = new ScenarioLabEventRecorder(() => this.#voters);
 
   get text(): string {
     return `${this.#lines.join('\n')}\n`;
@@ -315,7 +315,7 @@ export class ReplicationScenario {
         done = `has currentEpoch ${task.epoch}`;
         break;
       case 'readLog':
-        found.push(...readLogFrom(disk, task.from));
+        found.push(...readTxnLogFromZxid(disk, task.from));
         done =
           found.length === 0
             ? 'has no log that reaches back so far'

@@ -52,7 +52,7 @@ export const getLastLoggedZxid = ({ log, base }: PersistedServerState): bigint =
  * Returns the end of the log, starting with the newest transaction whose zxid is at most `from`. The result is empty if
  * the log does not reach back that far.
  */
-export function readLogFrom({ log, base }: PersistedServerState, from: bigint): Transaction[] {
+export function readTxnLogFromZxid({ log, base }: PersistedServerState, from: bigint): Transaction[] {
   const at = log.findLastIndex(({ header }) => header.zxid <= from);
   if (at >= 0) return log.slice(at);
   return from === 0n && base === 0n && getZxidCounter(log[0]?.header.zxid ?? 0n) === 1 ? [...log] : [];

@@ -12,8 +12,8 @@ import { ustringCodec, defineVectorCodec } from '../../../../src/core/wire/jute/
 import { JuteReader } from '../../../../src/core/wire/jute/jute-reader.ts';
 import { ReferenceDataTree } from './reference-tree.ts';
 import { RandomTxnGenerator } from './txn-generator.ts';
-import { walkTree } from './walk.ts';
-import { pickForSuite } from '../../../support/soak.ts';
+import { listComparableZnodes } from './walk.ts';
+import { pickRegularOrSoak } from '../../../support/soak.ts';
 
 const createTree = (): DataTree => new DataTree({ extendedTypes: true, digestEnabled: true, hashSeed: 5 });
 
@@ -41,7 +41,7 @@ const create = (path: string, overrides: CreateOverrides = {}): TxnBody => ({
 });
 
 describe('DataTree with random transactions', () => {
-  test.each(pickForSuite({ regular: [2], soak: [1, 2, 3, 4, 5, 6] }))(
+  test.each(pickRegularOrSoak({ regular: [2], soak: [1, 2, 3, 4, 5, 6] }))(
     'matches the reference tree (seed %i)',
     (seed) => {
       const tree = createTree();
@@ -63,7 +63,7 @@ describe('DataTree with random transactions', () => {
           })),
         );
         if (i % 100 !== 99) continue;
-        expect(walkTree(tree)).toEqual(reference.walk());
+        expect(listComparableZnodes(tree)).toEqual(reference.walk());
         // The encoded child lists are read again every hundred changes, which exposes a stale cache entry.
         for (const { path } of reference.walk())
           expect(defineVectorCodec(ustringCodec).read(new JuteReader(tree.encodedChildren(path))), path).toEqual(

@@ -9,7 +9,7 @@ import type { TreeChange } from '../../../../src/server/tree/tree-change.ts';
 import type { Transaction, TxnBody, TxnHeader } from '../../../../src/server/txn/transaction.ts';
 import { formatAcl, OPEN_ACL, READ_ACL, type Acl } from '../../../../src/core/model/acl.ts';
 import type { Stat } from '../../../../src/core/model/stat.ts';
-import type { WalkedNode } from './walk.ts';
+import type { ComparableZnode } from './walk.ts';
 
 interface ReferenceNode {
   data: Uint8Array | null;
@@ -151,7 +151,7 @@ export class ReferenceDataTree {
     };
   }
 
-  walk(): WalkedNode[] {
+  walk(): ComparableZnode[] {
     return [...this.nodes]
       .map(([path, node]) => ({
         path,

@@ -4,7 +4,7 @@ import type { TreeReader } from '../../../../src/server/tree/tree-reader.ts';
 import { formatAcl } from '../../../../src/core/model/acl.ts';
 import { joinPath } from '../../../../src/core/model/znode-path.ts';
 
-export interface WalkedNode {
+export interface ComparableZnode {
   readonly path: string;
   /** The data in Base64, or null. */
   readonly data: string | null;
@@ -14,8 +14,8 @@ export interface WalkedNode {
 }
 
 /** Returns every znode as clients see it, sorted by path. */
-export function walkTree(tree: TreeReader): WalkedNode[] {
-  const out: WalkedNode[] = [];
+export function listComparableZnodes(tree: TreeReader): ComparableZnode[] {
+  const out: ComparableZnode[] = [];
   const visit = (path: string): void => {
     const node = tree.node(path);
     const stat = tree.stat(path);

@@ -9,7 +9,7 @@ import type { SnapshotNode } from '../../../../src/server/txn/snapshot-content.t
 import type { Transaction, TxnBody } from '../../../../src/server/txn/transaction.ts';
 import { OPEN_ACL } from '../../../../src/core/model/acl.ts';
 import { RandomTxnGenerator } from './txn-generator.ts';
-import { walkTree } from './walk.ts';
+import { listComparableZnodes } from './walk.ts';
 
 const createDatabase = (): ZkDatabase => new ZkDatabase({ extendedTypes: true, digestEnabled: true });
 
@@ -27,7 +27,7 @@ async function load(bytes: Uint8Array, zxid: bigint): Promise<ZkDatabase> {
 }
 
 function expectSameState(actual: ZkDatabase, expected: ZkDatabase): void {
-  expect(walkTree(actual.tree)).toEqual(walkTree(expected.tree));
+  expect(listComparableZnodes(actual.tree)).toEqual(listComparableZnodes(expected.tree));
   expect(actual.tree.digest).toBe(expected.tree.digest);
   expect(actual.tree.lastZxid).toBe(expected.tree.lastZxid);
   expect(actual.tree.nodeCount).toBe(expected.tree.nodeCount);

@@ -21,7 +21,7 @@ export interface ChildNames extends Iterable<string> {
  *
  * @param indexOf Maps an index in the result to an index in `all`.
  */
-export function createNamesView(all: ChildNames, length: number, indexOf: (at: number) => number): ChildNames {
+export function createChildNamesView(all: ChildNames, length: number, indexOf: (at: number) => number): ChildNames {
   const at = (index: number): string | undefined => (index >= 0 && index < length ? all.at(indexOf(index)) : undefined);
   return {
     length,
@@ -94,7 +94,7 @@ export function isAscii(raw: Uint8Array, start: number, end: number): boolean {
 export const decodePackedName = (raw: Uint8Array, start: number): string =>
   utf8.decode(raw.subarray(start, getPackedNameEnd(raw, start)));
 
-export class PackedNames implements ChildNames {
+export class PackedChildNames implements ChildNames {
   readonly raw: Uint8Array;
   readonly #starts: Int32Array;
   /**

@@ -13,7 +13,7 @@ import {
   replaceListingNames,
   UNKNOWN_CHILD_COUNT,
   type ChildListing,
-  type ListingNote,
+  type ChildListingStatusNote,
 } from './listing.ts';
 import { NameMatchCache } from './name-filter.ts';
 import { findNameIndex, NATURAL_NAME_ORDER, isSameNameOrder, type NameOrder } from './name-order.ts';
@@ -31,7 +31,7 @@ export interface TreeNodeRef {
 type ReorderedNames = ReadonlyMap<ChildNames, ChildNames>;
 
 /** The child index of a row that shows a status note, such as "empty", instead of a znode. */
-export const NOTE_ROW = -1;
+export const STATUS_NOTE_ROW_INDEX = -1;
 
 export class FlatTree {
   readonly roots: ChildListing = createChildListing(0, '', null, 0);
@@ -117,7 +117,7 @@ export class FlatTree {
     this.roots.names = paths;
     this.roots.counts = new Int32Array(paths.length).fill(UNKNOWN_CHILD_COUNT);
     this.roots.marks = new Uint8Array(paths.length);
-    this.roots.askedAtMs = new Float64Array(paths.length);
+    this.roots.requestedAtMs = new Float64Array(paths.length);
     this.roots.open.clear();
     paths.forEach((path, index) => {
       const listing = previous.get(path);
@@ -134,7 +134,7 @@ export class FlatTree {
    * Sets the children of a node. The names can be in any order. A child that remains keeps its loaded and expanded
    * descendants. The children become visible only after `expand`.
    */
-  setChildren(node: TreeNodeRef, names: ChildNames, note: ListingNote | null): ChildListing {
+  setChildren(node: TreeNodeRef, names: ChildNames, note: ChildListingStatusNote | null): ChildListing {
     const sorted = runSlicedTaskSync(sortNames(names, this.#order));
     let listing = this.listingOf(node);
     if (listing === undefined) {
@@ -151,7 +151,7 @@ export class FlatTree {
   }
 
   /** Sets the note of a listing without changing its children. */
-  setNote(listing: ChildListing, note: ListingNote | null): void {
+  setNote(listing: ChildListing, note: ChildListingStatusNote | null): void {
     this.#change(listing, () => {
       listing.note = note;
     });
@@ -189,7 +189,7 @@ export class FlatTree {
    */
   setNodeInfo({ listing, index }: TreeNodeRef, marks: number, count: number, atMs: number): void {
     listing.marks[index] = marks | TreeNodeFlag.known;
-    listing.askedAtMs[index] = atMs;
+    listing.requestedAtMs[index] = atMs;
     if (count !== UNKNOWN_CHILD_COUNT) listing.counts[index] = count;
   }
 
@@ -318,7 +318,7 @@ export class FlatTree {
   /** Writes the rows of an expanded listing, beginning at `start`. Returns the row after the last one written. */
   #fill(listing: ChildListing, start: number): number {
     let row = start;
-    if (listing.note !== null) this.#rows.set(row++, listing.id, NOTE_ROW);
+    if (listing.note !== null) this.#rows.set(row++, listing.id, STATUS_NOTE_ROW_INDEX);
     let from = 0;
     for (const index of getExpandedIndices(listing)) {
       this.#rows.setRange(row, listing.id, from, index + 1);

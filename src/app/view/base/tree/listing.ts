@@ -4,7 +4,7 @@ import { findNameIndex, type NameOrder } from './name-order.ts';
 import type { ChildNames } from './child-names.ts';
 
 /** A status row that appears under a node in place of its children. The `stale` note appears above the children. */
-export type ListingNote =
+export type ChildListingStatusNote =
   | { readonly kind: 'empty' }
   | { readonly kind: 'denied' }
   | { readonly kind: 'gone' }
@@ -29,12 +29,12 @@ export interface ChildListing {
   readonly depth: number;
   /** The names of the children, in display order. */
   names: ChildNames;
-  note: ListingNote | null;
+  note: ChildListingStatusNote | null;
   /** The child count of each child, by index. An entry is UNKNOWN_CHILD_COUNT until it has been fetched. */
   counts: Int32Array;
   marks: Uint8Array;
   /** The time at which each child's information was requested, in milliseconds from a monotonic clock. */
-  askedAtMs: Float64Array;
+  requestedAtMs: Float64Array;
   /** The listings of the children that have been listed, by index. Each is visible only if it is `expanded`. */
   readonly open: Map<number, ChildListing>;
   expanded: boolean;
@@ -54,7 +54,7 @@ export function createChildListing(id: number, path: string, parent: ChildListin
     note: null,
     counts: new Int32Array(0),
     marks: new Uint8Array(0),
-    askedAtMs: new Float64Array(0),
+    requestedAtMs: new Float64Array(0),
     open: new Map(),
     expanded: false,
     rows: 0,
@@ -95,13 +95,13 @@ export function remapListingNames(listing: ChildListing, names: ChildNames, orde
   listing.names = names;
   listing.counts = new Int32Array(names.length).fill(UNKNOWN_CHILD_COUNT);
   listing.marks = new Uint8Array(names.length);
-  listing.askedAtMs = new Float64Array(names.length);
+  listing.requestedAtMs = new Float64Array(names.length);
   for (let from = 0; from < old.marks.length; from++) {
     const to = old.marks[from] === 0 && old.counts[from] === UNKNOWN_CHILD_COUNT ? -1 : findNewIndex(from);
     if (to === -1) continue;
     listing.counts[to] = old.counts[from] as number;
     listing.marks[to] = old.marks[from] as number;
-    listing.askedAtMs[to] = old.askedAtMs[from] as number;
+    listing.requestedAtMs[to] = old.requestedAtMs[from] as number;
   }
   listing.open.clear();
   for (const child of old.open) {

@@ -11,7 +11,7 @@ import { isAscii, decodePackedName, getPackedNameEnd } from './child-names.ts';
  * Identifies one of a name's sort keys. A stage of 0 or more is a byte offset into the name. The negative stages listed
  * here mean the sequence number, the trailing number, and no further key.
  */
-export const SortKeyStage = { sequence: -1, number: -2, none: -3 } as const;
+export const NameSortKeyStage = { sequence: -1, number: -2, none: -3 } as const;
 
 /** The number of name bytes in one sort key. A double holds six bytes exactly. */
 const TEXT_BYTES = 6;
@@ -34,7 +34,7 @@ export class NameSortKeys {
   readonly #ranks: Uint8Array;
 
   constructor(raw: Uint8Array, { by, ignoreCase }: NameOrder) {
-    this.first = by === 'natural' ? SortKeyStage.sequence : 0;
+    this.first = by === 'natural' ? NameSortKeyStage.sequence : 0;
     this.#raw = raw;
     this.#digitsMax = by === 'natural' ? MAX_SUFFIX_DIGITS : 0;
     this.#ranks = ignoreCase ? FOLDED_RANKS : RANKS;
@@ -42,9 +42,9 @@ export class NameSortKeys {
 
   /** Returns the stage to compare next for names that have the same key at `stage`. */
   nextStage(stage: number, key: number): number {
-    if (stage === SortKeyStage.sequence) return 0;
-    if (stage === SortKeyStage.number) return SortKeyStage.none;
-    return key % 256 === 0 ? SortKeyStage.number : stage + TEXT_BYTES;
+    if (stage === NameSortKeyStage.sequence) return 0;
+    if (stage === NameSortKeyStage.number) return NameSortKeyStage.none;
+    return key % 256 === 0 ? NameSortKeyStage.number : stage + TEXT_BYTES;
   }
 
   /**
@@ -57,7 +57,7 @@ export class NameSortKeys {
     const end = getPackedNameEnd(raw, start);
     const textEnd = this.#textEnd(start, end);
     if (stage < 0)
-      return textEnd === end || (stage === SortKeyStage.sequence && end - textEnd !== SEQUENCE_DIGITS)
+      return textEnd === end || (stage === NameSortKeyStage.sequence && end - textEnd !== SEQUENCE_DIGITS)
         ? -1
         : parseDigits(raw, textEnd, end);
     if (this.#ranks === RANKS || isAscii(raw, start, textEnd)) return this.#text(raw, start + stage, textEnd);

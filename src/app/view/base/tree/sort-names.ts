@@ -4,9 +4,9 @@
  */
 
 import { processInChunks, ITEMS_PER_SLICE, type SlicedTask } from '../time-slicing.ts';
-import { NameSortKeys, SortKeyStage } from './name-keys.ts';
+import { NameSortKeys, NameSortKeyStage } from './name-keys.ts';
 import { compareNames, isSameNameOrder, type NameOrder } from './name-order.ts';
-import { decodePackedName, readNameOffsets, PackedNames, encodeNameVector, type ChildNames } from './child-names.ts';
+import { decodePackedName, readNameOffsets, PackedChildNames, encodeNameVector, type ChildNames } from './child-names.ts';
 
 /**
  * The maximum number of buckets in one pass. This limit keeps the write positions of all buckets within the CPU cache.
@@ -15,7 +15,7 @@ const MAX_BUCKETS = 1_024;
 /** Insertion sort is faster for ranges up to this size. */
 const INSERTION_SORT_THRESHOLD = 16;
 
-class SortedNames extends PackedNames {
+class SortedNames extends PackedChildNames {
   readonly order: NameOrder;
 
   constructor(raw: Uint8Array, starts: Int32Array, order: NameOrder) {
@@ -79,11 +79,11 @@ class NameSorter {
 
   *run(): SlicedTask {
     const hasCommonPrefix = yield* this.#readNumbers();
-    this.#add(0, this.#starts.length, hasCommonPrefix ? SortKeyStage.number : this.#reader.first, hasCommonPrefix);
+    this.#add(0, this.#starts.length, hasCommonPrefix ? NameSortKeyStage.number : this.#reader.first, hasCommonPrefix);
     let done = 0;
     for (let unsorted = this.#pending.pop(); unsorted !== undefined; unsorted = this.#pending.pop()) {
       const { from, to, stage, keyed } = unsorted;
-      if (stage === SortKeyStage.none) this.#sortByFullName(unsorted);
+      if (stage === NameSortKeyStage.none) this.#sortByFullName(unsorted);
       else if (to - from <= INSERTION_SORT_THRESHOLD) this.#insertionSort(unsorted);
       else {
         if (!keyed) yield* processInChunks(from, to, (first, end) => this.#readKeys(first, end, stage));

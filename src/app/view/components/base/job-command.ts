@@ -7,22 +7,22 @@ import { consoleCommandFormatters } from '../../../../core/model/console-equival
  * Returns the console command that is equivalent to a job. Returns null if there is no exact equivalent, for example if
  * the job covers only selected znodes, uses unsupported options or spans two ensembles.
  */
-export function jobToConsoleCommand(work: AnyTransferJobSpec): string | null {
-  if (work.kind === 'undo' || ('only' in work && work.only != null)) return null;
-  if (work.kind === 'delete') return work.ephemerals ? consoleCommandFormatters.on('deleteall', [work.path]) : null;
-  if (work.kind === 'setAcl') {
+export function jobToConsoleCommand(spec: AnyTransferJobSpec): string | null {
+  if (spec.kind === 'undo' || ('only' in spec && spec.only != null)) return null;
+  if (spec.kind === 'delete') return spec.ephemerals ? consoleCommandFormatters.on('deleteall', [spec.path]) : null;
+  if (spec.kind === 'setAcl') {
     // `setAcl -R` replaces the ACL of every znode, including ephemeral ones. It cannot exclude an ACL or a path.
-    const isFiltered = work.onlyIfAcl !== undefined || work.excludePaths !== undefined;
-    const isEquivalent = work.mode === 'replace' && work.ephemerals && !isFiltered;
-    return isEquivalent ? consoleCommandFormatters.setAcl(work.path, work.acl, true) : null;
+    const isFiltered = spec.onlyIfAcl !== undefined || spec.excludePaths !== undefined;
+    const isEquivalent = spec.mode === 'replace' && spec.ephemerals && !isFiltered;
+    return isEquivalent ? consoleCommandFormatters.setAcl(spec.path, spec.acl, true) : null;
   }
-  if (!work.acl || work.ephemerals) return null;
-  if (work.kind === 'export')
-    return work.format === undefined ? consoleCommandFormatters.on('cp -r', [work.path, `json://${work.file}`]) : null;
+  if (!spec.acl || spec.ephemerals) return null;
+  if (spec.kind === 'export')
+    return spec.format === undefined ? consoleCommandFormatters.on('cp -r', [spec.path, `json://${spec.file}`]) : null;
   const sides: readonly TransferSide[] =
-    work.kind === 'compare'
-      ? [work.a, work.b]
-      : [work.from, { kind: 'live', connectionId: work.connectionId, path: work.path }];
+    spec.kind === 'compare'
+      ? [spec.a, spec.b]
+      : [spec.from, { kind: 'live', connectionId: spec.connectionId, path: spec.path }];
   const args = sides.flatMap((side) =>
     side.kind === 'live'
       ? [side.path]
@@ -32,12 +32,12 @@ export function jobToConsoleCommand(work: AnyTransferJobSpec): string | null {
   );
   if (args.length < 2 || new Set(sides.flatMap((side) => (side.kind === 'live' ? [side.connectionId] : []))).size > 1)
     return null;
-  if (work.kind === 'compare') return consoleCommandFormatters.on('diff', args);
-  if (work.kind === 'write' && work.removeExtra && work.policy !== 'overwrite') return null;
+  if (spec.kind === 'compare') return consoleCommandFormatters.on('diff', args);
+  if (spec.kind === 'write' && spec.removeExtra && spec.policy !== 'overwrite') return null;
   const commandByPolicy: Partial<Record<TransferConflictPolicy, string>> =
-    work.kind === 'move'
+    spec.kind === 'move'
       ? { stop: 'mv', overwrite: 'mv -f' }
-      : { skip: 'cp -r', overwrite: work.removeExtra ? 'mirror' : 'cp -r -f' };
-  const command = commandByPolicy[work.policy];
+      : { skip: 'cp -r', overwrite: spec.removeExtra ? 'mirror' : 'cp -r -f' };
+  const command = commandByPolicy[spec.policy];
   return command === undefined ? null : consoleCommandFormatters.on(command, args);
 }

@@ -4,7 +4,7 @@ import { ref, shallowRef, type Ref, type ShallowRef } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { toUiFailure } from '../../stores/backend.ts';
 
-export interface AttemptState {
+export interface AsyncActionState {
   readonly busy: Readonly<Ref<boolean>>;
   /** The last attempt's error, for an `ErrorNote`. The component may also set or clear it. */
   readonly failure: ShallowRef<Failure | null>;
@@ -19,7 +19,7 @@ export interface AttemptState {
  * Tracks whether an async action is running, and its last error. Concurrent attempts are not prevented, so check `busy`
  * first or disable the button while it is true.
  */
-export function useAttempt(): AttemptState {
+export function useAsyncActionState(): AsyncActionState {
   const busy = ref<boolean>(false);
   const failure = shallowRef<Failure | null>(null);
 

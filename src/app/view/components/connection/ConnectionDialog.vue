@@ -55,7 +55,7 @@ const endSession = useEndSession();
 const savedSecrets = (draft.id === null ? undefined : profiles.byId(draft.id))?.keptSecrets ?? [];
 const form = reactive(toProfileForm(draft, savedAuth, savedSecrets));
 const initialFormJson = JSON.stringify(form);
-const { problems, touched, attempted, problem } = useFieldProblems(form);
+const { problems, touched, attempted, problem: getFieldError } = useFieldProblems(form);
 const advanced = ref<boolean>(atAddresses);
 const confirming = ref<boolean>(false);
 const saving = ref<'save' | 'open' | null>(null);
@@ -65,7 +65,7 @@ const { idle, planned } = useAutoConnectionTest(form, test);
 const connectHint = useConnectStringHint(form, () => draft.id === null);
 const pasted = usePastedConnectionSettings(form);
 /** Saved secrets that are now missing. A host without a keychain loses them when it exits. */
-const needs = shallowRef<readonly RequiredSecret[]>([]);
+const missingSecrets = shallowRef<readonly RequiredSecret[]>([]);
 const body = useTemplateRef<HTMLElement>('body');
 const addresses = useTemplateRef<InstanceType<typeof TextField>>('addresses');
 
@@ -119,7 +119,7 @@ onMounted(async () => {
       (addresses.value?.$el as HTMLElement | undefined)?.scrollIntoView({ block: 'center' });
     });
   // This only affects placeholders, so errors are ignored. Opening the connection reports them.
-  if (draft.id !== null) needs.value = await secrets.getRequiredSecrets(draft.id).catch(() => []);
+  if (draft.id !== null) missingSecrets.value = await secrets.getRequiredSecrets(draft.id).catch(() => []);
 });
 
 /** Whether the user has set the read-only checkbox. Until then, it is on for a production connection. */
@@ -178,7 +178,7 @@ function close(): void {
             :label="t('connection.connectString')"
             :placeholder="t('connection.connectStringPlaceholder')"
             :hint="connectHint"
-            :problem="problem('connectString')"
+            :problem="getFieldError('connectString')"
             @focusout="onServersBlur"
           />
         </div>
@@ -191,7 +191,7 @@ function close(): void {
             v-model="form.name"
             :label="t('connection.name')"
             :placeholder="suggestConnectionName(form.connectString)"
-            :problem="problem('name')"
+            :problem="getFieldError('name')"
             @focusout="touched.add('name')"
           />
           <EnvironmentPicker v-model="form.environment" />
@@ -205,11 +205,11 @@ function close(): void {
         <AccessFields
           v-model="form.access"
           :kept="savedSecrets"
-          :problem="(field) => problem(`access.${field}`)"
+          :problem="(field) => getFieldError(`access.${field}`)"
           @blur="touched.add(`access.${$event}`)"
           @servers="setServers"
         >
-          <AuthFields v-model="form.auth" :problem="problem" :needs="needs" @blur="touched.add($event)" />
+          <AuthFields v-model="form.auth" :problem="getFieldError" :needs="missingSecrets" @blur="touched.add($event)" />
         </AccessFields>
         <CollapsibleRoot v-model:open="advanced" class="advanced">
           <CollapsibleTrigger class="advanced-toggle">
@@ -232,14 +232,14 @@ function close(): void {
                 mono
                 :label="t('connection.sessionTimeout')"
                 :hint="t('connection.sessionTimeoutHint')"
-                :problem="problem('sessionTimeoutMs')"
+                :problem="getFieldError('sessionTimeoutMs')"
                 @focusout="touched.add('sessionTimeoutMs')"
               />
               <TextField
                 v-model="form.connectTimeoutMs"
                 mono
                 :label="t('connection.connectTimeout')"
-                :problem="problem('connectTimeoutMs')"
+                :problem="getFieldError('connectTimeoutMs')"
                 @focusout="touched.add('connectTimeoutMs')"
               />
               <TextField
@@ -247,7 +247,7 @@ function close(): void {
                 mono
                 :label="t('connection.juteMaxBuffer')"
                 :hint="t('connection.juteMaxBufferHint')"
-                :problem="problem('juteMaxBuffer')"
+                :problem="getFieldError('juteMaxBuffer')"
                 @focusout="touched.add('juteMaxBuffer')"
               />
             </div>
@@ -258,7 +258,7 @@ function close(): void {
               :rows="Math.min(8, Math.max(2, form.access.addresses.split('\n').length))"
               :label="t('access.addresses')"
               :hint="t('access.addressesHint')"
-              :problem="problem('access.addresses')"
+              :problem="getFieldError('access.addresses')"
               @focusout="touched.add('access.addresses')"
             />
             <Checkbox

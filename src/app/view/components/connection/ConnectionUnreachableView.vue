@@ -17,7 +17,7 @@ import { useToastsStore } from '../../stores/toasts.ts';
 import Button from '../base/Button.vue';
 import StateIllustration from '../base/StateIllustration.vue';
 import { useHealthText } from '../status/use-health-text.ts';
-import { isSafeToAutoTest } from './auto-test-rules.ts';
+import { isConnectionSafeToAutoTest } from './auto-test-rules.ts';
 import ConnectionTestSteps from './ConnectionTestSteps.vue';
 import { useConnectionTest } from './use-connection-test.ts';
 
@@ -55,7 +55,7 @@ async function runTest(): Promise<void> {
  * same steps, and the test adds a report on each step.
  */
 function runTestIfSafe(): void {
-  if (profile.value !== undefined && isSafeToAutoTest(profile.value)) void runTest();
+  if (profile.value !== undefined && isConnectionSafeToAutoTest(profile.value)) void runTest();
 }
 
 /** Reopens the connection without a confirmation, because there is no session to lose yet. */

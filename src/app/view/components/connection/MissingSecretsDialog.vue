@@ -12,7 +12,7 @@ import Dialog from '../base/Dialog.vue';
 import EnvironmentBadge from '../base/EnvironmentBadge.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import TextField from '../base/TextField.vue';
-import { useAttempt } from '../base/use-attempt.ts';
+import { useAsyncActionState } from '../base/use-attempt.ts';
 
 const { question } = defineProps<{ question: SecretsPrompt }>();
 const { t } = useText();
@@ -30,7 +30,7 @@ watch(locked, (isLocked) => {
 
 const enteredSecrets = reactive<Record<string, string>>({});
 const remember = ref<boolean>(true);
-const { busy, failure, attempt } = useAttempt();
+const { busy, failure, attempt } = useAsyncActionState();
 const environment = computed(() => profiles.byId(question.profileId)?.environment);
 const filled = computed(() => question.needs.filter(({ id }) => (enteredSecrets[id] ?? '') !== ''));
 

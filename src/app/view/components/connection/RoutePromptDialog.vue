@@ -16,7 +16,7 @@ import TextField from '../base/TextField.vue';
 
 const { question } = defineProps<{ question: RoutePrompt }>();
 const { t } = useText();
-const questions = useRoutePromptsStore();
+const routePrompts = useRoutePromptsStore();
 const toasts = useToastsStore();
 const text = ref<string>('');
 const remember = ref<boolean>(false);
@@ -37,7 +37,7 @@ async function respond(response: string | null): Promise<void> {
   if (busy.value) return;
   busy.value = true;
   try {
-    await questions.answer(question.id, response, remember.value);
+    await routePrompts.answer(question.id, response, remember.value);
   } catch (thrown) {
     toasts.showError(t('question.answerFailed'), thrown);
     busy.value = false;

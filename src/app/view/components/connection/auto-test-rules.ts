@@ -9,7 +9,7 @@ import type { ProfileDraft } from '../../../contract/connections.ts';
  * Returns true if the connection uses no login (failed attempts could lock the account), no tunnel (it could prompt for
  * a passphrase) and no client certificate.
  */
-export const isSafeToAutoTest = ({ access, auth }: Pick<ProfileDraft, 'access' | 'auth'>): boolean =>
+export const isConnectionSafeToAutoTest = ({ access, auth }: Pick<ProfileDraft, 'access' | 'auth'>): boolean =>
   (access.ssh ?? access.kubernetes ?? access.sasl ?? access.kerberos ?? access.tls?.certificateFile ?? null) === null &&
   auth.length === 0;
 
@@ -29,7 +29,7 @@ export function isConnectStringComplete(connectString: string): boolean {
  * Serializes the fields of a draft that affect the connection test. If the result is unchanged, the test need not run
  * again.
  */
-export const getConnectionTestKey = ({
+export const serializeTestedConnectionSettings = ({
   connectString,
   connectTimeoutMs,
   access,

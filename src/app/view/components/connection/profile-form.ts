@@ -39,9 +39,9 @@ export interface ProfileForm {
   id: string | null;
   access: AccessForm;
   /** The access settings as they are saved. The saved passwords belong to the files and users named here. */
-  readonly before: AccessSettings;
+  readonly savedAccess: AccessSettings;
   /** The names of the access passwords that are saved. */
-  readonly kept: readonly AccessSecretName[];
+  readonly savedPasswordNames: readonly AccessSecretName[];
   name: string;
   group: string;
   colour: ProfileDraft['colour'];
@@ -55,13 +55,13 @@ export interface ProfileForm {
   auth: CredentialsForm[];
 }
 
-export interface FieldProblem {
+export interface FormFieldError {
   readonly key: MessageKey;
   readonly params?: MessageParams;
 }
 
 /** Validation errors keyed by field name. Errors in credentials use the key `auth.<key>.<field>`. */
-export type ProfileFormProblems = ReadonlyMap<string, FieldProblem>;
+export type ProfileFormErrors = ReadonlyMap<string, FormFieldError>;
 
 let lastKey = 0;
 
@@ -87,13 +87,13 @@ export function createCredentialsForm(): CredentialsForm {
 export function toProfileForm(
   draft: ProfileDraft,
   savedAuth: readonly string[],
-  kept: readonly AccessSecretName[] = [],
+  savedPasswordNames: readonly AccessSecretName[] = [],
 ): ProfileForm {
   return {
     id: draft.id,
     access: toAccessForm(draft.access),
-    before: draft.access,
-    kept,
+    savedAccess: draft.access,
+    savedPasswordNames,
     // A name that was derived from the servers is left empty, so that it follows changes to the servers.
     name: draft.name === suggestConnectionName(draft.connectString) ? '' : draft.name,
     group: draft.group ?? '',
@@ -118,7 +118,7 @@ export function toProfileForm(
 
 /** Converts the form to the draft that is saved. The form must be valid. */
 export function formToProfileDraft(form: ProfileForm): ProfileDraft {
-  const accessSecrets = getAccessPasswordUpdates(form.access, form.before, form.kept);
+  const accessSecrets = getAccessPasswordUpdates(form.access, form.savedAccess, form.savedPasswordNames);
   return {
     id: form.id,
     access: formToAccessSettings(form.access),
@@ -154,8 +154,8 @@ const RANGES = {
   juteMaxBuffer: [1_024, 2_147_483_647],
 } as const;
 
-export function validateProfileForm(form: ProfileForm): ProfileFormProblems {
-  const problems = new Map<string, FieldProblem>();
+export function validateProfileForm(form: ProfileForm): ProfileFormErrors {
+  const problems = new Map<string, FormFieldError>();
   if (form.name.trim().length > MAX_NAME_LENGTH)
     problems.set('name', { key: 'connection.problem.tooLong', params: { max: MAX_NAME_LENGTH } });
   const parsed = validateConnectString(form.connectString);
@@ -177,7 +177,7 @@ export function validateProfileForm(form: ProfileForm): ProfileFormProblems {
   return problems;
 }
 
-function validateCredentials(entry: CredentialsForm, problems: Map<string, FieldProblem>): void {
+function validateCredentials(entry: CredentialsForm, problems: Map<string, FormFieldError>): void {
   const toFieldName = (field: string): string => `auth.${entry.key}.${field}`;
   if (entry.scheme === 'other') {
     const key = entry.schemeName.trim() === '' ? 'connection.problem.scheme' : validateAuthScheme(entry.schemeName);

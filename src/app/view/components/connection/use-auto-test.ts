@@ -7,7 +7,7 @@ import { computed, onBeforeUnmount, watch, type ComputedRef } from 'vue';
 import type { ConnectionTestStep } from '../../../contract/connections.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { formToProfileDraft, validateProfileForm, type ProfileForm } from './profile-form.ts';
-import { isSafeToAutoTest, isConnectStringComplete, getConnectionTestKey } from './auto-test-rules.ts';
+import { isConnectionSafeToAutoTest, isConnectStringComplete, serializeTestedConnectionSettings } from './auto-test-rules.ts';
 import type { useConnectionTest } from './use-connection-test.ts';
 
 const DEBOUNCE_MS = 1_000;
@@ -30,7 +30,7 @@ export function useAutoConnectionTest(
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   watch(
-    () => (validDraft.value === null ? '' : getConnectionTestKey(validDraft.value)),
+    () => (validDraft.value === null ? '' : serializeTestedConnectionSettings(validDraft.value)),
     () => {
       clearTimeout(timer);
       const draft = validDraft.value;
@@ -38,7 +38,7 @@ export function useAutoConnectionTest(
       if (
         draft === null ||
         form.connectString === initialConnectString ||
-        !isSafeToAutoTest(draft) ||
+        !isConnectionSafeToAutoTest(draft) ||
         !isConnectStringComplete(draft.connectString)
       )
         return;
@@ -51,7 +51,7 @@ export function useAutoConnectionTest(
 
   return {
     idle: computed(() => {
-      if (!isSafeToAutoTest(formToProfileDraft(form))) return t('connection.testAsked');
+      if (!isConnectionSafeToAutoTest(formToProfileDraft(form))) return t('connection.testAsked');
       const isPrefilled = initialConnectString !== '' && form.connectString === initialConnectString;
       return t(isPrefilled ? 'connection.testManual' : 'connection.testIdle');
     }),

@@ -5,7 +5,7 @@ import type { ProfileDraft, ConnectionTestStep } from '../../../contract/connect
 import type { Failure } from '../../../contract/shapes.ts';
 import { toUiFailure, isCancelledCall } from '../../stores/backend.ts';
 import { useProfilesStore } from '../../stores/profiles.ts';
-import { getConnectionTestKey } from './auto-test-rules.ts';
+import { serializeTestedConnectionSettings } from './auto-test-rules.ts';
 
 export function useConnectionTest() {
   const profiles = useProfilesStore();
@@ -21,7 +21,7 @@ export function useConnectionTest() {
     activeController?.abort();
     const controller = new AbortController();
     activeController = controller;
-    testedKey = getConnectionTestKey(draft);
+    testedKey = serializeTestedConnectionSettings(draft);
     steps.value = [];
     failure.value = null;
     running.value = true;
@@ -45,7 +45,7 @@ export function useConnectionTest() {
 
   /** Clears the results unless they belong to this draft, so that old results never appear next to new settings. */
   function clearIfOutdated(draft: ProfileDraft | null): void {
-    if (!ran.value || (draft !== null && getConnectionTestKey(draft) === testedKey)) return;
+    if (!ran.value || (draft !== null && serializeTestedConnectionSettings(draft) === testedKey)) return;
     stop();
     activeController = null;
     steps.value = [];

@@ -18,7 +18,7 @@ export function useIsConnectionUnreachable(connection: () => ConnectionState | u
     const state = connection();
     if (state === undefined || state.source !== undefined || getConnectionHealth(state) !== 'waiting') return false;
     return (
-      !connections.seen.has(state.connectionId) &&
+      !connections.everConnected.has(state.connectionId) &&
       listLocalEnsembles().every(({ profileId }) => profileId !== state.profileId)
     );
   });

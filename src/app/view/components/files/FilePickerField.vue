@@ -20,7 +20,7 @@ const file = defineModel<string>({ required: true });
 const emit = defineEmits<{ replace: [agreed: boolean] }>();
 const { t } = useText();
 const { bytes, dateTime, number } = useFormat();
-const transfers = useJobsStore();
+const jobs = useJobsStore();
 const app = useAppStore();
 const openRequests = useOpenRequestsStore();
 
@@ -35,21 +35,21 @@ const uploadProgress = ref<number | null>(null);
 let uploadController: AbortController | null = null;
 const recent = computed(() => exportFiles.value?.files.slice(0, MAX_RECENT_FILES) ?? []);
 
-let agreed: string | null = null;
+let fileAllowedToReplace: string | null = null;
 /** The user's consent to overwrite applies only to the file that it was given for. */
 watch(file, (newFile) => {
-  if (agreed === null || newFile === agreed) return;
-  agreed = null;
+  if (fileAllowedToReplace === null || newFile === fileAllowedToReplace) return;
+  fileAllowedToReplace = null;
   emit('replace', false);
 });
 
 async function browse(what: typeof mode | 'folder'): Promise<void> {
   try {
-    const { file: selected, replace = false } = await transfers.chooseFile(what, file.value === '' ? null : file.value);
+    const { file: selected, replace = false } = await jobs.chooseFile(what, file.value === '' ? null : file.value);
     if (selected === null) return;
     file.value = selected;
     if (mode === 'open') return;
-    agreed = replace ? selected : null;
+    fileAllowedToReplace = replace ? selected : null;
     emit('replace', replace);
   } catch (thrown) {
     problem.value = toUiFailure(thrown).message;
@@ -67,7 +67,7 @@ async function uploadFile(selected: File | null): Promise<void> {
   problem.value = '';
   uploadProgress.value = 0;
   try {
-    file.value = await transfers.upload(
+    file.value = await jobs.upload(
       selected,
       (fraction) => (uploadProgress.value = fraction),
       uploadController.signal,
@@ -96,7 +96,7 @@ function onDrop(event: DragEvent): void {
 }
 
 if (mode === 'open') {
-  transfers.files().then(
+  jobs.files().then(
     (files) => (exportFiles.value = files),
     () => undefined,
   );

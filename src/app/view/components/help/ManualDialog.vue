@@ -8,9 +8,9 @@ import { toUiFailure } from '../../stores/backend.ts';
 import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
-import { renderMarkdown, type ManualLocation } from './render-markdown.ts';
+import { renderMarkdown, type ManualPageLocation } from './render-markdown.ts';
 
-const CONTENTS: ManualLocation = { page: 'README', anchor: '' };
+const CONTENTS: ManualPageLocation = { page: 'README', anchor: '' };
 
 const emit = defineEmits<{ close: [] }>();
 const { t } = useText();
@@ -19,9 +19,9 @@ const article = useTemplateRef<HTMLElement>('article');
 const markdown = shallowRef<string>('');
 const failure = shallowRef<Failure | null>(null);
 /** The navigation history. The last entry is the current location. */
-const trail = shallowRef<readonly ManualLocation[]>([]);
+const trail = shallowRef<readonly ManualPageLocation[]>([]);
 
-async function show(next: readonly ManualLocation[]): Promise<void> {
+async function show(next: readonly ManualPageLocation[]): Promise<void> {
   const { page, anchor } = next.at(-1) ?? CONTENTS;
   try {
     markdown.value = await app.readManualPage(page);
@@ -37,7 +37,7 @@ async function show(next: readonly ManualLocation[]): Promise<void> {
   article.value?.querySelector(`[data-anchor="${CSS.escape(anchor)}"]`)?.scrollIntoView();
 }
 
-function navigate({ page, anchor }: ManualLocation): void {
+function navigate({ page, anchor }: ManualPageLocation): void {
   void show([...trail.value, { page: page || (trail.value.at(-1) ?? CONTENTS).page, anchor }]);
 }
 

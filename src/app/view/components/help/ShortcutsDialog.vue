@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Lists every keyboard shortcut of this platform, from the tables of commands and views. */
 import { computed } from 'vue';
-import { keysOnPlatform, listKeyBindings, formatShortcut } from '../../base/key-bindings.ts';
+import { adaptShortcutsToPlatform, listKeyBindings, formatShortcut } from '../../base/key-bindings.ts';
 import { getCommandLabelKey, type CommandId } from '../../i18n/command-name.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { isMac } from '../../stores/commands.ts';
@@ -25,7 +25,7 @@ const sections = computed(() =>
       .filter((binding) => binding.scope === scope)
       .map(({ command, keys }) => ({
         name: t(getCommandLabelKey(command as CommandId)),
-        keys: keysOnPlatform(keys, isMac).map((key) => formatShortcut(key, isMac)),
+        keys: adaptShortcutsToPlatform(keys, isMac).map((key) => formatShortcut(key, isMac)),
       })),
   })),
 );

@@ -1,18 +1,18 @@
 /** Renders a page of the manual as Vue nodes. HTML in the source is shown as text. */
 
 import { h, type VNodeChild } from 'vue';
-import { parseMarkdown, type MarkdownCell, type MarkdownToken } from '../../editor/markdown.ts';
+import { parseMarkdown, type MarkdownTableCell, type MarkdownToken } from '../../editor/markdown.ts';
 
 /**
  * A position in the manual. `page` is a file name without its extension, or empty for the current page. `anchor`
  * identifies a heading on that page.
  */
-export interface ManualLocation {
+export interface ManualPageLocation {
   readonly page: string;
   readonly anchor: string;
 }
 
-type Navigate = (location: ManualLocation) => void;
+type Navigate = (location: ManualPageLocation) => void;
 
 const TAGS: Readonly<Record<string, string>> = {
   paragraph: 'p',
@@ -45,7 +45,7 @@ export function renderMarkdown(markdown: string, navigate: Navigate): VNodeChild
 function renderToken(token: MarkdownToken, navigate: Navigate): VNodeChild {
   const render = (tokens: readonly MarkdownToken[] = []): VNodeChild[] =>
     tokens.map((child) => renderToken(child, navigate));
-  const renderRow = (tag: string, cells: readonly MarkdownCell[] = []): VNodeChild =>
+  const renderRow = (tag: string, cells: readonly MarkdownTableCell[] = []): VNodeChild =>
     h(
       'tr',
       cells.map((cell) => h(tag, render(cell.tokens))),

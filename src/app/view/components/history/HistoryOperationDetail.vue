@@ -33,7 +33,7 @@ const { bytes, dateTime, number } = useFormat();
 const history = useHistoryStore();
 const connections = useConnectionsStore();
 const dialogs = useDialogsStore();
-const nodeNow = useNodeSnapshotStore();
+const nodeSnapshots = useNodeSnapshotStore();
 
 const PAGE_SIZE = 500;
 const page = shallowRef<HistoryEntriesPage | null>(null);
@@ -58,7 +58,7 @@ const entry = computed<HistoryEntry | undefined>(() =>
 async function loadMore(): Promise<void> {
   try {
     const from = page.value?.entries.length ?? 0;
-    const next = await history.entries(operation.operationId, from, PAGE_SIZE);
+    const next = await history.listEntries(operation.operationId, from, PAGE_SIZE);
     page.value = { ...next, entries: [...(page.value?.entries ?? []), ...next.entries] };
     // Entry 0 is missing if its line in the journal is damaged, so select the first entry that was loaded.
     if (entry.value === undefined) selectedIndex.value = next.entries[0]?.index ?? 0;
@@ -91,14 +91,14 @@ watch(
     currentNode.value = null;
     if (selectedEntry === undefined) return;
     try {
-      const former = await history.value(operation.operationId, selectedEntry.index);
-      const present =
+      const recordedNode = await history.readRecordedNode(operation.operationId, selectedEntry.index);
+      const liveNode =
         connectionId.value === undefined || activeSession === undefined
           ? null
-          : await nodeNow.read(connectionId.value, selectedEntry.path);
+          : await nodeSnapshots.read(connectionId.value, selectedEntry.path);
       if (requestId !== latestRequestId) return;
-      previousNode.value = former;
-      currentNode.value = present;
+      previousNode.value = recordedNode;
+      currentNode.value = liveNode;
       failure.value = null;
     } catch (thrown) {
       if (requestId === latestRequestId) failure.value = toUiFailure(thrown);

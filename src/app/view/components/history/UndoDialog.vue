@@ -12,7 +12,7 @@ import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import Select from '../base/Select.vue';
 import TextField from '../base/TextField.vue';
-import { useAttempt } from '../base/use-attempt.ts';
+import { useAsyncActionState } from '../base/use-attempt.ts';
 import { useJobOutcomeReporter } from '../jobs/use-job-outcome.ts';
 
 const { connectionId, operation, indexes } = defineProps<{
@@ -28,7 +28,7 @@ const connections = useConnectionsStore();
 
 const conflicts = ref<'leave' | 'overwrite'>('leave');
 const typedName = ref<string>('');
-const { busy, failure, attempt } = useAttempt();
+const { busy, failure, attempt } = useAsyncActionState();
 const name = computed(() => nodeName(operation.path) || '/');
 const connection = computed(() => connections.byId.get(connectionId));
 const nodeCount = computed(() => indexes?.length ?? operation.nodes);

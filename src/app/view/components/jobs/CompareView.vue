@@ -30,7 +30,7 @@ const { job } = defineProps<{ job: TransferJob }>();
 const emit = defineEmits<{ open: [item: TransferItem] }>();
 const { t } = useText();
 const { number } = useFormat();
-const transfers = useJobsStore();
+const jobs = useJobsStore();
 const activity = useActivityStore();
 const toasts = useToastsStore();
 const describeItem = useJobItemDescription();
@@ -113,7 +113,7 @@ function onKey(event: KeyboardEvent): void {
 async function compareAgain(): Promise<void> {
   if (work.value === null) return;
   try {
-    activity.showJob((await transfers.startReadJob(work.value, false)).jobId);
+    activity.showJob((await jobs.startReadJob(work.value, false)).jobId);
   } catch (thrown) {
     toasts.showError(t('jobs.form.failed'), thrown);
   }

@@ -30,10 +30,10 @@ import JobCounts from './JobCounts.vue';
 import JobProgress from './JobProgress.vue';
 import JobWarnings from './JobWarnings.vue';
 import SlotOutlet from '../base/SlotOutlet.vue';
-import { jobConflictSlot } from './extensions.ts';
+import { jobConflictActionsSlot } from './extensions.ts';
 import { saveLocalFileOrShowError } from '../node/local-files.ts';
 import { useJobItemDescription } from './use-item-description.ts';
-import { readRate } from './read-rate.ts';
+import { parseJobRateLimit } from './read-rate.ts';
 import { useExportDownload } from './use-export-download.ts';
 import {
   resolveJobItemPath,
@@ -48,7 +48,7 @@ const { job } = defineProps<{ job: TransferJob }>();
 const { t } = useText();
 const copyText = useCopyToClipboard();
 const { dateTime, number } = useFormat();
-const transfers = useJobsStore();
+const jobs = useJobsStore();
 const connections = useConnectionsStore();
 const workbench = useWorkbenchStore();
 const activity = useActivityStore();
@@ -83,7 +83,7 @@ watch(
 
 async function control(action: JobControlAction): Promise<void> {
   try {
-    await transfers.control(job.jobId, action);
+    await jobs.control(job.jobId, action);
   } catch (thrown) {
     toasts.showError(t('jobs.job.controlFailed'), thrown);
   }
@@ -91,7 +91,7 @@ async function control(action: JobControlAction): Promise<void> {
 
 async function setRate(): Promise<void> {
   try {
-    await transfers.setRate(job.jobId, readRate(rate.value));
+    await jobs.setRate(job.jobId, parseJobRateLimit(rate.value));
   } catch (thrown) {
     toasts.showError(t('jobs.job.controlFailed'), thrown);
   }
@@ -108,7 +108,7 @@ function open(item: TransferItem): void {
 async function buildReport(): Promise<string> {
   const lines: string[] = [];
   for (let from = 0; from < MAX_REPORT_ITEMS; from += PAGE_SIZE) {
-    const { items, total } = await transfers.items(job.jobId, ['leave', 'fail'], from, PAGE_SIZE);
+    const { items, total } = await jobs.items(job.jobId, ['leave', 'fail'], from, PAGE_SIZE);
     for (const item of items)
       lines.push(
         [t(`jobs.${labelSet.value}.${item.action}`), item.path, describeItem(item), item.message ?? ''].join('\t'),
@@ -202,7 +202,7 @@ async function exportReport(to: 'clipboard' | 'file'): Promise<void> {
       <p v-if="job.state === 'interrupted'" class="muted">{{ t('jobs.job.interruptedText') }}</p>
       <ErrorNote v-if="job.failure" :failure="job.failure">
         <template v-if="hasFailedOnConflict(job)" #default
-          ><SlotOutlet :of="jobConflictSlot" :props="{ job }"
+          ><SlotOutlet :of="jobConflictActionsSlot" :props="{ job }"
         /></template>
       </ErrorNote>
       <JobWarnings :warnings="job.warnings" />

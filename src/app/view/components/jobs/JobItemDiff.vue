@@ -26,7 +26,7 @@ const {
   swap?: boolean | undefined;
 }>();
 const { t } = useText();
-const transfers = useJobsStore();
+const jobs = useJobsStore();
 const sides = shallowRef<{ path: string; a: TransferNode | null; b: TransferNode | null } | null>(null);
 const failure = shallowRef<Failure | null>(null);
 
@@ -39,7 +39,7 @@ watch(
       return;
     }
     try {
-      const difference = await transfers.difference(requestedJobId, requestedPath);
+      const difference = await jobs.difference(requestedJobId, requestedPath);
       if (path === requestedPath && jobId === requestedJobId) sides.value = { path: requestedPath, ...difference };
     } catch (thrown) {
       if (path === requestedPath && jobId === requestedJobId) failure.value = toUiFailure(thrown);

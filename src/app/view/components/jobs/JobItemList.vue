@@ -38,7 +38,7 @@ const selectedPath = defineModel<string | null>('chosen', { required: true });
 const emit = defineEmits<{ open: [item: TransferItem] }>();
 const { t } = useText();
 const { number } = useFormat();
-const transfers = useJobsStore();
+const jobs = useJobsStore();
 
 const ROW_PX = 22;
 const PAGE_SIZE = 200;
@@ -58,7 +58,7 @@ async function load(page: number): Promise<void> {
   loadingPages.add(page);
   const requestGeneration = generation;
   try {
-    const { items, total: totalItems, cutAt: cut } = await transfers.items(jobId, actions, page * PAGE_SIZE, PAGE_SIZE);
+    const { items, total: totalItems, cutAt: cut } = await jobs.items(jobId, actions, page * PAGE_SIZE, PAGE_SIZE);
     if (requestGeneration !== generation) return;
     pages.set(page, items);
     total.value = totalItems;

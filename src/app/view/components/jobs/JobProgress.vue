@@ -5,7 +5,7 @@ import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { isJobActive, type TransferJob } from '../../stores/jobs.ts';
-import { getJobNodeCount } from './job-display.ts';
+import { getDisplayedJobNodeCount } from './job-display.ts';
 
 const { job } = defineProps<{ job: TransferJob }>();
 const { t, count } = useText();
@@ -18,7 +18,7 @@ const percent = computed(() =>
 const statistics = computed(() => {
   const done =
     job.nodesTotal === null || !running.value
-      ? count(getJobNodeCount(job) === job.nodes ? 'jobs.job.progressUnknown' : 'jobs.preview.looked', job.nodes)
+      ? count(getDisplayedJobNodeCount(job) === job.nodes ? 'jobs.job.progressUnknown' : 'jobs.preview.looked', job.nodes)
       : t('jobs.job.progress', { done: number(job.nodes), total: number(job.nodesTotal) });
   const parts = [done, bytes(job.bytes)];
   if (running.value && job.nodesPerSecond > 0)

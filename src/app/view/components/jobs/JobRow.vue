@@ -5,7 +5,7 @@ import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
 import { isJobActive, type TransferJob } from '../../stores/jobs.ts';
 import ActivityRow from '../base/ActivityRow.vue';
-import { isJobIncomplete, getJobKind, getJobNodeCount, formatJobPaths } from './job-display.ts';
+import { isJobIncomplete, getJobKind, getDisplayedJobNodeCount, formatJobPaths } from './job-display.ts';
 
 const { job, chosen } = defineProps<{ job: TransferJob; chosen: boolean }>();
 const { t, count } = useText();
@@ -14,7 +14,7 @@ const app = useAppStore();
 const percent = computed(() =>
   isJobActive(job) && job.nodesTotal ? Math.min(100, (job.nodes / job.nodesTotal) * 100) : null,
 );
-const trouble = computed(() => job.state === 'stopped' || job.state === 'interrupted');
+const endedEarly = computed(() => job.state === 'stopped' || job.state === 'interrupted');
 </script>
 
 <template>
@@ -26,12 +26,12 @@ const trouble = computed(() => job.state === 'stopped' || job.state === 'interru
     :chosen="chosen"
     :share="percent"
   >
-    <span class="state" :class="{ trouble, running: isJobActive(job) }">{{ t(`jobs.job.states.${job.state}`) }}</span>
+    <span class="state" :class="{ trouble: endedEarly, running: isJobActive(job) }">{{ t(`jobs.job.states.${job.state}`) }}</span>
     <span v-if="job.counts.fail > 0" class="state trouble numeric">{{
       count('jobs.job.failed', job.counts.fail)
     }}</span>
     <span v-else-if="isJobIncomplete(job)" class="state trouble">{{ t('jobs.job.incomplete') }}</span>
-    <span class="numeric nodes">{{ count('jobs.job.progressUnknown', getJobNodeCount(job)) }}</span>
+    <span class="numeric nodes">{{ count('jobs.job.progressUnknown', getDisplayedJobNodeCount(job)) }}</span>
   </ActivityRow>
 </template>
 

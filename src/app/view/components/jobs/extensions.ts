@@ -7,4 +7,4 @@ import type { TransferJob } from '../../stores/jobs.ts';
  * Holds the action buttons that appear in a job's error message when the job stopped because the target has conflicting
  * znodes.
  */
-export const jobConflictSlot = defineSlot<{ job: TransferJob }>();
+export const jobConflictActionsSlot = defineSlot<{ job: TransferJob }>();

@@ -11,14 +11,14 @@ import {
 } from '../../stores/jobs.ts';
 
 /** Returns true if the job restores znodes from a data directory. */
-export const isRestoreWork = (work: TransferJob['work']): boolean => getTransferJobKind(work) === 'putBack';
+export const isRestoreJobSpec = (work: TransferJob['work']): boolean => getTransferJobKind(work) === 'putBack';
 
 export const getJobKind = ({ work }: TransferJob): TransferJobKind => getTransferJobKind(work);
 
 /**
  * Returns the number of znodes written if the job is a finished write job, and otherwise the number of znodes visited.
  */
-export const getJobNodeCount = (job: TransferJob): number =>
+export const getDisplayedJobNodeCount = (job: TransferJob): number =>
   job.endedAtMs === null || job.work.kind === 'export' || job.work.kind === 'compare'
     ? job.nodes
     : countWrittenNodes(job);
@@ -40,14 +40,14 @@ export function formatTransferSide(side: TransferSide): string {
 
 /** Formats a job's source and target for display, as paths or file names. */
 export function formatJobPaths(job: TransferJob): string {
-  const locations = listJobSides(job).map(({ place }) => escapeForDisplay(place));
-  return (isRestoreWork(job.work) ? [...new Set(locations)] : locations).join(
+  const locations = listJobSourceAndTarget(job).map(({ place }) => escapeForDisplay(place));
+  return (isRestoreJobSpec(job.work) ? [...new Set(locations)] : locations).join(
     job.work.kind === 'compare' ? ' ↔ ' : ' → ',
   );
 }
 
 /** Returns the source and target of a job. Each has an ensemble name, if known, and a path or file name. */
-export function listJobSides({
+export function listJobSourceAndTarget({
   work,
   fromName,
   toName,
@@ -57,7 +57,7 @@ export function listJobSides({
     case 'move':
       return [
         {
-          name: work.from.kind === 'file' && !isRestoreWork(work) ? null : fromName,
+          name: work.from.kind === 'file' && !isRestoreJobSpec(work) ? null : fromName,
           place: formatTransferSide(work.from),
         },
         { name: toName, place: work.path },

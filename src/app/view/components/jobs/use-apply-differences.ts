@@ -2,8 +2,8 @@
 
 import { computed, type Ref } from 'vue';
 import {
-  getNodesToApply,
-  getNodesForDifference,
+  getDifferenceNodesToWrite,
+  getNodesToWriteForDifference,
   type SelectedDifferenceNode,
 } from '../../base/difference-selection.ts';
 import { useText } from '../../i18n/use-text.ts';
@@ -16,31 +16,31 @@ import { useJobsStore, type TransferSide, type TransferJobSpec } from '../../sto
 import { useJobItemDescription } from './use-item-description.ts';
 import type { DifferenceList } from './use-differences.ts';
 
-type CompareWork = Extract<TransferJobSpec, { kind: 'compare' }>;
+type CompareJobSpec = Extract<TransferJobSpec, { kind: 'compare' }>;
 
 /** Returns the action that a difference has when its znode is missing on the target side. */
 const getMissingAction = (to: 'a' | 'b'): 'create' | 'remove' => (to === 'a' ? 'create' : 'remove');
 
 /** Returns a function that writes one znode without a preview and reports the outcome in a toast. */
-function useDirectWrite(): (writeWork: ReturnType<typeof buildDifferenceWriteJob>) => Promise<void> {
+function useDirectWrite(): (writeSpec: ReturnType<typeof buildDifferenceWriteJob>) => Promise<void> {
   const { t } = useText();
-  const transfers = useJobsStore();
+  const jobs = useJobsStore();
   const activity = useActivityStore();
   const toasts = useToastsStore();
   const describeItem = useJobItemDescription();
 
-  return async (writeWork) => {
-    if (writeWork === null) return;
+  return async (writeSpec) => {
+    if (writeSpec === null) return;
     try {
-      const { jobId } = await transfers.startWriteJob(writeWork, null, null);
+      const { jobId } = await jobs.startWriteJob(writeSpec, null, null);
       const show = { label: t('jobs.compare.showJob'), run: (): void => activity.showJob(jobId) };
-      const finishedJob = await transfers.waitForEnd(jobId);
+      const finishedJob = await jobs.waitForEnd(jobId);
       const unappliedCount = finishedJob === undefined ? 0 : finishedJob.counts.leave + finishedJob.counts.fail;
       if (finishedJob?.state === 'done' && unappliedCount === 0) {
         toasts.show(t('jobs.compare.applied'), 'success', show);
         return;
       }
-      const [item] = unappliedCount === 0 ? [] : (await transfers.items(jobId, ['leave', 'fail'], 0, 1)).items;
+      const [item] = unappliedCount === 0 ? [] : (await jobs.items(jobId, ['leave', 'fail'], 0, 1)).items;
       const why =
         item === undefined
           ? (finishedJob?.failure?.message ?? t(`jobs.job.states.${finishedJob?.state ?? 'stopped'}`))
@@ -52,7 +52,7 @@ function useDirectWrite(): (writeWork: ReturnType<typeof buildDifferenceWriteJob
   };
 }
 
-export function useApplyDifferences(work: Readonly<Ref<CompareWork | null>>, differences: DifferenceList) {
+export function useApplyDifferences(compareSpec: Readonly<Ref<CompareJobSpec | null>>, differences: DifferenceList) {
   const { items, total, filter, checkedPaths, highlightedItem } = differences;
   const { t, count } = useText();
   const connections = useConnectionsStore();
@@ -61,8 +61,8 @@ export function useApplyDifferences(work: Readonly<Ref<CompareWork | null>>, dif
 
   const isFullyListed = computed(() => filter.value !== null || total.value === items.value.length);
   const checkedNodes = computed(() => ({
-    a: getNodesToApply(items.value, checkedPaths.value, getMissingAction('a'), isFullyListed.value),
-    b: getNodesToApply(items.value, checkedPaths.value, getMissingAction('b'), isFullyListed.value),
+    a: getDifferenceNodesToWrite(items.value, checkedPaths.value, getMissingAction('a'), isFullyListed.value),
+    b: getDifferenceNodesToWrite(items.value, checkedPaths.value, getMissingAction('b'), isFullyListed.value),
   }));
 
   const isWritable = (side: TransferSide | undefined): boolean =>
@@ -88,26 +88,26 @@ export function useApplyDifferences(work: Readonly<Ref<CompareWork | null>>, dif
   async function applyOne(to: 'a' | 'b'): Promise<void> {
     const item = highlightedItem.value;
     if (item === null) return;
-    const only = getNodesForDifference(items.value, item, getMissingAction(to));
+    const only = getNodesToWriteForDifference(items.value, item, getMissingAction(to));
     // A single znode needs no preview, because its diff is already on screen.
     if (only.length > 1 || isProduction(to)) openPreview(to, only);
-    else await write(buildDifferenceWriteJob(work.value, to, only));
+    else await write(buildDifferenceWriteJob(compareSpec.value, to, only));
   }
 
   const isProduction = (to: 'a' | 'b'): boolean => {
-    const side = work.value?.[to];
+    const side = compareSpec.value?.[to];
     return side?.kind === 'live' && connections.byId.get(side.connectionId)?.environment === 'production';
   };
 
   function openPreview(to: 'a' | 'b', only: SelectedDifferenceNode[]): void {
-    const writeWork = buildDifferenceWriteJob(work.value, to, only);
-    if (writeWork !== null)
+    const writeSpec = buildDifferenceWriteJob(compareSpec.value, to, only);
+    if (writeSpec !== null)
       dialogs.open({
         kind: 'transfer',
         what: 'copy',
-        connectionId: writeWork.connectionId,
-        path: writeWork.path,
-        ready: writeWork,
+        connectionId: writeSpec.connectionId,
+        path: writeSpec.path,
+        ready: writeSpec,
       });
   }
 

@@ -12,7 +12,7 @@ const DEFAULT_ACTIONS: readonly TransferAction[] = ['create', 'change', 'remove'
 export type DifferenceList = ReturnType<typeof useComparisonDifferences>;
 
 export function useComparisonDifferences(currentJobId: () => string) {
-  const transfers = useJobsStore();
+  const jobs = useJobsStore();
   const items = shallowRef<readonly TransferItem[]>([]);
   const total = ref<number | null>(null);
   const failure = shallowRef<Failure | null>(null);
@@ -36,7 +36,7 @@ export function useComparisonDifferences(currentJobId: () => string) {
     try {
       const loaded: TransferItem[] = [];
       for (let from = 0; from < MAX_TREE_ITEMS; from += PAGE_SIZE) {
-        const page = await transfers.items(
+        const page = await jobs.items(
           jobId,
           requestedAction === null ? DEFAULT_ACTIONS : [requestedAction],
           from,

@@ -18,10 +18,10 @@ export interface ExportDownload {
 export function useExportDownload(): ExportDownload {
   const { t } = useText();
   const toasts = useToastsStore();
-  const transfers = useJobsStore();
+  const jobs = useJobsStore();
   const folder = ref<string | null>(null);
   if (useAppStore().info?.host === 'web')
-    transfers.files().then(
+    jobs.files().then(
       (files) => (folder.value = files.folder),
       () => undefined,
     );
@@ -34,7 +34,7 @@ export function useExportDownload(): ExportDownload {
     },
     start({ work }) {
       if (work.kind !== 'export') return;
-      transfers
+      jobs
         .download(work.file)
         .catch((thrown: unknown) => toasts.showError(t('jobs.job.downloadFailed'), thrown, work.connectionId));
     },

@@ -18,7 +18,7 @@ export function useJobOutcomeReporter(): (job: TransferJob) => Promise<void> {
   const { t, count } = useText();
   const activity = useActivityStore();
   const toasts = useToastsStore();
-  const transfers = useJobsStore();
+  const jobs = useJobsStore();
   const download = useExportDownload();
   const workbench = useWorkbenchStore();
   /**
@@ -32,7 +32,7 @@ export function useJobOutcomeReporter(): (job: TransferJob) => Promise<void> {
       setTimeout(() => resolve(null), QUICK_JOB_TIMEOUT_MS);
     });
     // A rate-limited job opens the jobs page immediately, because the user expects it to be slow.
-    const job = nodesPerSecondMax === null ? await Promise.race([transfers.waitForEnd(jobId), timeout]) : null;
+    const job = nodesPerSecondMax === null ? await Promise.race([jobs.waitForEnd(jobId), timeout]) : null;
     const showJob = (): void => activity.showJob(jobId);
     // Preselect this job for the next time that the jobs page opens.
     activity.jobId = jobId;

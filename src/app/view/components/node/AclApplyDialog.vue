@@ -7,7 +7,7 @@ import { risksLockout } from '../../../../core/model/acl-change.ts';
 import { matchesTypedConfirmation, escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { nodeName } from '../../../../core/model/znode-path.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { countZnodes, type AssessedAclChange } from '../../stores/acl-preview.ts';
+import { sumZnodeCounts, type AssessedAclChange } from '../../stores/acl-preview.ts';
 import Button from '../base/Button.vue';
 import Checkbox from '../base/Checkbox.vue';
 import Dialog from '../base/Dialog.vue';
@@ -27,7 +27,7 @@ const open = computed({ get: () => true, set: (next) => next || emit('close') })
 const typedName = ref<string>('');
 const lockoutAccepted = ref<boolean>(false);
 const name = computed(() => nodeName(path) || '/');
-const total = computed(() => countZnodes(changes));
+const total = computed(() => sumZnodeCounts(changes));
 const locksOut = computed(() => changes.some(({ assessment }) => risksLockout(assessment)));
 const canConfirm = computed(
   () =>

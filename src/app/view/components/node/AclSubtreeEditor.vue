@@ -10,7 +10,7 @@ import { useText } from '../../i18n/use-text.ts';
 import {
   buildAclPreview,
   buildSetAclJobSpec,
-  countZnodes,
+  sumZnodeCounts,
   type AclChange,
   type AclChangeGroup,
 } from '../../stores/acl-preview.ts';
@@ -65,7 +65,7 @@ const preview = computed(() =>
   scan.result?.exceeded === null && change !== null ? buildAclPreview(scan.result, change) : null,
 );
 const included = computed(() => preview.value?.groups.filter(isIncluded) ?? []);
-const total = computed(() => countZnodes(included.value));
+const total = computed(() => sumZnodeCounts(included.value));
 const risksAdmin = computed(() => included.value.some(({ assessment }) => assessment.adminLoss !== 'none'));
 const keepsAdmin = computed(() => !risksAdmin.value && !included.value.some(({ denied }) => denied));
 const needsCredentials = computed(() => (scan.result?.masked.count ?? 0) + (scan.result?.unreadable.count ?? 0) > 0);
@@ -80,8 +80,8 @@ const status = computed(() => {
   const { groups, unchanged, emptied, masked, unreadable } = preview.value;
   const counts = [
     ['changing', total.value],
-    ['excluded', countZnodes(groups) - total.value + scan.result.excluded.count],
-    ['skipped', countZnodes([emptied, masked, unreadable])],
+    ['excluded', sumZnodeCounts(groups) - total.value + scan.result.excluded.count],
+    ['skipped', sumZnodeCounts([emptied, masked, unreadable])],
     ['unchanged', unchanged.count],
   ] as const;
   const parts = counts
@@ -188,7 +188,7 @@ onBeforeMount(() => void startScan(excludePaths.value));
           variant="primary"
           :disabled="!canApply"
           :busy="applying"
-          :title="access.whyReadOnly"
+          :title="access.readOnlyReason"
           @click="confirming = true"
         >
           {{ count('aclEditor.apply', total) }}

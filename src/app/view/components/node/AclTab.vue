@@ -63,9 +63,9 @@ const subtreeMode = computed({
 const dirty = computed(() => doc.value?.draft != null);
 const readOnly = computed(() => access.readOnly || base.value?.masked === true);
 const identities = computed(() => base.value?.identities ?? null);
-const session = useSessionIdentities(connectionId, () => (access.can.write ? current.value : null));
+const session = useSessionIdentities(connectionId, () => (access.capabilities.write ? current.value : null));
 const blocked = computed(() => hasBlockingAclProblem(entries.value, identities.value, base.value?.acl));
-const form = computed(() => ({ connectionId, path, identities: identities.value, live: access.can.write }));
+const form = computed(() => ({ connectionId, path, identities: identities.value, live: access.capabilities.write }));
 
 const subtreeChange = computed(() => {
   if (subtreeMode.value === null || session.value === null || blocked.value) return null;
@@ -135,7 +135,7 @@ useCommandHandler('save', () => save(false));
   <div class="acl-tab">
     <template v-if="doc && base">
       <NodeTabToolbar>
-        <Badge v-if="access.readOnly" :title="access.whyReadOnly">{{ t('node.data.readOnly') }}</Badge>
+        <Badge v-if="access.readOnly" :title="access.readOnlyReason">{{ t('node.data.readOnly') }}</Badge>
         <AllowWritesButton :connection-id="connectionId" />
         <span class="version numeric">{{ t('node.acl.version', { version: base.stat.aversion }) }}</span>
         <span v-if="dirty" class="edited"><span class="dot" aria-hidden="true" />{{ t('node.acl.edited') }}</span>
@@ -211,7 +211,7 @@ useCommandHandler('save', () => save(false));
         </section>
         <AclForm v-model="entries" v-model:subtree-mode="subtreeMode" v-bind="form" :read-only="readOnly" />
         <AclWarnings class="warnings" :changes="changes" />
-        <AclSessionPermissions v-if="access.can.write" :rights="base.rights" :identities="base.identities" />
+        <AclSessionPermissions v-if="access.capabilities.write" :rights="base.rights" :identities="base.identities" />
         <p class="hint">{{ t('node.acl.onlyThis') }}</p>
       </div>
     </template>

@@ -5,7 +5,7 @@ import { computed } from 'vue';
 import { WORLD_ANYONE_ID, equalIds } from '../../../../core/model/acl.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { countZnodes, type AssessedAclChange } from '../../stores/acl-preview.ts';
+import { sumZnodeCounts, type AssessedAclChange } from '../../stores/acl-preview.ts';
 import Button from '../base/Button.vue';
 import { describeAclChange, formatAclIdentity, formatConjunctionList } from './acl-text.ts';
 
@@ -30,8 +30,8 @@ interface Warning {
 function describeGains(affected: readonly Change[]): string {
   const gained = affected.flatMap(({ assessment }) => assessment.gained);
   const path = affected[0]?.paths[0] ?? '';
-  const total = countZnodes(affected);
-  if (countZnodes(changes) === 1) return describeAclChange({ gained, lost: [] });
+  const total = sumZnodeCounts(affected);
+  if (sumZnodeCounts(changes) === 1) return describeAclChange({ gained, lost: [] });
   const names = gained.some(({ id }) => equalIds(id, WORLD_ANYONE_ID))
     ? [t('aclEditor.everyone')]
     : [...new Set(gained.map(({ id }) => formatAclIdentity(id)))];
@@ -43,14 +43,14 @@ function describeGains(affected: readonly Change[]): string {
 function findWidening(): Warning[] {
   const affected = changes.filter(({ assessment }) => assessment.gained.length > 0);
   if (affected.length === 0) return [];
-  const title = count('aclEditor.widens', countZnodes(affected));
+  const title = count('aclEditor.widens', sumZnodeCounts(affected));
   return [{ severity: 'warning', title, text: describeGains(affected), affected }];
 }
 
 function findLoss(right: 'admin' | 'read', loss: 'certain' | 'possible'): Warning[] {
   const affected = changes.filter(({ assessment }) => assessment[`${right}Loss`] === loss);
   if (affected.length === 0) return [];
-  const title = count(`aclEditor.loss.${right}.${loss}`, countZnodes(affected));
+  const title = count(`aclEditor.loss.${right}.${loss}`, sumZnodeCounts(affected));
   const sentences = [...(loss === 'possible' ? [t('aclEditor.loss.unknown')] : []), t(`aclEditor.loss.${right}.text`)];
   const text = sentences.join(t('aclEditor.effect.separator'));
   return [{ severity: loss === 'certain' ? 'danger' : 'warning', title, text, affected }];
@@ -73,7 +73,7 @@ const warnings = computed(() => [
         <strong>{{ warning.title }}</strong> {{ warning.text }}
       </p>
       <Button v-if="excludable" size="small" @click="emit('exclude', warning.affected)">
-        {{ count('aclEditor.exclude', countZnodes(warning.affected)) }}
+        {{ count('aclEditor.exclude', sumZnodeCounts(warning.affected)) }}
       </Button>
     </div>
   </div>

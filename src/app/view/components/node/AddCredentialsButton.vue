@@ -15,7 +15,7 @@ import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import Select from '../base/Select.vue';
 import TextField from '../base/TextField.vue';
-import { useAttempt } from '../base/use-attempt.ts';
+import { useAsyncActionState } from '../base/use-attempt.ts';
 import { validateAuthScheme } from '../connection/validate-auth-scheme.ts';
 import PasswordStorageNote from '../passwords/PasswordStorageNote.vue';
 
@@ -38,7 +38,7 @@ const toasts = useToastsStore();
 
 const open = ref<boolean>(false);
 const form = reactive({ kind: 'digest' as 'digest' | 'other', scheme: '', user: '', secret: '', keep: false });
-const { busy, failure, attempt } = useAttempt();
+const { busy, failure, attempt } = useAsyncActionState();
 /** True if the server accepted the credentials but access to the znode is still denied. */
 const isStillDenied = ref<boolean>(false);
 const name = computed(() => connections.byId.get(connectionId)?.name ?? '');

@@ -5,13 +5,13 @@ import { computed } from 'vue';
 import { escapeForDisplay } from '../../../../core/model/display-escape.ts';
 import { decodeUrlEncodedName } from '../../../../core/model/znode-path.ts';
 import { useText } from '../../i18n/use-text.ts';
-import type { NodeBrief } from '../../stores/children-table.ts';
+import type { NodeRowSummary } from '../../stores/children-table.ts';
 import NodeName from '../base/NodeName.vue';
 
 const { name } = defineProps<{
   name: string;
   /** The child's Stat and data preview, or undefined until the child has been read. */
-  brief: NodeBrief | undefined;
+  brief: NodeRowSummary | undefined;
 }>();
 const { t } = useText();
 const decoded = computed(() => decodeUrlEncodedName(name));

@@ -5,13 +5,13 @@ import { escapeValueForDisplay } from '../../../../core/model/display-escape.ts'
 import { isSecretName } from '../../../../core/values/secrets.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useAppStore } from '../../stores/app.ts';
-import type { NodeBrief } from '../../stores/children-table.ts';
+import type { NodeRowSummary } from '../../stores/children-table.ts';
 import Badge from '../base/Badge.vue';
 
 const { path, brief } = defineProps<{
   path: string;
   /** The child's Stat and data preview, or undefined until the child has been read. */
-  brief: NodeBrief | undefined;
+  brief: NodeRowSummary | undefined;
 }>();
 const { t, count } = useText();
 const app = useAppStore();

@@ -126,7 +126,7 @@ function onCommand(event: KeyboardEvent): boolean {
   const id = listNodeCommands().find((each) => each === command);
   if (name === undefined || id === undefined || !ROW_COMMANDS.includes(id)) return false;
   const node = { connectionId, path: joinPath(path, name) };
-  if (canRunCommand(id, { path: node.path, readOnly: access.value.readOnly }) && access.value.can.write)
+  if (canRunCommand(id, { path: node.path, readOnly: access.value.readOnly }) && access.value.capabilities.write)
     nodeCommands.run(id, node);
   return true;
 }

@@ -24,8 +24,8 @@ import Select from '../base/Select.vue';
 import TextField from '../base/TextField.vue';
 import CreateNodeNotes from './CreateNodeNotes.vue';
 import {
-  isSequentialKind,
-  isTtlKind,
+  isSequentialCreateMode,
+  isTtlCreateMode,
   unescapePathInput,
   validateNewNodePath,
   getParentOfPathInput,
@@ -89,8 +89,8 @@ const access = useNodeAccess(
   () => connectionId,
   () => normalizeNewNodePath(path.value, sequential.value),
 );
-const sequential = computed(() => isSequentialKind(kind.value));
-const withTtl = computed(() => isTtlKind(kind.value));
+const sequential = computed(() => isSequentialCreateMode(kind.value));
+const withTtl = computed(() => isTtlCreateMode(kind.value));
 const hasText = computed(() => dataMode.value === 'text' || dataMode.value === 'json');
 const data = computed(() =>
   dataMode.value === 'null'

@@ -56,9 +56,9 @@ const binaryText = computed(() => {
     :text="
       t('node.data.tooLarge', {
         size: number(data.length),
-        over: number(data.length - access.dataBytesMax),
+        over: number(data.length - access.maxDataBytes),
         limit: access.juteMaxBuffer,
-        needed: access.juteMaxBuffer + data.length - access.dataBytesMax,
+        needed: access.juteMaxBuffer + data.length - access.maxDataBytes,
       })
     "
   >

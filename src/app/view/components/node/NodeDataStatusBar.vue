@@ -39,9 +39,9 @@ const formatLabels = computed(() => {
   );
 });
 const size = computed(() => data?.length ?? 0);
-const sizeFraction = computed(() => Math.min(1, access.dataBytesMax === 0 ? 1 : size.value / access.dataBytesMax));
+const sizeFraction = computed(() => Math.min(1, access.maxDataBytes === 0 ? 1 : size.value / access.maxDataBytes));
 const sizeTitle = computed(() =>
-  t('node.data.sizeTitle', { max: number(access.dataBytesMax), limit: number(access.juteMaxBuffer) }),
+  t('node.data.sizeTitle', { max: number(access.maxDataBytes), limit: number(access.juteMaxBuffer) }),
 );
 </script>
 
@@ -56,11 +56,11 @@ const sizeTitle = computed(() =>
     <span class="fill" />
     <span v-if="wayOut" aria-hidden="true">{{ wayOut }}</span>
     <span v-if="cursor" class="numeric">{{ cursor }}</span>
-    <span v-if="!access.can.write" class="numeric">{{ bytes(size) }}</span>
+    <span v-if="!access.capabilities.write" class="numeric">{{ bytes(size) }}</span>
     <Tooltip v-else side="top" :text="sizeTitle">
       <span class="size numeric" :class="{ over: tooLarge, near: sizeFraction > 0.8 }" tabindex="0">
         <span class="meter" aria-hidden="true"><span :style="{ width: `${sizeFraction * 100}%` }" /></span>
-        {{ t('node.data.size', { size: bytes(size), max: bytes(access.dataBytesMax) }) }}
+        {{ t('node.data.size', { size: bytes(size), max: bytes(access.maxDataBytes) }) }}
       </span>
     </Tooltip>
   </footer>

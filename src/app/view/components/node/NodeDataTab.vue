@@ -77,14 +77,14 @@ const { binaryAsJson, secrets, layouts, layout, readOnlyText } = useValuePresent
   layers,
   viewChoice,
 );
-const unwritable = computed(() => getDraftEncodingError(latestDoc.value));
+const encodingError = computed(() => getDraftEncodingError(latestDoc.value));
 /**
  * The Vue key of the editors. They are recreated when the encoding layers change, so that undo cannot restore text from
  * another layer.
  */
 const layerChainKey = computed(() => getLayerNames(opened.value).join());
 const encoding = computed(() => getLayerNames(opened.value).find(isTextEncodingLayer));
-const readingNote = computed(
+const binaryFormatNote = computed(
   () => binaryAsJson.value && t('value.reading', { form: BINARY_FORMAT_READERS[binaryAsJson.value.reader].label }),
 );
 /** Whether the user asked to see the bar of encoding layers. For plain text, the bar is hidden by default. */
@@ -104,7 +104,7 @@ const mode = computed({
   get: () => view.mode.value,
   set: (next) => {
     flushPendingEdits();
-    if (unwritable.value !== null) return;
+    if (encodingError.value !== null) return;
     // Detect the layers again, because the bytes edited in hex mode may now be text in some encoding.
     if (view.mode.value === 'hex') layers.replaceStored(data.value);
     view.setMode(next);
@@ -129,7 +129,7 @@ const exitHint = computed(() =>
 
 const dirty = computed(() => hasUnsavedData(latestDoc.value));
 const size = computed(() => data.value?.length ?? 0);
-const tooLarge = computed(() => size.value > access.dataBytesMax);
+const tooLarge = computed(() => size.value > access.maxDataBytes);
 const textReadOnly = computed(() => access.readOnly || shown.value.textLocked);
 const inEditor = computed(() => readOnlyText.value === null && layout.value !== 'table');
 const isHex = computed(() => inEditor.value && shown.value.mode === 'hex');
@@ -187,7 +187,7 @@ const saveKeys = useCommandsStore().getShortcutLabel('save');
         v-model="mode"
         :view="view"
         :has-reading="binaryAsJson !== null"
-        :disabled="unwritable !== null"
+        :disabled="encodingError !== null"
       />
       <ValueLayoutSwitch v-if="layouts.length > 1" v-model="layout" :looks="layouts" />
       <template v-if="!isHex && layout !== 'table'">
@@ -201,7 +201,7 @@ const saveKeys = useCommandsStore().getShortcutLabel('save');
         <IconButton :icon="Search" :label="t('node.data.find')" @click="editor?.find()" />
       </template>
       <DropdownMenu :items="menu"><IconButton :icon="FileCog" :label="t('node.data.more')" /></DropdownMenu>
-      <Badge v-if="access.readOnly" :title="access.whyReadOnly">{{ t('node.data.readOnly') }}</Badge>
+      <Badge v-if="access.readOnly" :title="access.readOnlyReason">{{ t('node.data.readOnly') }}</Badge>
       <AllowWritesButton :connection-id="doc.connectionId" />
       <span v-if="dirty" class="edited"><span class="dot" aria-hidden="true" />{{ t('node.data.edited') }}</span>
       <IconButton
@@ -234,8 +234,8 @@ const saveKeys = useCommandsStore().getShortcutLabel('save');
       :stored-bytes="size"
       :read-only="access.readOnly"
     />
-    <ValueLayerNotes :layers="layers" :unwritable="unwritable" :editable="inEditor && !access.readOnly" />
-    <NoticeBar v-if="readingNote" :text="readingNote"
+    <ValueLayerNotes :layers="layers" :unwritable="encodingError" :editable="inEditor && !access.readOnly" />
+    <NoticeBar v-if="binaryFormatNote" :text="binaryFormatNote"
       ><Button size="small" variant="ghost" @click="mode = 'hex'">{{ t('value.showBytes') }}</Button></NoticeBar
     >
     <HiddenSecretsNotice :secrets="secrets" :editable="!access.readOnly && !binaryAsJson">
@@ -269,7 +269,7 @@ const saveKeys = useCommandsStore().getShortcutLabel('save');
       read-only
       :model-value="readOnlyText"
       :language="binaryAsJson ? 'json' : toMonacoLanguage(shown.mode)"
-      :read-only-reason="access.whyReadOnly || (readingNote ?? t('value.secrets.hiddenLocked'))"
+      :read-only-reason="access.readOnlyReason || (binaryFormatNote ?? t('value.secrets.hiddenLocked'))"
       :wrap="wrap"
       :label="t('value.readingOf', { path: doc.path })"
     />
@@ -294,7 +294,7 @@ const saveKeys = useCommandsStore().getShortcutLabel('save');
       :model-value="formatted"
       :language="toMonacoLanguage(shown.mode)"
       :read-only="textReadOnly || !canEditFormatted"
-      :read-only-reason="access.readOnly ? access.whyReadOnly : t('node.data.formattedLocked')"
+      :read-only-reason="access.readOnly ? access.readOnlyReason : t('node.data.formattedLocked')"
       :problem="problem"
       :wrap="wrap"
       :label="t('node.data.formattedOf', { path: doc.path })"
@@ -311,7 +311,7 @@ const saveKeys = useCommandsStore().getShortcutLabel('save');
       :model-value="text"
       :language="toMonacoLanguage(shown.mode)"
       :read-only="textReadOnly"
-      :read-only-reason="access.readOnly ? access.whyReadOnly : t('node.data.locked')"
+      :read-only-reason="access.readOnly ? access.readOnlyReason : t('node.data.locked')"
       :wrap="wrap"
       :problem="problem"
       :label="t('node.data.editor', { path: doc.path })"

@@ -30,8 +30,8 @@ type StatField = keyof Stat;
 interface StatRow {
   readonly field: StatField;
   readonly value: string;
-  readonly also: string;
-  readonly copy: string;
+  readonly detail: string;
+  readonly copyText: string;
   readonly mine?: boolean;
   /** The glossary term that explains the value. */
   readonly word?: 'epoch' | 'ephemeral';
@@ -42,8 +42,8 @@ function buildCountRow(field: 'version' | 'cversion' | 'aversion' | 'numChildren
   return {
     field,
     value: number(value),
-    also: field === 'dataLength' && value >= 1000 ? bytes(value) : '',
-    copy: String(value),
+    detail: field === 'dataLength' && value >= 1000 ? bytes(value) : '',
+    copyText: String(value),
   };
 }
 
@@ -51,22 +51,22 @@ function buildZxidRow(field: 'czxid' | 'mzxid' | 'pzxid'): StatRow {
   const value = stat[field];
   if (connections.byId.get(connectionId)?.product === 'keeper') {
     // In ClickHouse Keeper, a zxid is a plain counter without an epoch.
-    return { field, value: formatHexId(value), also: '', copy: formatHexId(value) };
+    return { field, value: formatHexId(value), detail: '', copyText: formatHexId(value) };
   }
-  const also = t('node.stat.zxid', { epoch: getZxidEpoch(value), counter: number(getZxidCounter(value)) });
-  return { field, value: formatHexId(value), also, copy: formatHexId(value), word: 'epoch' };
+  const detail = t('node.stat.zxid', { epoch: getZxidEpoch(value), counter: number(getZxidCounter(value)) });
+  return { field, value: formatHexId(value), detail, copyText: formatHexId(value), word: 'epoch' };
 }
 
 function buildDateRow(field: 'ctime' | 'mtime'): StatRow {
   const ms = Number(stat[field]);
   // A badly wrong server clock can produce a time outside the range of `Date`.
   const iso = Math.abs(ms) <= 8.64e15 ? new Date(ms).toISOString() : '';
-  if (iso === '') return { field, value: String(stat[field]), also: '', copy: String(stat[field]) };
+  if (iso === '') return { field, value: String(stat[field]), detail: '', copyText: String(stat[field]) };
   return {
     field,
     value: dateTime(ms),
-    also: t('node.stat.utc', { time: iso.replace('T', ' ').replace('Z', '') }),
-    copy: iso,
+    detail: t('node.stat.utc', { time: iso.replace('T', ' ').replace('Z', '') }),
+    copyText: iso,
   };
 }
 
@@ -76,8 +76,8 @@ const ownerRow = computed<StatRow>(() => {
   return {
     field: 'ephemeralOwner',
     value: id,
-    also: value === 0n ? t('node.stat.notEphemeral') : '',
-    copy: id,
+    detail: value === 0n ? t('node.stat.notEphemeral') : '',
+    copyText: id,
     word: 'ephemeral',
     mine: value !== 0n && value === sessionId,
   };
@@ -134,9 +134,9 @@ async function copy(field: string, text: string): Promise<void> {
                 {{ t(link.label) }}
               </button>
             </template>
-            <span v-if="row.also" class="also numeric">
-              <GlossaryTerm v-if="row.word" :word="row.word">{{ row.also }}</GlossaryTerm>
-              <template v-else>{{ row.also }}</template>
+            <span v-if="row.detail" class="also numeric">
+              <GlossaryTerm v-if="row.word" :word="row.word">{{ row.detail }}</GlossaryTerm>
+              <template v-else>{{ row.detail }}</template>
             </span>
           </td>
           <td class="tool">
@@ -144,7 +144,7 @@ async function copy(field: string, text: string): Promise<void> {
               size="small"
               :icon="copied === row.field ? Check : Copy"
               :label="copied === row.field ? t('common.copied') : t('node.stat.copy', { field: row.field })"
-              @click="copy(row.field, row.copy)"
+              @click="copy(row.field, row.copyText)"
             />
           </td>
           <td class="explanation">{{ t(`node.stat.fields.${row.field}`) }}</td>

@@ -28,7 +28,7 @@ import NodeBanners from './NodeBanners.vue';
 import NodeStatTab from './NodeStatTab.vue';
 import NodeReadPlaceholder from './NodeReadPlaceholder.vue';
 import NodeWatchTab from './NodeWatchTab.vue';
-import { ephemeralOwnerLinks, nodeBannerSlot, nodeTabs } from './extensions.ts';
+import { ephemeralOwnerLinks, nodeBannerSlot, nodeViewTabExtensions } from './extensions.ts';
 import { getInitialNodeViewTab, rememberNodeViewTab, type NodeViewTab } from './last-node-tab.ts';
 import { NODE_TAB_TOOLBAR_KEY } from './node-tab-toolbar.ts';
 import NodeReadInfo from './NodeReadInfo.vue';
@@ -59,7 +59,7 @@ const allTabs = computed(() => [
   { value: 'history' as const, label: t('node.tabs.history') },
 ]);
 /** The built-in tabs. A znode in a file never changes, so it has no watch and history tabs. */
-const standardTabs = computed(() => (access.value.can.write ? allTabs.value : allTabs.value.slice(0, 3)));
+const standardTabs = computed(() => (access.value.capabilities.write ? allTabs.value : allTabs.value.slice(0, 3)));
 /** The zxid that selects the point in time shown for an opened data directory, or null for any other source. */
 const snapshotZxid = computed(() => {
   const source = connections.byId.get(connectionId)?.source;
@@ -67,7 +67,7 @@ const snapshotZxid = computed(() => {
 });
 const addedTabs = computed(() => {
   const connection = connections.byId.get(connectionId);
-  return connection === undefined ? [] : nodeTabs.items.filter(({ when }) => when(connection));
+  return connection === undefined ? [] : nodeViewTabExtensions.items.filter(({ when }) => when(connection));
 });
 const tabs = computed(() => [
   ...(childCount.value > 0
@@ -156,7 +156,7 @@ watch(
 watch(
   denied,
   (isDenied) => {
-    if (isDenied && access.value.can.acls) void acls.read(connectionId, path);
+    if (isDenied && access.value.capabilities.acls) void acls.read(connectionId, path);
   },
   { immediate: true },
 );
@@ -175,7 +175,7 @@ useCommandHandler('refresh', refresh);
 useCommandHandler(
   'readNewest',
   () => nodeCommands.run('readNewest', { connectionId, path }),
-  () => access.value.can.watch,
+  () => access.value.capabilities.watch,
 );
 </script>
 
@@ -190,7 +190,7 @@ useCommandHandler(
             <Badge v-if="ephemeral"
               ><GlossaryTerm word="ephemeral">{{ t('node.delete.ephemeral') }}</GlossaryTerm></Badge
             >
-            <template v-if="ephemeral && access.can.servers && activeTab === 'data'">
+            <template v-if="ephemeral && access.capabilities.servers && activeTab === 'data'">
               <button
                 v-for="link in ephemeralOwnerLinks.items"
                 :key="link.label"
@@ -210,7 +210,7 @@ useCommandHandler(
             <div ref="tools" class="tools" />
             <Spinner v-if="doc.busy === 'reading'" />
             <IconButton
-              v-else-if="access.can.watch"
+              v-else-if="access.capabilities.watch"
               size="small"
               :icon="RefreshCw"
               :label="t('common.readAgain')"
@@ -251,7 +251,7 @@ useCommandHandler(
             <NodeDeletedBanner :doc="doc" :access="access" />
             <NodeReadPlaceholder v-if="missing" v-bind="placeholderProps" />
             <AclTab
-              v-else-if="access.can.acls"
+              v-else-if="access.capabilities.acls"
               :connection-id="connectionId"
               :path="path"
               :access="access"

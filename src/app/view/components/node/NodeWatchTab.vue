@@ -8,7 +8,7 @@ import { useToastsStore } from '../../stores/toasts.ts';
 import { useWatchesStore } from '../../stores/watches.ts';
 import EmptyState from '../base/EmptyState.vue';
 import FeedEntryRow from '../panels/FeedEntryRow.vue';
-import { nodeWatchSlot } from './extensions.ts';
+import { nodeWatchTabSlot } from './extensions.ts';
 import NoticeBar from './NoticeBar.vue';
 import WatchControls from './WatchControls.vue';
 
@@ -49,7 +49,7 @@ feed.track(connectionId).catch((thrown: unknown) => toasts.showError(t('panels.h
       <WatchControls :connection-id="connectionId" :path="path" />
       <component
         :is="component"
-        v-for="{ key, component } in nodeWatchSlot.select({ connectionId, path })"
+        v-for="{ key, component } in nodeWatchTabSlot.select({ connectionId, path })"
         :key="`${key} ${path}`"
         class="watchers"
         :connection-id="connectionId"

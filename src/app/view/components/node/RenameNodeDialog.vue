@@ -16,7 +16,7 @@ import Button from '../base/Button.vue';
 import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import TextField from '../base/TextField.vue';
-import { useAttempt } from '../base/use-attempt.ts';
+import { useAsyncActionState } from '../base/use-attempt.ts';
 import { resolveRenameTarget } from './new-node-form.ts';
 import { useNodeAccess } from './use-node-access.ts';
 import { useRenameNode } from './use-rename-node.ts';
@@ -37,7 +37,7 @@ const oldName = nodeName(path);
 const name = ref<string>(escapeForDisplay(oldName));
 const typedName = ref<string>('');
 const preview = shallowRef<RenamePreview | null>(null);
-const { busy, failure, attempt } = useAttempt();
+const { busy, failure, attempt } = useAsyncActionState();
 const field = useTemplateRef<InstanceType<typeof TextField>>('field');
 const abort = new AbortController();
 

@@ -40,7 +40,7 @@ type Pair = (typeof PAIRS)[number];
 const pair = ref<Pair>('theirsMine');
 const firstVersion = doc.conflict?.stat.version;
 const draftLayers = computed(() => doc.draft?.within);
-const unwritable = computed(() => getDraftEncodingError(doc));
+const encodingError = computed(() => getDraftEncodingError(doc));
 const size = computed(() => getCurrentNodeData(doc)?.length ?? 0);
 /** The user's edit, the original data and the server's current data, each decoded for comparison. */
 const sides = computed(() =>
@@ -53,7 +53,7 @@ const mine = computed(() => sides.value[0].data);
 const base = computed(() => sides.value[1].data);
 const theirs = computed(() => sides.value[2].data);
 /** The encoding layers, such as gzip or Base64, that are applied again to text typed in this dialog. */
-const decodedLayers = computed(() => (unwritable.value === null ? sides.value[0].opened : (draftLayers.value ?? null)));
+const decodedLayers = computed(() => (encodingError.value === null ? sides.value[0].opened : (draftLayers.value ?? null)));
 const theirsVersion = computed(() => doc.conflict?.stat.version ?? 0);
 /**
  * The edit as text, with the details that an editor would lose, such as the BOM. It is null if the edit is not text.
@@ -104,7 +104,7 @@ const originalLabel = computed(() => (pair.value === 'theirsMine' ? theirsLabel.
 const modifiedLabel = computed(() =>
   pair.value === 'baseTheirs' ? theirsLabel.value : t('node.conflict.mine') + formatLayers(0),
 );
-const tooLarge = computed(() => size.value > access.dataBytesMax);
+const tooLarge = computed(() => size.value > access.maxDataBytes);
 const note = computed(() => {
   if (isSameData.value) return t('node.conflict.same');
   if (isTruncated.value) return t('node.conflict.hexCut', { size: bytes(MAX_HEX_BYTES) });
@@ -178,13 +178,13 @@ watch(theirsVersion, (version) => {
       :text="
         t('node.data.tooLarge', {
           size,
-          over: size - access.dataBytesMax,
+          over: size - access.maxDataBytes,
           limit: access.juteMaxBuffer,
-          needed: access.juteMaxBuffer + size - access.dataBytesMax,
+          needed: access.juteMaxBuffer + size - access.maxDataBytes,
         })
       "
     />
-    <NoticeBar v-if="unwritable" tone="danger" :text="`${formatFault(unwritable)} ${t('value.unwritable')}`" />
+    <NoticeBar v-if="encodingError" tone="danger" :text="`${formatFault(encodingError)} ${t('value.unwritable')}`" />
     <ErrorNote v-if="doc.failure" class="failure" :failure="doc.failure" :title="t('node.banner.saveFailed')" />
     <template #footer>
       <Button @click="cancel">{{ t('node.conflict.cancel') }}</Button>
@@ -193,7 +193,7 @@ watch(theirsVersion, (version) => {
         v-if="!access.readOnly"
         variant="danger"
         :busy="doc.busy === 'saving'"
-        :disabled="!access.canWrite || tooLarge || unwritable !== null"
+        :disabled="!access.canWrite || tooLarge || encodingError !== null"
         @click="overwrite"
       >
         {{ t('node.conflict.overwrite', { version: theirsVersion }) }}

@@ -12,7 +12,7 @@ interface NodeProps {
   readonly path: string;
 }
 
-export interface NodeTab {
+export interface NodeViewTabDefinition {
   readonly id: string;
   readonly label: MessageKey;
   readonly component: Component<NodeProps>;
@@ -25,7 +25,7 @@ export interface NodeTab {
 }
 
 /** The tabs that features add to the znode view. They appear after the built-in tabs. */
-export const nodeTabs = defineExtensionPoint<NodeTab>();
+export const nodeViewTabExtensions = defineExtensionPoint<NodeViewTabDefinition>();
 
 /**
  * Holds the banners shown above an open znode and in the delete dialog. `mzxid` identifies the version of the znode
@@ -34,7 +34,7 @@ export const nodeTabs = defineExtensionPoint<NodeTab>();
 export const nodeBannerSlot = defineSlot<NodeProps & { mzxid: bigint | undefined; inDialog: boolean }>();
 
 /** Holds the sections that features add to the Watch tab, below its controls. */
-export const nodeWatchSlot = defineLazySlot<NodeProps>();
+export const nodeWatchTabSlot = defineLazySlot<NodeProps>();
 
 /** The links that lead from an ephemeral znode to the session that owns it. */
 export const ephemeralOwnerLinks = defineExtensionPoint<{
@@ -43,4 +43,4 @@ export const ephemeralOwnerLinks = defineExtensionPoint<{
 }>();
 
 /** Functions that decide whether a znode's entire data is a secret. The znode view masks such data. */
-export const secretDetectors = defineExtensionPoint<(connectionId: string, path: string) => boolean>();
+export const secretNodeDetectors = defineExtensionPoint<(connectionId: string, path: string) => boolean>();

@@ -1,6 +1,6 @@
 /** Remembers the selected tab of the node view, so that the next znode opens on the same tab. */
 
-import { nodeTabs } from './extensions.ts';
+import { nodeViewTabExtensions } from './extensions.ts';
 
 /** The ID of a built-in tab, or of a tab that a feature added. */
 export type NodeViewTab = 'children' | 'data' | 'stat' | 'acl' | 'watch' | 'history' | (string & {});
@@ -18,8 +18,8 @@ export function rememberNodeViewTab(connectionId: string, tab: NodeViewTab): voi
  * @param hasValue Whether the znode's data is not empty.
  */
 export function getInitialNodeViewTab(connectionId: string, hasChildren: boolean, hasValue: boolean): NodeViewTab {
-  const part = lastTabByConnection.get(connectionId) ?? 'data';
-  const isPreferred = nodeTabs.items.some((tab) => tab.id === part && tab.isPreferred);
+  const lastTab = lastTabByConnection.get(connectionId) ?? 'data';
+  const isPreferred = nodeViewTabExtensions.items.some((tab) => tab.id === lastTab && tab.isPreferred);
   if (hasChildren && !hasValue && !isPreferred) return 'children';
-  return part === 'children' && !hasChildren ? 'data' : part;
+  return lastTab === 'children' && !hasChildren ? 'data' : lastTab;
 }

@@ -2,7 +2,7 @@
 
 import type { NodeCreatePlan } from '../../../contract/nodes.ts';
 import { compareAcls } from '../../../../core/model/acl-comparison.ts';
-import { listCertainIdentities, getEffectivePermissions } from '../../../../core/model/acl-rights.ts';
+import { listConfirmedSessionIdentities, getEffectivePermissions } from '../../../../core/model/acl-rights.ts';
 import { Perms, hasMaskedDigest, type Acl } from '../../../../core/model/acl.ts';
 import {
   expandAuthEntries,
@@ -74,7 +74,7 @@ export function findDeletedNodeAcl(
     .filter((known) => known !== null)
     .filter(({ czxid, aversion }) => czxid === stat.czxid && aversion >= stat.aversion)
     .sort((a, b) => b.aversion - a.aversion);
-  return newest === undefined ? null : unmaskAcl(newest.acl, listCertainIdentities(plan.identities), [Perms.READ]);
+  return newest === undefined ? null : unmaskAcl(newest.acl, listConfirmedSessionIdentities(plan.identities), [Perms.READ]);
 }
 
 export function previewNewNodeAcl(input: NewNodeAclPreviewInput): NewNodeAclPreview {
@@ -84,7 +84,7 @@ export function previewNewNodeAcl(input: NewNodeAclPreviewInput): NewNodeAclPrev
   if (!createsParents || plan.missing.length === 0) {
     return { ...EMPTY_NEW_NODE_ACL_PREVIEW, acl, warnings: findWarnings(input, acl, plan.ancestorAcl) };
   }
-  const inherited = inheritAcl(plan.ancestorAcl, listCertainIdentities(plan.identities));
+  const inherited = inheritAcl(plan.ancestorAcl, listConfirmedSessionIdentities(plan.identities));
   const parentAcl = inherited.kind === 'known' ? inherited.acl : inherited.fallback;
   if (parentAcl === null) return { ...EMPTY_NEW_NODE_ACL_PREVIEW, acl, problem: 'parentsUnknown' };
   const parents = restoreParentAcls(plan.missing, parentAcl, plan.previousParents ?? []);
@@ -95,14 +95,14 @@ export function previewNewNodeAcl(input: NewNodeAclPreviewInput): NewNodeAclPrev
 
 function resolveChoice({ plan, choice, previous }: NewNodeAclPreviewInput): readonly Acl[] | NewNodeAclProblem {
   if (choice === 'previous') return previous === null || hasMaskedDigest(previous) ? 'previousUnknown' : previous;
-  const identities = listCertainIdentities(plan.identities);
+  const identities = listConfirmedSessionIdentities(plan.identities);
   if (choice !== 'inherit') return expandAuthEntries(choice, identities);
   const inherited = inheritAcl(plan.ancestorAcl, identities);
   return inherited.kind === 'known' ? inherited.acl : inherited.kind;
 }
 
 function findParentWarnings(plan: NodeCreatePlan, parentAcl: readonly Acl[]): NewNodeAclWarning[] {
-  const risks = findParentAclRisks(plan.ancestorAcl, parentAcl, listCertainIdentities(plan.identities));
+  const risks = findParentAclRisks(plan.ancestorAcl, parentAcl, listConfirmedSessionIdentities(plan.identities));
   const warnings: NewNodeAclWarning[] = [];
   if (risks.droppedUsers.length > 0) warnings.push({ kind: 'parentsDropUsers', users: risks.droppedUsers });
   if (risks.lacksAdmin) warnings.push({ kind: 'parentsLackAdmin' });
@@ -142,6 +142,6 @@ function findGainedAccess({ plan, previous }: NewNodeAclPreviewInput, acl: reado
   if (plan.ancestorAcl === null) {
     return acl.filter(({ id, perms }) => id.scheme === 'world' && (perms & (Perms.READ | Perms.ADMIN)) !== 0);
   }
-  const identities = listCertainIdentities(plan.identities);
+  const identities = listConfirmedSessionIdentities(plan.identities);
   return compareAcls(unmaskAcl(plan.ancestorAcl, identities, [Perms.READ, Perms.CREATE]), acl).gained;
 }

@@ -12,8 +12,8 @@ import {
 export const TTL_UNIT_MS = { ms: 1, s: 1_000, min: 60_000, h: 3_600_000, d: 86_400_000 } as const;
 export type TtlUnit = keyof typeof TTL_UNIT_MS;
 
-export const isSequentialKind = (kind: string): boolean => /sequential$/i.test(kind);
-export const isTtlKind = (kind: string): boolean => kind.startsWith('ttl');
+export const isSequentialCreateMode = (kind: string): boolean => /sequential$/i.test(kind);
+export const isTtlCreateMode = (kind: string): boolean => kind.startsWith('ttl');
 
 /** The maximum TTL in whole days. */
 export const MAX_TTL_DAYS = Number(MAX_TTL_MS / 86_400_000n);

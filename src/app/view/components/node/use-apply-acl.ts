@@ -11,15 +11,15 @@ import { useToastsStore } from '../../stores/toasts.ts';
 import { useJobsStore, type TransferJob, type TransferJobSpec } from '../../stores/jobs.ts';
 import { useUndoToastAction } from '../history/use-undo-action.ts';
 
-type SetAclWork = Extract<TransferJobSpec, { kind: 'setAcl' }>;
+type SetAclJobSpec = Extract<TransferJobSpec, { kind: 'setAcl' }>;
 
 /**
  * Waits until a job has fully ended, and returns its final state. The state `done` is not enough, because the ID of the
  * job's history operation arrives in a later update.
  */
 function waitForFinalRecord(jobId: string): Promise<TransferJob | undefined> {
-  const transfers = useJobsStore();
-  const findJob = (): TransferJob | undefined => transfers.byId.get(jobId);
+  const jobs = useJobsStore();
+  const findJob = (): TransferJob | undefined => jobs.byId.get(jobId);
   const hasEnded = (): boolean => findJob()?.endedAtMs !== null || findJob()?.state === 'interrupted';
   return new Promise((resolve) => {
     if (hasEnded()) resolve(findJob());
@@ -33,15 +33,15 @@ export function useApplySubtreeAcl() {
   const acls = useAclStore();
   const activity = useActivityStore();
   const toasts = useToastsStore();
-  const transfers = useJobsStore();
+  const jobs = useJobsStore();
   const undoAction = useUndoToastAction();
 
   const applying = ref<boolean>(false);
   const failure = shallowRef<Failure | null>(null);
   const jobId = ref<string | null>(null);
-  const job = computed(() => (jobId.value === null ? undefined : transfers.byId.get(jobId.value)));
+  const job = computed(() => (jobId.value === null ? undefined : jobs.byId.get(jobId.value)));
 
-  function report({ connectionId, path }: SetAclWork, ended: TransferJob, expected: number): void {
+  function report({ connectionId, path }: SetAclJobSpec, ended: TransferJob, expected: number): void {
     const { change, fail } = ended.counts;
     const showJob = { label: t('aclEditor.showJob'), run: () => activity.showJob(ended.jobId) };
     if (ended.state === 'done' && change === expected) {
@@ -65,13 +65,13 @@ export function useApplySubtreeAcl() {
    *
    * @param expected The number of znodes that should change according to the preview.
    */
-  async function apply(work: SetAclWork, expected: number): Promise<void> {
+  async function apply(spec: SetAclJobSpec, expected: number): Promise<void> {
     applying.value = true;
     failure.value = null;
     try {
-      jobId.value = (await transfers.startWriteJob(work, null, null)).jobId;
+      jobId.value = (await jobs.startWriteJob(spec, null, null)).jobId;
       const ended = await waitForFinalRecord(jobId.value);
-      if (ended !== undefined) report(work, ended, expected);
+      if (ended !== undefined) report(spec, ended, expected);
     } catch (thrown) {
       failure.value = toUiFailure(thrown);
     } finally {

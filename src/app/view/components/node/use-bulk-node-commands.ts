@@ -16,7 +16,7 @@ import { getSourceCapabilities, useConnectionsStore } from '../../stores/connect
 import { useDialogsStore, type SearchResultSelection } from '../../stores/dialogs.ts';
 import type { MenuAction } from '../base/menu-item.ts';
 import { useCopyToClipboard } from '../base/use-copy-to-clipboard.ts';
-import { getMenuLabel } from './use-node-commands.ts';
+import { getNodeCommandMenuLabel } from './use-node-commands.ts';
 
 export interface NodeSelection {
   readonly connectionId: string;
@@ -33,7 +33,7 @@ export interface NodeSelection {
  * The actions for a selection of znodes, in toolbar order. Each function returns a menu action, or undefined if its
  * action does not apply to the selection.
  */
-export const selectionActions = defineExtensionPoint<(selection: NodeSelection) => MenuAction | undefined>();
+export const nodeSelectionActions = defineExtensionPoint<(selection: NodeSelection) => MenuAction | undefined>();
 
 /**
  * Makes a single-znode command available for a selection of znodes too. The command is enabled under the same
@@ -44,12 +44,12 @@ export function registerSelectionCommand(
   order: number,
   run: (selection: NodeSelection) => void,
 ): void {
-  selectionActions.add((selection) => {
+  nodeSelectionActions.add((selection) => {
     const { connectionId, paths, readOnly, supportsWrites } = selection;
     if (!supportsWrites && !isCommandAvailableOffline(id, useConnectionsStore().byId.get(connectionId)?.source?.format))
       return undefined;
     const { icon, danger } = getCommandDefinition(id) ?? {};
-    const label = useText().any(`tree.many.${id}`) ?? getMenuLabel(id);
+    const label = useText().any(`tree.many.${id}`) ?? getNodeCommandMenuLabel(id);
     // Disable the command if the root is selected, because it would affect the whole tree.
     const disabled =
       !canRunCommand(id, { path: paths[0] ?? null, readOnly }) || (id !== 'copyPath' && paths.includes('/'));
@@ -76,6 +76,6 @@ export function useBulkNodeCommands(): (
   return (connectionId, paths, readOnly, found) => {
     const supportsWrites = getSourceCapabilities(connections.byId.get(connectionId)).write;
     const selection = { connectionId, paths, readOnly, supportsWrites, found };
-    return selectionActions.items.flatMap((createAction) => createAction(selection) ?? []);
+    return nodeSelectionActions.items.flatMap((createAction) => createAction(selection) ?? []);
   };
 }

@@ -6,7 +6,7 @@
 import { computed, onScopeDispose, ref, shallowRef, watch, type Ref } from 'vue';
 import type { Failure } from '../../../contract/shapes.ts';
 import { hasMaskedDigest, type Acl } from '../../../../core/model/acl.ts';
-import { listCertainIdentities } from '../../../../core/model/acl-rights.ts';
+import { listConfirmedSessionIdentities } from '../../../../core/model/acl-rights.ts';
 import { inheritAcl } from '../../../../core/model/inherited-acl.ts';
 import type { Stat } from '../../../../core/model/stat.ts';
 import { hasBlockingAclProblem } from '../../stores/acl.ts';
@@ -113,7 +113,7 @@ function useChoices(
 }
 
 function suggestEntries(plan: NodeCreatePlan | null): readonly Acl[] {
-  const inherited = plan && inheritAcl(plan.ancestorAcl, listCertainIdentities(plan.identities));
+  const inherited = plan && inheritAcl(plan.ancestorAcl, listConfirmedSessionIdentities(plan.identities));
   return (inherited?.kind === 'known' ? inherited.acl : inherited?.fallback) ?? ACL_TEMPLATES.creator;
 }
 

@@ -10,9 +10,9 @@ import { getSourceCapabilities, getConnectionHealth, useConnectionsStore } from 
 export interface NodeAccess {
   /** Whether the connection or its server is read-only, regardless of whether it is connected. */
   readonly readOnly: boolean;
-  readonly whyReadOnly: string;
+  readonly readOnlyReason: string;
   /** The capabilities of the znode's source. For example, a file cannot be watched. */
-  readonly can: SourceCapabilities;
+  readonly capabilities: SourceCapabilities;
   /** True if the connection is connected and not read-only. */
   readonly canWrite: boolean;
   readonly connected: boolean;
@@ -23,7 +23,7 @@ export interface NodeAccess {
   readonly sentPath: string;
   readonly juteMaxBuffer: number;
   /** The maximum data size in bytes for one write to this znode. */
-  readonly dataBytesMax: number;
+  readonly maxDataBytes: number;
 }
 
 /** ZooKeeper's default for jute.maxbuffer, in bytes. */
@@ -40,18 +40,18 @@ export function useNodeAccess(connectionId: () => string, path: () => string): C
     const connected = isBackendReachable && state !== undefined && getConnectionHealth(state) === 'fine';
     const serverReadOnly = state?.state === 'connectedReadOnly';
     const readOnly = state?.readOnly === true || serverReadOnly;
-    const can = getSourceCapabilities(state);
+    const capabilities = getSourceCapabilities(state);
     const chroot = state?.chroot ?? '';
     const sentPath = chroot === '' || chroot === '/' ? path() : `${chroot}${path() === '/' ? '' : path()}`;
     const juteMaxBuffer = state?.juteMaxBuffer ?? DEFAULT_JUTE_MAX_BUFFER;
     const current = {
       readOnly,
-      whyReadOnly: readOnly
+      readOnlyReason: readOnly
         ? text.t(
-            !can.write ? 'file.readOnly' : serverReadOnly ? 'node.data.readOnlyServer' : 'node.data.readOnlyConnection',
+            !capabilities.write ? 'file.readOnly' : serverReadOnly ? 'node.data.readOnlyServer' : 'node.data.readOnlyConnection',
           )
         : '',
-      can,
+      capabilities,
       canWrite: connected && !readOnly,
       connected,
       production: state?.environment === 'production',
@@ -60,7 +60,7 @@ export function useNodeAccess(connectionId: () => string, path: () => string): C
       sentPath,
       juteMaxBuffer,
       // A source that cannot be written has no size limit.
-      dataBytesMax: can.write ? getMaxSetDataBytes(sentPath, juteMaxBuffer) : Number.POSITIVE_INFINITY,
+      maxDataBytes: capabilities.write ? getMaxSetDataBytes(sentPath, juteMaxBuffer) : Number.POSITIVE_INFINITY,
     };
     return previous !== undefined && isSameAccess(previous, current) ? previous : current;
   });

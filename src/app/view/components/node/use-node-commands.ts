@@ -4,7 +4,7 @@
  */
 
 import { nodeName } from '../../../../core/model/znode-path.ts';
-import type { OwnNodeCommandId } from '../../base/app-commands.ts';
+import type { BuiltInNodeCommandId } from '../../base/app-commands.ts';
 import {
   canRunCommand,
   getCommandDefinition,
@@ -43,7 +43,7 @@ export interface NodeCommands {
 }
 
 /** Returns the handler of each built-in znode command. */
-function useNodeCommandHandlers(): Readonly<Record<OwnNodeCommandId, (node: NodeRef) => void>> {
+function useNodeCommandHandlers(): Readonly<Record<BuiltInNodeCommandId, (node: NodeRef) => void>> {
   const { t } = useText();
   const copy = useCopyToClipboard();
   const connections = useConnectionsStore();
@@ -88,7 +88,7 @@ function useNodeCommandHandlers(): Readonly<Record<OwnNodeCommandId, (node: Node
 }
 
 /** The label of a command in the context menu of a znode, which may be shorter than its name. */
-export function getMenuLabel(id: NodeCommandId): string {
+export function getNodeCommandMenuLabel(id: NodeCommandId): string {
   const { t, any } = useText();
   return any(`tree.menu.${id}`) ?? t(getCommandDefinition(id)?.menuTitle ?? getCommandLabelKey(id));
 }
@@ -105,7 +105,7 @@ export function useNodeCommands(): NodeCommands {
       id,
       icon,
       danger,
-      label: getMenuLabel(id),
+      label: getNodeCommandMenuLabel(id),
       keys: (tree ? treeKeys : keys) ? commands.getShortcutLabel(id) : undefined,
       disabled: !canRunCommand(id, { path: node.path, readOnly }),
       run: () => run(id, node),

@@ -14,14 +14,14 @@ import {
   type ResolvedViewMode,
   type ValueViewMode,
 } from '../../editor/value/view-mode.ts';
-import { findXmlProblem, type XmlProblem } from '../../editor/value/xml-text.ts';
+import { findXmlSyntaxProblem, type XmlSyntaxProblem } from '../../editor/value/xml-text.ts';
 import type { NodeData } from '../../stores/node.ts';
 import type { ValueViewSettings } from '../value/use-value-view-settings.ts';
 import { useTextLayout, type TextLayoutState } from './use-text-layout.ts';
 
 export type ValueSyntaxError =
   | { readonly kind: 'json'; readonly problem: JsonSyntaxProblem }
-  | { readonly kind: 'xml'; readonly problem: XmlProblem };
+  | { readonly kind: 'xml'; readonly problem: XmlSyntaxProblem };
 
 /** A syntax error prepared for display. The line and column are 1-based. */
 export interface DisplayedSyntaxError {
@@ -65,7 +65,7 @@ function findSyntaxError(text: string, mode: ResolvedViewMode): ValueSyntaxError
     const problem = findJsonSyntaxProblem(text);
     return problem === null ? null : { kind: 'json', problem };
   }
-  const problem = mode === 'xml' ? findXmlProblem(text) : null;
+  const problem = mode === 'xml' ? findXmlSyntaxProblem(text) : null;
   return problem === null ? null : { kind: 'xml', problem };
 }
 

@@ -12,8 +12,8 @@ import { useMembershipChanges } from './use-membership-changes.ts';
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
 const {
-  news: changes,
-  unknown: unresolvedHostsText,
+  changes: changes,
+  unresolvedHostsText: unresolvedHostsText,
   editAddressMappings,
   saveCurrentServers,
 } = useMembershipChanges(() => connectionId);

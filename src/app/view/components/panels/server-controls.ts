@@ -16,10 +16,10 @@ export interface ServerControls {
  * A function that returns the controls for a server, or null if the provider does not manage that server. `address` is
  * `host:port`.
  */
-export type FindServerControls = (profileId: string, address: string) => ServerControls | null;
+export type ServerControlsFinder = (profileId: string, address: string) => ServerControls | null;
 
 /**
  * Composables that provide controls, such as stop and kill, for servers that a feature manages. Each row of the cluster
  * panel calls them in its setup.
  */
-export const serverControlProviders = defineExtensionPoint<() => FindServerControls>();
+export const serverControlProviders = defineExtensionPoint<() => ServerControlsFinder>();

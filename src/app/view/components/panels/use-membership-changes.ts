@@ -13,9 +13,9 @@ import { toProfileDraft, useProfilesStore } from '../../stores/profiles.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
 
 export interface MembershipChangesState {
-  readonly news: ComputedRef<EnsembleMembershipDiff | undefined>;
+  readonly changes: ComputedRef<EnsembleMembershipDiff | undefined>;
   /** A message that lists the server names that cannot be resolved. It is empty if there are none. */
-  readonly unknown: ComputedRef<string>;
+  readonly unresolvedHostsText: ComputedRef<string>;
   /**
    * Opens the connection dialog with an address mapping for each unresolved name. The address is prefilled if the
    * servers report it.
@@ -70,7 +70,7 @@ export function useMembershipChanges(connectionId: () => string): MembershipChan
     }
   }
 
-  return { news: changes, unknown: unresolvedHostsText, editAddressMappings, saveCurrentServers };
+  return { changes: changes, unresolvedHostsText: unresolvedHostsText, editAddressMappings, saveCurrentServers };
 }
 
 /**
@@ -81,7 +81,7 @@ export function useUnresolvedHostsToast(connectionId: () => string): void {
   const { t } = useText();
   const toasts = useToastsStore();
   const connections = useConnectionsStore();
-  const { news: changes, unknown: unresolvedHostsText, editAddressMappings } = useMembershipChanges(connectionId);
+  const { changes: changes, unresolvedHostsText: unresolvedHostsText, editAddressMappings } = useMembershipChanges(connectionId);
   let toastId: number | null = null;
   const dismiss = (): void => {
     if (toastId !== null) toasts.dismiss(toastId);
@@ -94,7 +94,7 @@ export function useUnresolvedHostsToast(connectionId: () => string): void {
       const profileId = connections.byId.get(connectionId())?.profileId ?? '';
       if (text === '' || !claimOneTimeNotice(`names.${profileId}`, (changes.value?.unknownNames ?? []).join())) return;
       const action = { label: t('panels.clusterPanel.news.enter'), run: () => void editAddressMappings() };
-      toastId = toasts.showSticky(t('panels.clusterPanel.news.unknownNote', { unknown: text }), action, connectionId());
+      toastId = toasts.showSticky(t('panels.clusterPanel.news.unknownNote', { unresolvedHostsText: text }), action, connectionId());
     },
     { immediate: true },
   );

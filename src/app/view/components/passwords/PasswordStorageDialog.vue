@@ -13,7 +13,7 @@ import Checkbox from '../base/Checkbox.vue';
 import Dialog from '../base/Dialog.vue';
 import ErrorNote from '../base/ErrorNote.vue';
 import TextField from '../base/TextField.vue';
-import { useAttempt } from '../base/use-attempt.ts';
+import { useAsyncActionState } from '../base/use-attempt.ts';
 
 const { state } = defineProps<{ state: SecretStorageState }>();
 const emit = defineEmits<{ close: [] }>();
@@ -25,7 +25,7 @@ const currentPassphrase = ref<string>('');
 const passphrase = ref<string>('');
 const repeated = ref<string>('');
 const startOver = ref<boolean>(false);
-const { busy, failure, attempt } = useAttempt();
+const { busy, failure, attempt } = useAsyncActionState();
 
 const hasPassphrase = computed(() => state.kind === 'passphrase' && state.chosen);
 const isMismatch = computed(

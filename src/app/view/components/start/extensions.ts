@@ -5,7 +5,7 @@ import type { BoundComponent } from '../../base/bound-component.ts';
 import { defineExtensionPoint } from '../../base/extension-point.ts';
 import type { MessageKey } from '../../i18n/i18n.ts';
 
-export interface StartSection {
+export interface StartPageSection {
   /** The component that is shown next to the saved connections. */
   readonly content: BoundComponent;
   /**
@@ -14,14 +14,14 @@ export interface StartSection {
    */
   readonly isEmpty: boolean;
   /** The section's welcome buttons, which come before the app's own. */
-  readonly welcomeActions: readonly WelcomeAction[];
+  readonly welcomeActions: readonly StartPageWelcomeAction[];
   /** A message that replaces the default "no saved connections" text. */
   readonly noConnectionsText: MessageKey | undefined;
   /** A progress indicator that replaces the empty connection list, for example while a local ensemble is starting. */
   readonly progress: BoundComponent | undefined;
 }
 
-export interface WelcomeAction {
+export interface StartPageWelcomeAction {
   readonly icon: Component;
   readonly label: MessageKey;
   readonly isPrimary?: boolean;
@@ -29,4 +29,4 @@ export interface WelcomeAction {
 }
 
 /** The start page calls each composable once, during its setup, so a composable may call `useCommandHandler`. */
-export const startSections = defineExtensionPoint<() => ComputedRef<StartSection>>();
+export const startPageSections = defineExtensionPoint<() => ComputedRef<StartPageSection>>();

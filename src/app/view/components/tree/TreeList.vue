@@ -11,7 +11,7 @@ import { useAppStore } from '../../stores/app.ts';
 import { rowKeyToPath, type TreeSession } from '../../stores/tree.ts';
 import VirtualList from '../base/VirtualList.vue';
 import type { TreeDecorations } from './decorations.ts';
-import { buildTreeRowView, type TreeRowView } from './tree-row-view.ts';
+import { buildTreeRowViewModel, type TreeRowViewModel } from './tree-row-view.ts';
 import { createTreeKeyHandler } from './tree-keys.ts';
 import TreeRow from './TreeRow.vue';
 import { useTreeSelection } from './use-tree-selection.ts';
@@ -54,13 +54,13 @@ const active = computed(() => {
   return tree.cursor.value === null ? -1 : tree.rowOf(tree.cursor.value);
 });
 
-function itemOf(row: number): TreeRowView {
+function itemOf(row: number): TreeRowViewModel {
   void tree.version.value;
-  return buildTreeRowView(tree, row);
+  return buildTreeRowViewModel(tree, row);
 }
 
 /** Returns the screen-reader label of a row, including the meaning of its icons. */
-function getAriaLabel(view: TreeRowView): string | undefined {
+function getAriaLabel(view: TreeRowViewModel): string | undefined {
   if (view.note !== null) return undefined;
   const marks = [
     view.decoded !== null && escapeForDisplay(view.decoded),
@@ -74,7 +74,7 @@ function getAriaLabel(view: TreeRowView): string | undefined {
   return [escapeForDisplay(view.name), ...marks.filter((mark) => mark !== false)].join(', ');
 }
 
-const getRowAttributes = (view: TreeRowView): Record<string, unknown> => {
+const getRowAttributes = (view: TreeRowViewModel): Record<string, unknown> => {
   const { names } = selection.value;
   return {
     'data-key': view.key,
@@ -104,12 +104,12 @@ function revealRequestedRow(): void {
   if (row !== -1) list.value?.reveal(row);
 }
 // Runs after rendering, because the list cannot scroll to a new row before that.
-watch(tree.wanted, revealRequestedRow, { flush: 'post' });
+watch(tree.scrollTarget, revealRequestedRow, { flush: 'post' });
 
 const handleKey = createTreeKeyHandler(tree, {
-  page: () => Math.max(1, visibleRange.last - visibleRange.first - 1),
+  getPageRowCount: () => Math.max(1, visibleRange.last - visibleRange.first - 1),
   open: (row, keep) => emit('open', tree.model.pathOf(tree.model.at(row)), keep),
-  note: (row) => emit('note', tree.model.at(row).listing.path),
+  runStatusRowAction: (row) => emit('note', tree.model.at(row).listing.path),
 });
 
 function onKey(event: KeyboardEvent): void {

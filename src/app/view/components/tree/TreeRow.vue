@@ -11,10 +11,10 @@ import Spinner from '../base/Spinner.vue';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import type { TreeBadge } from './decorations.ts';
-import type { TreeRowView } from './tree-row-view.ts';
+import type { TreeRowViewModel } from './tree-row-view.ts';
 
 const { view, chroot } = defineProps<{
-  view: TreeRowView;
+  view: TreeRowViewModel;
   watched: boolean;
   trouble?: string | undefined;
   chroot: string;

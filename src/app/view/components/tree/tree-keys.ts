@@ -1,16 +1,16 @@
 /** Keyboard navigation for the tree, following the ARIA tree view pattern. */
 
 import type { TreeSession } from '../../stores/tree.ts';
-import { NOTE_ROW, type TreeNodeRef } from '../../base/tree/flat-tree.ts';
+import { STATUS_NOTE_ROW_INDEX, type TreeNodeRef } from '../../base/tree/flat-tree.ts';
 import { findTypeaheadRow, TYPEAHEAD_PAUSE_MS } from '../../base/tree/typeahead.ts';
 
 export interface TreeKeyActions {
   /** Returns the number of rows that fit on screen. */
-  readonly page: () => number;
+  readonly getPageRowCount: () => number;
   /** Opens the row's znode, in a permanent tab if `keep` is true and otherwise in a preview tab. */
   readonly open: (row: number, keep: boolean) => void;
   /** Runs the action of a status row, such as retrying a listing that failed. */
-  readonly note: (row: number) => void;
+  readonly runStatusRowAction: (row: number) => void;
 }
 
 /**
@@ -18,8 +18,8 @@ export interface TreeKeyActions {
  * moved by other means. `typeLetter` returns the matching row, or the current row if nothing matches.
  */
 function createTypeahead(tree: TreeSession): {
-  readonly letter: (letter: string, current: number) => number;
-  readonly end: () => void;
+  readonly typeLetter: (letter: string, current: number) => number;
+  readonly reset: () => void;
 } {
   const { model, cursor } = tree;
   let prefix = '';
@@ -29,12 +29,12 @@ function createTypeahead(tree: TreeSession): {
     const { listing, index } = model.at(row);
     return listing.names.at(index) ?? null;
   };
-  const end = (): void => {
+  const reset = (): void => {
     prefix = '';
   };
-  const letter = (typed: string, current: number): number => {
+  const typeLetter = (typed: string, current: number): number => {
     const nowMs = performance.now();
-    if (nowMs - typedAtMs > TYPEAHEAD_PAUSE_MS || cursor.value !== lastMatchKey) end();
+    if (nowMs - typedAtMs > TYPEAHEAD_PAUSE_MS || cursor.value !== lastMatchKey) reset();
     prefix += typed;
     typedAtMs = nowMs;
     const match = findTypeaheadRow(model.rowCount, nameOf, current, prefix);
@@ -42,7 +42,7 @@ function createTypeahead(tree: TreeSession): {
     lastMatchKey = tree.keyOf(model.at(row));
     return row;
   };
-  return { letter, end };
+  return { typeLetter, reset };
 }
 
 /** The maximum number of branches that one press of `*` expands. */
@@ -59,7 +59,7 @@ async function expandSiblings(tree: TreeSession, { listing }: TreeNodeRef): Prom
 const TYPEAHEAD_RESET_KEYS = /^(?:Arrow|Page|Home|End|Enter|Escape|Tab)/;
 
 /** Returns the row that a vertical navigation key moves to, or null for any other key. */
-function getTargetRow(key: string, row: number, rowCount: number, page: TreeKeyActions['page']): number | null {
+function getTargetRow(key: string, row: number, rowCount: number, page: TreeKeyActions['getPageRowCount']): number | null {
   switch (key) {
     case 'ArrowDown':
       return row + 1;
@@ -81,7 +81,7 @@ function getTargetRow(key: string, row: number, rowCount: number, page: TreeKeyA
 /** Creates the key handler for one tree. The handler returns true if it handled the key. */
 export function createTreeKeyHandler(
   tree: TreeSession,
-  { page, open, note }: TreeKeyActions,
+  { getPageRowCount, open, runStatusRowAction }: TreeKeyActions,
 ): (event: KeyboardEvent) => boolean {
   const { model } = tree;
   const typed = createTypeahead(tree);
@@ -93,14 +93,14 @@ export function createTreeKeyHandler(
   };
   const onArrowRight = (row: number): boolean => {
     const position = model.at(row);
-    if (position.index === NOTE_ROW) return true;
+    if (position.index === STATUS_NOTE_ROW_INDEX) return true;
     if (!model.isExpanded(position)) void tree.expand(position);
     else if (row + 1 < model.rowCount && model.at(row + 1).listing.parent === position.listing) goTo(row + 1);
     return true;
   };
   const onArrowLeft = (row: number): boolean => {
     const position = model.at(row);
-    if (position.index !== NOTE_ROW && model.isExpanded(position)) {
+    if (position.index !== STATUS_NOTE_ROW_INDEX && model.isExpanded(position)) {
       tree.collapse(position);
       return true;
     }
@@ -108,11 +108,11 @@ export function createTreeKeyHandler(
     return parent === null ? true : goTo(model.rowOf({ listing: parent, index }));
   };
   const handleRowKey = (key: string, row: number): boolean => {
-    const isNote = model.at(row).index === NOTE_ROW;
+    const isNote = model.at(row).index === STATUS_NOTE_ROW_INDEX;
     if (key === 'ArrowRight') return onArrowRight(row);
     if (key === 'ArrowLeft') return onArrowLeft(row);
     if (key === 'Enter' || key === ' ') {
-      if (isNote) note(row);
+      if (isNote) runStatusRowAction(row);
       else open(row, key === 'Enter');
       return true;
     }
@@ -120,14 +120,14 @@ export function createTreeKeyHandler(
       void expandSiblings(tree, model.at(row));
       return true;
     }
-    return key.length === 1 && key !== '/' ? goTo(typed.letter(key, row)) : false;
+    return key.length === 1 && key !== '/' ? goTo(typed.typeLetter(key, row)) : false;
   };
 
   return (event) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return false;
-    if (TYPEAHEAD_RESET_KEYS.test(event.key)) typed.end();
+    if (TYPEAHEAD_RESET_KEYS.test(event.key)) typed.reset();
     const row = current();
-    const to = getTargetRow(event.key, row, model.rowCount, page);
+    const to = getTargetRow(event.key, row, model.rowCount, getPageRowCount);
     if (to !== null) return goTo(to);
     return row === -1 ? false : handleRowKey(event.key, row);
   };

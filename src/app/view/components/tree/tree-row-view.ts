@@ -1,11 +1,11 @@
 /** Computes the plain values that the template needs to render one row of the tree. */
 
-import { NOTE_ROW } from '../../base/tree/flat-tree.ts';
-import { TreeNodeFlag, UNKNOWN_CHILD_COUNT, type ListingNote } from '../../base/tree/listing.ts';
+import { STATUS_NOTE_ROW_INDEX } from '../../base/tree/flat-tree.ts';
+import { TreeNodeFlag, UNKNOWN_CHILD_COUNT, type ChildListingStatusNote } from '../../base/tree/listing.ts';
 import { decodeUrlEncodedName } from '../../../../core/model/znode-path.ts';
 import type { TreeSession } from '../../stores/tree.ts';
 
-export interface TreeRowView {
+export interface TreeRowViewModel {
   readonly row: number;
   readonly key: string;
   readonly path: string;
@@ -13,7 +13,7 @@ export interface TreeRowView {
   readonly level: number;
   readonly position: number;
   readonly setSize: number;
-  readonly note: ListingNote | null;
+  readonly note: ChildListingStatusNote | null;
   readonly name: string;
   /** The decoded name if the name is URL-encoded, otherwise null. */
   readonly decoded: string | null;
@@ -34,7 +34,7 @@ export interface TreeRowView {
   readonly ofRoot: boolean;
 }
 
-export function buildTreeRowView(tree: TreeSession, row: number): TreeRowView {
+export function buildTreeRowViewModel(tree: TreeSession, row: number): TreeRowViewModel {
   const { model } = tree;
   const position = model.at(row);
   const { listing, index } = position;
@@ -54,9 +54,9 @@ export function buildTreeRowView(tree: TreeSession, row: number): TreeRowView {
     gone: false,
     stale: false,
     expandable: false,
-    ofRoot: listing.depth === (index === NOTE_ROW ? 1 : 0),
+    ofRoot: listing.depth === (index === STATUS_NOTE_ROW_INDEX ? 1 : 0),
   };
-  if (index === NOTE_ROW) return { ...base, path: listing.path, position: 1, setSize: 1, note: listing.note, name: '' };
+  if (index === STATUS_NOTE_ROW_INDEX) return { ...base, path: listing.path, position: 1, setSize: 1, note: listing.note, name: '' };
   const path = model.pathOf(position);
   const childListing = model.listingOf(position);
   const marks = listing.marks[index] ?? 0;

@@ -3,9 +3,9 @@
  */
 
 import { nextTick } from 'vue';
-import { NOTE_ROW } from '../../base/tree/flat-tree.ts';
+import { STATUS_NOTE_ROW_INDEX } from '../../base/tree/flat-tree.ts';
 import type { TreeSession } from '../../stores/tree.ts';
-import { buildTreeRowView, type TreeRowView } from './tree-row-view.ts';
+import { buildTreeRowViewModel, type TreeRowViewModel } from './tree-row-view.ts';
 
 /** The number of child rows to scroll into view when a branch at the bottom edge is expanded. */
 const REVEALED_CHILD_ROWS = 5;
@@ -20,10 +20,10 @@ export interface TreeRowClickActions {
 }
 
 export interface TreeRowClickHandlers {
-  readonly click: (view: TreeRowView, row: number, event: MouseEvent) => void;
+  readonly click: (view: TreeRowViewModel, row: number, event: MouseEvent) => void;
   /** Opens the znode in a permanent tab, and expands or collapses its branch. */
   readonly doubleClick: () => void;
-  readonly toggle: (view: TreeRowView) => Promise<void>;
+  readonly toggle: (view: TreeRowViewModel) => Promise<void>;
 }
 
 export function useTreeRowClicks(
@@ -32,10 +32,10 @@ export function useTreeRowClicks(
 ): TreeRowClickHandlers {
   const { model } = tree;
 
-  async function toggle({ key, row }: TreeRowView): Promise<void> {
+  async function toggle({ key, row }: TreeRowViewModel): Promise<void> {
     const position = model.at(row);
     tree.moveCursor(key);
-    if (position.index === NOTE_ROW) return;
+    if (position.index === STATUS_NOTE_ROW_INDEX) return;
     if (model.isExpanded(position)) return tree.collapse(position);
     await tree.expand(position);
     await nextTick();
@@ -55,7 +55,7 @@ export function useTreeRowClicks(
     },
     doubleClick() {
       const row = tree.cursor.value === null ? -1 : tree.rowOf(tree.cursor.value);
-      const view = row === -1 ? null : buildTreeRowView(tree, row);
+      const view = row === -1 ? null : buildTreeRowViewModel(tree, row);
       if (view === null || view.note !== null) return;
       open(view.path, true);
       if (view.expandable) void toggle(view);

@@ -3,12 +3,12 @@
 import type { Ref } from 'vue';
 import { EMPTY_ROW_SELECTION, toggleRowSelection, type RowSelection } from '../../base/row-selection.ts';
 import type { TreeSession } from '../../stores/tree/tree-session.ts';
-import { buildTreeRowView } from './tree-row-view.ts';
+import { buildTreeRowViewModel } from './tree-row-view.ts';
 
 export function useTreeSelection(tree: TreeSession, selection: Ref<RowSelection>) {
   const cursorRow = (): number => (tree.cursor.value === null ? -1 : tree.rowOf(tree.cursor.value));
   const getPathsInRange = (first: number, last: number): string[] =>
-    Array.from({ length: last - first + 1 }, (_, at) => buildTreeRowView(tree, first + at))
+    Array.from({ length: last - first + 1 }, (_, at) => buildTreeRowViewModel(tree, first + at))
       .filter(({ note, gone }) => note === null && !gone)
       .map(({ path }) => path);
 
@@ -22,7 +22,7 @@ export function useTreeSelection(tree: TreeSession, selection: Ref<RowSelection>
   function toggle(row: number, before: RowSelection): void {
     selection.value = {
       ...getPathsInRange(row, row).reduce(toggleRowSelection, before),
-      anchor: buildTreeRowView(tree, row).key,
+      anchor: buildTreeRowViewModel(tree, row).key,
     };
   }
 
@@ -37,7 +37,7 @@ export function useTreeSelection(tree: TreeSession, selection: Ref<RowSelection>
       const includesOpenNode =
         selection.value.names.size === 0 &&
         open !== null &&
-        open !== buildTreeRowView(tree, row).path &&
+        open !== buildTreeRowViewModel(tree, row).path &&
         tree.rowOf(open) >= 0;
       if (shiftKey) selectRange(row);
       else if (ctrlKey || metaKey)
@@ -54,7 +54,7 @@ export function useTreeSelection(tree: TreeSession, selection: Ref<RowSelection>
       else if (shiftKey && row >= 0 && (key === 'ArrowDown' || key === 'ArrowUp')) {
         const to = Math.min(Math.max(0, row + (key === 'ArrowDown' ? 1 : -1)), tree.model.rowCount - 1);
         selectRange(to);
-        tree.select(buildTreeRowView(tree, to).key);
+        tree.select(buildTreeRowViewModel(tree, to).key);
       } else return false;
       return true;
     },

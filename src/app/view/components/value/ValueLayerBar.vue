@@ -19,7 +19,7 @@ import type { ValueKind } from '../../editor/value/value-kind.ts';
 import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useToastsStore } from '../../stores/toasts.ts';
-import { toPathPattern } from '../../stores/value-view-preferences.ts';
+import { toSimilarPathPattern } from '../../stores/value-view-preferences.ts';
 import Button from '../base/Button.vue';
 import DropdownMenu from '../base/DropdownMenu.vue';
 import type { MenuAction, MenuItem } from '../base/menu-item.ts';
@@ -145,7 +145,7 @@ const storeMenu = computed<MenuItem[]>(() => [
     }}</span>
     <span v-if="!isManual && names.some(isTextEncodingLayer)">{{ t('value.guessed') }}</span>
     <template v-if="isManual">
-      <span class="truncate">{{ t('value.chosenFor', { kind: escapeForDisplay(toPathPattern(path)) }) }}</span>
+      <span class="truncate">{{ t('value.chosenFor', { kind: escapeForDisplay(toSimilarPathPattern(path)) }) }}</span>
       <button type="button" class="link" @click="readAs(undefined)">{{ t('value.recognise') }}</button>
     </template>
     <span class="menus">

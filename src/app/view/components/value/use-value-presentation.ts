@@ -7,7 +7,7 @@ import { flushPendingEdits } from '../../base/pending-edits.ts';
 import { hasJsonTable } from '../../editor/value/json-tables.ts';
 import { hasUnsavedData, type NodeEditorState } from '../../stores/node.ts';
 import type { ValueLayout } from '../../stores/value-view-preferences.ts';
-import { secretDetectors } from '../node/extensions.ts';
+import { secretNodeDetectors } from '../node/extensions.ts';
 import { getTextFormatter } from '../node/use-text-layout.ts';
 import type { ValueEditorModel } from '../node/use-value-view.ts';
 import type { ValueLayersModel } from './use-value-layers.ts';
@@ -42,7 +42,7 @@ export function useValuePresentation(
       (view.detected.value.kind === 'binary' ? null : (view.detected.value.form?.text ?? '')),
   );
   const isWhollySecret = (): boolean =>
-    isSecretName(doc().path) || secretDetectors.items.some((detect) => detect(doc().connectionId, doc().path));
+    isSecretName(doc().path) || secretNodeDetectors.items.some((detect) => detect(doc().connectionId, doc().path));
   const secrets = useSecretMasking(
     () => doc().path,
     () => [detectedText.value],

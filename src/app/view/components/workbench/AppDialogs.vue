@@ -5,7 +5,7 @@ import { isViewTabPath } from '../../base/tab-set.ts';
 import { getView } from '../../base/views.ts';
 import { parseViewTabId } from '../../i18n/command-name.ts';
 import { useText } from '../../i18n/use-text.ts';
-import { findDialog, useDialogsStore } from '../../stores/dialogs.ts';
+import { findRegisteredDialog, useDialogsStore } from '../../stores/dialogs.ts';
 import { useWindowCloseStore } from '../../stores/window-close.ts';
 import { useProfilesStore } from '../../stores/profiles.ts';
 import { useSecretsStore } from '../../stores/secrets.ts';
@@ -32,12 +32,12 @@ const { t } = useText();
 const dialogs = useDialogsStore();
 const workbench = useWorkbenchStore();
 const profiles = useProfilesStore();
-const leaving = useWindowCloseStore();
+const windowClose = useWindowCloseStore();
 const secrets = useSecretsStore();
 const toasts = useToastsStore();
 const busy = ref<boolean>(false);
 const current = computed(() => dialogs.current);
-const registered = computed(() => dialogs.current && findDialog(dialogs.current));
+const registered = computed(() => dialogs.current && findRegisteredDialog(dialogs.current));
 
 /** The texts and the action of the requested dialog, if it is a simple confirmation. */
 const confirmation = computed(() => {
@@ -50,7 +50,7 @@ const confirmation = computed(() => {
         path: isViewTabPath(path) ? t(getView(parseViewTabId(path).name).title) : path,
       }),
       confirm: t('workbench.discard'),
-      doing: '',
+      failureTitle: '',
       run: async () => workbench.closeTab(connectionId, path),
     };
   }
@@ -60,7 +60,7 @@ const confirmation = computed(() => {
       title: t('start.removeTitle', { name: profiles.byId(profileId)?.name ?? '' }),
       text: t('start.removeText'),
       confirm: t('common.remove'),
-      doing: t('start.removeFailed'),
+      failureTitle: t('start.removeFailed'),
       run: () => profiles.remove(profileId),
     };
   }
@@ -74,7 +74,7 @@ async function confirm(): Promise<void> {
   try {
     await pending.run();
   } catch (thrown) {
-    toasts.showError(pending.doing, thrown);
+    toasts.showError(pending.failureTitle, thrown);
   } finally {
     busy.value = false;
     dialogs.close();
@@ -133,6 +133,6 @@ async function confirm(): Promise<void> {
     @update:open="dialogs.close"
     @confirm="confirm"
   />
-  <CloseWindowDialog v-if="leaving.losses" :losses="leaving.losses" />
+  <CloseWindowDialog v-if="windowClose.losses" :losses="windowClose.losses" />
   <MissingSecretsDialog v-if="secrets.prompt" :key="secrets.prompt.profileId" :question="secrets.prompt" />
 </template>

@@ -12,7 +12,7 @@ import AffectedItemsList from './AffectedItemsList.vue';
 
 const { losses } = defineProps<{ losses: WindowCloseLosses }>();
 const { t, count } = useText();
-const leaving = useWindowCloseStore();
+const windowClose = useWindowCloseStore();
 
 const lists = computed(() => {
   const { edits, dialog, jobs, ephemerals } = losses;
@@ -37,8 +37,8 @@ const lists = computed(() => {
     :title="t('desktop.leaveTitle')"
     :text="t('desktop.leaveText')"
     :confirm="t('common.close')"
-    @update:open="leaving.decide(false)"
-    @confirm="leaving.decide(true)"
+    @update:open="windowClose.decide(false)"
+    @confirm="windowClose.decide(true)"
   >
     <AffectedItemsList v-for="{ id, title, names, all } in lists" :key="id" :title="title" :names="names" :all="all" />
   </ConfirmDialog>

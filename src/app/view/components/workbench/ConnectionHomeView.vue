@@ -2,13 +2,13 @@
 /** Shows the overview of either an ensemble or a data directory, depending on the connection's source. */
 import { computed } from 'vue';
 import { useConnectionsStore } from '../../stores/connections.ts';
-import { homePages } from './extensions.ts';
+import { connectionHomePageProviders } from './extensions.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const connections = useConnectionsStore();
 const page = computed(() => {
   const connection = connections.byId.get(connectionId);
-  return connection && homePages.items.flatMap((findPage) => findPage(connection) ?? [])[0];
+  return connection && connectionHomePageProviders.items.flatMap((findPage) => findPage(connection) ?? [])[0];
 });
 </script>
 

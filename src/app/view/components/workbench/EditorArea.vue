@@ -9,7 +9,7 @@ import { useConnectionsStore } from '../../stores/connections.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Button from '../base/Button.vue';
 import EmptyState from '../base/EmptyState.vue';
-import { nodeWatchSlot } from '../node/extensions.ts';
+import { nodeWatchTabSlot } from '../node/extensions.ts';
 import EditorTabs from './EditorTabs.vue';
 import { getView, HOME_VIEW, listConnectionViews } from '../../base/views.ts';
 
@@ -21,7 +21,7 @@ const { t } = useText();
 const connections = useConnectionsStore();
 const workbench = useWorkbenchStore();
 const commands = useCommandsStore();
-const NodeView = defineAsyncComponent(() => nodeWatchSlot.loadWith(import('../node/NodeView.vue')));
+const NodeView = defineAsyncComponent(() => nodeWatchTabSlot.loadWith(import('../node/NodeView.vue')));
 const home = computed(() =>
   listConnectionViews(connections.byId.get(connectionId)).some(({ name }) => name === HOME_VIEW) ? HOME_VIEW : null,
 );

@@ -18,7 +18,7 @@ import { useText } from '../../i18n/use-text.ts';
 import { usePathCompletionStore } from '../../stores/path-completion.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
 import Spinner from '../base/Spinner.vue';
-import { nameSearches } from './extensions.ts';
+import { nodeNameSearchProviders } from './extensions.ts';
 import { usePathCompletion } from './use-path-completion.ts';
 
 const MAX_NAME_MATCHES = 10;
@@ -46,7 +46,7 @@ const {
 const emit = defineEmits<{ go: [path: string]; leave: []; search: [] }>();
 const { t } = useText();
 const getPathProblem = usePathValidator();
-const [nameSearch] = nameSearches.items;
+const [nameSearch] = nodeNameSearchProviders.items;
 const id = useId();
 const input = useTemplateRef<HTMLInputElement>('input');
 const listbox = useTemplateRef<HTMLElement>('listbox');
@@ -57,11 +57,11 @@ const focused = ref<boolean>(false);
 const edited = ref<boolean>(false);
 const activeIndex = ref<number>(-1);
 const active = computed(() => focused.value && edited.value);
-const { offered, note, busy } = usePathCompletion(() => connectionId, inputText, active);
+const { completedPaths, note, busy } = usePathCompletion(() => connectionId, inputText, active);
 const favourites = computed(() => (keep ? [] : (useWorkbenchStore().getWorkspace(connectionId)?.favourites ?? [])));
 const isNameQuery = computed(() => !keep && edited.value && /^\s*[^\s/]/.test(inputText.value));
 const suggestions = computed(() => {
-  if (!isNameQuery.value) return edited.value ? offered.value : [...new Set([...favourites.value, ...recent])];
+  if (!isNameQuery.value) return edited.value ? completedPaths.value : [...new Set([...favourites.value, ...recent])];
   const known = fuzzyMatchPaths(
     usePathCompletionStore().listKnownPaths(connectionId),
     unescapeDisplayText(inputText.value),
@@ -110,7 +110,7 @@ function search(): void {
 /** Returns the typed path. A trailing space is kept only if a znode with exactly that path is suggested. */
 function getTypedPath(): string {
   const exact = unescapeDisplayText(inputText.value);
-  return offered.value.includes(exact) ? exact : normalizeTypedPath(inputText.value);
+  return completedPaths.value.includes(exact) ? exact : normalizeTypedPath(inputText.value);
 }
 
 function go(target: string): void {

@@ -7,12 +7,12 @@ import Spinner from '../base/Spinner.vue';
 
 const { count } = useText();
 const activity = useActivityStore();
-const transfers = useJobsStore();
+const jobs = useJobsStore();
 </script>
 
 <template>
-  <button v-if="transfers.running > 0" type="button" class="running" @click="activity.showJob(null)">
-    <Spinner :size="10" />{{ count('jobs.running', transfers.running) }}
+  <button v-if="jobs.running > 0" type="button" class="running" @click="activity.showJob(null)">
+    <Spinner :size="10" />{{ count('jobs.running', jobs.running) }}
   </button>
 </template>
 

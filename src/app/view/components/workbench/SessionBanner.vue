@@ -15,7 +15,7 @@ import Banner from '../base/Banner.vue';
 import Button from '../base/Button.vue';
 import { useCommandHandler } from '../base/use-command.ts';
 import { useHealthText } from '../status/use-health-text.ts';
-import { serverManagers } from './extensions.ts';
+import { managedServerProviders } from './extensions.ts';
 import { areServersBehindSession } from './servers-behind-session.ts';
 import { useEndSession } from './use-end-session.ts';
 
@@ -38,7 +38,7 @@ const cluster = useClusterStore();
 const { formatLine: formatHealthLine } = useHealthText();
 const endSession = useEndSession();
 /** The local ensemble behind this connection, if any. The app then knows why its servers do not respond. */
-const managed = computed(() => serverManagers.items.flatMap((findServers) => findServers(connection) ?? []).at(0));
+const managed = computed(() => managedServerProviders.items.flatMap((findServers) => findServers(connection) ?? []).at(0));
 const areServersBehind = computed(() =>
   areServersBehindSession(connection, cluster.of(connection.connectionId).status?.servers ?? []),
 );
@@ -170,7 +170,7 @@ const chrootMissing = computed(() => connection.state === 'connected' && connect
 async function createChroot(): Promise<void> {
   busy.value = true;
   try {
-    await connections.makeChroot(connection.connectionId);
+    await connections.createChroot(connection.connectionId);
   } catch (thrown) {
     toasts.showError(
       t('workbench.chrootFailed', { chroot: escapeForDisplay(connection.chroot) }),

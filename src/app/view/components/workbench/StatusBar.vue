@@ -19,7 +19,7 @@ import Tooltip from '../base/Tooltip.vue';
 import { useCopyToClipboard } from '../base/use-copy-to-clipboard.ts';
 import AllowWritesButton from '../connection/AllowWritesButton.vue';
 import HealthSummaryLine from '../status/HealthSummaryLine.vue';
-import { statusWarnings } from './extensions.ts';
+import { statusBarWarningProviders } from './extensions.ts';
 import RunningJobsIndicator from './RunningJobsIndicator.vue';
 
 const { connection } = defineProps<{ connection: ConnectionState; panelOpen: boolean }>();
@@ -45,7 +45,7 @@ const stateSinceText = computed(() => {
 });
 // The ensemble's health is unknown while the connection waits for user input. The banner gives the reason.
 const ensemble = computed(() => (connection.needsPerson ? null : healthStore.of(connection.connectionId)));
-const warnings = computed(() => statusWarnings.items.flatMap((findWarning) => findWarning(connection) ?? []));
+const warnings = computed(() => statusBarWarningProviders.items.flatMap((findWarning) => findWarning(connection) ?? []));
 const traffic = computed(() => {
   const { bytesIn, bytesOut } = connection.totals;
   return [

@@ -33,7 +33,7 @@ const connections = useConnectionsStore();
 const workbench = useWorkbenchStore();
 const commands = useCommandsStore();
 const activity = useActivityStore();
-const transfers = useJobsStore();
+const jobs = useJobsStore();
 const healthStore = useEnsembleStatusStore();
 const endSession = useEndSession();
 const menus = useMenusStore();
@@ -157,16 +157,16 @@ function onKey(event: KeyboardEvent): void {
       class="jobs"
       :class="{ active: activity.shown }"
       :aria-label="
-        transfers.running > 0
-          ? `${t('jobs.openPage')}: ${count('jobs.running', transfers.running)}`
+        jobs.running > 0
+          ? `${t('jobs.openPage')}: ${count('jobs.running', jobs.running)}`
           : t('jobs.openPage')
       "
       :aria-current="activity.shown ? 'page' : undefined"
       :title="t('jobs.openPage')"
-      @click="activity.show(transfers.list.length > 0)"
+      @click="activity.show(jobs.list.length > 0)"
     >
       <History :size="15" aria-hidden="true" />
-      <span v-if="transfers.running > 0" class="running numeric" aria-hidden="true">{{ transfers.running }}</span>
+      <span v-if="jobs.running > 0" class="running numeric" aria-hidden="true">{{ jobs.running }}</span>
     </button>
     <DropdownMenu :items="settings" align="end">
       <IconButton :icon="Settings" :label="t('common.settings')" />

@@ -8,7 +8,7 @@ import { useFormat } from '../../i18n/use-format.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useCommandsStore } from '../../stores/commands.ts';
 import { useWorkbenchStore } from '../../stores/workbench.ts';
-import { viewBadges, viewListRows, type ViewBadge } from './extensions.ts';
+import { viewListBadgeProviders, viewListRowProviders, type ViewBadge } from './extensions.ts';
 
 const { connection } = defineProps<{ connection: ConnectionState }>();
 const { t } = useText();
@@ -18,8 +18,8 @@ const workbench = useWorkbenchStore();
 const views = computed(() =>
   listConnectionViews(connection, 'tab').filter(({ hasContent }) => hasContent?.(connection.connectionId) ?? true),
 );
-const extraRows = viewListRows.items.map((useRows) => useRows(() => connection));
-const badges = viewBadges.items.map((useBadges) => useBadges(() => connection));
+const extraRows = viewListRowProviders.items.map((useRows) => useRows(() => connection));
+const badges = viewListBadgeProviders.items.map((useBadges) => useBadges(() => connection));
 const active = computed(() => workbench.activeTab(connection.connectionId) ?? HOME_VIEW);
 
 const rows = computed(

@@ -15,7 +15,7 @@ export interface ViewBadge {
   readonly troubled?: boolean;
 }
 
-export type ViewBadges = Partial<Record<ViewName, ViewBadge>>;
+export type BadgesByViewName = Partial<Record<ViewName, ViewBadge>>;
 
 /**
  * A composable that provides content for the list of views above the tree. The list calls it once, during its setup.
@@ -23,21 +23,21 @@ export type ViewBadges = Partial<Record<ViewName, ViewBadge>>;
 type ViewListComposable<Value> = (connection: () => ConnectionState) => ComputedRef<Value>;
 
 /** Provides the count badges next to the names in the list of views. */
-export const viewBadges = defineExtensionPoint<ViewListComposable<ViewBadges>>();
+export const viewListBadgeProviders = defineExtensionPoint<ViewListComposable<BadgesByViewName>>();
 
 /** Provides extra rows at the end of the list of views. Each row opens a tab, and uses the icon of that tab's view. */
-export const viewListRows =
+export const viewListRowProviders =
   defineExtensionPoint<
     ViewListComposable<readonly (ViewBadge & { readonly tab: ViewTabId; readonly name: string })[]>
   >();
 
 /** Provides the content of a connection's home view. The first provider that returns a component is used. */
-export const homePages = defineExtensionPoint<(connection: ConnectionState) => BoundComponent | undefined>();
+export const connectionHomePageProviders = defineExtensionPoint<(connection: ConnectionState) => BoundComponent | undefined>();
 
 /** Holds the bars that appear below the path bar when a file or a data directory is open. */
-export const sourceBars = defineSlot<{ connectionId: string; source: NonNullable<ConnectionState['source']> }>();
+export const fileSourceBarSlot = defineSlot<{ connectionId: string; source: NonNullable<ConnectionState['source']> }>();
 
-export interface StatusWarning {
+export interface StatusBarWarning {
   readonly icon: Component;
   readonly label: string;
   readonly tooltip: string;
@@ -45,9 +45,9 @@ export interface StatusWarning {
 }
 
 /** Provides status bar buttons that warn of an unusual state of the connection. */
-export const statusWarnings = defineExtensionPoint<(connection: ConnectionState) => StatusWarning | undefined>();
+export const statusBarWarningProviders = defineExtensionPoint<(connection: ConnectionState) => StatusBarWarning | undefined>();
 
-export interface ManagedServers {
+export interface AppManagedServers {
   /** The reason why the servers do not respond, or null while they are running. */
   readonly downReason: string | null;
   readonly isStarting: boolean;
@@ -56,13 +56,13 @@ export interface ManagedServers {
 }
 
 /** Describes a connection's servers if this app runs them, so that the session banner can offer to start them. */
-export const serverManagers = defineExtensionPoint<(connection: ConnectionState) => ManagedServers | undefined>();
+export const managedServerProviders = defineExtensionPoint<(connection: ConnectionState) => AppManagedServers | undefined>();
 
 /**
  * Provides the search that the path field offers when the user types a name instead of a path. Only the first provider
  * is used.
  */
-export const nameSearches = defineExtensionPoint<{
+export const nodeNameSearchProviders = defineExtensionPoint<{
   /** The label of the suggestion that starts the search. */
   readonly label: MessageKey;
   readonly run: (connectionId: string, filter: string) => void;

@@ -11,7 +11,7 @@ const DEBOUNCE_MS = 60;
 
 export interface PathCompletion {
   /** The suggested paths. */
-  readonly offered: Ref<readonly string[]>;
+  readonly completedPaths: Ref<readonly string[]>;
   /** A message to show instead of suggestions, or null. */
   readonly note: Ref<string | null>;
   readonly busy: Ref<boolean>;
@@ -68,5 +68,5 @@ export function usePathCompletion(
     clearTimeout(timer);
     activeController?.abort();
   });
-  return { offered: completedPaths, note, busy };
+  return { completedPaths: completedPaths, note, busy };
 }

@@ -40,7 +40,7 @@ export function setHexDigit(state: HexEditorState, at: number, high: boolean, di
 }
 
 /** Undoes the last edit. `at` is the offset of that edit, or null if there is nothing to undo. */
-export function undo(state: HexEditorState): { readonly state: HexEditorState; readonly at: number | null } {
+export function undoHexEdit(state: HexEditorState): { readonly state: HexEditorState; readonly at: number | null } {
   const edit = state.undo.at(-1);
   if (edit === undefined) return { state, at: null };
   const inverse: HexEdit = { at: edit.at, removed: edit.added, added: edit.removed };
@@ -51,7 +51,7 @@ export function undo(state: HexEditorState): { readonly state: HexEditorState; r
 }
 
 /** Reapplies the last undone edit. */
-export function redo(state: HexEditorState): { readonly state: HexEditorState; readonly at: number | null } {
+export function redoHexEdit(state: HexEditorState): { readonly state: HexEditorState; readonly at: number | null } {
   const edit = state.redo.at(-1);
   if (edit === undefined) return { state, at: null };
   return {

@@ -60,14 +60,14 @@ function compareAsText(old: DetectedValueKind, next: DetectedValueKind): ValueDi
   const from = textOf(old);
   const to = textOf(next);
   if (from === null || to === null) return null;
-  const unseen = findInvisibleChange(from, to);
-  if (convertLineEndings(from.text, 'lf') === convertLineEndings(to.text, 'lf')) return { kind: 'form', unseen };
+  const invisibleChanges = findInvisibleChange(from, to);
+  if (convertLineEndings(from.text, 'lf') === convertLineEndings(to.text, 'lf')) return { kind: 'form', unseen: invisibleChanges };
   const formatted = prettyPrintBoth(old, next);
   const [a, b] = formatted ?? [from.text, to.text];
   if (!getAllowedEditorFeatures(a).language || !getAllowedEditorFeatures(b).language) return null;
   const kind = to.text === '' ? old.kind : next.kind;
   const language = kind === 'null' || kind === 'empty' || kind === 'binary' ? 'text' : kind;
-  return { kind: 'text', before: a, after: b, language, laidOut: formatted !== null, unseen };
+  return { kind: 'text', before: a, after: b, language, laidOut: formatted !== null, unseen: invisibleChanges };
 }
 
 function textOf({ kind, form }: DetectedValueKind): DecodedText | null {

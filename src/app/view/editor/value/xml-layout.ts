@@ -4,7 +4,7 @@
  */
 
 import { getIndentForDepth } from '../../../../core/values/json-text.ts';
-import { findXmlProblem } from './xml-text.ts';
+import { findXmlSyntaxProblem } from './xml-text.ts';
 
 /**
  * Matches one token of well-formed XML: a comment, CDATA section, processing instruction, doctype, end tag, start tag
@@ -34,7 +34,7 @@ export const minifyXml = (text: string): string | null => reformat(text, () => '
  * @param separator Returns the text to insert between two tokens at a given depth.
  */
 function reformat(text: string, separator: (depth: number) => string): string | null {
-  if (findXmlProblem(text) !== null) return null;
+  if (findXmlSyntaxProblem(text) !== null) return null;
   const out: string[] = [];
   let depth = 0;
   /** The nesting depth inside an element that is being copied unchanged. */
@@ -59,21 +59,21 @@ function reformat(text: string, separator: (depth: number) => string): string | 
 }
 
 function tokenize(text: string): XmlToken[] {
-  const open: { part: XmlToken; elements: number; says: boolean }[] = [];
+  const open: { token: XmlToken; elements: number; hasText: boolean }[] = [];
   return (text.match(XML_TOKEN) ?? []).map((source) => {
     const token: XmlToken = { text: source, kind: kindOf(source), verbatim: false };
     const parent = open.at(-1);
     if (token.kind === 'close') {
       open.pop();
       if (parent !== undefined)
-        parent.part.verbatim = parent.says || parent.elements === 0 || PRESERVE_SPACE.test(parent.part.text);
+        parent.token.verbatim = parent.hasText || parent.elements === 0 || PRESERVE_SPACE.test(parent.token.text);
       return token;
     }
     if (parent !== undefined) {
-      if (token.kind === 'text' ? source.trim() !== '' : source.startsWith('<![CDATA[')) parent.says = true;
+      if (token.kind === 'text' ? source.trim() !== '' : source.startsWith('<![CDATA[')) parent.hasText = true;
       else if (token.kind !== 'text') parent.elements++;
     }
-    if (token.kind === 'open') open.push({ part: token, elements: 0, says: false });
+    if (token.kind === 'open') open.push({ token: token, elements: 0, hasText: false });
     return token;
   });
 }

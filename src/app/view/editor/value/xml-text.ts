@@ -20,7 +20,7 @@ export type XmlErrorKind =
   | 'declaration'
   | 'character'
   | 'deep';
-export type XmlProblem = TextSyntaxProblem<XmlErrorKind>;
+export type XmlSyntaxProblem = TextSyntaxProblem<XmlErrorKind>;
 
 /** Maps the XML parser's error messages to error kinds, because the parser has no error codes. The first match wins. */
 const FAULTS_BY_MESSAGE: readonly (readonly [RegExp, XmlErrorKind])[] = [
@@ -38,7 +38,7 @@ const FAULTS_BY_MESSAGE: readonly (readonly [RegExp, XmlErrorKind])[] = [
 const UNEXPECTED_CONTENT = /^(Missing end tag|Root element is missing|Extra content)/;
 
 /** Returns the first reason why a text is not well-formed XML, or null if it is well-formed. */
-export function findXmlProblem(text: string): XmlProblem | null {
+export function findXmlSyntaxProblem(text: string): XmlSyntaxProblem | null {
   try {
     // The parser takes quadratic time to normalize CRLF. A space is valid wherever CR is, and keeps all offsets.
     parseXml(text.replaceAll('\r', ' '), { resolveUndefinedEntity: acceptEntityName });

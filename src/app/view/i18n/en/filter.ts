@@ -1,6 +1,6 @@
 /** Messages for syntax errors in a filter expression. Each describes what the parser expected at the error position. */
 
-export const filter = {
+export const filterSyntaxMessages = {
   expected: {
     condition: 'a condition, such as name *.json',
     word: 'a word of the filter, such as size, children or changed',

@@ -11,7 +11,7 @@ import { connectionMessages } from './connection.ts';
 import { desktopMessages } from './desktop.ts';
 import { errorTitleMessages, errorHintMessages, errorLayerMessages, errorReasonMessages } from './failures.ts';
 import { exportFileMessages } from './files.ts';
-import { filter } from './filter.ts';
+import { filterSyntaxMessages } from './filter.ts';
 import { ensembleStatusMessages } from './health.ts';
 import { editorMenuMessages, helpMessages } from './help.ts';
 import { historyMessages } from './history.ts';
@@ -22,7 +22,7 @@ import { passwordStorageMessages } from './keeping.ts';
 import { sshPromptMessages } from './question.ts';
 import { saveReviewMessages } from './review.ts';
 import { renameNodeMessages } from './rename.ts';
-import { selection } from './selection.ts';
+import { nodeSelectionMessages } from './selection.ts';
 import { settingsMessages } from './settings.ts';
 import { connectionSharingMessages } from './sharing.ts';
 import { startPageMessages } from './start.ts';
@@ -33,7 +33,7 @@ import { viewLabelMessages } from './views.ts';
 import { glossaryMessages } from './words.ts';
 import { workbenchMessages } from './workbench.ts';
 
-export const en = {
+export const englishAppMessages = {
   access: connectionAccessMessages,
   aclEditor: aclEditorMessages,
   command: commandMessages,
@@ -43,7 +43,7 @@ export const en = {
   editorMenu: editorMenuMessages,
   error: errorTitleMessages,
   file: exportFileMessages,
-  filter,
+  filter: filterSyntaxMessages,
   help: helpMessages,
   hint: errorHintMessages,
   history: historyMessages,
@@ -57,7 +57,7 @@ export const en = {
   reason: errorReasonMessages,
   rename: renameNodeMessages,
   review: saveReviewMessages,
-  selection,
+  selection: nodeSelectionMessages,
   settings: settingsMessages,
   sharing: connectionSharingMessages,
   start: startPageMessages,

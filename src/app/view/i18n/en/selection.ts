@@ -1,6 +1,6 @@
 /** Messages for actions on several selected znodes: deleting them, and applying their differences. */
 
-export const selection = {
+export const nodeSelectionMessages = {
   delete: {
     title: 'Delete selected nodes of {name}?',
     withDescendants: 'Also delete descendants that are not selected',

@@ -1,7 +1,7 @@
 /** The messages of the app in simplified Chinese. */
 
 import type { TranslationOf } from '../message-types.ts';
-import type { en } from '../en/index.ts';
+import type { englishAppMessages } from '../en/index.ts';
 import { connectionAccessMessages } from './access.ts';
 import { aclEditorMessages } from './acl-editor.ts';
 import { commandMessages } from './commands.ts';
@@ -10,7 +10,7 @@ import { connectionMessages } from './connection.ts';
 import { desktopMessages } from './desktop.ts';
 import { errorTitleMessages, errorHintMessages, errorLayerMessages, errorReasonMessages } from './failures.ts';
 import { exportFileMessages } from './files.ts';
-import { filter } from './filter.ts';
+import { filterSyntaxMessages } from './filter.ts';
 import { ensembleStatusMessages } from './health.ts';
 import { editorMenuMessages, helpMessages } from './help.ts';
 import { historyMessages } from './history.ts';
@@ -21,7 +21,7 @@ import { passwordStorageMessages } from './keeping.ts';
 import { sshPromptMessages } from './question.ts';
 import { saveReviewMessages } from './review.ts';
 import { renameNodeMessages } from './rename.ts';
-import { selection } from './selection.ts';
+import { nodeSelectionMessages } from './selection.ts';
 import { settingsMessages } from './settings.ts';
 import { connectionSharingMessages } from './sharing.ts';
 import { startPageMessages } from './start.ts';
@@ -32,7 +32,7 @@ import { viewLabelMessages } from './views.ts';
 import { glossaryMessages } from './words.ts';
 import { workbenchMessages } from './workbench.ts';
 
-export const zhCn: TranslationOf<typeof en> = {
+export const chineseAppMessages: TranslationOf<typeof englishAppMessages> = {
   access: connectionAccessMessages,
   aclEditor: aclEditorMessages,
   command: commandMessages,
@@ -42,7 +42,7 @@ export const zhCn: TranslationOf<typeof en> = {
   editorMenu: editorMenuMessages,
   error: errorTitleMessages,
   file: exportFileMessages,
-  filter,
+  filter: filterSyntaxMessages,
   help: helpMessages,
   hint: errorHintMessages,
   history: historyMessages,
@@ -56,7 +56,7 @@ export const zhCn: TranslationOf<typeof en> = {
   reason: errorReasonMessages,
   rename: renameNodeMessages,
   review: saveReviewMessages,
-  selection,
+  selection: nodeSelectionMessages,
   settings: settingsMessages,
   sharing: connectionSharingMessages,
   start: startPageMessages,

@@ -1,9 +1,9 @@
 /** Messages for actions on several selected znodes: deleting them, and applying their differences. */
 
-import type { selection as en } from '../en/selection.ts';
+import type { nodeSelectionMessages as en } from '../en/selection.ts';
 import type { TranslationOf } from '../message-types.ts';
 
-export const selection: TranslationOf<typeof en> = {
+export const nodeSelectionMessages: TranslationOf<typeof en> = {
   delete: {
     title: '删除 {name} 中选中的节点？',
     withDescendants: '同时删除未选中的后代节点',

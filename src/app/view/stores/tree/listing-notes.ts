@@ -3,21 +3,21 @@
 import type { CommandResult } from '../../../contract/contract.ts';
 import type { Failure } from '../../../contract/shapes.ts';
 import type { FlatTree } from '../../base/tree/flat-tree.ts';
-import { TreeNodeFlag, UNKNOWN_CHILD_COUNT, type ListingNote } from '../../base/tree/listing.ts';
+import { TreeNodeFlag, UNKNOWN_CHILD_COUNT, type ChildListingStatusNote } from '../../base/tree/listing.ts';
 
-export function replyToListingNote({ kind, count }: CommandResult<'tree.children'>): ListingNote | null {
+export function getStatusNoteForReply({ kind, count }: CommandResult<'tree.children'>): ChildListingStatusNote | null {
   if (kind === 'wide') return { kind, count };
   return count === 0 ? { kind: 'empty' } : null;
 }
 
-function failureToListingNote({ code }: Failure): ListingNote {
+function getStatusNoteForFailure({ code }: Failure): ChildListingStatusNote {
   if (code === 'NoAuth') return { kind: 'denied' };
   return code === 'NoNode' ? { kind: 'gone' } : { kind: 'failed', why: code };
 }
 
 /** Shows the status row for a failed listing, and marks the znode as locked if access was denied. */
 export function applyListingFailure(model: FlatTree, path: string, failure: Failure): void {
-  const note = failureToListingNote(failure);
+  const note = getStatusNoteForFailure(failure);
   const node = model.locate(path);
   if (node === null) return;
   const listing = model.listingOf(node);

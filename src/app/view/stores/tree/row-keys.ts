@@ -3,12 +3,12 @@
  * suffix that no valid path can contain.
  */
 
-import { NOTE_ROW, type FlatTree, type TreeNodeRef } from '../../base/tree/flat-tree.ts';
+import { STATUS_NOTE_ROW_INDEX, type FlatTree, type TreeNodeRef } from '../../base/tree/flat-tree.ts';
 
 const NOTE_SUFFIX = '//note';
 
 export function getTreeRowKey(model: FlatTree, node: TreeNodeRef): string {
-  return node.index === NOTE_ROW ? node.listing.path + NOTE_SUFFIX : model.pathOf(node);
+  return node.index === STATUS_NOTE_ROW_INDEX ? node.listing.path + NOTE_SUFFIX : model.pathOf(node);
 }
 
 /** Returns the znode path for a row key. For a status row, such as "empty", this is the path of the znode above it. */
@@ -22,5 +22,5 @@ export function findRowByKey(model: FlatTree, key: string): number {
   if (node === null) return -1;
   if (path === key) return model.rowOf(node);
   const listing = model.listingOf(node);
-  return listing === undefined ? -1 : model.rowOf({ listing, index: NOTE_ROW });
+  return listing === undefined ? -1 : model.rowOf({ listing, index: STATUS_NOTE_ROW_INDEX });
 }

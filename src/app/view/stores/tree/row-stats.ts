@@ -6,7 +6,7 @@
 
 import type { CommandResult } from '../../../contract/contract.ts';
 import type { Stat } from '../../../../core/model/stat.ts';
-import { NOTE_ROW, type FlatTree, type TreeNodeRef } from '../../base/tree/flat-tree.ts';
+import { STATUS_NOTE_ROW_INDEX, type FlatTree, type TreeNodeRef } from '../../base/tree/flat-tree.ts';
 import { TreeNodeFlag, UNKNOWN_CHILD_COUNT } from '../../base/tree/listing.ts';
 import { getBackend } from '../backend.ts';
 
@@ -127,7 +127,7 @@ export class RowStatsLoader {
     const nowMs = performance.now();
     for (let row = this.#first; row <= this.#last && row < model.rowCount; row++) {
       const node = model.at(row);
-      if (node.index !== NOTE_ROW && !isFresh(node, nowMs)) out.push(model.pathOf(node));
+      if (node.index !== STATUS_NOTE_ROW_INDEX && !isFresh(node, nowMs)) out.push(model.pathOf(node));
     }
     return out;
   }
@@ -164,6 +164,6 @@ export class RowStatsLoader {
 
 function isFresh({ listing, index }: TreeNodeRef, nowMs: number): boolean {
   return (
-    ((listing.marks[index] ?? 0) & TreeNodeFlag.known) !== 0 && nowMs - (listing.askedAtMs[index] ?? 0) < STAT_TTL_MS
+    ((listing.marks[index] ?? 0) & TreeNodeFlag.known) !== 0 && nowMs - (listing.requestedAtMs[index] ?? 0) < STAT_TTL_MS
   );
 }

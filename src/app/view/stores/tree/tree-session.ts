@@ -18,7 +18,7 @@ import { getBackend, toUiFailure } from '../backend.ts';
 import { measureRowShift } from './scroll-anchor.ts';
 import { checkNodesMayExist } from './existence.ts';
 import { InFlightListings } from './listing-calls.ts';
-import { applyListingFailure, replyToListingNote } from './listing-notes.ts';
+import { applyListingFailure, getStatusNoteForReply } from './listing-notes.ts';
 import { expandAncestors } from './expand-ancestors.ts';
 import { RelistQueue } from './relist-queue.ts';
 import { ExpansionRestorer } from './expansion-restorer.ts';
@@ -37,7 +37,7 @@ export class TreeSession {
   /** The number of rows added (negative: removed) above the viewport. The view scrolls by this amount. */
   readonly shift = shallowRef({ rows: 0 });
   /** The key of a row that the view should scroll into view, or null. */
-  readonly wanted = shallowRef<string | null>(null);
+  readonly scrollTarget = shallowRef<string | null>(null);
   readonly #calls = new InFlightListings();
   readonly loading = this.#calls.paths;
   readonly #options: TreeSessionOptions;
@@ -101,7 +101,7 @@ export class TreeSession {
   /** Moves the cursor to a row and scrolls the row into view. */
   select(key: string): void {
     this.moveCursor(key);
-    this.wanted.value = key;
+    this.scrollTarget.value = key;
   }
 
   moveCursor(key: string): void {
@@ -114,9 +114,9 @@ export class TreeSession {
   }
 
   takeScrollTarget(): string | null {
-    const wanted = this.wanted.value;
-    this.wanted.value = null;
-    return wanted;
+    const target = this.scrollTarget.value;
+    this.scrollTarget.value = null;
+    return target;
   }
 
   async expand(node: TreeNodeRef): Promise<void> {
@@ -215,7 +215,7 @@ export class TreeSession {
     this.model.setQuery(query, prepared);
     this.version.value++;
     // When the filter is cleared, the selected row may end up far outside the viewport.
-    if (query === '') this.wanted.value = this.cursor.value;
+    if (query === '') this.scrollTarget.value = this.cursor.value;
   }
 
   /**
@@ -249,9 +249,9 @@ export class TreeSession {
   }
 
   /** Handles a watch event that reports a change to a znode. */
-  stale({ path, what }: Pick<EventPayload<'tree.stale'>, 'path' | 'what'>): void {
+  handleWatchEvent({ path, what }: Pick<EventPayload<'tree.stale'>, 'path' | 'what'>): void {
     if (what === 'data') return;
-    if (this.#sorting.has(path)) return void this.#calls.waitFor(path).then(() => this.stale({ path, what }));
+    if (this.#sorting.has(path)) return void this.#calls.waitFor(path).then(() => this.handleWatchEvent({ path, what }));
     const node = this.model.locate(path);
     if (node === null) return;
     if (what === 'deleted') {
@@ -281,7 +281,7 @@ export class TreeSession {
   notifyNodeChanged(path: string): void {
     const parent = parentPath(path);
     if (parent === null) return;
-    this.stale({ path: parent, what: 'children' });
+    this.handleWatchEvent({ path: parent, what: 'children' });
     const node = this.model.locate(path);
     if (node !== null) this.#change(() => this.model.invalidateNodeInfo(node));
   }
@@ -319,7 +319,7 @@ export class TreeSession {
   }
 
   #applyListing(path: string, reply: CommandResult<'tree.children'>, names: ChildNames): void {
-    const note = replyToListingNote(reply);
+    const note = getStatusNoteForReply(reply);
     this.#change(() => {
       const node = this.model.locate(path);
       if (node === null) return;
@@ -341,7 +341,7 @@ export class TreeSession {
     });
     // The parent's own watch also reports the deletion, unless the parent was listed without a watch.
     const parent = parentPath(path);
-    if (parent !== null && this.#stale.has(parent)) this.stale({ path: parent, what: 'children' });
+    if (parent !== null && this.#stale.has(parent)) this.handleWatchEvent({ path: parent, what: 'children' });
   }
 
   #relistStaleBelow(path: string): void {

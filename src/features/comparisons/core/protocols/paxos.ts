@@ -4,19 +4,19 @@
  * majority may have accepted.
  */
 
-import type { ProtocolDecision } from '../../contract.ts';
+import type { CommitDecision } from '../../contract.ts';
 import {
   LEADER_MACHINE_ID,
   MACHINE_IDS,
   setUndecidedTimeout,
-  type MachineEnvironment,
+  type SimulatedMachineEnvironment,
   type SimulatedMachine,
   type SimulatedProtocol,
 } from '../simulation.ts';
 
 interface Proposal {
   readonly ballot: number;
-  readonly value: ProtocolDecision;
+  readonly value: CommitDecision;
 }
 
 type Message =
@@ -25,7 +25,7 @@ type Message =
   | ({ readonly kind: 'ACCEPT' | 'CHOSEN' } & Proposal);
 
 class PaxosMachine implements SimulatedMachine<Message> {
-  readonly #world: MachineEnvironment<Message>;
+  readonly #env: SimulatedMachineEnvironment<Message>;
   /** `#promised` and `#accepted` are durable state, which survives a crash. */
   #promised = 0;
   #accepted: Proposal | null = null;
@@ -34,12 +34,12 @@ class PaxosMachine implements SimulatedMachine<Message> {
    */
   #ownProposal: (Proposal & { readonly awaits: 'PROMISE' | 'ACCEPTED' }) | null = null;
 
-  constructor(world: MachineEnvironment<Message>) {
-    this.#world = world;
+  constructor(env: SimulatedMachineEnvironment<Message>) {
+    this.#env = env;
   }
 
   get waits(): boolean {
-    return this.#promised > 0 && this.#world.decision === null;
+    return this.#promised > 0 && this.#env.decision === null;
   }
 
   request(): void {
@@ -53,7 +53,7 @@ class PaxosMachine implements SimulatedMachine<Message> {
   receive(from: number, message: Message): void {
     const { kind, ballot } = message;
     const own = this.#ownProposal;
-    if (message.kind === 'CHOSEN') return this.#world.decide(message.value);
+    if (message.kind === 'CHOSEN') return this.#env.decide(message.value);
     if (kind === 'PREPARE' || kind === 'ACCEPT') return this.#handleProposerMessage(from, message);
     if (kind === 'REFUSED' && own !== null && ballot > own.ballot) return this.#propose(own.value, ballot);
     if (own?.awaits !== kind || own.ballot !== ballot || ballot < this.#promised) return;
@@ -66,18 +66,18 @@ class PaxosMachine implements SimulatedMachine<Message> {
       this.#broadcast({ kind: 'ACCEPT', ...proposal });
     } else {
       this.#ownProposal = null;
-      this.#world.decide(own.value);
+      this.#env.decide(own.value);
       this.#broadcast({ kind: 'CHOSEN', ballot, value: own.value });
     }
   }
 
   #handleProposerMessage(from: number, message: Message): void {
     const { ballot } = message;
-    const { decision } = this.#world;
+    const { decision } = this.#env;
     if (decision !== null) return this.#send(from, { kind: 'CHOSEN', ballot, value: decision });
     if (ballot < this.#promised) return this.#send(from, { kind: 'REFUSED', ballot: this.#promised });
     this.#promised = ballot;
-    setUndecidedTimeout(this.#world, () => this.retry());
+    setUndecidedTimeout(this.#env, () => this.retry());
     if (message.kind !== 'ACCEPT') return this.#send(from, { kind: 'PROMISE', ballot, accepted: this.#accepted });
     this.#accept(message);
     this.#send(from, { kind: 'ACCEPTED', ballot });
@@ -85,12 +85,12 @@ class PaxosMachine implements SimulatedMachine<Message> {
 
   #accept(proposal: Proposal): void {
     this.#accepted = proposal;
-    this.#world.note('accepted');
+    this.#env.note('accepted');
   }
 
   /** Each machine uses its own ballot numbers: 1, 4, 7 for the leader, 2, 5, 8 for the next machine, and so on. */
-  #propose(value: ProtocolDecision, above = 0): void {
-    let ballot = LEADER_MACHINE_ID + 1 - this.#world.id;
+  #propose(value: CommitDecision, above = 0): void {
+    let ballot = LEADER_MACHINE_ID + 1 - this.#env.id;
     while (ballot <= Math.max(above, this.#promised)) ballot += MACHINE_IDS.length;
     this.#promised = ballot;
     this.#ownProposal = { ballot, value, awaits: 'PROMISE' };
@@ -98,18 +98,18 @@ class PaxosMachine implements SimulatedMachine<Message> {
   }
 
   #broadcast(message: Message): void {
-    for (const to of this.#world.others) this.#send(to, message);
+    for (const to of this.#env.others) this.#send(to, message);
   }
 
   #send(to: number, message: Message): void {
     const value = 'value' in message ? message.value : message.kind === 'PROMISE' ? message.accepted?.value : undefined;
-    const words = [
+    const labelParts = [
       message.kind,
       message.kind !== 'CHOSEN' && message.ballot,
       value && (value === 'commit' ? 'x=1' : 'no-op'),
     ];
-    this.#world.send(to, words.filter(Boolean).join(' '), message);
+    this.#env.send(to, labelParts.filter(Boolean).join(' '), message);
   }
 }
 
-export const paxosProtocol: SimulatedProtocol<Message> = (world) => new PaxosMachine(world);
+export const paxosProtocol: SimulatedProtocol<Message> = (env) => new PaxosMachine(env);

@@ -4,11 +4,11 @@
  * the others for their state first.
  */
 
-import type { ProtocolDecision } from '../../contract.ts';
+import type { CommitDecision } from '../../contract.ts';
 import {
   LEADER_MACHINE_ID,
   setUndecidedTimeout,
-  type MachineEnvironment,
+  type SimulatedMachineEnvironment,
   type SimulatedMachine,
   type SimulatedProtocol,
 } from '../simulation.ts';
@@ -16,20 +16,20 @@ import {
 type Message = 'CAN-COMMIT' | 'YES' | 'PRE-COMMIT' | 'ACK' | 'COMMIT' | 'ABORT' | 'STATE?' | 'VOTED' | 'PRE-COMMITTED';
 
 class ThreePhaseMachine implements SimulatedMachine<Message> {
-  readonly #world: MachineEnvironment<Message>;
+  readonly #env: SimulatedMachineEnvironment<Message>;
   /** Durable state, which survives a crash. */
   #state: 'idle' | 'voted' | 'precommitted' = 'idle';
   /** The machines that this one believes to be alive, used when it acts as coordinator. */
   #alive: readonly number[];
   #replyCount = 0;
 
-  constructor(world: MachineEnvironment<Message>) {
-    this.#world = world;
-    this.#alive = world.others;
+  constructor(env: SimulatedMachineEnvironment<Message>) {
+    this.#env = env;
+    this.#alive = env.others;
   }
 
   get waits(): boolean {
-    return this.#state !== 'idle' && this.#world.decision === null;
+    return this.#state !== 'idle' && this.#env.decision === null;
   }
 
   request(): void {
@@ -42,8 +42,8 @@ class ThreePhaseMachine implements SimulatedMachine<Message> {
   }
 
   receive(from: number, message: Message): void {
-    const world = this.#world;
-    const reply = (answer: Message): void => world.send(from, answer, answer);
+    const env = this.#env;
+    const reply = (response: Message): void => env.send(from, response, response);
     switch (message) {
       case 'CAN-COMMIT':
       case 'PRE-COMMIT':
@@ -54,22 +54,22 @@ class ThreePhaseMachine implements SimulatedMachine<Message> {
         if (++this.#replyCount < this.#alive.length) return;
         return message === 'YES' ? this.#precommit() : this.#announce('commit');
       case 'STATE?':
-        if (this.#state === 'idle') world.decide('abort');
-        if (world.decision !== null) return reply(world.decision === 'commit' ? 'COMMIT' : 'ABORT');
+        if (this.#state === 'idle') env.decide('abort');
+        if (env.decision !== null) return reply(env.decision === 'commit' ? 'COMMIT' : 'ABORT');
         return reply(this.#state === 'voted' ? 'VOTED' : 'PRE-COMMITTED');
       case 'VOTED':
       case 'PRE-COMMITTED':
         return message === 'VOTED' && this.#state === 'voted' ? this.#announce('abort') : this.#precommit();
       default:
-        return world.decide(message === 'COMMIT' ? 'commit' : 'abort');
+        return env.decide(message === 'COMMIT' ? 'commit' : 'abort');
     }
   }
 
   #enter(state: 'voted' | 'precommitted', onTimeout: () => void): void {
-    setUndecidedTimeout(this.#world, onTimeout);
+    setUndecidedTimeout(this.#env, onTimeout);
     if (this.#state === state) return;
     this.#state = state;
-    this.#world.note(state === 'voted' ? 'logged' : state);
+    this.#env.note(state === 'voted' ? 'logged' : state);
   }
 
   #precommit(): void {
@@ -82,15 +82,15 @@ class ThreePhaseMachine implements SimulatedMachine<Message> {
     this.#broadcast('STATE?');
   }
 
-  #announce(decision: ProtocolDecision): void {
-    this.#world.decide(decision);
+  #announce(decision: CommitDecision): void {
+    this.#env.decide(decision);
     this.#broadcast(decision === 'commit' ? 'COMMIT' : 'ABORT');
   }
 
   #broadcast(message: Message): void {
     this.#replyCount = 0;
-    for (const to of this.#alive) this.#world.send(to, message, message);
+    for (const to of this.#alive) this.#env.send(to, message, message);
   }
 }
 
-export const threePhaseCommitProtocol: SimulatedProtocol<Message> = (world) => new ThreePhaseMachine(world);
+export const threePhaseCommitProtocol: SimulatedProtocol<Message> = (env) => new ThreePhaseMachine(env);

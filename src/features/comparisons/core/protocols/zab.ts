@@ -21,7 +21,7 @@ import {
   LEADER_MACHINE_ID,
   MACHINE_IDS,
   MACHINE_TIMEOUT_MS,
-  type MachineEnvironment,
+  type SimulatedMachineEnvironment,
   type SimulatedMachine,
   type SimulatedProtocol,
 } from '../simulation.ts';
@@ -55,7 +55,7 @@ const labelOf = (packet: LeaderMessage | LearnerMessage): string | null =>
       : `${packet.kind.toUpperCase()}${'epoch' in packet ? ` ${packet.epoch}` : ''}`;
 
 class ZabMachine implements SimulatedMachine<Message> {
-  readonly #world: MachineEnvironment<Message>;
+  readonly #env: SimulatedMachineEnvironment<Message>;
   readonly #sid: bigint;
   readonly #membership = parseMembershipText(
     MACHINE_IDS.map((id) => `server.${id}=machine-${id}:2888:3888`).join('\n'),
@@ -73,9 +73,9 @@ class ZabMachine implements SimulatedMachine<Message> {
   /** The last vote shown in the diagram for each recipient. The diagram omits repeated votes. */
   readonly #votes = new Map<bigint, string>();
 
-  constructor(world: MachineEnvironment<Message>) {
-    this.#world = world;
-    this.#sid = BigInt(world.id);
+  constructor(env: SimulatedMachineEnvironment<Message>) {
+    this.#env = env;
+    this.#sid = BigInt(env.id);
     this.#election = this.#newElection();
   }
 
@@ -99,7 +99,7 @@ class ZabMachine implements SimulatedMachine<Message> {
   }
 
   receive(from: number, message: Message): void {
-    const { nowMs } = this.#world;
+    const { nowMs } = this.#env;
     if (message.to === 'election')
       return this.#applyElectionEffects(this.#election.receive(BigInt(from), message.payload, nowMs));
     if (message.to === 'leader') {
@@ -130,8 +130,8 @@ class ZabMachine implements SimulatedMachine<Message> {
   }
 
   #tick(): void {
-    const { nowMs } = this.#world;
-    this.#world.setTimer(LIMITS.tickMs / 2, () => this.#tick());
+    const { nowMs } = this.#env;
+    this.#env.setTimer(LIMITS.tickMs / 2, () => this.#tick());
     this.#stepLeader({ kind: 'tick', nowMs });
     this.#stepLearner({ kind: 'tick', nowMs });
     this.#applyElectionEffects(this.#election.tick(true, nowMs));
@@ -144,17 +144,17 @@ class ZabMachine implements SimulatedMachine<Message> {
     this.#applyElectionEffects(
       this.#election.lookForLeader(
         { lastZxid: this.#peerState.lastZxid, currentEpoch: BigInt(this.#disk.currentEpoch) },
-        this.#world.nowMs,
+        this.#env.nowMs,
       ),
     );
   }
 
   #applyElectionEffects({ send, outcome }: ElectionEffects): void {
-    const { id, nowMs } = this.#world;
+    const { id, nowMs } = this.#env;
     for (const { sid, payload } of send) {
       const { leader, state } = decodeElectionNotification(payload);
       const label = `${state === PEER_STATE.looking ? 'VOTE' : 'LEADER IS'} ${leader}`;
-      this.#world.send(Number(sid), this.#votes.get(sid) === label ? null : label, { to: 'election', payload });
+      this.#env.send(Number(sid), this.#votes.get(sid) === label ? null : label, { to: 'election', payload });
       this.#votes.set(sid, label);
     }
     if (outcome === null) return;
@@ -172,7 +172,7 @@ class ZabMachine implements SimulatedMachine<Message> {
       syncsMax: { snap: 1, diff: 1 },
       rule: { isVoter: () => true, hasQuorum: ({ size }) => size > MACHINE_IDS.length / 2 },
     });
-    this.#world.note('leads');
+    this.#env.note('leads');
     for (const input of [{ kind: 'start', nowMs } as const, ...this.#earlyInputs]) this.#stepLeader(input);
   }
 
@@ -181,41 +181,41 @@ class ZabMachine implements SimulatedMachine<Message> {
     const effects = this.#role.step(input);
     this.#persist(effects.persist);
     for (const { link, message: packet } of effects.send)
-      this.#world.send(link, labelOf(packet), { to: 'learner', packet, log: this.#disk.log });
-    this.#applyEffects(effects, (answer) => this.#stepLeader(answer));
+      this.#env.send(link, labelOf(packet), { to: 'learner', packet, log: this.#disk.log });
+    this.#applyEffects(effects, (feedback) => this.#stepLeader(feedback));
   }
 
   #stepLearner(input: LearnerInput): void {
     if (!(this.#role instanceof LearnerStateMachine)) return;
     const effects = this.#role.step(input);
     this.#persist(effects.persist);
-    for (const packet of effects.send) this.#world.send(this.#leaderId, labelOf(packet), { to: 'leader', packet });
-    this.#applyEffects(effects, (answer) => this.#stepLearner(answer));
+    for (const packet of effects.send) this.#env.send(this.#leaderId, labelOf(packet), { to: 'leader', packet });
+    this.#applyEffects(effects, (feedback) => this.#stepLearner(feedback));
   }
 
   #persist(txns: readonly Transaction[]): void {
     this.#disk.log = [...this.#disk.log, ...txns];
-    if (txns.length > 0) this.#world.note('logged');
+    if (txns.length > 0) this.#env.note('logged');
   }
 
   #applyEffects(
     { persist, tasks, steps, ended }: ReturnType<(LeaderStateMachine | LearnerStateMachine)['step']>,
-    answer: (input: Extract<LearnerInput, { kind: 'durable' | 'done' }>) => void,
+    feedback: (input: Extract<LearnerInput, { kind: 'durable' | 'done' }>) => void,
   ): void {
     for (const step of steps) {
-      if (step.kind === 'apply' && step.txn.header.zxid === WRITE_ZXID && !this.waits) this.#world.decide('commit');
+      if (step.kind === 'apply' && step.txn.header.zxid === WRITE_ZXID && !this.waits) this.#env.decide('commit');
       if (step.kind === 'event' && step.event.kind === 'serve') this.#serve(step.event.epoch);
     }
     for (const {
       header: { zxid },
     } of persist)
-      answer({ kind: 'durable', zxid });
+      feedback({ kind: 'durable', zxid });
     for (const task of tasks) {
       this.#doTask(task);
-      answer({ kind: 'done', task });
+      feedback({ kind: 'done', task });
     }
     if (ended === null) return;
-    this.#world.note('timeout');
+    this.#env.note('timeout');
     this.#startElection();
   }
 
@@ -226,8 +226,8 @@ class ZabMachine implements SimulatedMachine<Message> {
   #serve(epoch: number): void {
     this.#election.setEpoch(BigInt(epoch));
     if (epoch > getZxidEpoch(WRITE_ZXID))
-      this.#world.decide(this.#disk.log.some(({ header }) => header.zxid === WRITE_ZXID) ? 'commit' : 'abort');
-    else if (this.#world.id === LEADER_MACHINE_ID) this.#stepLeader({ kind: 'propose', txn: setData(EARLIER_ZXID) });
+      this.#env.decide(this.#disk.log.some(({ header }) => header.zxid === WRITE_ZXID) ? 'commit' : 'abort');
+    else if (this.#env.id === LEADER_MACHINE_ID) this.#stepLeader({ kind: 'propose', txn: setData(EARLIER_ZXID) });
   }
 
   #doTask(task: ReplicationDiskTask): void {
@@ -237,8 +237,8 @@ class ZabMachine implements SimulatedMachine<Message> {
     if (task.kind !== 'truncate' && task.kind !== 'install') return;
     const before = disk.log.length;
     disk.log = (task.kind === 'install' ? this.#snapshot : disk.log).filter(({ header }) => header.zxid <= task.zxid);
-    if (disk.log.length < before) this.#world.note('truncated');
+    if (disk.log.length < before) this.#env.note('truncated');
   }
 }
 
-export const zabProtocol: SimulatedProtocol<Message> = (world) => new ZabMachine(world);
+export const zabProtocol: SimulatedProtocol<Message> = (env) => new ZabMachine(env);

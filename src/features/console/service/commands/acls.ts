@@ -80,7 +80,7 @@ async function setAcl(call: CommandInvocation): Promise<void> {
   }
   const image = await readBeforeImageOrThrow(call, path, 'setAcl');
   const wasConfirmed = await confirmWrite(call, {
-    weight: locksOut ? 'risky' : 'one',
+    riskLevel: locksOut ? 'risky' : 'one',
     what: call.text('willSetAcl', { path }),
     preview: () => printLineDiff(call, image.acl?.map(formatAcl) ?? [], acl.map(formatAcl)),
   });

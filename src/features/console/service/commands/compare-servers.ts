@@ -7,7 +7,7 @@ import type { SrvrReport } from '../../../../app/service/cluster/parse-srvr.ts';
 /**
  * The parsed `srvr` reply of one server. Only `server` is set if the server did not reply or is not serving requests.
  */
-export type ServerSrvrReport = { readonly server: string } & Partial<SrvrReport>;
+export type SrvrReplyWithAddress = { readonly server: string } & Partial<SrvrReport>;
 
 /**
  * The largest zxid difference from the leader that is still healthy. The servers are queried at slightly different
@@ -16,7 +16,7 @@ export type ServerSrvrReport = { readonly server: string } & Partial<SrvrReport>
 const MAX_ZXID_DISTANCE = 200n;
 const MAX_NODE_COUNT_DISTANCE = 100;
 
-export function areServersCloseToLeader(reports: readonly ServerSrvrReport[]): boolean {
+export function areServersInSyncWithLeader(reports: readonly SrvrReplyWithAddress[]): boolean {
   const leaders = reports.filter(({ role }) => role === 'leader' || role === 'standalone');
   const { zxid: leaderZxid = null, nodeCount: leaderCount = null, product } = leaders[0] ?? {};
   if (leaders.length !== 1 || leaderZxid === null) return false;
@@ -29,15 +29,15 @@ export function areServersCloseToLeader(reports: readonly ServerSrvrReport[]): b
   });
 }
 
-function toNodeCountSample(report: ServerSrvrReport): ServerNodeCount {
+function toNodeCountSample(report: SrvrReplyWithAddress): ServerNodeCount {
   const { server, product = 'zookeeper', role = null, zxid = null, nodeCount = null, version = null } = report;
   return { server, reach: 'up', product, role, zxid, nodeCount, version };
 }
 
 /** Returns whether servers at the same zxid have different znode counts. Health monitoring uses the same rule. */
 export async function haveServersDiverged(
-  reports: readonly ServerSrvrReport[],
-  readAgain: () => Promise<readonly ServerSrvrReport[]>,
+  reports: readonly SrvrReplyWithAddress[],
+  readAgain: () => Promise<readonly SrvrReplyWithAddress[]>,
 ): Promise<boolean> {
   const first = reports.map(toNodeCountSample);
   if (compareNodeCounts(first, first).kind !== 'different') return false;

@@ -6,7 +6,7 @@
 import {
   selectJsonFields,
   getJsonFieldText,
-  isDefinitePath,
+  isSingleFieldJsonPath,
   parseJsonTree,
   parseJsonPath,
   type JsonNode,
@@ -68,7 +68,7 @@ function readJsonPath(keys: string): JsonPath {
  */
 function readDefinitePath(keys: string): JsonPath {
   const path = readJsonPath(keys);
-  if (!isDefinitePath(path)) throw createUsageError('jsonPathNotUnique', { keys });
+  if (!isSingleFieldJsonPath(path)) throw createUsageError('jsonPathNotUnique', { keys });
   return path;
 }
 
@@ -86,7 +86,7 @@ function compileSelector(keys: string): (value: ParsedJson) => string | null {
         result += piece;
         continue;
       }
-      const matches = isDefinitePath(piece) ? [findJsonField(root, piece) ?? []].flat() : selectJsonFields(root, piece);
+      const matches = isSingleFieldJsonPath(piece) ? [findJsonField(root, piece) ?? []].flat() : selectJsonFields(root, piece);
       if (matches.length === 0) return null;
       result += matches.map((field) => getJsonFieldText(text, field)).join('\n');
     }
@@ -249,7 +249,7 @@ async function printDuplicates(call: CommandInvocation): Promise<void> {
   }
 }
 
-export const jsonCommands: ConsoleCommandGroup = {
+export const jsonConsoleCommands: ConsoleCommandGroup = {
   json_valid: {
     usage: '[-R] path',
     older: 'recursive',

@@ -6,7 +6,7 @@ import { formatHexId } from '../../../../core/model/zxid.ts';
 import { measureSpaceUsage } from '../../../search/service/measure-space.ts';
 import { toPathSegment, toStatJson } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
-import { forEachNodeListing, readInOrderedBatches, runConsoleScan } from '../traversal.ts';
+import { forEachNodeWithChildNames, readInOrderedBatches, runConsoleScan } from '../traversal.ts';
 
 /** Prints a table with one row per child: creation time, modification time, owner, size, child count and name. */
 export async function printChildSummaries(
@@ -55,7 +55,7 @@ function tree(call: CommandInvocation): Promise<void> {
   const { args } = call;
   // In zk_shell, a single numeric argument is the depth, as in `tree 1`.
   const onlyDepth = /^\d{1,2}$/.test(args.text('path')) && !args.has('max_depth');
-  return forEachNodeListing(
+  return forEachNodeWithChildNames(
     call,
     onlyDepth ? call.path('') : call.path(),
     args.integer(0, onlyDepth ? 'path' : 'max_depth') ?? 0,
@@ -79,7 +79,7 @@ async function childCount(call: CommandInvocation): Promise<void> {
     for (const each of openSubtrees.splice(depth).reverse())
       call.printResult([toPathSegment(each.path), `: ${each.count}`], each);
   };
-  await forEachNodeListing(call, call.path(), 0, ({ path, lasts: { length: depth } }) => {
+  await forEachNodeWithChildNames(call, call.path(), 0, ({ path, lasts: { length: depth } }) => {
     if (depth === 0) return;
     printFinishedSubtrees(depth - 1);
     for (const ancestor of openSubtrees) ancestor.count++;
@@ -106,7 +106,7 @@ async function du(call: CommandInvocation): Promise<void> {
   });
 }
 
-export const listingCommands: ConsoleCommandGroup = {
+export const treeListingCommands: ConsoleCommandGroup = {
   tree: { usage: '[path] [max_depth]', run: tree },
   summary: { usage: '[path] [top]', run: summary },
   child_count: { usage: '[path] [depth]', run: childCount },

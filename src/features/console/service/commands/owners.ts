@@ -60,7 +60,7 @@ async function who(call: CommandInvocation): Promise<void> {
   });
 }
 
-export const ownerCommands: ConsoleCommandGroup = {
+export const ephemeralOwnerCommands: ConsoleCommandGroup = {
   who: {
     usage: '[-R] subject',
     older: 'hosts recursive',

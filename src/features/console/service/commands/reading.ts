@@ -18,7 +18,7 @@ import {
 } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
 import { decodeStoredValue, formatValueForDisplay } from '../stored-values.ts';
-import { forEachNodeListing } from '../traversal.ts';
+import { forEachNodeWithChildNames } from '../traversal.ts';
 import { printChildSummaries } from './listing.ts';
 
 async function ls(call: CommandInvocation): Promise<void> {
@@ -27,7 +27,7 @@ async function ls(call: CommandInvocation): Promise<void> {
   if (args.isEnabled('-R')) {
     // Print in the order of ZKUtil.visitSubTreeDFS: first all children of a znode, then the subtree of each child.
     const print = (each: string): void => call.printResult([toPathSegment(each)], { path: each });
-    return forEachNodeListing(call, path, 0, (node) => {
+    return forEachNodeWithChildNames(call, path, 0, (node) => {
       if (node.path === path) print(path);
       for (const name of node.children ?? []) print(joinPath(node.path, name));
     });
@@ -90,7 +90,7 @@ async function cd(call: CommandInvocation): Promise<void> {
   state.directory = path;
 }
 
-export const readCommands: ConsoleCommandGroup = {
+export const znodeReadCommands: ConsoleCommandGroup = {
   ls: { usage: '[-s] [-w] [-R] [-l] [-1] [path]', older: 'watch sep', run: ls },
   ls2: { usage: '[path]', older: 'watch', run: ls },
   get: { usage: '[-s] [-w] [-b] [-x] [--decode] [-o file] path', older: 'watch', aliases: ['cat'], run: get },

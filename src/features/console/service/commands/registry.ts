@@ -4,11 +4,11 @@ import { createUsageError } from '../console-error.ts';
 import type { ConsoleCommandGroup, ConsoleCommand, CommandInvocation } from '../invocation.ts';
 import { isConsoleTextKey } from '../texts/texts.ts';
 import { aclCommands } from './acls.ts';
-import { jsonCommands } from './json.ts';
-import { listingCommands } from './listing.ts';
-import { ownerCommands } from './owners.ts';
+import { jsonConsoleCommands } from './json.ts';
+import { treeListingCommands } from './listing.ts';
+import { ephemeralOwnerCommands } from './owners.ts';
 import { quotaConsoleCommands } from './quotas.ts';
-import { readCommands } from './reading.ts';
+import { znodeReadCommands } from './reading.ts';
 import { scriptingCommands } from './scripting.ts';
 import { searchCommands } from './searching.ts';
 import { fourLetterCommands, serverCommands } from './servers.ts';
@@ -17,17 +17,17 @@ import { subtreeCommands } from './subtrees.ts';
 import { transactionCommands } from './txn.ts';
 import { undoCommands } from './undo.ts';
 import { watchCommands } from './watching.ts';
-import { writeCommands } from './writing.ts';
+import { znodeWriteCommands } from './writing.ts';
 
 const GROUPS = {
-  reading: readCommands,
-  writing: { ...writeCommands, ...transactionCommands, ...undoCommands },
+  reading: znodeReadCommands,
+  writing: { ...znodeWriteCommands, ...transactionCommands, ...undoCommands },
   subtrees: subtreeCommands,
-  searching: { ...searchCommands, ...listingCommands },
-  json: jsonCommands,
+  searching: { ...searchCommands, ...treeListingCommands },
+  json: jsonConsoleCommands,
   access: { ...aclCommands, ...quotaConsoleCommands },
   watching: watchCommands,
-  servers: { ...serverCommands, ...ownerCommands },
+  servers: { ...serverCommands, ...ephemeralOwnerCommands },
   session: sessionConsoleCommands,
   scripts: { ...scriptingCommands, help: { usage: '[command]', aliases: ['man', '?'], needs: 'nothing', run: help } },
 } satisfies Record<string, ConsoleCommandGroup>;

@@ -7,11 +7,11 @@ import { FIND_COMMAND_OPTIONS, joinFilterArguments } from '../../../../core/filt
 import { parseFilter } from '../../../../core/filter/parse-filter.ts';
 import { createContainsPattern, createRegexPattern, type TextPattern } from '../../../../core/filter/text-pattern.ts';
 import { findMatchingNodes } from '../../../search/service/find-nodes.ts';
-import { resolveFilterHostSessions } from '../../../search/service/host-sessions.ts';
+import { findSessionsOfHostsInFilter } from '../../../search/service/host-sessions.ts';
 import { createUsageError, createCommandError } from '../console-error.ts';
 import { toPathSegment, toStatJson } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
-import { forEachNodeListing, runConsoleScan } from '../traversal.ts';
+import { forEachNodeWithChildNames, runConsoleScan } from '../traversal.ts';
 
 const OPTIONS = FIND_COMMAND_OPTIONS.map(([flags, , words]) => ({
   flag: flags.replace(/ .*/, ''),
@@ -48,7 +48,7 @@ async function search(
   const filterContext = {
     nowMs: clock.wallMs(),
     zoneMinutes: machine.zoneMinutes(),
-    ...(await resolveFilterHostSessions(filter, call.session.asking, call.signal)),
+    ...(await findSessionsOfHostsInFilter(filter, call.session.asking, call.signal)),
   };
   const { found, nodes, unopened, ownerUnknown } = await runConsoleScan(call, (context) =>
     findMatchingNodes(context, filter, filterContext, ({ path, stat, excerpt }) => {
@@ -102,7 +102,7 @@ function grep(call: CommandInvocation): Promise<void> {
 function childMatches(call: CommandInvocation): Promise<void> {
   const pattern = createContainsPattern(call.args.text('pattern'), false);
   const inverse = call.args.isEnabled('inverse');
-  return forEachNodeListing(call, call.path(), 0, ({ path, children }) => {
+  return forEachNodeWithChildNames(call, call.path(), 0, ({ path, children }) => {
     if (children !== null && children.length > 0 && children.some((name) => pattern.find(name) !== null) !== inverse)
       call.printResult([toPathSegment(path)], { path });
   });

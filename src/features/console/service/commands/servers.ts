@@ -22,7 +22,7 @@ import { MAX_CONCURRENT_READS } from '../traversal.ts';
 import { confirmWrite } from '../writing/confirm-write.ts';
 import { printLineDiff } from '../writing/single-node.ts';
 import { pushUndoEntry } from '../writing/undo-stack.ts';
-import { areServersCloseToLeader, haveServersDiverged, type ServerSrvrReport } from './compare-servers.ts';
+import { areServersInSyncWithLeader, haveServersDiverged, type SrvrReplyWithAddress } from './compare-servers.ts';
 
 const REPLY_TIMEOUT_MS = 5_000;
 /** The commands in Apache's FourLetterCommands that do not change the server. */
@@ -77,17 +77,17 @@ function selectServers({ args, client, session }: CommandInvocation, all = false
 function queryServers(
   call: CommandInvocation,
   servers: readonly ServerAddress[],
-  word: string,
+  commandName: string,
 ): Promise<{ server: string; text: string | null }[]> {
   return mapWithConcurrency(servers, MAX_CONCURRENT_READS, call.signal, async (address) => {
     const server = formatAddress(address);
     try {
-      const text = await call.session.asking.ask(address, word, { timeoutMs: REPLY_TIMEOUT_MS, signal: call.signal });
+      const text = await call.session.asking.ask(address, commandName, { timeoutMs: REPLY_TIMEOUT_MS, signal: call.signal });
       // Keeper refuses a command by closing the connection without a reply.
       const refusedByKeeper =
-        text === '' && call.client.capabilities.product === 'keeper' && !MAY_BE_EMPTY.includes(word);
+        text === '' && call.client.capabilities.product === 'keeper' && !MAY_BE_EMPTY.includes(commandName);
       if (!isWhitelistRefusal(text) && !refusedByKeeper) return { server, text };
-      call.note(refusedByKeeper ? 'wordRefusedByKeeper' : 'wordRefused', { server, word });
+      call.note(refusedByKeeper ? 'wordRefusedByKeeper' : 'wordRefused', { server, word: commandName });
     } catch (error) {
       if (!(error instanceof ZooError) || error.kind === 'cancelled') throw error;
       call.print('note', error.message.includes(server) ? error.message : `${server}: ${error.message}`);
@@ -96,14 +96,14 @@ function queryServers(
   });
 }
 
-async function sendFourLetterCommand(call: CommandInvocation, word: string): Promise<void> {
-  if (!/^[a-z]{4}$/.test(word)) throw createUsageError('oneOf', { flags: READ_ONLY_COMMANDS.join(', ') });
-  if (!READ_ONLY_COMMANDS.includes(word) && !KEEPER_READS.includes(word)) {
+async function sendFourLetterCommand(call: CommandInvocation, commandName: string): Promise<void> {
+  if (!/^[a-z]{4}$/.test(commandName)) throw createUsageError('oneOf', { flags: READ_ONLY_COMMANDS.join(', ') });
+  if (!READ_ONLY_COMMANDS.includes(commandName) && !KEEPER_READS.includes(commandName)) {
     // Recovery mode can lose committed writes, so a script needs --yes for it.
-    const weight = word === 'rcvr' ? 'many' : 'risky';
-    await confirmWrite(call, { weight, what: call.text(KEEPER_WRITES[word] ?? 'willSendWord', { word }) });
+    const riskLevel = commandName === 'rcvr' ? 'many' : 'risky';
+    await confirmWrite(call, { riskLevel, what: call.text(KEEPER_WRITES[commandName] ?? 'willSendWord', { word: commandName }) });
   }
-  const replies = await queryServers(call, selectServers(call), word);
+  const replies = await queryServers(call, selectServers(call), commandName);
   for (const { server, text } of replies) {
     if (text === null) continue;
     const lines = text
@@ -115,7 +115,7 @@ async function sendFourLetterCommand(call: CommandInvocation, word: string): Pro
     call.printResult(lines, {
       server,
       text: lines,
-      ...(word === 'mntr' ? { values: Object.fromEntries(parseMntr(lines)) } : {}),
+      ...(commandName === 'mntr' ? { values: Object.fromEntries(parseMntr(lines)) } : {}),
     });
   }
   const failedCount = replies.filter(({ text }) => text === null).length;
@@ -123,14 +123,14 @@ async function sendFourLetterCommand(call: CommandInvocation, word: string): Pro
 }
 
 async function compareServers(call: CommandInvocation): Promise<void> {
-  const readReports = async (): Promise<ServerSrvrReport[]> =>
+  const readReports = async (): Promise<SrvrReplyWithAddress[]> =>
     (await queryServers(call, selectServers(call, true), 'srvr')).map(({ server, text }) => ({
       server,
       ...parseSrvr(text ?? ''),
     }));
   const reports = await readReports();
   const diverged = await haveServersDiverged(reports, readReports);
-  const passed = !diverged && areServersCloseToLeader(reports);
+  const passed = !diverged && areServersInSyncWithLeader(reports);
   for (const { server, role = null, zxid = null, nodeCount = null, connections = null } of !passed ||
   call.args.isEnabled('verbose')
     ? reports
@@ -199,7 +199,7 @@ async function reconfig(call: CommandInvocation): Promise<void> {
     ...joining,
   ];
   const wasConfirmed = await confirmWrite(call, {
-    weight: 'risky',
+    riskLevel: 'risky',
     what: call.text('willReconfig'),
     preview: () => printLineDiff(call, before, after),
   });
@@ -227,10 +227,10 @@ const FOUR_LETTER_USAGE = '[--all] [--match text] [hosts] [match]';
 /** One console command for each four-letter command, except `stat`, which is zkCli's command for a znode's stat. */
 export const fourLetterCommands: Readonly<Record<string, ConsoleCommand>> = Object.fromEntries(
   [...READ_ONLY_COMMANDS, 'crst', 'srst']
-    .filter((word) => word !== 'stat')
-    .map((word) => [
-      word,
-      { usage: FOUR_LETTER_USAGE, needs: 'servers', run: (call) => sendFourLetterCommand(call, word) },
+    .filter((commandName) => commandName !== 'stat')
+    .map((commandName) => [
+      commandName,
+      { usage: FOUR_LETTER_USAGE, needs: 'servers', run: (call) => sendFourLetterCommand(call, commandName) },
     ]),
 );
 

@@ -34,7 +34,7 @@ import {
   runConsoleJob,
   previewAndRunJob,
 } from '../writing/subtree-jobs.ts';
-import { toOperationInfo, pushUndoEntry, printUndoHint } from '../writing/undo-stack.ts';
+import { toHistoryOperationInfo, pushUndoEntry, printUndoHint } from '../writing/undo-stack.ts';
 import { createSingleNode, createOrSetValue } from './writing.ts';
 
 /**
@@ -96,7 +96,7 @@ async function deleteAll(call: CommandInvocation): Promise<void> {
   if (masked[0] !== undefined) call.warn('deleteNotUndoable', { nodes: masked.length, path: masked[0].path });
   if (ephemerals > 0 && call.scope.flags.yes) call.warn('deleteEphemerals', { ephemerals });
   await confirmWrite(call, {
-    weight: 'many',
+    riskLevel: 'many',
     name: nodeName(path) || '/',
     what: call.text(ephemerals > 0 ? 'willDeleteEphemerals' : 'willDeleteMany', {
       nodes: planned.length,
@@ -111,7 +111,7 @@ async function deleteAll(call: CommandInvocation): Promise<void> {
   });
   const { operationId, check } = await deleteAndReportNodes(
     call,
-    { ...toOperationInfo(call.session, 'delete', path), ...(roots.length > 1 ? { below: true } : {}) },
+    { ...toHistoryOperationInfo(call.session, 'delete', path), ...(roots.length > 1 ? { below: true } : {}) },
     planned,
   );
   pushUndoEntry(call, path, { operationId });

@@ -21,7 +21,7 @@ import type { ConsoleWriteRecord } from '../shell-state.ts';
 import { isConsoleTextKey } from '../texts/texts.ts';
 import { confirmWrite } from '../writing/confirm-write.ts';
 import { deleteAndReportNodes, toLiveSubtreeRef } from '../writing/subtree-jobs.ts';
-import { toOperationInfo, UNDO_ID_LENGTH } from '../writing/undo-stack.ts';
+import { toHistoryOperationInfo, UNDO_ID_LENGTH } from '../writing/undo-stack.ts';
 import { UndoJsonCollector, type UnrestoredNode } from '../writing/undo-results.ts';
 
 /**
@@ -84,7 +84,7 @@ async function restoreOperation(
   const { journal, clock, tools } = call.host;
   const { operationId } = operation;
   const path = findUndoRoot(operation);
-  const undoOperation = await journal.begin(toOperationInfo(call.session, 'undo', path));
+  const undoOperation = await journal.begin(toHistoryOperationInfo(call.session, 'undo', path));
   const conflicts = call.args.isEnabled('--overwrite') ? 'overwrite' : 'leave';
   const { source } = toLiveSubtreeRef(call, path);
   const notRestored: UnrestoredNode[] = [];
@@ -147,7 +147,7 @@ async function undo(call: CommandInvocation): Promise<void> {
   const created = operationId === null ? write.created : [];
   const operation = operationId === null ? null : (await call.host.journal.get(operationId)).operation;
   const nodes = (operation?.nodes ?? 0) + created.length;
-  await confirmWrite(call, { weight: nodes > 1 ? 'risky' : 'one', what: call.text('willUndo', { command, nodes }) });
+  await confirmWrite(call, { riskLevel: nodes > 1 ? 'risky' : 'one', what: call.text('willUndo', { command, nodes }) });
   const { writes } = call.state;
   const isOwnWrite = writes.includes(write);
   if (isOwnWrite) writes.splice(writes.indexOf(write), 1);
@@ -156,7 +156,7 @@ async function undo(call: CommandInvocation): Promise<void> {
   if (operation !== null) return restoreOperation(call, operation, isOwnWrite);
   // These znodes were created without being recorded in History. Each is deleted only if its czxid and version are
   // unchanged.
-  const summary = toOperationInfo(call.session, 'undo', findCommonAncestor(created.map(({ path }) => path)));
+  const summary = toHistoryOperationInfo(call.session, 'undo', findCommonAncestor(created.map(({ path }) => path)));
   (await deleteAndReportNodes(call, summary, created)).check();
 }
 

@@ -24,7 +24,7 @@ import { createWithParents, type NodeAndParentAcls } from '../../../../app/servi
 import { createUsageError, createCommandError } from '../console-error.ts';
 import { toPathSegment, toStatJson } from '../formats.ts';
 import type { ConsoleCommandGroup, CommandInvocation } from '../invocation.ts';
-import type { ConsoleCreatedNode, ConsoleShellState } from '../shell-state.ts';
+import type { NodeCreatedByConsole, ConsoleShellState } from '../shell-state.ts';
 import { openValueForEditing } from '../stored-values.ts';
 import { confirmWrite, throwIfSessionReadOnly } from '../writing/confirm-write.ts';
 import { deleteSingleNode, setNodeValue } from '../writing/single-node.ts';
@@ -62,7 +62,7 @@ export async function readValueArgument(call: CommandInvocation): Promise<Uint8A
 export const readVersionArgument = (call: CommandInvocation): number | undefined =>
   call.args.integer(-1, '-v', 'version');
 
-export interface NodeCreationRequest {
+export interface CreateCommandOptions {
   readonly path: string;
   readonly data: Uint8Array | null;
   readonly mode: CreateMode;
@@ -73,7 +73,7 @@ export interface NodeCreationRequest {
 }
 
 /** Parses the arguments of `create`. */
-export async function parseCreateArguments(call: CommandInvocation): Promise<NodeCreationRequest> {
+export async function parseCreateArguments(call: CommandInvocation): Promise<CreateCommandOptions> {
   const { args } = call;
   // The third argument is an ACL in zkCli. In zk_shell it is a boolean that makes the znode ephemeral.
   const [, ephemeralText] = /^(?:ephemeral=)?(true|false)$/i.exec(args.text('acl')) ?? [];
@@ -114,7 +114,7 @@ const parentOf = (path: string): string => parentPath(`${path}0`) ?? '/';
  */
 function warnIfMoreOpen(
   call: CommandInvocation,
-  { path, defaultAcl }: NodeCreationRequest,
+  { path, defaultAcl }: CreateCommandOptions,
   ancestor: NearestAncestor,
 ): void {
   if (defaultAcl !== true || (ancestor.acl !== null && !widensAccess(ancestor.acl, OPEN_ACL))) return;
@@ -125,7 +125,7 @@ function warnIfMoreOpen(
  * Warns if a znode gets the open default ACL below a protected parent. Commands that use `createSingleNode` get this
  * warning already.
  */
-export async function warnIfDefaultAclIsOpen(call: CommandInvocation, node: NodeCreationRequest): Promise<void> {
+export async function warnIfDefaultAclIsOpen(call: CommandInvocation, node: CreateCommandOptions): Promise<void> {
   if (node.defaultAcl === true) warnIfMoreOpen(call, node, await readAncestor(call, node.path));
 }
 
@@ -145,7 +145,7 @@ async function readAncestor(call: CommandInvocation, path: string): Promise<Near
  */
 async function chooseAcls(
   call: CommandInvocation,
-  { path, acl }: NodeCreationRequest,
+  { path, acl }: CreateCommandOptions,
   ancestor: NearestAncestor,
 ): Promise<NodeAndParentAcls> {
   if (ancestor.missing.length === 0) return { acl, parentAcl: acl };
@@ -161,9 +161,9 @@ async function chooseAcls(
   if (lacksAdmin) call.warn('parentsLackAdmin');
   if (lacksDelete) call.warn('parentsLackDelete', { path });
   if (inherited.kind !== 'known') {
-    await confirmWrite(call, { weight: 'many', what: call.text('willCreateParents', { path, parent, acl: aclText }) });
+    await confirmWrite(call, { riskLevel: 'many', what: call.text('willCreateParents', { path, parent, acl: aclText }) });
   } else if (lacksAdmin && lacksDelete) {
-    await confirmWrite(call, { weight: 'risky', what: call.text('willCreate', { path }) });
+    await confirmWrite(call, { riskLevel: 'risky', what: call.text('willCreate', { path }) });
   }
   if (!equalAcls(parentAcl, OPEN_ACL)) call.note('parentsAcl', { acl: aclText });
   if (letsEveryoneDelete(parentAcl) && !letsEveryoneDelete(acl)) call.warn('parentsStayOpen', { path });
@@ -196,7 +196,7 @@ async function runUndoably<T>(
   create: (recorder: Pick<CreateRecorder, 'add' | 'addUnnamed'>) => Promise<T>,
 ): Promise<T> {
   const { name: ensemble, profileId } = call.session;
-  const created: ConsoleCreatedNode[] = [];
+  const created: NodeCreatedByConsole[] = [];
   const history: { recorder?: CreateRecorder; lastPath?: string } = {};
   const recorder = {
     add(znode: CreatedZnode): void {
@@ -238,7 +238,7 @@ async function runUndoably<T>(
  */
 export async function createSingleNode(
   call: CommandInvocation,
-  node: NodeCreationRequest,
+  node: CreateCommandOptions,
   parents: boolean,
 ): Promise<void> {
   const { path, data, mode, ttlMs } = node;
@@ -248,7 +248,7 @@ export async function createSingleNode(
   const ancestor = lacksParent ? { ...found, stat: null, missing: [] } : found;
   if (!lacksParent) warnIfMoreOpen(call, node, ancestor);
   const acls = await chooseAcls(call, node, ancestor);
-  await confirmWrite(call, { weight: 'harmless', what: call.text('willCreate', { path }) });
+  await confirmWrite(call, { riskLevel: 'harmless', what: call.text('willCreate', { path }) });
   const session = { client: call.client, clock: call.host.clock, identities: identitiesOf(call), signal: call.signal };
   const context = { ...session, chooseAcls: (nearer: NearestAncestor) => chooseAcls(call, node, nearer) };
   const znode = { path, data, mode, ...(ttlMs === undefined ? {} : { ttlMs }) };
@@ -319,7 +319,7 @@ async function edit(call: CommandInvocation): Promise<void> {
   });
 }
 
-export const writeCommands: ConsoleCommandGroup = {
+export const znodeWriteCommands: ConsoleCommandGroup = {
   create: {
     usage: '[-s] [-e] [-c] [-t ttl] [-p] [-b] [--acl acl] path [data] [acl]',
     older: 'sequence recursive async',

@@ -31,13 +31,13 @@ interface ConsolePanelState {
 }
 
 export class ConsoleService {
-  readonly #parts: ConsoleServiceDeps;
+  readonly #deps: ConsoleServiceDeps;
   readonly #panels = new Map<string, ConsolePanelState>();
   readonly #closing = new Set<Promise<void>>();
 
-  constructor(parts: ConsoleServiceDeps) {
-    this.#parts = parts;
-    parts.connections.onClosed((connectionId) => {
+  constructor(deps: ConsoleServiceDeps) {
+    this.#deps = deps;
+    deps.connections.onClosed((connectionId) => {
       for (const [consoleId, panel] of this.#panels)
         if (panel.connectionId === connectionId) this.#closePanel(consoleId);
     });
@@ -93,7 +93,7 @@ export class ConsoleService {
 
   /** Copies credentials to the console's session if the user added them to the connection after the console opened. */
   async #shareCredentials(panel: ConsolePanelState, signal: CancelSignal): Promise<void> {
-    const added = this.#parts.connections
+    const added = this.#deps.connections
       .get(panel.connectionId)
       .added.filter((each) => !panel.credentials.includes(each));
     if (added.length === 0) return;
@@ -105,7 +105,7 @@ export class ConsoleService {
   }
 
   #getOrCreatePanel({ consoleId, connectionId }: CommandParams<'console.history'>, caller: Caller): ConsolePanelState {
-    const { ports, connections, journal, emit } = this.#parts;
+    const { ports, connections, journal, emit } = this.#deps;
     const connection = connections.get(connectionId);
     const existing = this.#panels.get(consoleId);
     if (existing !== undefined) return existing;
@@ -115,7 +115,7 @@ export class ConsoleService {
       hash,
       transfer: { tools, files },
     } = ports;
-    const machine = this.#parts.consoleMachine;
+    const machine = this.#deps.consoleMachine;
     const output = new ConsolePanelOutput(consoleId, clock, emit);
     const shell = new ConsoleShell(
       {
@@ -126,7 +126,7 @@ export class ConsoleService {
         journal,
         machine,
         exports: files,
-        open: (hosts) => openConsolePanelSession(this.#parts, connection, hosts),
+        open: (hosts) => openConsolePanelSession(this.#deps, connection, hosts),
       },
       output,
     );

@@ -21,7 +21,7 @@ export class ConsolePanelOutput implements ConsoleOutput {
   language: ConsoleLanguage = 'en';
   readonly #throttle: Throttle;
   #lines: ConsoleLine[] = [];
-  #weight = 0;
+  #totalLineCost = 0;
   #dropped = 0;
   #cleared = false;
   #progress: string | null = null;
@@ -38,7 +38,7 @@ export class ConsolePanelOutput implements ConsoleOutput {
         question: this.#question?.text ?? null,
       });
       this.#lines = [];
-      this.#weight = 0;
+      this.#totalLineCost = 0;
       this.#dropped = 0;
       this.#cleared = false;
     });
@@ -52,9 +52,9 @@ export class ConsolePanelOutput implements ConsoleOutput {
       return text === '' ? [] : [{ ...part, text: escapeControlCharacters(text) }];
     });
     this.#lines.push({ kind, parts: shown });
-    this.#weight += estimateConsoleLineCost({ kind, parts: shown });
-    for (; this.#weight > MAX_CONSOLE_LINES && this.#lines.length > 1; this.#dropped++)
-      this.#weight -= estimateConsoleLineCost(this.#lines.shift() as ConsoleLine);
+    this.#totalLineCost += estimateConsoleLineCost({ kind, parts: shown });
+    for (; this.#totalLineCost > MAX_CONSOLE_LINES && this.#lines.length > 1; this.#dropped++)
+      this.#totalLineCost -= estimateConsoleLineCost(this.#lines.shift() as ConsoleLine);
     if (remaining < 0 || parts.length > MAX_SEGMENTS_PER_LINE)
       this.line({ kind: 'note', parts: [{ text: formatConsoleText(this.language, 'lineCut') }] });
     this.#throttle.request();
@@ -91,7 +91,7 @@ export class ConsolePanelOutput implements ConsoleOutput {
 
   clear(): void {
     this.#lines = [];
-    this.#weight = 0;
+    this.#totalLineCost = 0;
     this.#dropped = 0;
     this.#cleared = true;
   }

@@ -8,9 +8,9 @@ import { formatAddress } from '../../../../core/model/server-address.ts';
 import type { OpenConnection } from '../../../../app/service/connections/open-connection.ts';
 import type { ServerCommandSender, PlatformPorts } from '../../../../app/service/ports.ts';
 import { createServerQueryContext } from '../../../../app/service/server-queries/server-queries.ts';
-import { createJobEndpointSource, type JobSessionDeps } from '../../../../app/service/jobs/job-sessions.ts';
+import { createJobSessionProvider, type JobSessionDeps } from '../../../../app/service/jobs/job-sessions.ts';
 import { createCommandError } from '../console-error.ts';
-import { areHostsInEnsemble, createSessionEndpointSource } from '../session-source.ts';
+import { areHostsInEnsemble, createBorrowedSessionProvider } from '../session-source.ts';
 import type { ConsoleSession } from '../ports.ts';
 
 export interface ConsolePanelDeps extends JobSessionDeps {
@@ -25,11 +25,11 @@ export interface ConsolePanelDeps extends JobSessionDeps {
  * @throws ConsoleError if `hosts` names a server outside the connection.
  */
 export async function openConsolePanelSession(
-  parts: ConsolePanelDeps,
+  deps: ConsolePanelDeps,
   connection: OpenConnection,
   hosts: string | null,
 ): Promise<ConsoleSession> {
-  const { ports, openClient, askServer, askAdmin } = parts;
+  const { ports, openClient, askServer, askAdmin } = deps;
   const {
     servers,
     client: { chroot },
@@ -39,8 +39,8 @@ export async function openConsolePanelSession(
     throw createCommandError('otherEnsemble', { servers: servers.map(formatAddress).join(',') + chroot });
   }
   const connectString = requested.servers.map(formatAddress).join(',') + chroot;
-  const source = await createJobEndpointSource(
-    { ...parts, openClient: (options) => openClient({ ...options, connectString }) },
+  const source = await createJobSessionProvider(
+    { ...deps, openClient: (options) => openClient({ ...options, connectString }) },
     connection,
   );
   const client = await source.open();
@@ -48,7 +48,7 @@ export async function openConsolePanelSession(
   return {
     client,
     profileId: connection.profile.id,
-    source: createSessionEndpointSource(client, source),
+    source: createBorrowedSessionProvider(client, source),
     close: () => source.close(client),
     // These getters read the current profile, because a connection can be made read-only while it is open.
     get name() {

@@ -1,6 +1,6 @@
 /** The console's messages and help texts, in English. */
 
-import { CAUTION_ENGLISH } from '../../../../core/model/warning-message.ts';
+import { ENGLISH_JOB_WARNING_MESSAGES } from '../../../../core/model/warning-message.ts';
 import { CONSOLE_SAFETY_TEXTS_EN } from './en-safety.ts';
 import { CONSOLE_UNDO_TEXTS_EN } from './undo-en.ts';
 
@@ -104,7 +104,7 @@ export const CONSOLE_TEXTS_EN = {
   deletedMany: 'Deleted {nodes:node}.',
   changedMany: 'Created {create}, changed {change}, deleted {remove}.',
   leftNode: 'Left as it is: {path} ({reason})',
-  ...CAUTION_ENGLISH,
+  ...ENGLISH_JOB_WARNING_MESSAGES,
   aclNotCopied:
     'Nothing was written: the ACL of {path} cannot be read whole, so its copy would shut its owners out. Use "addauth" first, or "zooscope copy --inherit-acl".',
   notAll: 'It cannot be done for {nodes:node}.',

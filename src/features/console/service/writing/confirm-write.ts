@@ -16,7 +16,7 @@ import type { ConsoleSession } from '../ports.ts';
 export type WriteRiskLevel = 'harmless' | 'one' | 'risky' | 'many';
 
 interface WriteProposal {
-  readonly weight: WriteRiskLevel;
+  readonly riskLevel: WriteRiskLevel;
   /** One sentence that describes the write to the user. */
   readonly what: string;
   /** Prints the details of the write. It is not called if the write proceeds without confirmation. */
@@ -45,7 +45,7 @@ export function throwIfSessionReadOnly({ readOnly, name }: ConsoleSession): void
  */
 export async function confirmWrite(
   call: CommandInvocation,
-  { weight, what, preview, name, session = call.session }: WriteProposal,
+  { riskLevel, what, preview, name, session = call.session }: WriteProposal,
 ): Promise<boolean> {
   const {
     output,
@@ -55,7 +55,7 @@ export async function confirmWrite(
   throwIfSessionReadOnly(session);
   session.beforeWrite?.();
   const needsConfirmation =
-    !yes && (weight === 'many' || (output.canAsk && (weight === 'risky' || (weight === 'one' && session.production))));
+    !yes && (riskLevel === 'many' || (output.canAsk && (riskLevel === 'risky' || (riskLevel === 'one' && session.production))));
   if (!needsConfirmation && !dryRun) {
     call.state.writeStarted = true;
     return false;

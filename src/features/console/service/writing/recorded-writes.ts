@@ -18,7 +18,7 @@ import { mayWriteHaveApplied, runJournaledWrite } from '../../../../app/service/
 import { prepareTransaction, sendRecordedMulti } from '../../../../app/service/history/record-multi.ts';
 import type { CommandInvocation } from '../invocation.ts';
 import { confirmWrite, type WriteRiskLevel } from './confirm-write.ts';
-import { toOperationInfo, pushUndoEntry } from './undo-stack.ts';
+import { toHistoryOperationInfo, pushUndoEntry } from './undo-stack.ts';
 
 const ANY_VERSION = -1;
 /**
@@ -79,13 +79,13 @@ interface SingleWrite {
  */
 export async function sendSingleWrite<T>(
   call: CommandInvocation,
-  { image: first, after, version }: SingleWrite,
+  { image: initialImage, after, version }: SingleWrite,
   write: (version: number) => Promise<T>,
 ): Promise<T> {
-  const { path, action } = first;
+  const { path, action } = initialImage;
   for (let conflicts = 0; ; conflicts++) {
-    const image = conflicts === 0 ? first : await readBeforeImageOrThrow(call, path, action);
-    if (conflicts > 0) warnIfNotUndoable(call, findUndoObstacle(first) === null ? [image] : [], 'one');
+    const image = conflicts === 0 ? initialImage : await readBeforeImageOrThrow(call, path, action);
+    if (conflicts > 0) warnIfNotUndoable(call, findUndoObstacle(initialImage) === null ? [image] : [], 'one');
     const pinned = version === ANY_VERSION && !isPlaceholderImage(image) && conflicts < MAX_CONFLICTS;
     if (conflicts === MAX_CONFLICTS) call.note('changesTooFast', { path });
     const imageVersion = action === 'setAcl' ? image.stat.aversion : image.stat.version;
@@ -95,7 +95,7 @@ export async function sendSingleWrite<T>(
         if (isPlaceholderImage(image)) return send();
         return runJournaledWrite(
           call.host.journal,
-          toOperationInfo(call.session, action, path),
+          toHistoryOperationInfo(call.session, action, path),
           (operation) => {
             onRecorded(operation.operationId);
             return operation.save([{ ...image, after }]);
@@ -127,13 +127,13 @@ export async function confirmAndSendTransaction(
   const { kind, path, ops, what } = request;
   const deps = { journal: call.host.journal, tools: call.host.tools, client: call.client, signal: call.signal };
   let prepared = await prepareTransaction(deps, ops);
-  await confirmWrite(call, { weight: warnIfNotUndoable(call, prepared.images, 'one'), what });
+  await confirmWrite(call, { riskLevel: warnIfNotUndoable(call, prepared.images, 'one'), what });
   for (let conflicts = 0; ; conflicts++) {
     if (conflicts === MAX_CONFLICTS) call.note('changesTooFast', { path });
     const transaction = conflicts < MAX_CONFLICTS ? prepared : { ...prepared, ops };
     try {
       const { results } = await rememberWrite(call, path, (onRecorded) =>
-        sendRecordedMulti(deps, toOperationInfo(call.session, kind, path), transaction, onRecorded),
+        sendRecordedMulti(deps, toHistoryOperationInfo(call.session, kind, path), transaction, onRecorded),
       );
       return results.flatMap((result) => (result.type === 1 ? [result.path] : []));
     } catch (error) {

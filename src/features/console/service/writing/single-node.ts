@@ -60,22 +60,22 @@ async function confirmOverwrite(
   call: CommandInvocation,
   { path, image, data, version, weight, what }: OverwriteRequest,
 ): Promise<number> {
-  const now = isPlaceholderImage(image) ? undefined : image.stat;
-  if (now !== undefined && version !== undefined && version !== -1 && version !== now.version)
+  const currentStat = isPlaceholderImage(image) ? undefined : image.stat;
+  if (currentStat !== undefined && version !== undefined && version !== -1 && version !== currentStat.version)
     throw new KeeperError(ErrorCode.BadVersion, path);
   const seen = version === undefined ? call.state.seen.get(path) : undefined;
-  const changed = seen !== undefined && now !== undefined && seen.mzxid !== now.mzxid;
+  const changed = seen !== undefined && currentStat !== undefined && seen.mzxid !== currentStat.mzxid;
   if (changed) {
-    const values = { path, seen: String(seen.version), now: String(now.version) };
+    const values = { path, seen: String(seen.version), now: String(currentStat.version) };
     if (!call.output.canAsk || call.scope.flags.yes) throw createCommandError('changedSinceRead', values);
     call.note('changedMeanwhile', values);
   }
   const wasConfirmed = await confirmWrite(call, {
-    weight: warnIfNotUndoable(call, [image], changed ? 'risky' : weight),
-    what: call.text(what, { path, version: String(now?.version ?? '?') }),
+    riskLevel: warnIfNotUndoable(call, [image], changed ? 'risky' : weight),
+    what: call.text(what, { path, version: String(currentStat?.version ?? '?') }),
     preview: () => printLineDiff(call, toValueDiffLines(image.data), toValueDiffLines(data)),
   });
-  return version ?? (wasConfirmed || seen !== undefined ? now?.version : undefined) ?? -1;
+  return version ?? (wasConfirmed || seen !== undefined ? currentStat?.version : undefined) ?? -1;
 }
 
 /**

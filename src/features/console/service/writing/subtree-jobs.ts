@@ -27,7 +27,7 @@ import { toPathSegment } from '../formats.ts';
 import type { CommandInvocation } from '../invocation.ts';
 import type { ConsoleSession } from '../ports.ts';
 import { confirmWrite, throwIfSessionReadOnly, type WriteRiskLevel } from './confirm-write.ts';
-import { toOperationInfo, pushUndoEntry, printUndoHint } from './undo-stack.ts';
+import { toHistoryOperationInfo, pushUndoEntry, printUndoHint } from './undo-stack.ts';
 
 /** The number of paths that are printed in a preview or in a list of failures. */
 const MAX_LISTED_PATHS = 10;
@@ -70,7 +70,7 @@ export async function runConsoleJob(
   buildJob: (listeners: JobListeners) => JobHandle,
   onItem?: (item: JobNodeResult, path: string) => void,
 ): Promise<ConsoleJobResult> {
-  let left = 0;
+  let skippedCount = 0;
   let failed = 0;
   const job = buildJob({
     clock: call.host.clock,
@@ -82,7 +82,7 @@ export async function runConsoleJob(
         onItem?.(item, path);
         if ((item.action !== 'fail' && item.action !== 'leave') || item.reason === 'system') continue;
         if (!EXPECTED_SKIP_REASONS.has(item.reason ?? '')) failed++;
-        if (left++ < MAX_LISTED_PATHS) call.note('leftNode', { path, reason: item.message ?? item.reason ?? '' });
+        if (skippedCount++ < MAX_LISTED_PATHS) call.note('leftNode', { path, reason: item.message ?? item.reason ?? '' });
       }
     },
   });
@@ -114,11 +114,11 @@ function printWarnings(call: CommandInvocation, warnings: readonly JobWarning[])
 
 /** Returns a function that creates the job for `runConsoleJob`. */
 export const createJobBuilder =
-  (work: JobSpec, dryRun = false, before: BeforeImageSink | null = null) =>
+  (spec: JobSpec, dryRun = false, before: BeforeImageSink | null = null) =>
   (listeners: JobListeners): JobHandle =>
     createJob(
-      work,
-      { dryRun, ephemerals: work.kind === 'setAcl', acl: true, nodesPerSecondMax: null },
+      spec,
+      { dryRun, ephemerals: spec.kind === 'setAcl', acl: true, nodesPerSecondMax: null },
       { ...listeners, log: null, before },
     );
 
@@ -140,8 +140,8 @@ interface ConfirmedJobOptions {
   readonly nodesMax?: number | undefined;
 }
 
-function findSourceRoot(work: ConfirmedJobOptions['work']): string {
-  const side = work.kind === 'setAcl' ? work.at : work.from;
+function findSourceRoot(spec: ConfirmedJobOptions['work']): string {
+  const side = spec.kind === 'setAcl' ? spec.at : spec.from;
   return side.kind === 'live' ? side.path : toAbsolutePath('/', side.below);
 }
 
@@ -153,7 +153,7 @@ interface SampledChange {
 /** Performs a dry run of a job, and collects the first changes that the job would make. */
 async function previewJob(
   call: CommandInvocation,
-  work: ConfirmedJobOptions['work'],
+  spec: ConfirmedJobOptions['work'],
   root: string,
 ): Promise<{ readonly preview: ConsoleJobResult; readonly sample: readonly SampledChange[] }> {
   const sample: SampledChange[] = [];
@@ -161,11 +161,11 @@ async function previewJob(
   const preview = await runConsoleJob(
     call,
     root,
-    createJobBuilder(work, true),
+    createJobBuilder(spec, true),
     ({ action, reason, path: relative }, path) => {
-      if (action === 'create' && reason === 'aclMasked') masked[0] ??= toAbsolutePath(findSourceRoot(work), relative);
+      if (action === 'create' && reason === 'aclMasked') masked[0] ??= toAbsolutePath(findSourceRoot(spec), relative);
       if (
-        (action === 'create' || action === 'change' || (action === 'remove' && work.kind !== 'move')) &&
+        (action === 'create' || action === 'change' || (action === 'remove' && spec.kind !== 'move')) &&
         sample.length < MAX_LISTED_PATHS
       )
         sample.push({ path, action });
@@ -180,42 +180,42 @@ async function previewJob(
 /** Previews a job with a dry run, asks for confirmation, and then runs it. */
 export async function previewAndRunJob(
   call: CommandInvocation,
-  { work, session = call.session, weight = 'many', nodesMax = 0 }: ConfirmedJobOptions,
+  { work: spec, session = call.session, weight: riskLevel = 'many', nodesMax = 0 }: ConfirmedJobOptions,
 ): Promise<void> {
   throwIfSessionReadOnly(session);
-  const { path: root } = work.kind === 'setAcl' ? work.at : work.to;
-  const { preview, sample } = await previewJob(call, work, root);
+  const { path: root } = spec.kind === 'setAcl' ? spec.at : spec.to;
+  const { preview, sample } = await previewJob(call, spec, root);
   preview.check();
   preview.warn();
   printWarnings(call, preview.warnings);
   const { create, change, remove } = preview.counts;
-  const total = create + change + (work.kind === 'move' ? 0 : remove);
+  const total = create + change + (spec.kind === 'move' ? 0 : remove);
   if (nodesMax > 0 && total > nodesMax) throw createCommandError('moreThanAllowed', { nodes: total, most: nodesMax });
-  if (total === 0 && work.kind !== 'move') return call.note(preview.counts.leave > 0 ? 'allThere' : 'nothingToDo');
+  if (total === 0 && spec.kind !== 'move') return call.note(preview.counts.leave > 0 ? 'allThere' : 'nothingToDo');
   const what =
-    work.kind === 'move'
-      ? call.text('willMove', { path: work.from.path, nodes: total })
+    spec.kind === 'move'
+      ? call.text('willMove', { path: spec.from.path, nodes: total })
       : call.text('willChangeMany', { path: root, ...preview.counts });
   await confirmWrite(call, {
-    weight,
+    riskLevel,
     session,
     what,
     preview: () => printPathPreview(call, sample, total),
-    ...(weight === 'many' ? { name: nodeName(root) || '/' } : {}),
+    ...(riskLevel === 'many' ? { name: nodeName(root) || '/' } : {}),
   });
 
-  const operationInfo = toOperationInfo(
+  const operationInfo = toHistoryOperationInfo(
     session,
     'transfer',
-    work.kind === 'move' ? findCommonAncestor([work.from.path, root]) : root,
+    spec.kind === 'move' ? findCommonAncestor([spec.from.path, root]) : root,
   );
   const operation = await call.host.journal.begin(
-    work.kind === 'move' ? { ...operationInfo, job: 'move' } : operationInfo,
+    spec.kind === 'move' ? { ...operationInfo, job: 'move' } : operationInfo,
   );
   const { counts, check, warnings } = await runConsoleJob(
     call,
     root,
-    createJobBuilder(work, false, operation),
+    createJobBuilder(spec, false, operation),
     ({ action }, path) => {
       call.state.seen.delete(path);
       if (call.args.isEnabled('verbose')) call.printResult([`${action} `, toPathSegment(path)], { action, path });
@@ -258,10 +258,10 @@ export async function deleteAndReportNodes(
     operation,
     false,
   ).finally(() => operation.end());
-  const { deleted, left, leftCount = 0, stopped = null, unconfirmed = [] } = outcome;
+  const { deleted, left: skippedCount, leftCount = 0, stopped = null, unconfirmed = [] } = outcome;
   for (const path of unconfirmed.slice(0, MAX_LISTED_PATHS)) call.warn('deleteUnconfirmed', { path });
   if (unconfirmed.length > MAX_LISTED_PATHS) call.note('andMore', { count: unconfirmed.length - MAX_LISTED_PATHS });
-  for (const { path, failure } of left.slice(0, MAX_LISTED_PATHS))
+  for (const { path, failure } of skippedCount.slice(0, MAX_LISTED_PATHS))
     call.note('leftNode', { path, reason: failure.message });
   call.printResult(null, { path: operationInfo.path, deleted, left: planned.length - deleted });
   call.note('deletedMany', { nodes: deleted });

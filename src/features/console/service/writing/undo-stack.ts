@@ -20,7 +20,7 @@ export const planDeletionOfNewNode = (path: string, czxid: bigint | null = null)
   dataLength: 0,
 });
 
-export const toOperationInfo = (
+export const toHistoryOperationInfo = (
   { name, profileId }: ConsoleSession,
   kind: HistoryOperationInfo['kind'],
   path: string,

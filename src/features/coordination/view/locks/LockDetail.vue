@@ -66,7 +66,7 @@ const metadata = computed(() => [
     : [{ label: t('coordination.locks.detail.until'), text: dateTime(lock.value.untilMs) }]),
   ...(lock.value.madeBy === null ? [] : [{ label: t('coordination.locks.detail.madeBy'), text: lock.value.madeBy }]),
 ]);
-const canBreak = computed(() => access.value.can.write && isLockBreakable(lock.value));
+const canBreak = computed(() => access.value.capabilities.write && isLockBreakable(lock.value));
 const consequence = computed(() => {
   const [next] = lock.value.waiting;
   const holderName = holder.value === null ? '' : getParticipantName(holder.value);
@@ -102,7 +102,7 @@ function breakLock(): void {
       ><LockQueueList
         :lock="lock"
         :now-ms="nowMs"
-        :has-servers="access.can.servers"
+        :has-servers="access.capabilities.servers"
         @open="open"
         @client="sessions.show(connectionId, $event)"
     /></DetailSection>
@@ -124,7 +124,7 @@ function breakLock(): void {
           class="harmful"
           size="small"
           :disabled="!access.canWrite"
-          :title="access.whyReadOnly"
+          :title="access.readOnlyReason"
           @click="breakLock"
           >{{ t('coordination.locks.detail.break') }}</Button
         >

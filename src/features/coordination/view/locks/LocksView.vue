@@ -12,10 +12,10 @@ import { useCoordinationStore, getEmptyRecipeListReason, type DetectedRecipe, ty
 import { useWorkbenchStore } from '../../../../app/view/stores/workbench.ts';
 import EmptyState from '../../../../app/view/components/base/EmptyState.vue';
 import { runWhileOnScreen } from '../../../../app/view/components/base/use-is-on-screen.ts';
-import { useSourceTimeMs } from '../../../../app/view/components/base/use-source-time.ts';
+import { useAgeReferenceTimeMs } from '../../../../app/view/components/base/use-source-time.ts';
 import { useNodeAccess } from '../../../../app/view/components/node/use-node-access.ts';
 import SlotOutlet from '../../../../app/view/components/base/SlotOutlet.vue';
-import { recipeToolsSlot } from '../extensions.ts';
+import { locksAndServicesToolbarSlot } from '../extensions.ts';
 import SessionListGapNote from '../../../sessions/view/SessionListGapNote.vue';
 import MissingServerSettingNote from '../../../sessions/view/MissingServerSettingNote.vue';
 import ConfidenceBadge from '../../../../app/view/components/patterns/ConfidenceBadge.vue';
@@ -48,7 +48,7 @@ const access = useNodeAccess(
   () => connectionId,
   () => '/',
 );
-const nowMs = useSourceTimeMs(connectionId);
+const nowMs = useAgeReferenceTimeMs(connectionId);
 
 const filterText = ref<string>('');
 const selected = ref<string | null>(null);
@@ -205,7 +205,7 @@ runWhileOnScreen(
   >
     <template #tools>
       <FilterField v-if="recipes.length > 0" v-model="filterText" :label="t('coordination.locks.filter')" />
-      <SlotOutlet :of="recipeToolsSlot" :props="{ connectionId, recipe: 'lock' }" />
+      <SlotOutlet :of="locksAndServicesToolbarSlot" :props="{ connectionId, recipe: 'lock' }" />
     </template>
     <template #about><RecipeScanStatus :connection-id="connectionId" @further="searching = true" /></template>
 

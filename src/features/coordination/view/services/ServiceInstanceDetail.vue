@@ -124,7 +124,7 @@ const isHidden = (name: string): boolean => isSecretName(name) && !revealedSecre
       <p v-if="access.canWrite && isProvider" class="after">{{ t('coordination.services.detail.afterwards') }}</p>
       <div class="buttons">
         <Button
-          v-if="instance.session !== null && access.can.servers"
+          v-if="instance.session !== null && access.capabilities.servers"
           size="small"
           @click="sessions.show(connectionId, instance.session)"
           >{{ t('sessions.owner') }}</Button

@@ -9,14 +9,14 @@ import { useWorkbenchStore } from '../../../../app/view/stores/workbench.ts';
 import Button from '../../../../app/view/components/base/Button.vue';
 import EmptyState from '../../../../app/view/components/base/EmptyState.vue';
 import { runWhileOnScreen } from '../../../../app/view/components/base/use-is-on-screen.ts';
-import { useSourceTimeMs } from '../../../../app/view/components/base/use-source-time.ts';
+import { useAgeReferenceTimeMs } from '../../../../app/view/components/base/use-source-time.ts';
 import RecipeScanStatus from '../locks/RecipeScanStatus.vue';
 import RecipeFindingList from '../locks/RecipeFindingList.vue';
 import { selectRecipeFindings, filterRecipes } from '../locks/lock-rows.ts';
 import RecipeScanDialog from '../locks/RecipeScanDialog.vue';
 import { useNodeAccess } from '../../../../app/view/components/node/use-node-access.ts';
 import SlotOutlet from '../../../../app/view/components/base/SlotOutlet.vue';
-import { recipeToolsSlot } from '../extensions.ts';
+import { locksAndServicesToolbarSlot } from '../extensions.ts';
 import MissingServerSettingNote from '../../../sessions/view/MissingServerSettingNote.vue';
 import ConfidenceBadge from '../../../../app/view/components/patterns/ConfidenceBadge.vue';
 import DataTable from '../../../../app/view/components/patterns/DataTable.vue';
@@ -45,7 +45,7 @@ const access = useNodeAccess(
   () => connectionId,
   () => '/',
 );
-const nowMs = useSourceTimeMs(connectionId);
+const nowMs = useAgeReferenceTimeMs(connectionId);
 
 const filterText = ref<string>('');
 const selected = ref<string | null>(null);
@@ -163,7 +163,7 @@ runWhileOnScreen(
       <Button v-if="access.canWrite" size="small" @click="registering = true">{{
         t('coordination.services.register.open')
       }}</Button>
-      <SlotOutlet :of="recipeToolsSlot" :props="{ connectionId, recipe: 'service' }" />
+      <SlotOutlet :of="locksAndServicesToolbarSlot" :props="{ connectionId, recipe: 'service' }" />
     </template>
     <template #about><RecipeScanStatus :connection-id="connectionId" @further="searching = true" /></template>
 

@@ -8,7 +8,7 @@ import type { DataDirInspection } from '../../contract.ts';
 import { formatLogFileName } from '../../../../server/log/file-names.ts';
 import { hasLogHeader, LOG_ENTRY_OVERHEAD_BYTES, LOG_HEADER_BYTES } from '../../../../server/log/log-format.ts';
 import { formatHexId } from '../../../../core/model/zxid.ts';
-import type { LogIndex } from '../log/index-format.ts';
+import type { TxnLogIndex } from '../log/index-format.ts';
 import { readDataFileRange, type IndexedTxnLog } from '../log/indexed-log.ts';
 import { LOG_ENTRY_LENGTH_OFFSET } from '../log/log-range.ts';
 import type { DataDirFile } from '../ports.ts';
@@ -16,7 +16,7 @@ import { parseZxidFromFileName } from '../data-file-names.ts';
 import { DEFAULT_MAX_RECORD_BYTES, type LargestFileRecord } from './max-buffer.ts';
 import { createDataDirProblem, type DataDirCheckContext, type DataDirCheckProblem } from './problem.ts';
 
-type Damage = LogIndex['damages'][number];
+type Damage = TxnLogIndex['damages'][number];
 
 interface LogReport {
   readonly files: DataDirInspection['files'];

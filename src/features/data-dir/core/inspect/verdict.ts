@@ -47,7 +47,7 @@ function rateVerdict(context: DataDirCheckContext, problems: readonly DataDirChe
   return fatal.some(({ confidence }) => confidence === 'confirmed') ? 'confirmed' : 'inferred';
 }
 
-export function decideStartupVerdict(
+export function predictServerStartup(
   context: DataDirCheckContext,
   problems: readonly DataDirCheckProblem[],
   whole: DataDirInspection['whole'],

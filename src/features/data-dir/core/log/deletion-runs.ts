@@ -8,7 +8,7 @@ import { isInSubtree } from '../../../../core/model/znode-path.ts';
 
 /** The longest pause between two deletes of the same burst. */
 const MAX_PAUSE_MS = 5_000;
-export const MAX_DELETION_RUNS = 200;
+export const MAX_DELETION_BURSTS = 200;
 
 /** Returns the deepest path whose subtree contains both paths. */
 export function getCommonAncestorPath(one: string, other: string): string {
@@ -17,14 +17,14 @@ export function getCommonAncestorPath(one: string, other: string): string {
   return top;
 }
 
-export class DeletionRunCollector {
-  readonly #lastRunBySession = new Map<bigint, DeletionBurst>();
-  #runs: DeletionBurst[] = [];
-  #limit = 10 * MAX_DELETION_RUNS;
+export class DeletionBurstCollector {
+  readonly #lastBurstBySession = new Map<bigint, DeletionBurst>();
+  #bursts: DeletionBurst[] = [];
+  #limit = 10 * MAX_DELETION_BURSTS;
 
   /** Adds a single delete, or a whole burst from a log's index. Calls must be in zxid order. */
   add(next: DeletionBurst): void {
-    const last = this.#lastRunBySession.get(next.session);
+    const last = this.#lastBurstBySession.get(next.session);
     if (last !== undefined && next.firstMs - last.lastMs <= MAX_PAUSE_MS) {
       last.path = getCommonAncestorPath(last.path, next.path);
       last.nodes += next.nodes;
@@ -32,27 +32,27 @@ export class DeletionRunCollector {
       last.lastMs = next.lastMs;
       return;
     }
-    const run = { ...next };
-    this.#lastRunBySession.set(run.session, run);
-    if (this.#runs.push(run) < this.#limit) return;
-    this.#runs = this.getRetainedRuns();
-    this.#limit = 2 * this.#runs.length + MAX_DELETION_RUNS;
-    this.#lastRunBySession.clear();
-    for (const retained of this.#runs) this.#lastRunBySession.set(retained.session, retained);
+    const burst = { ...next };
+    this.#lastBurstBySession.set(burst.session, burst);
+    if (this.#bursts.push(burst) < this.#limit) return;
+    this.#bursts = this.getRetainedBursts();
+    this.#limit = 2 * this.#bursts.length + MAX_DELETION_BURSTS;
+    this.#lastBurstBySession.clear();
+    for (const retained of this.#bursts) this.#lastBurstBySession.set(retained.session, retained);
   }
 
   /** Returns the largest bursts, sorted by size and then newest first. */
-  getLargestRuns(): DeletionBurst[] {
-    return this.#runs.toSorted((a, b) => b.nodes - a.nodes || b.lastMs - a.lastMs).slice(0, MAX_DELETION_RUNS);
+  getLargestBursts(): DeletionBurst[] {
+    return this.#bursts.toSorted((a, b) => b.nodes - a.nodes || b.lastMs - a.lastMs).slice(0, MAX_DELETION_BURSTS);
   }
 
   /** Returns the largest bursts, and the bursts that may continue in an adjacent log. The oldest comes first. */
-  getRetainedRuns(): DeletionBurst[] {
-    const largest = new Set(this.getLargestRuns());
-    const beginMs = this.#runs[0]?.firstMs ?? 0;
-    const endMs = this.#runs.at(-1)?.firstMs ?? 0;
-    return this.#runs.filter(
-      (run) => largest.has(run) || run.firstMs - beginMs <= MAX_PAUSE_MS || endMs - run.lastMs <= MAX_PAUSE_MS,
+  getRetainedBursts(): DeletionBurst[] {
+    const largest = new Set(this.getLargestBursts());
+    const beginMs = this.#bursts[0]?.firstMs ?? 0;
+    const endMs = this.#bursts.at(-1)?.firstMs ?? 0;
+    return this.#bursts.filter(
+      (burst) => largest.has(burst) || burst.firstMs - beginMs <= MAX_PAUSE_MS || endMs - burst.lastMs <= MAX_PAUSE_MS,
     );
   }
 }

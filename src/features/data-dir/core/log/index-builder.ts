@@ -5,9 +5,9 @@ import type { LogCorruption, TxnLogEntry } from '../../../../server/log/log-form
 import type { TxnHeader } from '../../../../server/txn/transaction.ts';
 import { OpCode } from '../../../../core/wire/operations.ts';
 import { createBloomFilter, BloomKeyRole, toPathBloomKey, toSessionBloomKey } from './bloom.ts';
-import { DeletionRunCollector } from './deletion-runs.ts';
-import type { LogBlock, LogIndex } from './index-format.ts';
-import { createsEphemeral, listTxnOperations, type TxnOperation } from './txn-operations.ts';
+import { DeletionBurstCollector } from './deletion-runs.ts';
+import type { TxnLogBlock, TxnLogIndex } from './index-format.ts';
+import { isEphemeralCreateTxn, listTxnOperations, type TxnOperation } from './txn-operations.ts';
 
 const MAX_BLOCK_TXNS = 1_024;
 const MAX_BLOCK_BYTES = 512 * 1024;
@@ -17,15 +17,15 @@ const MAX_TRACKED_EPHEMERALS = 200_000;
 export const getChangeKindBit = (kind: TxnChangeKind): number => 1 << TXN_CHANGE_KINDS.indexOf(kind);
 
 export class LogIndexBuilder {
-  readonly #blocks: LogBlock[] = [];
+  readonly #blocks: TxnLogBlock[] = [];
   readonly #keys = new Set<number>();
   readonly #sessions = new Set<bigint>();
-  readonly #deletions = new DeletionRunCollector();
+  readonly #deletions = new DeletionBurstCollector();
   /**
    * The paths of ephemeral znodes. Deleting one usually just releases a lock, so it is not counted in a deletion burst.
    */
   readonly #ephemerals = new Set<string>();
-  #block: { -readonly [K in keyof LogBlock]: LogBlock[K] } | null = null;
+  #block: { -readonly [K in keyof TxnLogBlock]: TxnLogBlock[K] } | null = null;
 
   add({ txn: { header, body }, offset, end }: TxnLogEntry): void {
     const { zxid, sessionId } = header;
@@ -58,17 +58,17 @@ export class LogIndexBuilder {
     if (++block.count === MAX_BLOCK_TXNS || end - block.offset >= MAX_BLOCK_BYTES) this.#endBlock();
   }
 
-  finish(damage: LogCorruption | null): LogIndex {
+  finish(damage: LogCorruption | null): TxnLogIndex {
     this.#endBlock();
     return {
       blocks: this.#blocks,
-      deletions: this.#deletions.getRetainedRuns(),
+      deletions: this.#deletions.getRetainedBursts(),
       damages: damage === null ? [] : [damage],
     };
   }
 
   #addPart({ kind, path, body }: TxnOperation, { zxid, sessionId: session }: TxnHeader, atMs: number): void {
-    const ephemeral = createsEphemeral(body);
+    const ephemeral = isEphemeralCreateTxn(body);
     if (ephemeral || kind === 'createSession' || kind === 'closeSession')
       this.#keys.add(toSessionBloomKey(session, BloomKeyRole.introduced));
     if (path === null) return;

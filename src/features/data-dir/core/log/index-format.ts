@@ -33,7 +33,7 @@ const range = { firstZxid: longCodec, lastZxid: longCodec, firstMs: longAsNumber
  * A block of transactions with consecutive zxids. Clocks may jump backwards, so `firstMs` is the minimum time and
  * `lastMs` the maximum.
  */
-const LogBlock = defineRecordCodec('LogBlock', {
+const TxnLogBlock = defineRecordCodec('LogBlock', {
   ...range,
   offset: longAsNumber,
   end: longAsNumber,
@@ -43,10 +43,10 @@ const LogBlock = defineRecordCodec('LogBlock', {
   kinds: intCodec,
   bloom: bufferCodec,
 });
-export type LogBlock = InferCodecValue<typeof LogBlock>;
+export type TxnLogBlock = InferCodecValue<typeof TxnLogBlock>;
 
-const LogIndex = defineRecordCodec('LogIndex', {
-  blocks: defineVectorCodec(LogBlock),
+const TxnLogIndex = defineRecordCodec('LogIndex', {
+  blocks: defineVectorCodec(TxnLogBlock),
   deletions: defineVectorCodec(
     defineRecordCodec('DeletionRun', { ...range, session: longCodec, path: ustringCodec, nodes: intCodec }),
   ),
@@ -55,7 +55,7 @@ const LogIndex = defineRecordCodec('LogIndex', {
     defineRecordCodec('Damage', { offset: longAsNumber, what: ustringCodec, torn: boolCodec, entriesAfter: intCodec }),
   ),
 });
-export type LogIndex = InferCodecValue<typeof LogIndex>;
+export type TxnLogIndex = InferCodecValue<typeof TxnLogIndex>;
 
 const ChecksummedIndex = defineRecordCodec('SealedIndex', {
   version: intCodec,
@@ -64,8 +64,8 @@ const ChecksummedIndex = defineRecordCodec('SealedIndex', {
 });
 
 /** Encodes an index together with its format version and a checksum. */
-export function encodeLogIndex(index: LogIndex): Uint8Array {
-  const bytes = encodeJute(LogIndex, index);
+export function encodeLogIndex(index: TxnLogIndex): Uint8Array {
+  const bytes = encodeJute(TxnLogIndex, index);
   return encodeJute(ChecksummedIndex, { version: VERSION, checksum: adler32(bytes), index: bytes });
 }
 
@@ -74,10 +74,10 @@ export function encodeLogIndex(index: LogIndex): Uint8Array {
  *
  * @returns Null if the index is corrupt or has another format version.
  */
-export function decodeLogIndex(bytes: Uint8Array): LogIndex | null {
+export function decodeLogIndex(bytes: Uint8Array): TxnLogIndex | null {
   try {
     const { version, checksum, index } = decodeJute(ChecksummedIndex, bytes);
-    return version === VERSION && index !== null && checksum === adler32(index) ? decodeJute(LogIndex, index) : null;
+    return version === VERSION && index !== null && checksum === adler32(index) ? decodeJute(TxnLogIndex, index) : null;
   } catch (error) {
     if (error instanceof WireError) return null;
     throw error;

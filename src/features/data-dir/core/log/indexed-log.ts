@@ -13,7 +13,7 @@ import { CancelledError, UsageError } from '../../../../core/model/errors.ts';
 import { throwIfCancelled } from '../../../../core/tasks/cancel.ts';
 import type { DataDirFile } from '../ports.ts';
 import { LogIndexBuilder } from './index-builder.ts';
-import { decodeLogIndex, encodeLogIndex, type LogBlock, type LogIndex } from './index-format.ts';
+import { decodeLogIndex, encodeLogIndex, type TxnLogBlock, type TxnLogIndex } from './index-format.ts';
 import { TxnLogStatistics } from './log-statistics.ts';
 
 /**
@@ -33,7 +33,7 @@ export class IndexedTxnLog {
   readonly zxid: bigint;
   /** Whether the log's first transaction can be read. */
   readonly hasTransactions: boolean;
-  #index: Promise<LogIndex> | null = null;
+  #index: Promise<TxnLogIndex> | null = null;
   #statistics: TxnLogStatistics | null = null;
 
   constructor(file: DataDirFile, zxid: bigint, hasTransactions: boolean) {
@@ -70,7 +70,7 @@ export class IndexedTxnLog {
    * @throws UsageError FileFailed if the log cannot be read.
    * @throws CancelledError if the signal is cancelled.
    */
-  async index(signal: CancelSignal): Promise<LogIndex> {
+  async index(signal: CancelSignal): Promise<TxnLogIndex> {
     for (;;) {
       throwIfCancelled(signal);
       const pending = (this.#index ??= this.#load(signal));
@@ -89,7 +89,7 @@ export class IndexedTxnLog {
    *
    * @throws UsageError FileFailed if the file cannot be read, or has changed since it was indexed.
    */
-  async read(block: LogBlock): Promise<Transaction[]> {
+  async read(block: TxnLogBlock): Promise<Transaction[]> {
     const txns = Array.from(
       parseLogEntries(await readDataFileRange(this.file, block.offset, block.end), block.offset, block.end),
       ({ txn }) => txn,
@@ -99,7 +99,7 @@ export class IndexedTxnLog {
     throw new UsageError('FileFailed', `${this.file.name} has changed since it was indexed: open the files again`);
   }
 
-  async #load(signal: CancelSignal): Promise<LogIndex> {
+  async #load(signal: CancelSignal): Promise<TxnLogIndex> {
     const stored = decodeLogIndex((await this.file.loadCachedIndex()) ?? EMPTY_BYTES);
     if (stored !== null) return stored;
     const builder = new LogIndexBuilder();

@@ -6,10 +6,10 @@ import { parseLogEntries, LOG_ENTRY_OVERHEAD_BYTES, LOG_HEADER_BYTES } from '../
 import { isAllZero } from '../../../../server/log/log-tail.ts';
 import type { TxnHeader } from '../../../../server/txn/transaction.ts';
 import type { DataDirFile } from '../ports.ts';
-import type { LogBlock } from './index-format.ts';
+import type { TxnLogBlock } from './index-format.ts';
 import { readDataFileRange, type IndexedTxnLog } from './indexed-log.ts';
 
-export type LogFileZxidRange = Pick<LogBlock, 'firstZxid' | 'lastZxid' | 'firstMs' | 'lastMs'>;
+export type LogFileZxidRange = Pick<TxnLogBlock, 'firstZxid' | 'lastZxid' | 'firstMs' | 'lastMs'>;
 
 const PROBE_BYTES = 4_096;
 const TAIL_BYTES = 64 * 1024;

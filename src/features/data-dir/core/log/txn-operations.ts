@@ -41,4 +41,4 @@ export function listTxnOperations(body: TxnBody): readonly TxnOperation[] {
 }
 
 /** Whether the transaction creates an ephemeral znode. */
-export const createsEphemeral = (body: TxnBody): boolean => 'ephemeral' in body && body.ephemeral;
+export const isEphemeralCreateTxn = (body: TxnBody): boolean => 'ephemeral' in body && body.ephemeral;

@@ -14,7 +14,7 @@ import type { HealthCheckOutcome, HealthCheckInput, HealthCheckUnknownReason } f
 import { toComparableVersion } from './security-advisories.ts';
 import { ENSEMBLE_SETUP_CHECKS } from './setup-checks.ts';
 
-interface Requirements {
+interface CheckRequirements {
   /** The four-letter commands that provide the input of the check. */
   readonly command?: string;
   /** The first ZooKeeper release that provides the input of the check. */
@@ -30,7 +30,7 @@ interface Requirements {
   readonly inferredPass?: true;
 }
 
-const REQUIREMENTS: Readonly<Record<HealthCheckName, Requirements>> = {
+const REQUIREMENTS: Readonly<Record<HealthCheckName, CheckRequirements>> = {
   leader: { command: 'srvr' },
   down: { command: 'srvr' },
   login: {},

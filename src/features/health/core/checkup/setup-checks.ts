@@ -11,7 +11,7 @@ import { getMntrMetric } from '../sampler.ts';
 import { MS_PER_DAY, MS_PER_HOUR, MS_PER_MINUTE } from '../units.ts';
 import type { HealthCheckName } from '../messages/health-checks.ts';
 import { KEEPER_MONITORING_COMMANDS } from '../messages/format-findings.ts';
-import { WHITELIST } from '../../../../app/core/cluster/whitelist.ts';
+import { FOUR_LETTER_WHITELIST_CONFIG_LINE } from '../../../../app/core/cluster/whitelist.ts';
 import type { HealthCheckOutcome, HealthCheckInput, HealthCheckServerDetails } from './check-input.ts';
 import { findSecurityAdvisories } from './security-advisories.ts';
 
@@ -178,10 +178,10 @@ function checkQuotas({ quotas: list }: HealthCheckInput): HealthCheckOutcome {
  * configuration.
  */
 function checkAllowedCommands({ status, details }: HealthCheckInput): HealthCheckOutcome {
-  const listMissingCommands = ({ status: own, settings: conf, clients: cons }: HealthCheckServerDetails): string[] => [
-    ...(Number.isNaN(getMntrMetric(own, 'watch_count')) ? ['mntr'] : []),
+  const listMissingCommands = ({ status: serverValues, settings: conf, clients: cons }: HealthCheckServerDetails): string[] => [
+    ...(Number.isNaN(getMntrMetric(serverValues, 'watch_count')) ? ['mntr'] : []),
     ...(conf === null ? ['conf'] : []),
-    ...(cons === null && own.product !== 'keeper' ? ['cons'] : []),
+    ...(cons === null && serverValues.product !== 'keeper' ? ['cons'] : []),
   ];
   const refusing = details.filter((detail) =>
     listMissingCommands(detail).some((command) => detail.refused.includes(command)),
@@ -190,7 +190,7 @@ function checkAllowedCommands({ status, details }: HealthCheckInput): HealthChec
     ...status.servers.filter(({ refused }) => refused.includes('srvr')),
     ...refusing.map((detail) => detail.status),
   ].map(({ server }) => server);
-  const setting = status.isKeeper === true ? KEEPER_MONITORING_COMMANDS : WHITELIST;
+  const setting = status.isKeeper === true ? KEEPER_MONITORING_COMMANDS : FOUR_LETTER_WHITELIST_CONFIG_LINE;
   if (servers.length > 0) return [createHealthFinding('words', 'note', servers, { setting })];
   return details.length === 0 || details.some((detail) => listMissingCommands(detail).length > 0) ? null : [];
 }
@@ -270,8 +270,8 @@ export const ENSEMBLE_SETUP_CHECKS: Readonly<
         : [];
     }),
   log: (facts) =>
-    checkEachServer(facts, ({ settings: own }, server) => {
-      if (own?.has('dataDir') !== true || !own.has('dataLogDir')) return null;
-      return own.get('dataDir') === own.get('dataLogDir') ? [createHealthFinding('sharedLog', 'note', [server])] : [];
+    checkEachServer(facts, ({ settings: serverValues }, server) => {
+      if (serverValues?.has('dataDir') !== true || !serverValues.has('dataLogDir')) return null;
+      return serverValues.get('dataDir') === serverValues.get('dataLogDir') ? [createHealthFinding('sharedLog', 'note', [server])] : [];
     }),
 };

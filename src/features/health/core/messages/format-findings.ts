@@ -131,8 +131,8 @@ const CHECKS_BY_DOCS_PAGE: Record<string, HealthCheckName[]> = {
 };
 
 /** Returns the URL of Apache's documentation for a check or rule, or null if there is none. */
-export function getHealthCheckDocsUrl(point: string): string | null {
-  const page = findKeyContaining(CHECKS_BY_DOCS_PAGE, point);
+export function getHealthCheckDocsUrl(checkName: string): string | null {
+  const page = findKeyContaining(CHECKS_BY_DOCS_PAGE, checkName);
   return page === undefined ? null : `https://zookeeper.apache.org/${page}`;
 }
 
@@ -140,15 +140,15 @@ export function getHealthCheckDocsUrl(point: string): string | null {
  * Like `getHealthCheckDocsUrl`, but returns null for a finding about ClickHouse Keeper, to which Apache's documentation
  * does not apply.
  */
-export const getFindingDocsUrl = (point: string, { facts }: HealthFinding): string | null =>
-  facts['product'] === 'keeper' ? null : getHealthCheckDocsUrl(point);
+export const getFindingDocsUrl = (checkName: string, { facts }: HealthFinding): string | null =>
+  facts['product'] === 'keeper' ? null : getHealthCheckDocsUrl(checkName);
 
 /** Formats the parts of a health check report in one language. */
 export interface HealthReportFormatter {
   readonly heading: (state: HealthCheckResult['state']) => string;
   /** Returns the check's title, which states what is true if the check passes. */
-  readonly point: (point: HealthCheckName) => string;
-  readonly notKnown: (point: string, reason: keyof typeof HEALTH_CHECK_UNKNOWN_REASON_TEXTS, needs: string) => string;
+  readonly point: (checkName: HealthCheckName) => string;
+  readonly notKnown: (checkName: string, reason: keyof typeof HEALTH_CHECK_UNKNOWN_REASON_TEXTS, needs: string) => string;
   /** Returns the confidence label that follows a statement, with a leading space. It is empty for `confirmed`. */
   readonly confidence: (confidence: Confidence) => string;
   readonly finding: (finding: HealthFinding) => HealthFindingText;
@@ -168,8 +168,8 @@ export const formatUnknownCheckReason = (reason: keyof typeof HEALTH_CHECK_UNKNO
 
 const ENGLISH_FORMATTER: HealthReportFormatter = {
   heading: (state) => HEALTH_REPORT_HEADINGS[state],
-  point: (point) => HEALTH_CHECK_TITLES[point],
-  notKnown: (point, reason, needs) => `Not known whether ${point}: ${formatUnknownCheckReason(reason, needs)}`,
+  point: (checkName) => HEALTH_CHECK_TITLES[checkName],
+  notKnown: (checkName, reason, needs) => `Not known whether ${checkName}: ${formatUnknownCheckReason(reason, needs)}`,
   confidence: formatConfidenceLabel,
   finding: formatHealthFinding,
 };
@@ -179,10 +179,10 @@ const ENGLISH_FORMATTER: HealthReportFormatter = {
  * for a pass.
  */
 export function formatHealthCheckLine(
-  { point, reason, needs = '', confidence }: HealthCheckResult,
+  { point: checkName, reason, needs = '', confidence }: HealthCheckResult,
   formatter: HealthReportFormatter,
 ): string {
-  const title = formatter.point(point as HealthCheckName);
+  const title = formatter.point(checkName as HealthCheckName);
   if (reason === undefined) return title + formatter.confidence(confidence);
   return formatter.notKnown(title.charAt(0).toLowerCase() + title.slice(1), reason, needs);
 }
@@ -190,12 +190,12 @@ export function formatHealthCheckLine(
 /** Formats a health check report as plain text, with the most severe results first. */
 export function formatHealthCheckReport({ points }: HealthCheckReport, formatter = ENGLISH_FORMATTER): string {
   const formatLines = (result: HealthCheckResult): string[] => {
-    const { point, findings } = result;
-    const prefix = `  ${point.padEnd(13)}`;
+    const { point: checkName, findings } = result;
+    const prefix = `  ${checkName.padEnd(13)}`;
     if (findings.length === 0) return [prefix + formatHealthCheckLine(result, formatter)];
     return findings.flatMap((finding) => {
       const { title, why, next } = formatter.finding(finding);
-      const details = [why, next, getFindingDocsUrl(point, finding)].filter((line) => line !== null);
+      const details = [why, next, getFindingDocsUrl(checkName, finding)].filter((line) => line !== null);
       return [
         prefix + title + formatter.confidence(finding.confidence),
         ...details.map((line) => ' '.repeat(prefix.length) + line),

@@ -1,6 +1,6 @@
 /** Describes in English what the parser expected in an invalid line of a rules file. */
 
-export const RULE_SYNTAX_EXPECTATIONS = {
+export const RULE_SYNTAX_ERROR_TEXTS = {
   rule: 'the name of a rule (zooscope rules lists them), or in, below, probe, webhook, command or desktop',
   limit: 'a limit such as > 200 ms, a duration such as for 5 min, or off',
   duration: 'a duration such as for 5 min, or off: this rule has no limit',

@@ -10,8 +10,8 @@ import type { HealthAlert, AlertTransition } from '../../contract.ts';
 import { MS_PER_MINUTE, MS_PER_SECOND } from '../units.ts';
 import {
   findRuleViolations,
-  mayViolationBeHidden,
-  isViolationUnmeasured,
+  isViolationMaskedByOutage,
+  lacksMetricForViolation,
   type AlertRuleViolation,
   type AlertRuleInput,
 } from './violations.ts';
@@ -72,7 +72,7 @@ export class AlertTracker {
 
   get pending(): HealthAlert[] {
     return [...this.#tracked.values()]
-      .filter(({ firing, breach }) => !firing && !this.#isSuppressedByCause(breach))
+      .filter(({ firing, breach: violation }) => !firing && !this.#isSuppressedByCause(violation))
       .map((each) => this.#toAlert(each));
   }
 
@@ -92,24 +92,24 @@ export class AlertTracker {
     const violations = findRuleViolations(rules, input);
     for (const [key, untilMs] of this.#silences) if (untilMs <= atMs) this.#silences.delete(key);
     for (const [key, tracked] of this.#tracked) {
-      const persists = violations.some((breach) => breach.key === key) || shouldKeepAlert(tracked, rules, input);
+      const persists = violations.some((violation) => violation.key === key) || shouldKeepAlert(tracked, rules, input);
       if (persists && (joined || tracked.firing)) continue;
       this.#resolve(tracked, atMs, result);
     }
-    for (const breach of violations) {
-      const tracked = this.#tracked.get(breach.key) ?? {
-        breach,
+    for (const violation of violations) {
+      const tracked = this.#tracked.get(violation.key) ?? {
+        breach: violation,
         sinceMs: atMs,
         seenMs: atMs,
         firing: false,
         notifiedAlert: null,
       };
-      this.#tracked.set(breach.key, Object.assign(tracked, { breach, seenMs: atMs }));
-      if (!tracked.firing && (atMs - tracked.sinceMs < breach.forMs || this.#isSuppressedByCause(breach))) continue;
+      this.#tracked.set(violation.key, Object.assign(tracked, { breach: violation, seenMs: atMs }));
+      if (!tracked.firing && (atMs - tracked.sinceMs < violation.forMs || this.#isSuppressedByCause(violation))) continue;
       const firingTransition: AlertTransition = { state: 'firing', atMs, alarm: this.#toAlert(tracked) };
       if (!tracked.firing) result.changes.push(firingTransition);
       tracked.firing = true;
-      if (tracked.notifiedAlert || this.#silences.has(breach.key)) continue;
+      if (tracked.notifiedAlert || this.#silences.has(violation.key)) continue;
       tracked.notifiedAlert = firingTransition.alarm;
       result.news.push(firingTransition);
     }
@@ -134,13 +134,13 @@ export class AlertTracker {
    * Returns whether a firing alert explains this violation. That alert must belong to one of the rule's `causes`, and
    * must affect the leader or one of the violation's servers.
    */
-  #isSuppressedByCause(breach: AlertRuleViolation): boolean {
-    return (getRuleDefinition(breach).causes ?? []).some((rule) => {
+  #isSuppressedByCause(violation: AlertRuleViolation): boolean {
+    return (getRuleDefinition(violation).causes ?? []).some((rule) => {
       const cause = this.#tracked.get(rule);
       return (
         cause?.firing === true &&
         cause.breach.finding.servers.some(
-          (server) => server === this.#leader || breach.finding.servers.includes(server),
+          (server) => server === this.#leader || violation.finding.servers.includes(server),
         )
       );
     });
@@ -153,7 +153,7 @@ export class AlertTracker {
 
 /** Returns whether an alert should be kept although its rule is not violated in this sample. */
 function shouldKeepAlert(
-  { breach, seenMs, firing }: TrackedAlert,
+  { breach: violation, seenMs, firing }: TrackedAlert,
   rules: AlertRulesConfig,
   input: AlertRuleInput,
 ): boolean {
@@ -161,16 +161,16 @@ function shouldKeepAlert(
     rule,
     key,
     finding: { facts },
-  } = breach;
+  } = violation;
   const isRuleUnchanged =
     rule === 'path'
       ? rules.paths.some(({ text }) => text === key)
       : rules.settings[rule].on && (facts['limit'] ?? rules.settings[rule].limit) === rules.settings[rule].limit;
   if (!isRuleUnchanged) return false;
-  if (firing && mayViolationBeHidden(breach, input)) return true;
-  const unmeasuredMs = !isViolationUnmeasured(breach, input) ? 0 : firing ? UNMEASURED_MS : UNMEASURED_PENDING_MS;
+  if (firing && isViolationMaskedByOutage(violation, input)) return true;
+  const unmeasuredMs = !lacksMetricForViolation(violation, input) ? 0 : firing ? UNMEASURED_MS : UNMEASURED_PENDING_MS;
   return (
     Math.abs(input.sample.atMs - seenMs) <
-    Math.max(getRuleDefinition(breach).lullMs ?? 0, firing ? RESOLVE_DELAY_MS : 0, unmeasuredMs)
+    Math.max(getRuleDefinition(violation).lullMs ?? 0, firing ? RESOLVE_DELAY_MS : 0, unmeasuredMs)
   );
 }

@@ -5,11 +5,11 @@
 
 import { decodeTextFile, findGarbledLines } from '../../../../core/base/text-file.ts';
 import { parseFilter } from '../../../../core/filter/parse-filter.ts';
-import { FILTER_EXPECTATION_MESSAGES } from '../../../../core/filter/syntax-error.ts';
+import { EXPECTED_FILTER_TOKEN_DESCRIPTIONS } from '../../../../core/filter/syntax-error.ts';
 import { describeInvalidPath } from '../../../../core/model/znode-path.ts';
 import { MS_PER_MINUTE, parseMetricValue, formatExactMetricValue, type MetricUnit } from '../units.ts';
 import { formatWebhook, isWebhookUrl, parseWebhook } from '../webhooks/webhook.ts';
-import { RULE_SYNTAX_EXPECTATIONS } from '../messages/rule-syntax.ts';
+import { RULE_SYNTAX_ERROR_TEXTS } from '../messages/rule-syntax.ts';
 import {
   DEFAULT_ALERT_RULES,
   ALERT_RULE_NAMES,
@@ -31,16 +31,16 @@ const MAX_LINE_LENGTH = 2_000;
  */
 const VERSIONS = ['1', '2'];
 
-type ExpectationKey = keyof typeof RULE_SYNTAX_EXPECTATIONS;
+type ExpectationKey = keyof typeof RULE_SYNTAX_ERROR_TEXTS;
 
 export interface AlertRuleParseProblem {
   /** The one-based line number. */
   readonly line: number;
   /** What the parser expected, either in the rule or in its filter. */
-  readonly expected: ExpectationKey | { readonly filter: keyof typeof FILTER_EXPECTATION_MESSAGES };
+  readonly expected: ExpectationKey | { readonly filter: keyof typeof EXPECTED_FILTER_TOKEN_DESCRIPTIONS };
 }
 
-class Refusal extends Error {
+class RuleSyntaxError extends Error {
   readonly expected: AlertRuleParseProblem['expected'];
 
   constructor(expected: AlertRuleParseProblem['expected']) {
@@ -50,7 +50,7 @@ class Refusal extends Error {
 }
 
 function throwSyntaxError(expected: AlertRuleParseProblem['expected']): never {
-  throw new Refusal(expected);
+  throw new RuleSyntaxError(expected);
 }
 
 /**
@@ -58,7 +58,7 @@ function throwSyntaxError(expected: AlertRuleParseProblem['expected']): never {
  * secret webhook URL.
  */
 export function formatRuleParseProblem({ line, expected }: AlertRuleParseProblem): string {
-  return `line ${line}: expected ${typeof expected === 'string' ? RULE_SYNTAX_EXPECTATIONS[expected] : FILTER_EXPECTATION_MESSAGES[expected.filter]}`;
+  return `line ${line}: expected ${typeof expected === 'string' ? RULE_SYNTAX_ERROR_TEXTS[expected] : EXPECTED_FILTER_TOKEN_DESCRIPTIONS[expected.filter]}`;
 }
 
 /** Parses alert rules and never throws. An invalid line is reported in `problems` and otherwise ignored. */
@@ -74,7 +74,7 @@ export function parseAlertRules(text: string): {
       const plain = line.replace(/("[^"]*"|'[^']*')|(?:^|\s)#.*/g, '$1').trim();
       if (plain !== '') rules = { ...rules, ...parseLine(plain, rules) };
     } catch (error) {
-      if (!(error instanceof Refusal)) throw error;
+      if (!(error instanceof RuleSyntaxError)) throw error;
       problems.push({ line: index + 1, expected: error.expected });
     }
   });

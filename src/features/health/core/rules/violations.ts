@@ -140,7 +140,7 @@ const isEnsembleUnreachable = ({ health }: AlertRuleInput): boolean =>
  * Returns whether an outage prevents an earlier violation from being observed. The violation may still exist, so its
  * alert must not resolve.
  */
-export function mayViolationBeHidden({ rule, finding }: AlertRuleViolation, input: AlertRuleInput): boolean {
+export function isViolationMaskedByOutage({ rule, finding }: AlertRuleViolation, input: AlertRuleInput): boolean {
   if (finding.code === 'diverged') return mayStillDiverge(finding, input);
   return (
     rule !== 'unreachable' &&
@@ -161,7 +161,7 @@ function mayStillDiverge({ servers }: HealthFinding, { status, previous, states 
  * Returns whether the affected servers have no value for the rule's metric in this sample. For example, a server with
  * nothing to write has no fsync time.
  */
-export function isViolationUnmeasured(
+export function lacksMetricForViolation(
   { rule, finding: { code, servers } }: AlertRuleViolation,
   { sample, probes }: AlertRuleInput,
 ): boolean {

@@ -3,7 +3,7 @@
  * text states only what the events show.
  */
 
-import type { OperationSummary, LabEvent, LabEventOf } from '../../../../core/model/server-events.ts';
+import type { OperationSummary, LabEvent, LabEventOfKind } from '../../../../core/model/server-events.ts';
 import { getZxidCounter, getZxidEpoch } from '../../../../core/model/zxid.ts';
 import { isEnsembleLevelEvent } from '../timeline/event-retention.ts';
 import type { TimelineMark } from '../timeline/marks.ts';
@@ -42,8 +42,8 @@ const elideUuids = (text: string): string => text.replace(/_c_[\da-f-]{36}-|\b[\
 export class TimelineNarrator {
   readonly #messages: Readonly<Record<string, string>>;
   readonly #sessions: Readonly<Record<string, string>>;
-  readonly #proposed: readonly LabEventOf<'proposed'>[];
-  readonly #committed: ReadonlyMap<string, LabEventOf<'quorum'>>;
+  readonly #proposed: readonly LabEventOfKind<'proposed'>[];
+  readonly #committed: ReadonlyMap<string, LabEventOfKind<'quorum'>>;
   /** The zxids of the proposals that reached at least one other server. */
   readonly #replicatedZxids: ReadonlySet<string | undefined>;
 
@@ -140,7 +140,7 @@ export class TimelineNarrator {
   }
 
   #describeCatchUp(
-    { how, peer, from, zxid, changes, count, at }: LabEventOf<'catchUp'>,
+    { how, peer, from, zxid, changes, count, at }: LabEventOfKind<'catchUp'>,
     translate: (key: string) => string,
   ): string {
     const peerZxid = BigInt(from);
@@ -151,7 +151,7 @@ export class TimelineNarrator {
     );
     // A SNAP does not say which transactions the peer discards. Only those that never reached another server are
     // certainly lost.
-    const isDiscarded = (each: LabEventOf<'proposed'>): boolean =>
+    const isDiscarded = (each: LabEventOfKind<'proposed'>): boolean =>
       how === 'TRUNC'
         ? BigInt(each.zxid) > targetZxid
         : how === 'SNAP' && each.server === peer && !this.#replicatedZxids.has(each.zxid);

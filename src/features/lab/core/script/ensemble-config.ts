@@ -3,7 +3,7 @@
 import type { LabScriptStep } from './grammar.ts';
 import { createBadScriptError, type ScriptLineError } from './parse.ts';
 
-export interface ScriptEnsembleConfig {
+export interface LabScriptEnsembleConfig {
   readonly servers: number;
   readonly observers: number;
   readonly engine: 'embedded' | 'apache';
@@ -11,7 +11,7 @@ export interface ScriptEnsembleConfig {
 }
 
 /** Returns which server implementation the script asks for. */
-export const getScriptServerEngine = (steps: readonly LabScriptStep[]): ScriptEnsembleConfig['engine'] =>
+export const getLabScriptServerEngine = (steps: readonly LabScriptStep[]): LabScriptEnsembleConfig['engine'] =>
   steps.findLast(({ form }) => form === 'engine')?.choice === 'apache' ? 'apache' : 'embedded';
 
 /**
@@ -20,14 +20,14 @@ export const getScriptServerEngine = (steps: readonly LabScriptStep[]): ScriptEn
  * @param parseErrors Errors from parsing, which are reported together with the errors found here.
  * @throws UsageError BadLabScript if a number is out of range, or if a step refers to a server that will not exist.
  */
-export function getScriptEnsembleConfig(
+export function getLabScriptEnsembleConfig(
   steps: readonly LabScriptStep[],
   parseErrors: readonly ScriptLineError[] = [],
-): ScriptEnsembleConfig {
-  const mistakes = [...parseErrors];
+): LabScriptEnsembleConfig {
+  const errors = [...parseErrors];
   const invalidLines = new Set(parseErrors.map(({ line }) => line));
-  const reportError = ({ line, text }: LabScriptStep, why: string): void => {
-    if (!invalidLines.has(line)) mistakes.push({ line, text, why });
+  const reportError = ({ line, text }: LabScriptStep, message: string): void => {
+    if (!invalidLines.has(line)) errors.push({ line, text, why: message });
   };
   const readSetting = (form: LabScriptStep['form'], defaultValue: number, min: number, max: number): number => {
     const step = steps.findLast((each) => each.form === form);
@@ -45,6 +45,6 @@ export function getScriptEnsembleConfig(
       reportError(step, `the servers are 1 to ${highest}`);
   }
   const tickMs = readSetting('tick', 2_000, 50, 10_000);
-  if (mistakes.length > 0) throw createBadScriptError(mistakes);
-  return { servers, observers, engine: getScriptServerEngine(steps), tickMs };
+  if (errors.length > 0) throw createBadScriptError(errors);
+  return { servers, observers, engine: getLabScriptServerEngine(steps), tickMs };
 }

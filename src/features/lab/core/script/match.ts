@@ -63,15 +63,15 @@ export const LAB_STEP_PATTERNS = Object.entries(LAB_SCRIPT_GRAMMAR).map(([form, 
   parts: usage.match(/\[[^\]]+\]|\S+/g) ?? [],
 }));
 
-function parseServerOf(part: string, [first, second, guest]: readonly LabScriptToken[]): Partial<LabScriptStep> | null {
+function parseServerOf(part: string, [first, second, clientName]: readonly LabScriptToken[]): Partial<LabScriptStep> | null {
   if (part !== 'WHO' && part !== 'OTHER') return null;
   if (
-    guest === undefined ||
-    !isValidScriptName(guest.text) ||
+    clientName === undefined ||
+    !isValidScriptName(clientName.text) ||
     `${first?.text} ${second?.text} `.toLowerCase() !== SERVER_OF_PREFIX
   )
     return null;
-  return { [part === 'WHO' ? 'who' : 'others']: [SERVER_OF_PREFIX + guest.text] };
+  return { [part === 'WHO' ? 'who' : 'others']: [SERVER_OF_PREFIX + clientName.text] };
 }
 
 function match(

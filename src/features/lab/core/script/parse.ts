@@ -6,7 +6,7 @@
 import { decodeTextFile, findGarbledLines } from '../../../../core/base/text-file.ts';
 import { tokenizeCommands, type CommandToken } from '../../../../core/model/command-tokenizer.ts';
 import { UsageError } from '../../../../core/model/errors.ts';
-import { isWindowsPath, toFileName } from '../../../../core/model/windows-words.ts';
+import { isWindowsPathToken, tokenToLocalFileName } from '../../../../core/model/windows-words.ts';
 import { formatScriptUsageHint, guessIntendedStep } from './suggestions.ts';
 import { HEADER_STEP_KINDS, type LabScriptStep } from './grammar.ts';
 import { matchLabScriptStep, type ScriptSourceLine } from './match.ts';
@@ -24,7 +24,7 @@ const MAX_QUOTED_LINE_CHARS = 120;
  */
 const MERGED_ARGUMENTS = /^[^'"]*\\ (?:[A-Za-z]:|[-/][-\w]|\\\\|\.\.?\\)/;
 
-interface ReadStep {
+interface StepParseResult {
   readonly step: LabScriptStep | null;
   readonly why: string | null;
 }
@@ -34,8 +34,8 @@ export interface ScriptLineError extends ScriptSourceLine {
 }
 
 /** Creates one error that lists the script's invalid lines in order. */
-export function createBadScriptError(mistakes: readonly ScriptLineError[]): UsageError {
-  const messages = [...mistakes]
+export function createBadScriptError(errors: readonly ScriptLineError[]): UsageError {
+  const messages = [...errors]
     .sort((a, b) => a.line - b.line)
     .slice(0, MAX_REPORTED_SCRIPT_ERRORS)
     .map(({ line, text, why }) => `line ${line}: “${text.slice(0, MAX_QUOTED_LINE_CHARS)}”: ${why}`);
@@ -43,7 +43,7 @@ export function createBadScriptError(mistakes: readonly ScriptLineError[]): Usag
     'BadLabScript',
     [
       ...messages,
-      ...(mistakes.length > messages.length
+      ...(errors.length > messages.length
         ? [`there are more mistakes than these ${MAX_REPORTED_SCRIPT_ERRORS}`]
         : []),
     ].join('\n'),
@@ -51,9 +51,9 @@ export function createBadScriptError(mistakes: readonly ScriptLineError[]): Usag
 }
 
 /** Restores the backslashes in program arguments that look like Windows paths. */
-function withWindowsPaths(step: LabScriptStep, words: readonly CommandToken[]): ReadStep {
+function withWindowsPaths(step: LabScriptStep, words: readonly CommandToken[]): StepParseResult {
   const args = words.slice(words.length - step.command.length);
-  const command = args.map((word) => (isWindowsPath(word) ? toFileName(word, 'win32') : word.text));
+  const command = args.map((word) => (isWindowsPathToken(word) ? tokenToLocalFileName(word, 'win32') : word.text));
   const isMerged = args.some(({ start, end }) => {
     const offset = words[0]?.start ?? 0;
     return MERGED_ARGUMENTS.test(step.text.slice(start - offset, end - offset));
@@ -65,7 +65,7 @@ function withWindowsPaths(step: LabScriptStep, words: readonly CommandToken[]): 
 /**
  * Parses one line. For an invalid line, `why` is the error message and `step` is the best guess at what the user meant.
  */
-function parseStep(words: readonly CommandToken[], sourceLine: ScriptSourceLine, platform: string): ReadStep {
+function parseStep(words: readonly CommandToken[], sourceLine: ScriptSourceLine, platform: string): StepParseResult {
   // Curly quotes would be read as ordinary characters, so a `never said` check would always pass.
   if (words.some((word) => word.plain && /^[“”„‘’]/.test(word.text)))
     return { step: null, why: 'curly quotes do not quote: type straight ones, as in "a b"' };
@@ -114,11 +114,11 @@ export function parseLabScriptLeniently(
   if (script.length > MAX_LAB_SCRIPT_CHARS) throw createScriptTooLongError();
   const names = new LabScriptNameScope([...knownNames]);
   const steps: LabScriptStep[] = [];
-  const mistakes: ScriptLineError[] = [];
+  const errors: ScriptLineError[] = [];
   for (const [index, text] of script.split(/\r\n|\r|\n/).entries()) {
     const { commands, open } = tokenizeCommands(text);
     if (open !== null) {
-      mistakes.push({ line: index + 1, text, why: `the line ends within ${open}` });
+      errors.push({ line: index + 1, text, why: `the line ends within ${open}` });
       names.declareFromInvalidLine(
         text
           .trim()
@@ -127,7 +127,7 @@ export function parseLabScriptLeniently(
       );
     }
     for (const words of open === null ? commands.filter(({ length }) => length > 0) : []) {
-      if (mistakes.length > MAX_REPORTED_SCRIPT_ERRORS) return { steps, mistakes };
+      if (errors.length > MAX_REPORTED_SCRIPT_ERRORS) return { steps, mistakes: errors };
       const sourceLine = { line: index + 1, text: text.slice(words[0]?.start, words.at(-1)?.end) };
       const { step, why: syntaxError } = parseStep(words, sourceLine, platform);
       const isMisplacedHeader =
@@ -138,16 +138,16 @@ export function parseLabScriptLeniently(
         syntaxError ??
         (step === null ? null : names.validate(step)) ??
         (isMisplacedHeader ? 'it has to stand before the first step' : null);
-      if (why !== null) mistakes.push({ ...sourceLine, why });
+      if (why !== null) errors.push({ ...sourceLine, why });
       if (step === null) names.declareFromInvalidLine(words);
       else {
         names.declare(step);
         steps.push(step);
       }
     }
-    if (mistakes.length > MAX_REPORTED_SCRIPT_ERRORS) break;
+    if (errors.length > MAX_REPORTED_SCRIPT_ERRORS) break;
   }
-  return { steps, mistakes };
+  return { steps, mistakes: errors };
 }
 
 /**
@@ -157,7 +157,7 @@ export function parseLabScriptLeniently(
  * @throws UsageError BadLabScript, which lists the invalid lines.
  */
 export function parseLabScript(script: string, knownNames: Iterable<string> = []): LabScriptStep[] {
-  const { steps, mistakes } = parseLabScriptLeniently(script, knownNames);
-  if (mistakes.length > 0) throw createBadScriptError(mistakes);
+  const { steps, mistakes: errors } = parseLabScriptLeniently(script, knownNames);
+  if (errors.length > 0) throw createBadScriptError(errors);
   return steps;
 }

@@ -9,7 +9,7 @@ import { UsageError } from '../../../../core/model/errors.ts';
 import { SERVER_EVENTS_VERSION, type LabEvent } from '../../../../core/model/server-events.ts';
 import { sortLabEventsByTime } from './event-retention.ts';
 
-export const MAX_EVENTS_FILE_BYTES = 32 * 1024 * 1024;
+export const MAX_LAB_RECORDING_BYTES = 32 * 1024 * 1024;
 
 export interface LabEventRecording {
   readonly events: readonly LabEvent[];
@@ -115,10 +115,10 @@ export function serializeLabRecording({ events, sessions }: LabEventRecording): 
  * @throws UsageError FileFailed if the file is too large, contains no events, or has a newer format version.
  */
 export function parseLabRecording(bytes: Uint8Array): ParsedLabEventRecording {
-  if (bytes.length > MAX_EVENTS_FILE_BYTES)
+  if (bytes.length > MAX_LAB_RECORDING_BYTES)
     throw new UsageError(
       'FileFailed',
-      `a file of events has ${MAX_EVENTS_FILE_BYTES / 2 ** 20} MiB at most: open a part of its lines`,
+      `a file of events has ${MAX_LAB_RECORDING_BYTES / 2 ** 20} MiB at most: open a part of its lines`,
     );
   const events: LabEvent[] = [];
   const skippedLines: number[] = [];

@@ -3,7 +3,7 @@
  * horizontal lane. An arrow reaches another server only if that server reported receiving the packet.
  */
 
-import type { LabEvent, LabEventOf } from '../../../../core/model/server-events.ts';
+import type { LabEvent, LabEventOfKind } from '../../../../core/model/server-events.ts';
 import { sortLabEventsByTime } from './event-retention.ts';
 
 /** The lane that all unnamed clients share. A server's lane is identified by the server id. */
@@ -30,7 +30,7 @@ function toPacketKey({
   leader,
   round,
   settled,
-}: LabEventOf<'sent' | 'received'>): string {
+}: LabEventOfKind<'sent' | 'received'>): string {
   return [
     ...(kind === 'sent' ? [server, peer] : [peer, server]),
     packet,

@@ -6,26 +6,26 @@ import { formatHexId } from '../../../../core/model/zxid.ts';
 import { withTimeout } from '../../../../core/tasks/cancel.ts';
 import { formatLocalConnectString } from '../../../local-ensemble/service/first-write.ts';
 import { LabScriptClient } from '../lab-client.ts';
-import { createStepError, DEFAULT_STEP_TIMEOUT_MS, type LabActor, type LabSession } from '../lab-session.ts';
+import { createLabStepError, DEFAULT_STEP_TIMEOUT_MS, type LabActor, type LabSession } from '../lab-session.ts';
 import { LabOutputTranscript } from '../transcript.ts';
 import { getLabActor, isServerId, type LabStepHandler, type LabStepContext } from './step-context.ts';
 
-export const MAX_LAB_ACTORS = 32;
+export const MAX_LAB_CLIENTS_AND_PROGRAMS = 32;
 const MAX_OUTPUT_CHARS_SHOWN = 500;
 const EXEC_TIMEOUT_MS = 600_000;
 
 /** Adds a client or program, replacing any existing one with the same name. */
-async function addActor(name: string, servers: readonly LabServerState[], { stage: lab, steps }: LabStepContext) {
+async function addActor(name: string, servers: readonly LabServerState[], { labSession: lab, steps }: LabStepContext) {
   await lab.removeActors([name]);
-  if (lab.actors.size >= MAX_LAB_ACTORS)
-    throw createStepError(`there are ${MAX_LAB_ACTORS} clients and programs already: use a name again`);
+  if (lab.actors.size >= MAX_LAB_CLIENTS_AND_PROGRAMS)
+    throw createLabStepError(`there are ${MAX_LAB_CLIENTS_AND_PROGRAMS} clients and programs already: use a name again`);
   const ports = new Map(
     await Promise.all(servers.map(async (server) => [server.id, await lab.openLink(name, server)] as const)),
   );
   const expectedTexts = steps
     .filter(({ form }) => form === 'expectSaid' || form === 'expectSilence')
     .map(({ value }) => value ?? '');
-  const transcript = new LabOutputTranscript(expectedTexts, () => lab.parts.ports.clock.monotonicMs());
+  const transcript = new LabOutputTranscript(expectedTexts, () => lab.deps.ports.clock.monotonicMs());
   const actor: LabActor = { transcript, ports };
   lab.actors.set(name, actor);
   const print = (text: string): void => {
@@ -41,7 +41,7 @@ async function addActor(name: string, servers: readonly LabServerState[], { stag
  */
 async function selectServers(
   who: string | undefined,
-  { stage: lab, signal }: LabStepContext,
+  { labSession: lab, signal }: LabStepContext,
 ): Promise<{ readonly servers: readonly LabServerState[]; readonly note?: string }> {
   if (who === undefined) return { servers: lab.observer.servers };
   const server = await lab.resolveServer(who, signal);
@@ -54,7 +54,7 @@ async function spawn(
   servers: readonly LabServerState[],
   context: LabStepContext,
 ): Promise<LabActor> {
-  const { startProgram } = context.stage.parts;
+  const { startProgram } = context.labSession.deps;
   const { actor, say: print, connectString } = await addActor(name, servers, context);
   if (startProgram !== undefined) actor.program = await startProgram(command, connectString, print);
   return actor;
@@ -62,11 +62,11 @@ async function spawn(
 
 function getClient(lab: LabSession, name: string): LabScriptClient {
   const { client } = getLabActor(lab, name);
-  if (client === undefined) throw createStepError(`${name} is a program, and makes its own requests`);
+  if (client === undefined) throw createLabStepError(`${name} is a program, and makes its own requests`);
   return client;
 }
 
-const runRequest: LabStepHandler = async (step, { stage: lab, signal }) => {
+const runRequest: LabStepHandler = async (step, { labSession: lab, signal }) => {
   const client = getClient(lab, step.client);
   if (step.flags.includes('&')) {
     void client.request(step).catch((error: unknown) => {
@@ -75,23 +75,23 @@ const runRequest: LabStepHandler = async (step, { stage: lab, signal }) => {
     return undefined;
   }
   const reply = await withTimeout(
-    lab.parts.ports.clock,
+    lab.deps.ports.clock,
     DEFAULT_STEP_TIMEOUT_MS,
     signal,
     (timeoutSignal) => client.request(step, timeoutSignal),
     null,
   );
-  if (reply === null) throw createStepError(`no answer within ${DEFAULT_STEP_TIMEOUT_MS / 1_000} s: ${lab.statusText}`);
+  if (reply === null) throw createLabStepError(`no answer within ${DEFAULT_STEP_TIMEOUT_MS / 1_000} s: ${lab.statusText}`);
   return reply.slice(0, MAX_OUTPUT_CHARS_SHOWN);
 };
 
-export const LAB_ACTOR_STEPS = {
+export const LAB_CLIENT_AND_PROGRAM_STEPS = {
   async client({ name, who: [who], ms, flags }, context) {
     const {
-      stage: lab,
+      labSession: lab,
       signal,
-      stage: {
-        parts: {
+      labSession: {
+        deps: {
           openClient,
           ports: { transport, clock, random },
         },
@@ -106,7 +106,7 @@ export const LAB_ACTOR_STEPS = {
       random,
       // Tell the client which server it talks to. Otherwise it sends requests to detect the product, and they would
       // clutter the timeline.
-      knownServer: lab.parts.engine() === 'embedded' ? { product: 'zookeeper', version: '3.9' } : undefined,
+      knownServer: lab.deps.engine() === 'embedded' ? { product: 'zookeeper', version: '3.9' } : undefined,
       ...(ms === null ? {} : { sessionTimeoutMs: ms }),
     });
     actor.client = new LabScriptClient(session, random, print);
@@ -127,21 +127,21 @@ export const LAB_ACTOR_STEPS = {
     return note;
   },
   async exec({ command }, context) {
-    const { program } = await spawn('exec', command, context.stage.observer.servers, context);
-    await context.stage.waitUntil(
+    const { program } = await spawn('exec', command, context.labSession.observer.servers, context);
+    await context.labSession.waitUntil(
       () => program?.exit !== null,
       () => 'it still runs',
       context.signal,
       EXEC_TIMEOUT_MS,
     );
-    if (program?.exit !== 0) throw createStepError(`it ended with ${String(program?.exit)}`);
+    if (program?.exit !== 0) throw createLabStepError(`it ended with ${String(program?.exit)}`);
     return undefined;
   },
   create: runRequest,
   set: runRequest,
   read: runRequest,
   onPath: runRequest,
-  async close({ client }, { stage: lab }) {
+  async close({ client }, { labSession: lab }) {
     await lab.closeSession(getClient(lab, client).session);
     lab.links.heal(client);
     return undefined;

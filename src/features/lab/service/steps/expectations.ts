@@ -5,8 +5,8 @@ import type { LabScriptStep } from '../../core/script/grammar.ts';
 import { canReachQuorum } from '../../core/cluster-state.ts';
 import { ConnectionLostError } from '../../../../core/model/errors.ts';
 import { cancellableSleep, withTimeout } from '../../../../core/tasks/cancel.ts';
-import { ignoreNoNodeError, decodeScriptValue } from '../lab-client.ts';
-import { createStepError, DEFAULT_STEP_TIMEOUT_MS, type LabActor } from '../lab-session.ts';
+import { ignoreNoNodeError, decodeZnodeDataForScript } from '../lab-client.ts';
+import { createLabStepError, DEFAULT_STEP_TIMEOUT_MS, type LabActor } from '../lab-session.ts';
 import type { LabOutputLine } from '../transcript.ts';
 import { getLabActor, isServerId, type LabStepHandler, type LabStepContext } from './step-context.ts';
 
@@ -24,10 +24,10 @@ const describeLastLine = ({ transcript: { last } }: LabActor): string =>
  */
 async function expectInTree(
   { path, ms }: LabScriptStep,
-  { stage: lab, signal }: LabStepContext,
+  { labSession: lab, signal }: LabStepContext,
   findMismatch: (session: ZooKeeper) => Promise<string | null>,
 ): Promise<undefined> {
-  const { clock } = lab.parts.ports;
+  const { clock } = lab.deps.ports;
   let found: string | null = 'no server answers';
   const met = await lab.withDirectSession((session) =>
     withTimeout(
@@ -48,7 +48,7 @@ async function expectInTree(
       false,
     ),
   );
-  if (!met) throw createStepError(`after ${(ms ?? DEFAULT_STEP_TIMEOUT_MS) / 1_000} s, ${found}`);
+  if (!met) throw createLabStepError(`after ${(ms ?? DEFAULT_STEP_TIMEOUT_MS) / 1_000} s, ${found}`);
   return undefined;
 }
 
@@ -56,7 +56,7 @@ async function expectInTree(
 function waitForLine<T>(
   name: string,
   text: string,
-  { stage: lab, signal }: LabStepContext,
+  { labSession: lab, signal }: LabStepContext,
   ms: number | null,
   check: (actor: LabActor) => T | undefined | false,
 ): Promise<T> {
@@ -65,7 +65,7 @@ function waitForLine<T>(
     const found = check(actor) ?? false;
     const exit = actor.program?.exit ?? null;
     if (found === false && exit !== null)
-      throw createStepError(`${name} has ended with ${exit}; ${describeLastLine(actor)}`);
+      throw createLabStepError(`${name} has ended with ${exit}; ${describeLastLine(actor)}`);
     return found;
   };
   const describeSilence = (): string =>
@@ -77,10 +77,10 @@ function waitForLine<T>(
 
 const expectSilence: LabStepHandler = async ({ client, others: [successor], value, ms }, context) => {
   const {
-    stage: lab,
+    labSession: lab,
     signal,
-    stage: {
-      parts: {
+    labSession: {
+      deps: {
         ports: { clock },
       },
     },
@@ -97,8 +97,8 @@ const expectSilence: LabStepHandler = async ({ client, others: [successor], valu
     if (printed === undefined) return clock.monotonicMs() >= endMs;
     const description = `${client} said “${truncate(printed.text)}” ${((printed.atMs - (successorLine ?? transcript.since).atMs) / 1_000).toFixed(2)}`;
     if (successorLine !== undefined)
-      throw createStepError(`${description} s after ${successor} said “${truncate(successorLine.text)}”`);
-    throw createStepError(
+      throw createLabStepError(`${description} s after ${successor} said “${truncate(successorLine.text)}”`);
+    throw createLabStepError(
       transcript.since.isSwitch ? `${description} s after the last switch` : `${description} s after its start`,
     );
   };
@@ -107,7 +107,7 @@ const expectSilence: LabStepHandler = async ({ client, others: [successor], valu
 };
 
 export const LAB_EXPECT_STEPS = {
-  async expectLeader({ flags, name, ms }, { stage: lab, signal }) {
+  async expectLeader({ flags, name, ms }, { labSession: lab, signal }) {
     if (flags.includes('no'))
       return lab
         .waitUntil(
@@ -122,7 +122,7 @@ export const LAB_EXPECT_STEPS = {
     if (name !== '') lab.names.set(name, id);
     return `server ${id}, epoch ${String(epoch)}`;
   },
-  async expectRole({ who: [who = ''], choice, ms }, { stage: lab, signal }) {
+  async expectRole({ who: [who = ''], choice, ms }, { labSession: lab, signal }) {
     const server = await lab.resolveServer(who, signal);
     await lab.waitUntil(
       () =>
@@ -136,11 +136,11 @@ export const LAB_EXPECT_STEPS = {
   expectNode: (step, context) =>
     expectInTree(step, context, async (session) => {
       const node = await session.getData(step.path).catch(ignoreNoNodeError);
-      const isThere = node !== null && (step.value === null || step.value === decodeScriptValue(node.data));
+      const isThere = node !== null && (step.value === null || step.value === decodeZnodeDataForScript(node.data));
       if (isThere !== step.flags.includes('no')) return null;
       return node === null
         ? 'there is no such node'
-        : `it is there, with the value ${quote(decodeScriptValue(node.data))}`;
+        : `it is there, with the value ${quote(decodeZnodeDataForScript(node.data))}`;
     }),
   expectChildren: (step, context) =>
     expectInTree(step, context, async (session) => {
@@ -153,22 +153,22 @@ export const LAB_EXPECT_STEPS = {
     return undefined;
   },
   expectSilence,
-  expectSaid({ client, value, choice }, { stage: lab }) {
+  expectSaid({ client, value, choice }, { labSession: lab }) {
     const count = getLabActor(lab, client).transcript.count(value ?? '');
     if (count !== (choice === 'once' ? 1 : 0))
-      throw createStepError(count === 1 ? `${client} said it once` : `${client} said it ${count} times`);
+      throw createLabStepError(count === 1 ? `${client} said it once` : `${client} said it ${count} times`);
     return undefined;
   },
-  expectRuns({ client }, { stage: lab }) {
+  expectRuns({ client }, { labSession: lab }) {
     const actor = getLabActor(lab, client);
     const runs = actor.client?.session.state.startsWith('connect') ?? actor.program?.exit === null;
-    if (!runs) throw createStepError(`${client} has ended; ${describeLastLine(actor)}`);
+    if (!runs) throw createLabStepError(`${client} has ended; ${describeLastLine(actor)}`);
     return undefined;
   },
-  async expectExit({ client, amount, ms }, { stage: lab, signal }) {
+  async expectExit({ client, amount, ms }, { labSession: lab, signal }) {
     const actor = getLabActor(lab, client);
     const { program } = actor;
-    if (program === undefined) throw createStepError(`${client} is no program`);
+    if (program === undefined) throw createLabStepError(`${client} is no program`);
     await lab.waitUntil(
       () => program.exit !== null,
       () => `${client} still runs; ${describeLastLine(actor)}`,
@@ -176,7 +176,7 @@ export const LAB_EXPECT_STEPS = {
       ms,
     );
     if (program.exit !== amount)
-      throw createStepError(`${client} has ended with ${String(program.exit)}; ${describeLastLine(actor)}`);
+      throw createLabStepError(`${client} has ended with ${String(program.exit)}; ${describeLastLine(actor)}`);
     return undefined;
   },
 } satisfies Record<string, LabStepHandler>;

@@ -6,7 +6,7 @@
 import type { LabScriptStep } from '../../core/script/grammar.ts';
 import { NO_LINK_FAULT } from '../link-faults.ts';
 import type { LinkFault } from '../lab-ports.ts';
-import { createStepError, type LabSession } from '../lab-session.ts';
+import { createLabStepError, type LabSession } from '../lab-session.ts';
 import { getLabActor, isServerId, type LabStepHandler, type LabStepContext } from './step-context.ts';
 
 type ProcessVerb = 'kill' | 'stop' | 'start' | 'restart' | 'pause' | 'resume';
@@ -14,15 +14,15 @@ export const MAX_LAB_MEMBERS = 9;
 
 async function resolveEndpoints(
   references: readonly string[],
-  { stage: lab, signal }: LabStepContext,
+  { labSession: lab, signal }: LabStepContext,
   except: readonly string[] = [],
 ): Promise<string[]> {
-  const parties: string[] = [];
+  const endpoints: string[] = [];
   for (const who of references)
-    parties.push(
-      lab.actors.has(who) ? who : String((await lab.resolveServer(who, signal, [...except, ...parties])).id),
+    endpoints.push(
+      lab.actors.has(who) ? who : String((await lab.resolveServer(who, signal, [...except, ...endpoints])).id),
     );
-  return parties;
+  return endpoints;
 }
 
 /**
@@ -36,11 +36,11 @@ function describeTargets(
   ...ends: (readonly string[])[]
 ): string | undefined {
   if ([...who, ...others].every(isServerId)) return undefined;
-  const describeEndpoint = (party: string): string =>
-    `${isServerId(party) ? 'server' : getLabActor(lab, party).client === undefined ? 'program' : 'client'} ${party}`;
+  const describeEndpoint = (endpoint: string): string =>
+    `${isServerId(endpoint) ? 'server' : getLabActor(lab, endpoint).client === undefined ? 'program' : 'client'} ${endpoint}`;
   return ends
     .filter(({ length }) => length > 0)
-    .map((parties) => parties.map(describeEndpoint).join(', '))
+    .map((endpoints) => endpoints.map(describeEndpoint).join(', '))
     .join(' and ');
 }
 
@@ -51,40 +51,40 @@ function recordAction(
   lab: LabSession,
   { name }: LabScriptStep,
   verb: string,
-  parties: readonly string[],
+  endpoints: readonly string[],
   amount?: number,
 ): void {
-  const server = Number(parties[0]) || 0;
+  const server = Number(endpoints[0]) || 0;
   if (name !== '' && server > 0) lab.names.set(name, server);
   for (const { transcript } of lab.actors.values()) transcript.startSection();
-  lab.observer.recordEvent({ kind: 'action', verb, parties, ...(amount === undefined ? {} : { amount }) }, server);
+  lab.observer.recordEvent({ kind: 'action', verb, parties: endpoints, ...(amount === undefined ? {} : { amount }) }, server);
 }
 
 /**
  * Rejects an impossible step before it is recorded, because the timeline shows every recorded action as having
  * happened.
  */
-function checkProcessStep(lab: LabSession, party: string, verb: ProcessVerb): void {
-  const actor = lab.actors.get(party);
-  const state = lab.observer.servers.find(({ id }) => String(id) === party)?.state ?? 'running';
+function checkProcessStep(lab: LabSession, endpoint: string, verb: ProcessVerb): void {
+  const actor = lab.actors.get(endpoint);
+  const state = lab.observer.servers.find(({ id }) => String(id) === endpoint)?.state ?? 'running';
   if (verb === 'start' || verb === 'restart') {
     if (actor === undefined) return;
-    throw createStepError(
-      `${party} is no server: begin it anew with ${actor.client === undefined ? 'spawn' : 'client'}`,
+    throw createLabStepError(
+      `${endpoint} is no server: begin it anew with ${actor.client === undefined ? 'spawn' : 'client'}`,
     );
   }
   if (state !== 'running' && state !== 'paused' && state !== 'starting')
-    throw createStepError(`server ${party} does not run`);
+    throw createLabStepError(`server ${endpoint} does not run`);
   if (verb === 'kill' || verb === 'stop') return;
   if (actor?.client !== undefined)
-    throw createStepError(`a client of the lab has no process of its own: use cut ${party} and heal ${party}`);
-  if (!lab.parts.machine.canPause)
-    throw createStepError(`Windows cannot pause a process: use cut ${party} and heal ${party}`);
+    throw createLabStepError(`a client of the lab has no process of its own: use cut ${endpoint} and heal ${endpoint}`);
+  if (!lab.deps.machine.canPause)
+    throw createLabStepError(`Windows cannot pause a process: use cut ${endpoint} and heal ${endpoint}`);
   if (verb === 'pause' && state === 'starting')
-    throw createStepError(`server ${party} is still starting: pause it later`);
+    throw createLabStepError(`server ${endpoint} is still starting: pause it later`);
 }
 
-async function signalActor(name: string, verb: ProcessVerb, { stage: lab, signal }: LabStepContext): Promise<void> {
+async function signalActor(name: string, verb: ProcessVerb, { labSession: lab, signal }: LabStepContext): Promise<void> {
   const { client, program } = getLabActor(lab, name);
   if (verb === 'start' || verb === 'restart') return;
   if (client === undefined) {
@@ -102,18 +102,18 @@ async function signalActor(name: string, verb: ProcessVerb, { stage: lab, signal
 const createLinkFaultStep =
   (toFault: (step: LabScriptStep) => Partial<LinkFault>): LabStepHandler =>
   async (step, context) => {
-    const { stage: lab } = context;
+    const { labSession: lab } = context;
     const sources = await resolveEndpoints(step.who, context);
     const named = await resolveEndpoints(step.others, context, sources);
     const rest = lab.observer.servers.map(({ id }) => String(id)).filter((id) => !sources.includes(id));
     const targets = named.length > 0 ? named : rest;
     if (targets.length === 0 || targets.some((each) => sources.includes(each)))
-      throw createStepError('a line has two different ends');
+      throw createLabStepError('a line has two different ends');
     if ([...sources, ...targets].every((each) => lab.actors.has(each)))
-      throw createStepError('there is no line between two clients');
+      throw createLabStepError('there is no line between two clients');
     const fault = toFault(step);
-    const parties = step.form === 'partition' ? [sources.join(', '), targets.join(', ')] : [...sources, ...named];
-    recordAction(lab, step, step.form, parties, fault.delayMs ?? fault.lossPercent);
+    const endpoints = step.form === 'partition' ? [sources.join(', '), targets.join(', ')] : [...sources, ...named];
+    recordAction(lab, step, step.form, endpoints, fault.delayMs ?? fault.lossPercent);
     if (step.form === 'heal' && named.length === 0) lab.links.heal(sources[0]);
     else lab.links.applyFault(sources, targets, fault);
     const note = describeTargets(lab, step, sources, named);
@@ -125,10 +125,10 @@ const createLinkFaultStep =
 /**
  * Requires a healthy ensemble. Changing the quorum is safe only when every voter has caught up with the current one.
  */
-async function requireHealthyEnsemble({ stage: lab, signal }: LabStepContext, except = 0): Promise<void> {
+async function requireHealthyEnsemble({ labSession: lab, signal }: LabStepContext, except = 0): Promise<void> {
   const down = lab.observer.servers.some(({ id, state }) => id !== except && state !== 'running');
   if (down || lab.links.faulty.some(({ cut }) => cut))
-    throw createStepError(
+    throw createLabStepError(
       'the members can change only while the others run and no line is cut: start them and heal first',
     );
   await lab.waitUntilStable(signal);
@@ -139,11 +139,11 @@ async function requireHealthyEnsemble({ stage: lab, signal }: LabStepContext, ex
  * the change concerns an observer.
  */
 async function changeMembers(
-  { stage: lab, signal }: LabStepContext,
+  { labSession: lab, signal }: LabStepContext,
   observer: boolean,
   change: () => Promise<void>,
 ): Promise<void> {
-  const { run } = lab.parts;
+  const { run } = lab.deps;
   if (!observer) await run.stop();
   try {
     await change();
@@ -159,16 +159,16 @@ const countServers = (lab: LabSession, observers: boolean): number =>
 
 export const LAB_FAULT_STEPS = {
   async process(step, context) {
-    const { stage: lab } = context;
+    const { labSession: lab } = context;
     const verb = step.choice as ProcessVerb;
-    const [party = ''] = await resolveEndpoints(step.who, context);
-    checkProcessStep(lab, party, verb);
-    const note = describeTargets(lab, step, [party]);
-    recordAction(lab, step, verb, [party]);
-    await (lab.actors.has(party) ? signalActor(party, verb, context) : lab.parts.run[`${verb}Server`](Number(party)));
+    const [endpoint = ''] = await resolveEndpoints(step.who, context);
+    checkProcessStep(lab, endpoint, verb);
+    const note = describeTargets(lab, step, [endpoint]);
+    recordAction(lab, step, verb, [endpoint]);
+    await (lab.actors.has(endpoint) ? signalActor(endpoint, verb, context) : lab.deps.run[`${verb}Server`](Number(endpoint)));
     return note;
   },
-  async name({ who: [who = ''], name }, { stage: lab, signal }) {
+  async name({ who: [who = ''], name }, { labSession: lab, signal }) {
     const { id } = await lab.resolveServer(who, signal);
     lab.names.set(name, id);
     return `server ${id}`;
@@ -180,14 +180,14 @@ export const LAB_FAULT_STEPS = {
   heal: createLinkFaultStep(() => NO_LINK_FAULT),
   async add(step, context) {
     const {
-      stage: lab,
-      stage: {
-        parts: { machine, dir },
+      labSession: lab,
+      labSession: {
+        deps: { machine, dir },
       },
     } = context;
     const observer = step.choice === 'observer';
     if (countServers(lab, observer) >= MAX_LAB_MEMBERS)
-      throw createStepError(`a local ensemble has ${MAX_LAB_MEMBERS} ${step.choice}s at most`);
+      throw createLabStepError(`a local ensemble has ${MAX_LAB_MEMBERS} ${step.choice}s at most`);
     await requireHealthyEnsemble(context);
     let note: string | undefined;
     await changeMembers(context, observer, async () => {
@@ -198,9 +198,9 @@ export const LAB_FAULT_STEPS = {
     return note;
   },
   async remove(step, context) {
-    const { stage: lab, signal } = context;
+    const { labSession: lab, signal } = context;
     const { id, observer } = await lab.resolveServer(step.who[0] ?? '', signal);
-    if (!observer && countServers(lab, false) <= 2) throw createStepError('two servers that vote have to stay');
+    if (!observer && countServers(lab, false) <= 2) throw createLabStepError('two servers that vote have to stay');
     await requireHealthyEnsemble(context, id);
     recordAction(lab, step, 'remove', [String(id)]);
     await changeMembers(context, observer, () => lab.removeServer(id));

@@ -2,10 +2,10 @@
 
 import type { CancelSignal } from '../../../../core/base/signal.ts';
 import type { LabScriptStep } from '../../core/script/grammar.ts';
-import { createStepError, type LabActor, type LabSession } from '../lab-session.ts';
+import { createLabStepError, type LabActor, type LabSession } from '../lab-session.ts';
 
 export interface LabStepContext {
-  readonly stage: LabSession;
+  readonly labSession: LabSession;
   readonly signal: CancelSignal;
   /** All steps of the script. */
   readonly steps: readonly LabScriptStep[];
@@ -32,6 +32,6 @@ export const isServerId = (who: string): boolean => /^\d+$/.test(who);
  */
 export function getLabActor(lab: LabSession, name: string): LabActor {
   const actor = lab.actors.get(name);
-  if (actor === undefined) throw createStepError(`${name} is no client and no program`);
+  if (actor === undefined) throw createLabStepError(`${name} is no client and no program`);
   return actor;
 }

@@ -37,10 +37,10 @@ export const listClickHouseReplicas = (tables: readonly ClickHouseTable[]): Clic
   tables.flatMap((of) => of.replicas.map((replica) => ({ ...replica, of })));
 
 /** Returns the replica with a name of the form `database.table (replica)`. */
-export const qualifyReplicaName = (copy: ClickHouseTableReplica): QualifiedReplica => ({
-  ...copy,
-  replica: copy.name,
-  name: `${copy.of.name} (${copy.name})`,
+export const qualifyReplicaName = (tableReplica: ClickHouseTableReplica): QualifiedReplica => ({
+  ...tableReplica,
+  replica: tableReplica.name,
+  name: `${tableReplica.of.name} (${tableReplica.name})`,
 });
 
 /**
@@ -56,15 +56,15 @@ const describeTable = (table: ClickHouseTable, replica: ClickHouseReplica | unde
 const findHealthyPeer = ({ of, path }: ClickHouseTableReplica): ClickHouseReplica | undefined =>
   of.replicas.find((other) => other.path !== path && other.active != null && !other.isCloning);
 
-function describeReplica(copy: QualifiedReplica): LensTemplateParams {
-  const { of, replica, oldest, parts = 0, missedMs } = copy;
-  const peer = findHealthyPeer(copy);
+function describeReplica(tableReplica: QualifiedReplica): LensTemplateParams {
+  const { of, replica, oldest, parts = 0, missedMs } = tableReplica;
+  const peer = findHealthyPeer(tableReplica);
   const onPeer = describeTable(of, peer);
   return {
-    ...describeTable(of, copy),
+    ...describeTable(of, tableReplica),
     replica,
     parts,
-    backlog: countReplicationBacklog(copy),
+    backlog: countReplicationBacklog(tableReplica),
     age: formatLocalizedDuration(missedMs),
     oldest: oldest
       ? renderBilingual(CLICKHOUSE_LABELS.oldest, {
@@ -83,39 +83,39 @@ export function findClickHouseProblems(
   tables: readonly ClickHouseTable[],
   tasks: readonly ClickHouseDdlTask[],
 ): LensFinding[] {
-  const copies = listClickHouseReplicas(tables).map(qualifyReplicaName);
+  const tableReplicas = listClickHouseReplicas(tables).map(qualifyReplicaName);
   return [
     ...createFindings(
       'noTables',
       tables.length === 0 && tree.reader.hasReadEverything ? [{ name: '', path: tree.root }] : [],
     ),
-    ...findMissingMetadata(tables, copies),
-    ...findUnavailableReplicas(tables, copies),
-    ...findBacklogs(tables, copies),
+    ...findMissingMetadata(tables, tableReplicas),
+    ...findUnavailableReplicas(tables, tableReplicas),
+    ...findBacklogs(tables, tableReplicas),
     ...findQueryProblems(tables, tasks),
   ];
 }
 
-function findMissingMetadata(tables: readonly ClickHouseTable[], copies: readonly QualifiedReplica[]): LensFinding[] {
+function findMissingMetadata(tables: readonly ClickHouseTable[], tableReplicas: readonly QualifiedReplica[]): LensFinding[] {
   const tableSubjects = tables.map((of) => ({ ...of, of, copy: of.replicas[0] }));
-  const subjects = [...tableSubjects, ...copies.map((copy) => ({ ...copy, copy: { ...copy, name: copy.replica } }))]
+  const subjects = [...tableSubjects, ...tableReplicas.map((tableReplica) => ({ ...tableReplica, copy: { ...tableReplica, name: tableReplica.replica } }))]
     .filter(({ lacks }) => lacks.length > 0)
     // If the replica is marked as lost, the finding is only inferred. The replica may be in the middle of being
     // dropped, which marks it as lost and then deletes its znodes one by one.
     .map((subject) => ({ ...subject, confidence: subject.copy?.isLost === false ? undefined : ('inferred' as const) }));
-  return createFindings('metadataMissing', subjects, ({ of, copy, lacks }) => ({
-    ...describeTable(of, copy),
-    replica: copy?.name ?? '',
+  return createFindings('metadataMissing', subjects, ({ of, copy: tableReplica, lacks }) => ({
+    ...describeTable(of, tableReplica),
+    replica: tableReplica?.name ?? '',
     lacks: formatNameList(lacks),
   }));
 }
 
 function findUnavailableReplicas(
   tables: readonly ClickHouseTable[],
-  copies: readonly QualifiedReplica[],
+  tableReplicas: readonly QualifiedReplica[],
 ): LensFinding[] {
   // A restart does not help if metadata is missing, and that case has its own finding.
-  const intact = copies.filter(({ of, lacks, isNew }) => of.lacks.length + lacks.length === 0 && !isNew);
+  const intact = tableReplicas.filter(({ of, lacks, isNew }) => of.lacks.length + lacks.length === 0 && !isNew);
   const inactive = intact.filter(({ active, isLost, of }) => active === null && !isLost && !of.isOffline);
   const hasLasted = ({ missedMs = 0 }: ClickHouseReplica): boolean => missedMs > RESTART_GRACE_MS;
   const offline = tables.filter((table) => table.isOffline && intact.some(({ of }) => of === table));
@@ -138,22 +138,22 @@ function findUnavailableReplicas(
     ),
     ...reportReplicas(
       'maybeRestarting',
-      inactive.filter((copy) => !hasLasted(copy)),
+      inactive.filter((tableReplica) => !hasLasted(tableReplica)),
     ),
     ...reportReplicas(
       'cloning',
-      copies.filter(({ isCloning }) => isCloning),
+      tableReplicas.filter(({ isCloning }) => isCloning),
     ),
   ];
 }
 
-function findBacklogs(tables: readonly ClickHouseTable[], copies: readonly QualifiedReplica[]): LensFinding[] {
-  const running = copies.filter(({ active }) => active !== null);
+function findBacklogs(tables: readonly ClickHouseTable[], tableReplicas: readonly QualifiedReplica[]): LensFinding[] {
+  const running = tableReplicas.filter(({ active }) => active !== null);
   // A server that has just started needs a moment to copy the entries that it missed.
-  const isLate = (copy: ClickHouseReplica): boolean =>
-    isReplicaBehind(copy) && (copy.active?.ageMs ?? Infinity) > MINUTE_MS;
+  const isLate = (tableReplica: ClickHouseReplica): boolean =>
+    isReplicaBehind(tableReplica) && (tableReplica.active?.ageMs ?? Infinity) > MINUTE_MS;
   const catchingUp = running.filter(
-    (copy) => !isLate(copy) && (isReplicaBehind(copy) || countReplicationBacklog(copy) >= LARGE_BACKLOG),
+    (tableReplica) => !isLate(tableReplica) && (isReplicaBehind(tableReplica) || countReplicationBacklog(tableReplica) >= LARGE_BACKLOG),
   );
   return [
     ...createFindings('behind', running.filter(isLate), describeReplica),
@@ -161,7 +161,7 @@ function findBacklogs(tables: readonly ClickHouseTable[], copies: readonly Quali
     ...findLongLogs(tables),
     ...createFindings(
       'manyParts',
-      copies.filter(({ parts = 0 }) => parts > MANY_PARTS),
+      tableReplicas.filter(({ parts = 0 }) => parts > MANY_PARTS),
       describeReplica,
     ),
     ...createFindings(

@@ -52,11 +52,11 @@ export const clickHouseLens: Lens = {
   async read(tree) {
     const tasks = isClickHouseTable((await tree.listChildren('')) ?? []) ? [] : await readClickHouseDdlTasks(tree);
     const tables = await readClickHouseTables(tree);
-    const copies = listClickHouseReplicas(tables);
-    const known = copies.filter(({ active }) => active !== undefined);
-    const inactive = copies.filter(({ active }) => active === null);
-    const [last] = copies
-      .filter((copy) => countReplicationBacklog(copy) > 0)
+    const tableReplicas = listClickHouseReplicas(tables);
+    const known = tableReplicas.filter(({ active }) => active !== undefined);
+    const inactive = tableReplicas.filter(({ active }) => active === null);
+    const [last] = tableReplicas
+      .filter((tableReplica) => countReplicationBacklog(tableReplica) > 0)
       .sort((a, b) => countReplicationBacklog(b) - countReplicationBacklog(a));
     const [largest] = tables.toSorted((a, b) => countTableNodes(b) - countTableNodes(a));
     const { hasReadEverything } = tree.reader;
@@ -99,7 +99,7 @@ export const clickHouseLens: Lens = {
           ),
         ),
       ],
-      tables: buildTables(tables, copies, tasks),
+      tables: buildTables(tables, tableReplicas, tasks),
     };
   },
 };
@@ -147,7 +147,7 @@ function formatReplicaState(replica: ClickHouseReplica): LensCell {
 
 function buildTables(
   tables: readonly ClickHouseTable[],
-  copies: readonly ClickHouseTableReplica[],
+  tableReplicas: readonly ClickHouseTableReplica[],
   tasks: readonly ClickHouseDdlTask[],
 ): LensTable[] {
   return [
@@ -161,16 +161,16 @@ function buildTables(
         nodes: countTableNodes(table),
       },
     })),
-    buildLensTable(CLICKHOUSE_TABLE_TEXTS.replicas, copies, (copy) => {
-      const { path, name, of, active, host, toCopy, queued, oldest, parts } = copy;
+    buildLensTable(CLICKHOUSE_TABLE_TEXTS.replicas, tableReplicas, (tableReplica) => {
+      const { path, name, of, active, host, toCopy, queued, oldest, parts } = tableReplica;
       return {
         path,
         session: active?.session,
-        is: { inactive: active === null, behind: isReplicaBehind(copy) },
+        is: { inactive: active === null, behind: isReplicaBehind(tableReplica) },
         cells: {
           table: of.name,
           replica: name,
-          state: formatReplicaState(copy),
+          state: formatReplicaState(tableReplica),
           host: getClickHouseField(host, 'host'),
           toCopy,
           queued,

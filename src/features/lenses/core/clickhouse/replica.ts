@@ -3,7 +3,7 @@
 import { nodeName } from '../../../../core/model/znode-path.ts';
 import { asInteger } from '../kit/fields.ts';
 import { DAY_MS, MINUTE_MS } from '../kit/phrases.ts';
-import type { NullableOrUnknown } from '../kit/reader.ts';
+import type { ZnodeLookupResult } from '../kit/reader.ts';
 import type { LensNodeInfo, LensTree, LensNode } from '../kit/tree.ts';
 import { describeReplicationLogEntry } from './entries.ts';
 
@@ -17,7 +17,7 @@ export interface ClickHouseReplicaZnodes {
   readonly name: string;
   readonly path: string;
   readonly host: string | undefined;
-  readonly active: NullableOrUnknown<LensNodeInfo>;
+  readonly active: ZnodeLookupResult<LensNodeInfo>;
   /** Whether CREATE TABLE has just added the replica, and the replica has not started yet. */
   readonly isNew: boolean;
   /**
@@ -31,7 +31,7 @@ export interface ClickHouseReplicaZnodes {
   readonly pointer: number | undefined;
   readonly queued: number | undefined;
   /** The first entry in the replica's queue. */
-  readonly oldest: NullableOrUnknown<LensNode>;
+  readonly oldest: ZnodeLookupResult<LensNode>;
   /** A lower bound on how long the oldest unfetched insert has been waiting. */
   readonly insertDelayMs: number;
   readonly parts: number | undefined;
@@ -98,7 +98,7 @@ export async function readClickHouseReplica(
   };
 }
 
-async function measureInsertDelay(tree: LensTree, oldest: NullableOrUnknown<LensNode>): Promise<number> {
+async function measureInsertDelay(tree: LensTree, oldest: ZnodeLookupResult<LensNode>): Promise<number> {
   if (oldest && /^(get|attach) /.test(describeReplicationLogEntry(oldest.text))) return oldest.ageMs ?? 0;
   // A merge at the head of the queue can hide the inserts behind it. This znode holds 0 unless an insert is waiting.
   const waitingSince = await tree.read('min_unprocessed_insert_time');

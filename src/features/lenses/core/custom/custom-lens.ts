@@ -17,7 +17,7 @@ import {
   formatNameList,
   formatLocalizedDuration,
 } from '../kit/phrases.ts';
-import type { NullableOrUnknown } from '../kit/reader.ts';
+import type { ZnodeLookupResult } from '../kit/reader.ts';
 import { createLensAnswer, createLensFindingFactory, formatNamesOrNone, buildLensTable } from '../kit/report.ts';
 import type { LensNodeInfo, LensTree } from '../kit/tree.ts';
 import type { CustomLensDefinition, CustomLensSelector } from './lens-file.ts';
@@ -112,7 +112,7 @@ function toJsonKeys(labels: readonly string[]): string[] {
 class CustomLensEvaluator {
   readonly #file: CustomLensDefinition;
   readonly #tree: LensTree;
-  readonly #nodeCache = new Map<string, NullableOrUnknown<NodeWithText>>();
+  readonly #nodeCache = new Map<string, ZnodeLookupResult<NodeWithText>>();
 
   constructor(file: CustomLensDefinition, tree: LensTree) {
     this.#file = file;
@@ -199,7 +199,7 @@ class CustomLensEvaluator {
     );
   }
 
-  async #readNode(path: string): Promise<NullableOrUnknown<NodeWithText>> {
+  async #readNode(path: string): Promise<ZnodeLookupResult<NodeWithText>> {
     if (!this.#nodeCache.has(path)) {
       const node = await this.#tree.read(path);
       this.#nodeCache.set(

@@ -3,7 +3,7 @@
 import type { Confidence } from '../../../../core/model/confidence.ts';
 import { consumerAcceptsOffer, usesInstanceDiscovery, type DubboServiceOffer, type DubboUrl } from './url.ts';
 
-export interface DubboOfferSets {
+export interface DubboServiceOffersBySource {
   /** The services that the enabled URLs in `providers` offer. Every consumer can see them. */
   readonly byInterface: readonly DubboServiceOffer[];
   /** The services that application instances are known to export. */
@@ -36,7 +36,7 @@ const acceptsAny = (consumer: DubboUrl, offers: readonly DubboServiceOffer[]): b
 
 export const hasMatchingDubboProvider = (
   consumer: DubboUrl,
-  { byInterface, byInstance }: Omit<DubboOfferSets, 'possible'>,
+  { byInterface, byInstance }: Omit<DubboServiceOffersBySource, 'possible'>,
 ): boolean =>
   acceptsAny(consumer, byInterface) || (usesInstanceDiscovery(consumer) && acceptsAny(consumer, byInstance));
 
@@ -47,7 +47,7 @@ export const hasMatchingDubboProvider = (
  */
 export function matchDubboConsumers<Consumer extends DubboUrl>(
   consumers: readonly Consumer[],
-  offers: DubboOfferSets,
+  offers: DubboServiceOffersBySource,
   mayMissInstances: boolean,
 ): DubboConsumerMatchResult<Consumer> {
   const { byInterface, byInstance, possible } = offers;

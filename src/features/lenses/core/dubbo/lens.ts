@@ -6,7 +6,7 @@ import { decodeUrlEncodedName, nodeName } from '../../../../core/model/znode-pat
 import { flattenToDisplayFields } from '../kit/fields.ts';
 import type { Lens } from '../kit/lens.ts';
 import { formatLocalizedCounts, renderBilingual, formatNameList, formatLocalizedDuration } from '../kit/phrases.ts';
-import type { NullableOrUnknown } from '../kit/reader.ts';
+import type { ZnodeLookupResult } from '../kit/reader.ts';
 import {
   createLensAnswer,
   createLensFindingFactory,
@@ -27,7 +27,7 @@ const MAX_PROBES = 8;
 const createFindings = createLensFindingFactory(DUBBO_FINDING_TEXTS);
 
 type LocatedService = DubboService & { readonly path: string };
-type ProviderZnode = DubboProvider & { readonly node: NullableOrUnknown<LensNodeInfo> };
+type ProviderZnode = DubboProvider & { readonly node: ZnodeLookupResult<LensNodeInfo> };
 
 interface Registry {
   readonly services: readonly LocatedService[];

@@ -10,7 +10,7 @@ import {
   hasMatchingDubboProvider,
   matchDubboConsumers,
   type DubboConsumerMatchResult,
-  type DubboOfferSets,
+  type DubboServiceOffersBySource,
 } from './consumers.ts';
 import {
   overrideDisablesProvider,
@@ -67,7 +67,7 @@ export interface DubboService extends DubboConsumerMatchResult<DubboRegistryEntr
    * there are only instances with unknown exports.
    */
   readonly providerCount: number | null;
-  readonly offers: DubboOfferSets;
+  readonly offers: DubboServiceOffersBySource;
   /** Whether all providers and instances could be listed. If not, no consumer is reported as unserved. */
   readonly isComplete: boolean;
   /** The consumers that have no known provider but could not be checked, because `isComplete` is false. */

@@ -7,7 +7,7 @@ import { parseProtobufFields } from '../../../../core/values/readers/protobuf.ts
 import type { DisplayFields } from '../kit/fields.ts';
 import type { LensReadResult } from '../kit/lens.ts';
 import { renderBilingual, formatNameList, formatLocalizedDuration, type LensTemplateParams } from '../kit/phrases.ts';
-import type { NullableOrUnknown } from '../kit/reader.ts';
+import type { ZnodeLookupResult } from '../kit/reader.ts';
 import { createLensAnswer, createLensFindingFactory, buildLensTable, createHighlightedCell } from '../kit/report.ts';
 import type { LensTree, LensNode } from '../kit/tree.ts';
 import { HADOOP_FINDING_TEXTS } from './finding-texts.ts';
@@ -29,7 +29,7 @@ export interface HadoopElectionRole {
   readonly fields: readonly string[];
 }
 
-interface Claim extends LensNode {
+interface ElectorZnode extends LensNode {
   readonly id: string;
   readonly address: string;
   readonly fields: DisplayFields;
@@ -38,8 +38,8 @@ interface Claim extends LensNode {
 export interface HadoopElection {
   readonly name: string;
   readonly path: string;
-  readonly lock: NullableOrUnknown<Claim>;
-  readonly crumb: NullableOrUnknown<Claim>;
+  readonly lock: ZnodeLookupResult<ElectorZnode>;
+  readonly crumb: ZnodeLookupResult<ElectorZnode>;
   /**
    * Whether the new lock holder is still fencing the previous one. Until fencing has finished, the ActiveBreadCrumb
    * znode names the previous holder.
@@ -53,20 +53,20 @@ export interface HadoopElection {
  * Decodes the protobuf fields of an ActiveStandbyElectorLock or ActiveBreadCrumb znode. Unknown fields from later
  * releases are labelled by number.
  */
-export function decodeElectorFields({ data }: LensNode, { fields }: HadoopElectionRole): DisplayFields {
+export function decodeHadoopElectorFields({ data }: LensNode, { fields }: HadoopElectionRole): DisplayFields {
   return (parseProtobufFields(data) ?? []).map(({ number, value }) => [
     fields[number - 1] ?? `#${number}`,
     typeof value === 'bigint' ? String(value) : (tryDecodePlainText(value) ?? `${value.length} B`),
   ]);
 }
 
-function parseClaim(
+function parseElectorZnode(
   tree: LensTree,
-  node: NullableOrUnknown<LensNode>,
+  node: ZnodeLookupResult<LensNode>,
   role: HadoopElectionRole,
-): NullableOrUnknown<Claim> {
+): ZnodeLookupResult<ElectorZnode> {
   if (node == null) return node;
-  const fields = decodeElectorFields(node, role);
+  const fields = decodeHadoopElectorFields(node, role);
   const valuesByName = new Map(fields);
   const [, id, host, port] = role.fields.map((name) => valuesByName.get(name));
   if (id !== undefined && role.fields.every((name) => valuesByName.has(name)))
@@ -75,7 +75,7 @@ function parseClaim(
   return undefined;
 }
 
-async function readLock(election: LensTree): Promise<NullableOrUnknown<LensNode>> {
+async function readLock(election: LensTree): Promise<ZnodeLookupResult<LensNode>> {
   const lock = await election.read(LOCK_NAME);
   if (lock !== null) return lock;
   // Do not wait for the lock if the znode has other children. It then belongs to Curator's elector or to another
@@ -93,16 +93,16 @@ export function readHadoopElections(
   return tree.mapConcurrently(names, async (name) => {
     // The winner writes the lock before the breadcrumb. Reading them in the same order ensures that a finished takeover
     // is not reported as in progress.
-    const stored = parseClaim(tree, await readLock(tree.subtree(name)), role);
+    const stored = parseElectorZnode(tree, await readLock(tree.subtree(name)), role);
     const lock = stored === null && tree.live === undefined ? undefined : stored;
-    const crumb = parseClaim(tree, await tree.read(`${name}/${BREADCRUMB_NAME}`), role);
+    const breadcrumb = parseElectorZnode(tree, await tree.read(`${name}/${BREADCRUMB_NAME}`), role);
     const isPersistent = lock?.session === null;
     return {
       name,
       path: tree.path(name),
-      crumb,
+      crumb: breadcrumb,
       isPersistent,
-      isFencing: !isPersistent && lock != null && crumb != null && formatClaim(lock) !== formatClaim(crumb),
+      isFencing: !isPersistent && lock != null && breadcrumb != null && formatElectorZnode(lock) !== formatElectorZnode(breadcrumb),
       lock: lock === null && role.role === 'ResourceManager' ? await readLatchLeader(tree.subtree(name)) : lock,
     };
   });
@@ -112,7 +112,7 @@ export function readHadoopElections(
  * Reads the leader of a Curator LeaderLatch. ResourceManagers use a latch if curator-leader-elector.enabled is set, and
  * store their IDs as its znode data.
  */
-async function readLatchLeader(tree: LensTree): Promise<NullableOrUnknown<Claim>> {
+async function readLatchLeader(tree: LensTree): Promise<ZnodeLookupResult<ElectorZnode>> {
   const names = await tree.listChildren('');
   const [first] = sortBySequenceNumber(names?.filter((name) => name.includes('latch-')) ?? []);
   const node = first === undefined ? names && null : await tree.read(first);
@@ -131,7 +131,7 @@ export async function confirmHadoopElections(
   role: HadoopElectionRole,
 ): Promise<boolean | null> {
   const elections = await readHadoopElections(tree, names.slice(0, 3), role);
-  if (elections.some(({ lock, crumb }) => lock ?? crumb)) return true;
+  if (elections.some(({ lock, crumb: breadcrumb }) => lock ?? breadcrumb)) return true;
   for (const { path } of elections) {
     const children = (await tree.listChildren(path)) ?? [];
     if (children.some((name) => !tree.reader.denied.has(`${path}/${name}`))) return null;
@@ -139,15 +139,15 @@ export async function confirmHadoopElections(
   return elections.length === 0 ? null : false;
 }
 
-function formatClaim({ id, address }: Claim): string {
+function formatElectorZnode({ id, address }: ElectorZnode): string {
   return address === '' ? id : `${id} (${address})`;
 }
 
 /** Returns the template parameters for a finding about this election. */
-export function getElectionTemplateParams({ lock, crumb }: HadoopElection): LensTemplateParams {
+export function getHadoopElectionTemplateParams({ lock, crumb: breadcrumb }: HadoopElection): LensTemplateParams {
   return {
-    winner: lock ? formatClaim(lock) : '',
-    last: crumb ? formatClaim(crumb) : renderBilingual(HADOOP_LABELS.unknown),
+    winner: lock ? formatElectorZnode(lock) : '',
+    last: breadcrumb ? formatElectorZnode(breadcrumb) : renderBilingual(HADOOP_LABELS.unknown),
   };
 }
 
@@ -165,7 +165,7 @@ export function findPersistentElectionLocks(elections: readonly HadoopElection[]
 function describeActive({ lock, isFencing, isPersistent }: HadoopElection): LocalizedText | undefined {
   if (lock == null || isPersistent) return undefined;
   return renderBilingual(isFencing ? HADOOP_LABELS.takingOver : HADOOP_LABELS.since, {
-    who: formatClaim(lock),
+    who: formatElectorZnode(lock),
     age: formatLocalizedDuration(lock.ageMs),
   });
 }
@@ -196,10 +196,10 @@ export function summarizeHadoopElections(
       buildLensTable(
         HADOOP_ELECTION_TABLE_TEXTS,
         elections,
-        ({ name, path, lock, crumb, isFencing, isPersistent }) => ({
+        ({ name, path, lock, crumb: breadcrumb, isFencing, isPersistent }) => ({
           path: lock?.path ?? path,
           session: lock?.session,
-          fields: (lock ?? crumb)?.fields ?? [],
+          fields: (lock ?? breadcrumb)?.fields ?? [],
           cells: {
             name,
             holder:
@@ -207,7 +207,7 @@ export function summarizeHadoopElections(
                 ? createHighlightedCell('wrong', HADOOP_LABELS.none)
                 : lock && createHighlightedCell(isFencing ? 'risky' : 'leads', lock.id),
             address: lock?.address,
-            lastActive: crumb?.id,
+            lastActive: breadcrumb?.id,
             ageMs: lock?.ageMs,
           },
         }),

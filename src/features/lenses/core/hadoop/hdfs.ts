@@ -7,9 +7,9 @@ import { nodeName } from '../../../../core/model/znode-path.ts';
 import type { Lens } from '../kit/lens.ts';
 import { formatLocalizedCounts } from '../kit/phrases.ts';
 import {
-  getElectionTemplateParams,
+  getHadoopElectionTemplateParams,
   HADOOP_ELECTOR_NODE_NAMES,
-  decodeElectorFields,
+  decodeHadoopElectorFields,
   createHadoopFindings,
   findPersistentElectionLocks,
   confirmHadoopElections,
@@ -32,8 +32,8 @@ export const hdfsLens: Lens = {
   nodes: [
     ['', HADOOP_NODE_TEXTS.hdfs],
     ['{name}', HADOOP_NODE_TEXTS.nameservice],
-    ['{name}/ActiveStandbyElectorLock', HADOOP_NODE_TEXTS.lock, (node) => decodeElectorFields(node, NAME_NODE)],
-    ['{name}/ActiveBreadCrumb', HADOOP_NODE_TEXTS.crumb, (node) => decodeElectorFields(node, NAME_NODE)],
+    ['{name}/ActiveStandbyElectorLock', HADOOP_NODE_TEXTS.lock, (node) => decodeHadoopElectorFields(node, NAME_NODE)],
+    ['{name}/ActiveBreadCrumb', HADOOP_NODE_TEXTS.crumb, (node) => decodeHadoopElectorFields(node, NAME_NODE)],
   ],
 
   async recognise(tree, names, expected) {
@@ -54,7 +54,7 @@ export const hdfsLens: Lens = {
         ...createHadoopFindings(
           'noSuccessor',
           vacant.filter(({ crumb }) => crumb !== null),
-          getElectionTemplateParams,
+          getHadoopElectionTemplateParams,
         ),
         ...createHadoopFindings(
           'noCandidate',
@@ -63,7 +63,7 @@ export const hdfsLens: Lens = {
         ...createHadoopFindings(
           'fencing',
           elections.filter(({ isFencing }) => isFencing),
-          getElectionTemplateParams,
+          getHadoopElectionTemplateParams,
         ),
         ...findPersistentElectionLocks(elections),
       ],

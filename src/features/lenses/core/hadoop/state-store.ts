@@ -42,12 +42,12 @@ export async function readYarnRecoveryState(
   // With several cluster IDs, the znodes do not say which of them uses this store.
   const [election, ...others] = elections;
   if (election === undefined || others.length > 0 || election.isPersistent) return null;
-  const { lock, crumb } = election;
-  const hasManyTakeovers = crumb != null && crumb.stat.version >= MIN_FAILED_TAKEOVERS;
+  const { lock, crumb: breadcrumb } = election;
+  const hasManyTakeovers = breadcrumb != null && breadcrumb.stat.version >= MIN_FAILED_TAKEOVERS;
   if (key.stat.ctime >= epoch.stat.mtime) {
     // The winner reloads its configuration before it touches the store, and gives up if that fails.
     const isLooping =
-      hasManyTakeovers && crumb.stat.mtime > key.stat.ctime && isWithinGracePeriod(crumb.unchangedMs, MINUTE_MS);
+      hasManyTakeovers && breadcrumb.stat.mtime > key.stat.ctime && isWithinGracePeriod(breadcrumb.unchangedMs, MINUTE_MS);
     return isLooping ? { code: 'activationFails', confidence: 'inferred' } : null;
   }
   const isAbandoned = epoch.unchangedMs > (lock?.ageMs ?? 0) + SLOW_RECOVERY_MS;
@@ -56,7 +56,7 @@ export async function readYarnRecoveryState(
   if (hasManyTakeovers) {
     // If the breadcrumb is older than the master key, its version also counts successful takeovers, so the result is
     // only inferred.
-    return { code: 'recoveryFails', confidence: crumb.stat.ctime > key.stat.ctime ? 'confirmed' : 'inferred' };
+    return { code: 'recoveryFails', confidence: breadcrumb.stat.ctime > key.stat.ctime ? 'confirmed' : 'inferred' };
   }
   if (lock == null) return null;
   return { code: epoch.unchangedMs > SLOW_RECOVERY_MS ? 'recoveryFails' : 'recovering', confidence: 'inferred' };

@@ -7,8 +7,8 @@ import { countPresentNames, type Lens } from '../kit/lens.ts';
 import { formatLocalizedCounts, joinLocalizedTexts, renderBilingual, formatDecimalBytes } from '../kit/phrases.ts';
 import { createLensAnswer, buildLensTable } from '../kit/report.ts';
 import {
-  getElectionTemplateParams,
-  decodeElectorFields,
+  getHadoopElectionTemplateParams,
+  decodeHadoopElectorFields,
   createHadoopFindings,
   findPersistentElectionLocks,
   confirmHadoopElections,
@@ -43,12 +43,12 @@ export const yarnLens: Lens = {
     [
       `${ELECTION_PATH}/{name}/ActiveStandbyElectorLock`,
       HADOOP_NODE_TEXTS.lock,
-      (node) => decodeElectorFields(node, RESOURCE_MANAGER),
+      (node) => decodeHadoopElectorFields(node, RESOURCE_MANAGER),
     ],
     [
       `${ELECTION_PATH}/{name}/ActiveBreadCrumb`,
       HADOOP_NODE_TEXTS.lastManager,
-      (node) => decodeElectorFields(node, RESOURCE_MANAGER),
+      (node) => decodeHadoopElectorFields(node, RESOURCE_MANAGER),
     ],
     [`${ELECTION_PATH}/**`, HADOOP_NODE_TEXTS.managers],
     [`${STORE_PATH}/{*SecretManagerRoot,ProxyCARoot}/**`, HADOOP_NODE_TEXTS.keys, 'secret'],
@@ -87,7 +87,7 @@ export const yarnLens: Lens = {
       ...createHadoopFindings(
         'takingOver',
         elections.filter(({ isFencing }) => isFencing),
-        getElectionTemplateParams,
+        getHadoopElectionTemplateParams,
       ),
       ...findPersistentElectionLocks(elections),
     ];

@@ -1,6 +1,6 @@
 /** Reads the state of an HBase cluster from its znodes (ZNodePaths, ZKReplicationQueueStorage). */
 
-import type { NullableOrUnknown } from '../kit/reader.ts';
+import type { ZnodeLookupResult } from '../kit/reader.ts';
 import type { LensNodeInfo, LensTree } from '../kit/tree.ts';
 import {
   decodeHBaseMaster,
@@ -47,13 +47,13 @@ export interface HBaseReplicationQueue {
 export interface HBaseClusterState {
   readonly root: string;
   readonly isRunning: boolean | undefined;
-  readonly master: NullableOrUnknown<HBaseMaster>;
+  readonly master: ZnodeLookupResult<HBaseMaster>;
   readonly backupMasters: readonly ListedNode<typeof decodeHBaseMaster>[] | undefined;
   readonly regionServers: readonly ListedNode<typeof decodeHBaseRegionServer>[] | undefined;
   readonly draining: readonly string[] | undefined;
-  readonly meta: NullableOrUnknown<HBaseMetaLocation>;
+  readonly meta: ZnodeLookupResult<HBaseMetaLocation>;
   readonly metaReplicas: readonly HBaseMetaLocation[];
-  readonly switches: ReadonlyMap<string, NullableOrUnknown<Decoded<typeof decodeHBaseSwitch>>>;
+  readonly switches: ReadonlyMap<string, ZnodeLookupResult<Decoded<typeof decodeHBaseSwitch>>>;
   readonly peers: readonly HBaseReplicationPeer[];
   readonly queues: readonly HBaseReplicationQueue[];
 }
@@ -65,7 +65,7 @@ async function readValue<Value>(
   tree: LensTree,
   path: string,
   decode: HBaseValueDecoder<Value>,
-): Promise<NullableOrUnknown<LensNodeInfo & Value>> {
+): Promise<ZnodeLookupResult<LensNodeInfo & Value>> {
   const znode = await tree.read(path);
   if (znode == null) return znode;
   // HBase creates some znodes empty and writes their values in a second request.

@@ -1,7 +1,7 @@
 /** Reads a Helix cluster. The paths follow Helix's PropertyPathBuilder. */
 
 import { asInteger } from '../kit/fields.ts';
-import type { NullableOrUnknown } from '../kit/reader.ts';
+import type { ZnodeLookupResult } from '../kit/reader.ts';
 import type { LensTree } from '../kit/tree.ts';
 import { readHelixRecord, type HelixRecord } from './records.ts';
 
@@ -15,7 +15,7 @@ export interface HelixInstance {
   readonly name: string;
   readonly path: string;
   /** The instance's znode in LIVEINSTANCES. */
-  readonly live: NullableOrUnknown<HelixRecord>;
+  readonly live: ZnodeLookupResult<HelixRecord>;
   readonly isDisabled: boolean;
   /**
    * How long the instance has been offline. Null if it is live, or if the controller has not yet recorded it as
@@ -37,15 +37,15 @@ export interface HelixStateModel {
 export interface HelixResource {
   readonly name: string;
   readonly ideal: HelixRecord;
-  readonly view: NullableOrUnknown<HelixRecord>;
+  readonly view: ZnodeLookupResult<HelixRecord>;
   readonly model: HelixStateModel | undefined;
 }
 
 export interface HelixClusterState {
   readonly name: string;
-  readonly leader: NullableOrUnknown<HelixRecord>;
-  readonly pause: NullableOrUnknown<HelixRecord>;
-  readonly maintenance: NullableOrUnknown<HelixRecord>;
+  readonly leader: ZnodeLookupResult<HelixRecord>;
+  readonly pause: ZnodeLookupResult<HelixRecord>;
+  readonly maintenance: ZnodeLookupResult<HelixRecord>;
   /** The names of the live instances, or undefined if they could not be listed. */
   readonly liveNames: ReadonlySet<string> | undefined;
   readonly instances: readonly HelixInstance[];

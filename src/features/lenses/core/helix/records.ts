@@ -1,7 +1,7 @@
 /** Reads Helix's ZNRecords: JSON with an id and simple, list and map fields. */
 
 import { asObjectOrEmpty, asStringOrEmpty, asStringArray, type UntypedJsonObject } from '../kit/fields.ts';
-import type { NullableOrUnknown } from '../kit/reader.ts';
+import type { ZnodeLookupResult } from '../kit/reader.ts';
 import type { LensNodeInfo, LensTree } from '../kit/tree.ts';
 
 export interface HelixRecord extends LensNodeInfo {
@@ -17,7 +17,7 @@ const toMap = <T>(fields: unknown, convert: (value: unknown) => T): Map<string, 
 /**
  * Reads a ZNRecord. With BUCKET_SIZE, its partitions are spread over child znodes, which are merged into the result.
  */
-export async function readHelixRecord(tree: LensTree, path: string): Promise<NullableOrUnknown<HelixRecord>> {
+export async function readHelixRecord(tree: LensTree, path: string): Promise<ZnodeLookupResult<HelixRecord>> {
   const node = await tree.readJson(path, 'id');
   if (node == null) return node;
   const { json, ...info } = node;

@@ -9,7 +9,7 @@ import {
   type UntypedJsonObject,
 } from '../kit/fields.ts';
 import { expandPathPattern } from '../kit/patterns.ts';
-import { compareNamesNaturally, type SessionOwnerInfo, type NullableOrUnknown } from '../kit/reader.ts';
+import { compareNamesNaturally, type SessionOwnerInfo, type ZnodeLookupResult } from '../kit/reader.ts';
 import { groupByKeys } from '../kit/report.ts';
 import type { LensJsonNode, LensNodeInfo, LensTree } from '../kit/tree.ts';
 import {
@@ -23,7 +23,7 @@ export interface KafkaBroker {
   readonly name: string;
   readonly path: string;
   readonly session: bigint | null | undefined;
-  readonly node: NullableOrUnknown<LensJsonNode>;
+  readonly node: ZnodeLookupResult<LensJsonNode>;
   readonly owner: SessionOwnerInfo | undefined;
   readonly addresses: readonly string[];
   readonly holds: readonly KafkaPartition[];
@@ -38,8 +38,8 @@ export interface KafkaConfigOverride {
 }
 
 export interface KafkaClusterState {
-  readonly id: NullableOrUnknown<LensJsonNode>;
-  readonly controller: NullableOrUnknown<LensJsonNode>;
+  readonly id: ZnodeLookupResult<LensJsonNode>;
+  readonly controller: ZnodeLookupResult<LensJsonNode>;
   /** Whether /controller names a KRaft controller. Brokers in KRaft mode do not register in ZooKeeper (KIP-866). */
   readonly isMigrated: boolean;
   /**

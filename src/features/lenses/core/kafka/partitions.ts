@@ -1,7 +1,7 @@
 /** Derives the state of a Kafka partition from its topic's assignment and its state znode. */
 
 import { asObjectOrEmpty, asStringOrEmpty, asStringArray } from '../kit/fields.ts';
-import type { NullableOrUnknown } from '../kit/reader.ts';
+import type { ZnodeLookupResult } from '../kit/reader.ts';
 import { ELECTION_GRACE_MS, isWithinGracePeriod } from '../kit/restarts.ts';
 import type { LensJsonNode } from '../kit/tree.ts';
 
@@ -22,7 +22,7 @@ export interface KafkaPartition {
    * The leader's broker ID. An unregistered broker is excluded here and in `isr`. The state znode may still list it,
    * because only a running controller updates that znode.
    */
-  readonly leader: NullableOrUnknown<string>;
+  readonly leader: ZnodeLookupResult<string>;
   readonly isr: readonly string[];
   /** The ISR as it is stored in the state znode. */
   readonly lastIsr: readonly string[];
@@ -40,7 +40,7 @@ export interface KafkaPartition {
 export interface KafkaPartitionZnodes {
   readonly topic: LensJsonNode;
   readonly index: string;
-  readonly state: NullableOrUnknown<LensJsonNode>;
+  readonly state: ZnodeLookupResult<LensJsonNode>;
 }
 
 export interface KafkaPartitionContext {
@@ -54,7 +54,7 @@ export interface KafkaPartitionContext {
 function readLeader(
   { topic, state }: KafkaPartitionZnodes,
   { isGone }: KafkaPartitionContext,
-): NullableOrUnknown<string> {
+): ZnodeLookupResult<string> {
   // The controller creates the state znode shortly after a topic or partition is added.
   if (state === null && isWithinGracePeriod(topic.unchangedMs, ELECTION_GRACE_MS)) return undefined;
   const leader = asStringOrEmpty(state?.json['leader']);

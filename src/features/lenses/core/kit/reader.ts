@@ -16,7 +16,7 @@ import { decodeValueLayers } from '../../../../core/values/decode-value.ts';
  * A result that is null if the znode does not exist. It is undefined if the znode is unreadable, beyond the request
  * budget, or omitted from the source.
  */
-export type NullableOrUnknown<T> = T | null | undefined;
+export type ZnodeLookupResult<T> = T | null | undefined;
 
 /** The client connection of a session. A field is null if no server reports it. */
 export interface SessionOwnerInfo {
@@ -83,8 +83,8 @@ export class LensReader {
   readonly source: LensSource;
   readonly #budget: LensReadBudget;
   readonly #onRequest: (() => void) | undefined;
-  readonly #stats = new Map<string, Promise<NullableOrUnknown<Stat>>>();
-  readonly #lists = new Map<string, Promise<NullableOrUnknown<readonly string[]>>>();
+  readonly #stats = new Map<string, Promise<ZnodeLookupResult<Stat>>>();
+  readonly #lists = new Map<string, Promise<ZnodeLookupResult<readonly string[]>>>();
   readonly #handovers = new Map<string, Promise<void>>();
   readonly denied = new Set<string>();
   /** The paths of znodes whose value is not in their product's format. */
@@ -114,12 +114,12 @@ export class LensReader {
     );
   }
 
-  stat(path: string): Promise<NullableOrUnknown<Stat>> {
+  stat(path: string): Promise<ZnodeLookupResult<Stat>> {
     return getOrCreate(this.#stats, path, () => this.#request(path, () => this.source.stat(path)));
   }
 
   /** Returns a znode's child names in natural order. */
-  listChildren(path: string): Promise<NullableOrUnknown<readonly string[]>> {
+  listChildren(path: string): Promise<ZnodeLookupResult<readonly string[]>> {
     return getOrCreate(this.#lists, path, async () => {
       const stat = await this.stat(path);
       if (stat == null) return stat;
@@ -137,7 +137,7 @@ export class LensReader {
   /** Reads a znode. `text` is the decompressed value, because Solr compresses a large state.json. */
   async read(
     path: string,
-  ): Promise<NullableOrUnknown<{ readonly stat: Stat; readonly data: Uint8Array; readonly text: string }>> {
+  ): Promise<ZnodeLookupResult<{ readonly stat: Stat; readonly data: Uint8Array; readonly text: string }>> {
     const node = await this.#request(path, () => this.source.read(path));
     if (node == null) return node;
     const data = node.data ?? new Uint8Array();
@@ -157,7 +157,7 @@ export class LensReader {
     });
   }
 
-  async #request<T>(path: string, send: () => Promise<T>): Promise<NullableOrUnknown<T>> {
+  async #request<T>(path: string, send: () => Promise<T>): Promise<ZnodeLookupResult<T>> {
     throwIfCancelled(this.source.signal);
     // Some paths are built from znode values, so they may be invalid.
     if (findPathViolation(path) !== null) return null;

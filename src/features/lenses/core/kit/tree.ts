@@ -7,7 +7,7 @@ import type { Stat } from '../../../../core/model/stat.ts';
 import { joinPath, nodeName } from '../../../../core/model/znode-path.ts';
 import { mapWithConcurrency } from '../../../../core/tasks/pool.ts';
 import { tryParseJsonObject, type UntypedJsonObject } from './fields.ts';
-import type { LensReader, NullableOrUnknown } from './reader.ts';
+import type { LensReader, ZnodeLookupResult } from './reader.ts';
 
 const MAX_CONCURRENCY = 32;
 
@@ -77,12 +77,12 @@ export class LensTree {
     return stat === null ? 0 : stat?.numChildren;
   }
 
-  async stat(path: string): Promise<NullableOrUnknown<LensNodeInfo>> {
+  async stat(path: string): Promise<ZnodeLookupResult<LensNodeInfo>> {
     const stat = await this.reader.stat(this.path(path));
     return stat && this.#createNodeInfo(path, stat);
   }
 
-  async read(path: string): Promise<NullableOrUnknown<LensNode>> {
+  async read(path: string): Promise<ZnodeLookupResult<LensNode>> {
     const node = await this.reader.read(this.path(path));
     return node && { ...this.#createNodeInfo(path, node.stat), data: node.data, text: node.text };
   }
@@ -93,8 +93,8 @@ export class LensTree {
    */
   async readLeader<T>(
     path: string,
-    read: (path: string) => Promise<NullableOrUnknown<T>>,
-  ): Promise<NullableOrUnknown<T>> {
+    read: (path: string) => Promise<ZnodeLookupResult<T>>,
+  ): Promise<ZnodeLookupResult<T>> {
     const leader = await read(path);
     if (leader !== null) return leader;
     await this.reader.waitForHandover(this.path(path));
@@ -105,7 +105,7 @@ export class LensTree {
    * Reads a znode as a JSON object, treating an empty value as `{}`. If the value is not an object or lacks
    * `requiredField`, it is recorded as malformed and the result is undefined.
    */
-  async readJson(path: string, requiredField?: string): Promise<NullableOrUnknown<LensJsonNode>> {
+  async readJson(path: string, requiredField?: string): Promise<ZnodeLookupResult<LensJsonNode>> {
     const node = await this.read(path);
     if (node == null) return node;
     const json = node.text.trim() === '' ? {} : tryParseJsonObject(node.text);

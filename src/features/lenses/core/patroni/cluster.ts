@@ -10,7 +10,7 @@ import {
   tryParseJson,
   type UntypedJsonObject,
 } from '../kit/fields.ts';
-import type { NullableOrUnknown } from '../kit/reader.ts';
+import type { ZnodeLookupResult } from '../kit/reader.ts';
 import type { LensJsonNode, LensTree, LensNode } from '../kit/tree.ts';
 import { toPatroniMember, type PatroniLeaderStatus, type PatroniMember } from './member.ts';
 
@@ -32,10 +32,10 @@ export interface PatroniClusterState {
   readonly scope: string;
   /** The Citus group, or null in a plain cluster. */
   readonly group: string | null;
-  readonly leader: NullableOrUnknown<LensNode>;
-  readonly initialize: NullableOrUnknown<LensNode>;
-  readonly config: NullableOrUnknown<LensJsonNode>;
-  readonly failover: NullableOrUnknown<LensJsonNode>;
+  readonly leader: ZnodeLookupResult<LensNode>;
+  readonly initialize: ZnodeLookupResult<LensNode>;
+  readonly config: ZnodeLookupResult<LensJsonNode>;
+  readonly failover: ZnodeLookupResult<LensJsonNode>;
   readonly status: PatroniLeaderStatus;
   /** The synchronous replication state, or null unless synchronous mode is in effect. */
   readonly sync: PatroniSyncState | null;
@@ -125,7 +125,7 @@ async function readStatus(tree: LensTree): Promise<PatroniLeaderStatus> {
   };
 }
 
-function toSyncState(settings: UntypedJsonObject, node: NullableOrUnknown<LensJsonNode>): PatroniSyncState | null {
+function toSyncState(settings: UntypedJsonObject, node: ZnodeLookupResult<LensJsonNode>): PatroniSyncState | null {
   const isQuorum = asStringOrEmpty(settings['synchronous_mode']).toLowerCase() === 'quorum';
   const leader = asStringOrEmpty(node?.json['leader']).toLowerCase();
   if (node == null || leader === '' || !(isQuorum || isOn(settings['synchronous_mode']))) return null;

@@ -6,14 +6,14 @@ import { isPatroniSyncStandby, listPatroniReplicas, type PatroniClusterState } f
 import { hasLastedAtLeast, type PatroniMember } from './member.ts';
 import { PROMOTION_OBSTACLE_TEXTS } from './texts.ts';
 
-export interface PromotionObstacle {
+export interface PatroniPromotionObstacle {
   readonly reason: LocalizedText;
   /** Whether a restart or a switchover explains the obstacle, so that it should disappear without intervention. */
   readonly isTransient: boolean;
 }
 
 /** Returns why Patroni would not promote this replica, or null if the znodes show no reason. */
-export function findPromotionObstacle(cluster: PatroniClusterState, member: PatroniMember): PromotionObstacle | null {
+export function findPromotionObstacle(cluster: PatroniClusterState, member: PatroniMember): PatroniPromotionObstacle | null {
   const { leader, sync, ttlMs, minTimeline, maxLagBytes } = cluster;
   const { name, state, phase, lag = 0, timeline = Infinity } = member;
   // A live leader rewrites the sync znode when standbys come and go.

@@ -1,7 +1,7 @@
 /** Reads the state of SolrCloud as ZkStateReader does. */
 
 import { asInteger, asObjectOrEmpty, asStringOrEmpty, splitCommaList } from '../kit/fields.ts';
-import type { NullableOrUnknown } from '../kit/reader.ts';
+import type { ZnodeLookupResult } from '../kit/reader.ts';
 import type { LensJsonNode, LensNodeInfo, LensTree } from '../kit/tree.ts';
 import {
   readSolrCollection,
@@ -23,8 +23,8 @@ export interface SolrOverseerQueue extends LensNodeInfo {
 }
 
 export interface SolrCloudState {
-  readonly live: ReadonlyMap<string, NullableOrUnknown<LensNodeInfo>> | undefined;
-  readonly overseer: NullableOrUnknown<LensJsonNode>;
+  readonly live: ReadonlyMap<string, ZnodeLookupResult<LensNodeInfo>> | undefined;
+  readonly overseer: ZnodeLookupResult<LensJsonNode>;
   /** The Solr nodes that take part in the overseer election. */
   readonly candidates: readonly string[];
   /** The queues of state updates (`queue`) and of Collections API requests. */
@@ -111,7 +111,7 @@ async function findOutdatedReplicas(
   return replicas.filter(({ id }) => (asInteger(terms[id]) ?? highest) < highest || `${id}_recovering` in terms);
 }
 
-async function readQueue(tree: LensTree): Promise<NullableOrUnknown<SolrOverseerQueue>> {
+async function readQueue(tree: LensTree): Promise<ZnodeLookupResult<SolrOverseerQueue>> {
   const queue = await tree.stat('');
   if (queue == null) return queue;
   const count = queue.stat.numChildren;

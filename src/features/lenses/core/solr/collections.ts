@@ -1,7 +1,7 @@
 /** Reads a SolrCloud collection: its state.json, and its per-replica states if it has them. */
 
 import { asInteger, asObjectOrEmpty, asStringOrEmpty, type UntypedJsonObject } from '../kit/fields.ts';
-import type { NullableOrUnknown } from '../kit/reader.ts';
+import type { ZnodeLookupResult } from '../kit/reader.ts';
 import type { LensJsonNode, LensTree } from '../kit/tree.ts';
 
 const STATES_BY_LETTER = new Map([
@@ -37,7 +37,7 @@ export interface SolrShard {
   readonly collection: string;
   readonly shard: string;
   readonly replicas: readonly SolrReplica[];
-  readonly leader: NullableOrUnknown<SolrReplica>;
+  readonly leader: ZnodeLookupResult<SolrReplica>;
   readonly collectionAgeMs: number | null | undefined;
 }
 
@@ -55,11 +55,11 @@ export interface SolrCollectionZnodes {
   readonly name: string;
   readonly path: string;
   readonly config: string;
-  readonly znode: NullableOrUnknown<LensJsonNode>;
+  readonly znode: ZnodeLookupResult<LensJsonNode>;
   /**
    * The per-replica states, keyed by replica ID. Null if the collection has none, and undefined if they are unreadable.
    */
-  readonly perReplica: NullableOrUnknown<ReadonlyMap<string, PublishedState>>;
+  readonly perReplica: ZnodeLookupResult<ReadonlyMap<string, PublishedState>>;
 }
 
 export const isSolrReplicaDown = ({ isGone, state }: SolrReplica): boolean =>
@@ -73,7 +73,7 @@ export const isSolrReplicaDown = ({ isGone, state }: SolrReplica): boolean =>
 export async function readSolrCollection(
   tree: LensTree,
   name: string,
-  shared: NullableOrUnknown<LensJsonNode>,
+  shared: ZnodeLookupResult<LensJsonNode>,
 ): Promise<SolrCollectionZnodes> {
   const znode = (await tree.readJson('state.json', name)) ?? shared;
   const json = asObjectOrEmpty(znode?.json[name]);

@@ -36,13 +36,13 @@ interface QuotaLimit {
   readonly isOrphan: boolean;
 }
 
-const formatUsage = ({ measure, used = 0, most }: QuotaLimit) => ({
+const formatUsage = ({ measure, used = 0, most: maxValue }: QuotaLimit) => ({
   use:
     measure === 'count'
-      ? renderBilingual(ZOOKEEPER_LENS_LABELS.ofNodes, { used, most })
+      ? renderBilingual(ZOOKEEPER_LENS_LABELS.ofNodes, { used, most: maxValue })
       : renderBilingual(ZOOKEEPER_LENS_LABELS.ofBytes, {
           used: formatDecimalBytes(used),
-          most: formatDecimalBytes(most),
+          most: formatDecimalBytes(maxValue),
         }),
 });
 
@@ -104,14 +104,14 @@ export const zooKeeperLens: Lens = {
         buildLensTable(
           ZOOKEEPER_LENS_TABLE_TEXTS.quotas,
           limits,
-          ({ name, path, measure, isHard, most, used, share }) => ({
+          ({ name, path, measure, isHard, most: maxValue, used, share }) => ({
             path,
             cells: {
               of: name,
               measure: renderBilingual(ZOOKEEPER_LENS_LABELS[measure]),
               kind: renderBilingual(isHard ? ZOOKEEPER_LENS_LABELS.hard : ZOOKEEPER_LENS_LABELS.soft),
               used,
-              limit: most,
+              limit: maxValue,
               percent: used === undefined ? null : Math.round(100 * share),
             },
           }),
@@ -170,11 +170,11 @@ async function readQuotaLimits(tree: LensTree, name: string, path: string): Prom
   return MEASURES.flatMap(([measure, hard]) => {
     // Servers ignore the soft limit if a hard limit is set (ZooKeeperServer.checkQuota).
     const isHard = (limits.get(hard) ?? -1) >= 0;
-    const most = limits.get(isHard ? hard : measure) ?? -1;
+    const maxValue = limits.get(isHard ? hard : measure) ?? -1;
     const used = stats.get(measure);
-    return most < 0
+    return maxValue < 0
       ? []
-      : [{ name, path, measure, isHard, most, used, isOrphan, share: (used ?? 0) / Math.max(1, most) }];
+      : [{ name, path, measure, isHard, most: maxValue, used, isOrphan, share: (used ?? 0) / Math.max(1, maxValue) }];
   });
 }
 

@@ -76,7 +76,7 @@ export const DEMO_QUEUE = {
   intervalMs: [6_000, 10_000] as NumberRange,
 } as const;
 
-export const DEMO_SETTING = {
+export const DEMO_RATE_LIMIT_SETTING = {
   path: '/config/app/rate-limit',
   /** Matches the values that the demo writes. Any other value was written by another client and is not overwritten. */
   valuePattern: /^\d+ requests per second$/,

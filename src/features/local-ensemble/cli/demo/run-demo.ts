@@ -8,11 +8,11 @@ import { createDirectAccess } from '../../../../app/contract/access.ts';
 import { CancelledError, UsageError } from '../../../../core/model/errors.ts';
 import { nodeClock } from '../../../../platform/runtime/node-clock.ts';
 import { nodeRandom } from '../../../../platform/runtime/node-random.ts';
-import { installNodeTextRoutines } from '../../../../platform/runtime/node-text.ts';
+import { installNodeUtf8Codec } from '../../../../platform/runtime/node-text.ts';
 import { createNodeRouteFactory } from '../../../../platform/routes/node-route.ts';
 import { createCancelSource } from '../../../../core/tasks/cancel.ts';
 import { startWaitReporter } from '../../../../app/cli/access/wait-reporter.ts';
-import { DEMO_QUEUE, DEMO_SETTING, DEMO_PARTICIPANTS } from './fixtures.ts';
+import { DEMO_QUEUE, DEMO_RATE_LIMIT_SETTING, DEMO_PARTICIPANTS } from './fixtures.ts';
 import type { DemoCommand } from './command.ts';
 import { dequeueDemoJob, enqueueDemoJob, updateDemoSetting } from './tasks.ts';
 import { runDemoClient, type DemoClientDeps } from './client-loop.ts';
@@ -42,7 +42,7 @@ export async function runDemoCommand({
   stderr,
   signal,
 }: RunDemoOptions): Promise<number> {
-  installNodeTextRoutines();
+  installNodeUtf8Codec();
   const end = createCancelSource(signal);
   const stop = (): void => end.cancel();
   if (exitWithParent) process.stdin.on('end', stop).on('close', stop).on('error', stop).resume();
@@ -72,7 +72,7 @@ export async function runDemoCommand({
     throw error;
   }
   stderr(
-    `Small clients live at ${connect} until this ends: look at ${[...new Set(DEMO_PARTICIPANTS.map(({ folder }) => folder)), DEMO_QUEUE.folder, DEMO_SETTING.path].join(', ')}.\n`,
+    `Small clients live at ${connect} until this ends: look at ${[...new Set(DEMO_PARTICIPANTS.map(({ folder }) => folder)), DEMO_QUEUE.folder, DEMO_RATE_LIMIT_SETTING.path].join(', ')}.\n`,
   );
   const clientRuns = [
     ...DEMO_PARTICIPANTS.map((participant) =>

@@ -7,7 +7,7 @@ import { randomIntBelow } from '../../../../core/base/random.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../../core/base/utf8.ts';
 import { CreateMode } from '../../../../core/model/create-mode.ts';
 import { sortBySequenceNumber, joinPath, parentPath } from '../../../../core/model/znode-path.ts';
-import { DEMO_QUEUE, DEMO_SETTING } from './fixtures.ts';
+import { DEMO_QUEUE, DEMO_RATE_LIMIT_SETTING } from './fixtures.ts';
 import { retryWithParentCreated, sleepRandomTime, randomInRange, type DemoClientContext } from './context.ts';
 
 /**
@@ -23,7 +23,7 @@ const MAX_JOBS_INSPECTED = 5;
  */
 export async function updateDemoSetting(context: DemoClientContext): Promise<void> {
   const { client, random, signal } = context;
-  const { path, valuePattern, lowest, highest, intervalMs } = DEMO_SETTING;
+  const { path, valuePattern, lowest, highest, intervalMs } = DEMO_RATE_LIMIT_SETTING;
   await sleepRandomTime(context, intervalMs);
   const next = encodeUtf8(`${randomInRange(random, [lowest, highest])} requests per second`);
   try {

@@ -3,7 +3,7 @@
 import { execFile } from 'node:child_process';
 import { resolve } from 'node:path';
 import { isExecutable } from '../../../../platform/files/executable.ts';
-import { findFilesOnPath, readEnvVariable, type InstallationSearchResult, type HostEnvironment } from './search.ts';
+import { findFilesOnPath, readEnvVariable, type InstallationSearchResult, type ProcessEnvAndPlatform } from './search.ts';
 
 const VERSION_CHECK_TIMEOUT_MS = 20_000;
 
@@ -24,7 +24,7 @@ export interface JavaRuntime {
  * Finds a working `java` executable. Each candidate is run once, because macOS ships a stub that only offers to
  * download Java.
  */
-export async function findJava(hostEnv: HostEnvironment): Promise<InstallationSearchResult<JavaRuntime>> {
+export async function findJava(hostEnv: ProcessEnvAndPlatform): Promise<InstallationSearchResult<JavaRuntime>> {
   const looked: string[] = [];
   const name = hostEnv.platform === 'win32' ? 'java.exe' : 'java';
   const home = readEnvVariable(hostEnv, 'JAVA_HOME');

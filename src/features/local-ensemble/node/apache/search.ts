@@ -3,7 +3,7 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { delimiter, isAbsolute, join } from 'node:path';
 
-export interface HostEnvironment {
+export interface ProcessEnvAndPlatform {
   /** The value of `process.env`. */
   readonly env: Readonly<Record<string, string | undefined>>;
   /** The value of `process.platform`. */
@@ -19,13 +19,13 @@ export type InstallationSearchResult<T> =
   | { readonly found: null; readonly looked: readonly string[] };
 
 /** Returns the value of an environment variable, or null if it is unset or empty. */
-export function readEnvVariable({ env }: HostEnvironment, name: string): string | null {
+export function readEnvVariable({ env }: ProcessEnvAndPlatform, name: string): string | null {
   const value = env[name];
   return value === undefined || value === '' ? null : value;
 }
 
 /** Returns every file with this name on the PATH, in PATH order, with symbolic links resolved. */
-export function findFilesOnPath({ env }: HostEnvironment, name: string): string[] {
+export function findFilesOnPath({ env }: ProcessEnvAndPlatform, name: string): string[] {
   const files = (env['PATH'] ?? '')
     .split(delimiter)
     .filter(isAbsolute)

@@ -5,7 +5,7 @@
 
 import { existsSync, readdirSync } from 'node:fs';
 import { delimiter, dirname, join, resolve } from 'node:path';
-import { findFilesOnPath, readEnvVariable, type InstallationSearchResult, type HostEnvironment } from './search.ts';
+import { findFilesOnPath, readEnvVariable, type InstallationSearchResult, type ProcessEnvAndPlatform } from './search.ts';
 
 export interface ZooKeeperJars {
   /** The value for `java -cp`. */
@@ -27,7 +27,7 @@ const VERSIONED_JAR_PATTERN = /^zookeeper-(\d+\.\d+\.\d+.*)\.jar$/;
  * @param userFolder A folder selected by the user. If it is set, no other location is searched.
  */
 export function findZooKeeperJars(
-  hostEnv: HostEnvironment,
+  hostEnv: ProcessEnvAndPlatform,
   userFolder: string | null,
 ): InstallationSearchResult<ZooKeeperJars> {
   if (userFolder !== null) return findFirstInstallation([userFolder], []);

@@ -23,12 +23,12 @@ export interface SaslServerOptions {
 }
 
 export class SaslServer {
-  readonly failedMayStay: boolean;
+  readonly allowsFailedClients: boolean;
   readonly #deps: DigestMd5ServerOptions;
   readonly #superUsers: ReadonlySet<string>;
 
   constructor(options: SaslServerOptions, deps: DigestMd5ServerOptions) {
-    this.failedMayStay = options.saslFailedMayStay;
+    this.allowsFailedClients = options.saslFailedMayStay;
     this.#superUsers = options.saslSuperUsers;
     this.#deps = deps;
   }

@@ -17,7 +17,7 @@ import { createTemporaryDirectory } from '../../../../support/process-guard.ts';
 
 const nonInteractiveTerminal: Terminal = {
   isTty: false,
-  ask: () => Promise.resolve(null),
+  prompt: () => Promise.resolve(null),
   askHidden: () => Promise.resolve(null),
   print: () => undefined,
 };
@@ -86,12 +86,12 @@ test('the user is prompted once for both sides, and without a terminal the error
   };
   const getProvider = createPasswordProviders({}, terminal);
   expect([
-    await getProvider('FROM').ask('sasl', 'the password of ann'),
-    await getProvider('TO').ask('sasl', 'the password of ann'),
+    await getProvider('FROM').prompt('sasl', 'the password of ann'),
+    await getProvider('TO').prompt('sasl', 'the password of ann'),
   ]).toStrictEqual(['typed', 'typed']);
   expect(prompts).toStrictEqual(['the password of ann: ']);
   await expect(
-    createPasswordProviders({}, nonInteractiveTerminal)('TO').ask('sasl', 'the password of ann'),
+    createPasswordProviders({}, nonInteractiveTerminal)('TO').prompt('sasl', 'the password of ann'),
   ).rejects.toThrow('the password of ann is needed: set ZOOSCOPE_SASL_PASSWORD, or ZOOSCOPE_SASL_PASSWORD_FILE');
 });
 

@@ -9,17 +9,17 @@ import type { ClientState, RequestRecord } from '../../../../../src/core/client/
 import { startWaitReporter } from '../../../../../src/app/cli/access/wait-reporter.ts';
 import { parseCliArguments } from '../../../../../src/hosts/cli/command-line.ts';
 import { runDemoCommand } from '../../../../../src/features/local-ensemble/cli/demo/run-demo.ts';
-import { runEnsembleQueryCommand } from '../../../../../src/features/sessions/cli/run-query.ts';
+import { runSessionsCommand } from '../../../../../src/features/sessions/cli/run-query.ts';
 import { ErrorCode } from '../../../../../src/core/model/error-code.ts';
 import { createTemporaryDirectory } from '../../../../support/process-guard.ts';
 import { createFakeClock } from '../../service/fake-clock.ts';
-import { runLocks } from '../../../../../src/features/coordination/cli/locks.ts';
-import type { QueryDeps } from '../../../../../src/app/cli/run-query.ts';
+import { runLocksCommand } from '../../../../../src/features/coordination/cli/locks.ts';
+import type { QueryCommandDeps } from '../../../../../src/app/cli/run-query.ts';
 
 const CLOSE_SESSION = -11;
 const terminal = {
   isTty: false,
-  ask: () => Promise.resolve(null),
+  prompt: () => Promise.resolve(null),
   askHidden: () => Promise.resolve(null),
   print: () => undefined,
 };
@@ -66,7 +66,7 @@ async function runQuery(
   if (command.kind !== 'look' && command.kind !== 'locks') throw new TypeError(JSON.stringify(command));
   let said = '';
   const print = (text: string): void => void (said += text);
-  const deps: QueryDeps = {
+  const deps: QueryCommandDeps = {
     dataDirectory: createTemporaryDirectory(),
     env: {},
     terminal,
@@ -76,8 +76,8 @@ async function runQuery(
     stderr: print,
   };
   const exitCode = await (command.kind === 'look'
-    ? runEnsembleQueryCommand({ ...deps, command })
-    : runLocks({ ...deps, command }));
+    ? runSessionsCommand({ ...deps, command })
+    : runLocksCommand({ ...deps, command }));
   return { exitCode, said };
 }
 

@@ -5,7 +5,7 @@ import { createSeededRandom } from '../../../../../src/core/base/random.ts';
 import { silentLogger } from '../../../../../src/core/base/logger.ts';
 import type { HistoryOperation } from '../../../../../src/app/contract/history.ts';
 import { UsageError } from '../../../../../src/core/model/errors.ts';
-import { nodeTransferTools } from '../../../../../src/platform/transfer/tools.ts';
+import { nodeTransferPlatformUtils } from '../../../../../src/platform/transfer/tools.ts';
 import {
   formatJournalEntry,
   parseJournalEntry,
@@ -15,7 +15,7 @@ import { UndoJournal } from '../../../../../src/app/service/history/journal.ts';
 import { createFakeClock } from '../fake-clock.ts';
 import { createMemoryLogFolder, type MemoryLogFolder } from '../memory-logs.ts';
 
-const { base64 } = nodeTransferTools;
+const { base64 } = nodeTransferPlatformUtils;
 const operationInfo = { ensemble: 'orders', profileId: 'p1', kind: 'delete', path: '/a' } as const;
 
 function createImage(path: string, data: Uint8Array | null = new Uint8Array([0, 255, 10])): JournalEntry {

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { silentLogger } from '../../../../../src/core/base/logger.ts';
 import { createSeededRandom } from '../../../../../src/core/base/random.ts';
-import { nodeTransferTools as tools } from '../../../../../src/platform/transfer/tools.ts';
+import { nodeTransferPlatformUtils as tools } from '../../../../../src/platform/transfer/tools.ts';
 import {
   HISTORY_INDEX_FILE,
   MAX_HISTORY_OPERATIONS,

@@ -3,14 +3,14 @@
 import { expect, test } from 'vitest';
 import { silentLogger } from '../../../../../src/core/base/logger.ts';
 import { nodeClock } from '../../../../../src/platform/runtime/node-clock.ts';
-import { nodeTransferTools as tools } from '../../../../../src/platform/transfer/tools.ts';
+import { nodeTransferPlatformUtils as tools } from '../../../../../src/platform/transfer/tools.ts';
 import { UndoJournal } from '../../../../../src/app/service/history/journal.ts';
 import { createUndoJob } from '../../../../../src/app/service/history/undo-job.ts';
 import { loadUndoImages, planUndo } from '../../../../../src/app/service/history/undo-plan.ts';
 import type { LogFolder } from '../../../../../src/app/service/ports.ts';
 import {
   FakeTransferEnsemble,
-  createLiveSide,
+  createLiveSubtreeRef,
   runJob,
   createSeededRandom,
 } from '../../../core/transfer/engine-helpers.ts';
@@ -54,7 +54,7 @@ async function deleteRecorded(paths: readonly string[]) {
     onForgotten: () => undefined,
   });
   const operation = await journal.begin({ ensemble: 'e', profileId: 'p', kind: 'delete', path: '/a' });
-  await runJob({ kind: 'delete', at: createLiveSide(ensemble.source(), '/a') }, {}, { before: operation });
+  await runJob({ kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/a') }, {}, { before: operation });
   await operation.end();
   const undo = async (operationId: string) => {
     work.linesRead = 0;

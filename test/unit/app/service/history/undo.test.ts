@@ -9,7 +9,7 @@ import { decodeUtf8, encodeUtf8 } from '../../../../../src/core/base/utf8.ts';
 import type { Acl } from '../../../../../src/core/model/acl.ts';
 import { CreateMode } from '../../../../../src/core/model/create-mode.ts';
 import { nodeClock } from '../../../../../src/platform/runtime/node-clock.ts';
-import { nodeTransferTools as tools } from '../../../../../src/platform/transfer/tools.ts';
+import { nodeTransferPlatformUtils as tools } from '../../../../../src/platform/transfer/tools.ts';
 import { UndoJournal } from '../../../../../src/app/service/history/journal.ts';
 import { createUndoJob } from '../../../../../src/app/service/history/undo-job.ts';
 import type { BeforeImage, JobNodeResult, JobSpec } from '../../../../../src/core/transfer/api.ts';
@@ -18,8 +18,8 @@ import { createFakeClock } from '../fake-clock.ts';
 import { createMemoryLogFolder } from '../memory-logs.ts';
 import {
   FakeTransferEnsemble,
-  listOutcomesAt,
-  createLiveSide,
+  listJobOutcomesForPath,
+  createLiveSubtreeRef,
   runJob,
   createSeededRandom,
 } from '../../../core/transfer/engine-helpers.ts';
@@ -101,11 +101,11 @@ test('undo restores a deleted subtree, and skips a recreated znode or journals i
   keeper.put('/a/b/c', new Uint8Array([0, 255]), READ_ADMIN_ACL);
   keeper.put('/a/ttl', 'x', FULL_ACL, CreateMode.PERSISTENT);
   const before = keeper.dump('/a');
-  const operationId = await run({ kind: 'delete', at: createLiveSide(keeper.source(), '/a') }, 'delete');
+  const operationId = await run({ kind: 'delete', at: createLiveSubtreeRef(keeper.source(), '/a') }, 'delete');
   expect(keeper.nodes.has('/a')).toBe(false);
   keeper.put('/a', 'theirs');
   const first = await undo(operationId);
-  expect(listOutcomesAt(first.items, '')).toEqual(['leave exists']);
+  expect(listJobOutcomesForPath(first.items, '')).toEqual(['leave exists']);
   expect(first.items.find(({ path }) => path === '')?.differences).toEqual(['data']);
   expect(first).toMatchObject({ state: 'partly', end: { state: 'done' } });
   expect(readText(keeper, '/a')).toBe('theirs');
@@ -121,10 +121,10 @@ test('a parent that was recreated with empty data instead of null counts as rest
   const { keeper, run, undo } = setUp();
   keeper.put('/a', null);
   keeper.put('/a/b', 'v');
-  const operationId = await run({ kind: 'delete', at: createLiveSide(keeper.source(), '/a') }, 'delete');
+  const operationId = await run({ kind: 'delete', at: createLiveSubtreeRef(keeper.source(), '/a') }, 'delete');
   keeper.put('/a', '');
   const { items, state } = await undo(operationId);
-  expect([listOutcomesAt(items, ''), listOutcomesAt(items, 'b'), state]).toEqual([['same'], ['create'], 'undone']);
+  expect([listJobOutcomesForPath(items, ''), listJobOutcomesForPath(items, 'b'), state]).toEqual([['same'], ['create'], 'undone']);
 });
 
 test('undo restores overwritten data, unless another client has written since', async () => {
@@ -134,8 +134,8 @@ test('undo restores overwritten data, unless another client has written since', 
   const before = keeper.dump('/a');
   const work = {
     kind: 'write',
-    from: createLiveSide(keeper.source(), '/b'),
-    to: createLiveSide(keeper.source(), '/a'),
+    from: createLiveSubtreeRef(keeper.source(), '/b'),
+    to: createLiveSubtreeRef(keeper.source(), '/a'),
     policy: 'overwrite',
     removeExtra: false,
     only: null,
@@ -144,7 +144,7 @@ test('undo restores overwritten data, unless another client has written since', 
   expect(keeper.dump('/a')).toEqual(keeper.dump('/b'));
   keeper.set('/a/2', encodeUtf8('theirs'));
   const { items, state } = await undo(operationId);
-  expect(listOutcomesAt(items, '2').sort()).toEqual(['change', 'leave changed']);
+  expect(listJobOutcomesForPath(items, '2').sort()).toEqual(['change', 'leave changed']);
   expect(state).toBe('partly');
   expect(readText(keeper, '/a/2')).toBe('theirs');
   before.delete('2');
@@ -180,8 +180,8 @@ test("undo restores the other client's value if it wrote between two before-imag
   };
   const work = {
     kind: 'write',
-    from: createLiveSide(keeper.source(), '/b'),
-    to: createLiveSide(keeper.source(), '/a'),
+    from: createLiveSubtreeRef(keeper.source(), '/b'),
+    to: createLiveSubtreeRef(keeper.source(), '/a'),
     policy: 'overwrite',
     removeExtra: false,
     only: null,
@@ -204,8 +204,8 @@ test.each([
   await runJob(
     {
       ...job,
-      from: createLiveSide(keeper.source(), from),
-      to: createLiveSide(keeper.source(), to),
+      from: createLiveSubtreeRef(keeper.source(), from),
+      to: createLiveSubtreeRef(keeper.source(), to),
       policy: 'overwrite',
     },
     { acl: false },
@@ -220,11 +220,11 @@ test.each([
 test('undo reports a damaged entry and restores the others', async () => {
   const { keeper, folder, run, undo } = setUp();
   for (const path of ['/a', '/a/1', '/a/2', '/a/3']) keeper.put(path, path);
-  const operationId = await run({ kind: 'delete', at: createLiveSide(keeper.source(), '/a') }, 'delete');
+  const operationId = await run({ kind: 'delete', at: createLiveSubtreeRef(keeper.source(), '/a') }, 'delete');
   const lines = folder.files.get(`${operationId}.log`) as string[];
   lines[2] = `${(lines[2] as string).slice(0, 20)}\0\0`;
   const { items, state } = await undo(operationId);
-  expect(listOutcomesAt(items, '')).toEqual(['fail HistoryDamaged', 'create']);
+  expect(listJobOutcomesForPath(items, '')).toEqual(['fail HistoryDamaged', 'create']);
   expect(state).toBe('partly');
   expect([...keeper.dump('/a').keys()]).toEqual(['', '1', '3']);
 });
@@ -233,8 +233,8 @@ test('undoing a restore deletes the created znodes, unless another client change
   const { keeper, run, undo } = setUp();
   const past = new FakeTransferEnsemble(createSeededRandom(5));
   for (const path of ['/a', '/a/anew', '/a/changed', '/a/ours', '/a/ours/deep', '/a/parent']) past.put(path, 'then');
-  const from = createLiveSide({ ...past.source(), asOfMs: 1 }, '/a');
-  const to = createLiveSide(keeper.source(), '/a');
+  const from = createLiveSubtreeRef({ ...past.source(), asOfMs: 1 }, '/a');
+  const to = createLiveSubtreeRef(keeper.source(), '/a');
   const operationId = await run({ kind: 'write', from, to, policy: 'skip', removeExtra: false, only: null });
   const other = await keeper.source().open();
   await other.setData('/a/changed', encodeUtf8('theirs'), -1);
@@ -242,7 +242,7 @@ test('undoing a restore deletes the created znodes, unless another client change
   keeper.put('/a/anew', 'then');
   keeper.put('/a/parent/theirs', '');
   const { items, ownId } = await undo(operationId);
-  expect(['', 'anew', 'changed', 'ours', 'parent'].flatMap((path) => listOutcomesAt(items, path))).toEqual([
+  expect(['', 'anew', 'changed', 'ours', 'parent'].flatMap((path) => listJobOutcomesForPath(items, path))).toEqual([
     'leave hasChildren',
     'leave changed',
     'leave changed',
@@ -259,6 +259,6 @@ test('History does not count znodes that an ACL prevented a job from deleting', 
   for (const path of ['/a', '/a/free']) keeper.put(path, 'x');
   keeper.put('/a/closed', 'x', READ_ADMIN_ACL);
   keeper.put('/a/closed/stays', 'x');
-  const operationId = await run({ kind: 'delete', at: createLiveSide(keeper.source(), '/a') }, 'delete');
+  const operationId = await run({ kind: 'delete', at: createLiveSubtreeRef(keeper.source(), '/a') }, 'delete');
   expect((await journal.get(operationId)).operation).toMatchObject({ nodes: 1, bytes: 1 });
 });

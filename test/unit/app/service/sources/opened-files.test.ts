@@ -3,9 +3,9 @@
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../../../src/core/base/utf8.ts';
 import type { NodeRecord } from '../../../../../src/core/transfer/record.ts';
-import { buildExport, createNodeRecord } from '../../../core/transfer/memory-export.ts';
+import { buildExportText, createNodeRecord } from '../../../core/transfer/memory-export.ts';
 import { flushAsyncWork } from '../fake-clock.ts';
-import { createServiceHarness, toBytes, type ServiceHarness } from '../service-harness.ts';
+import { createServiceHarness, toUtf8Bytes, type ServiceHarness } from '../service-harness.ts';
 
 const STAT = {
   czxid: 0x1_0000_0001n,
@@ -23,15 +23,15 @@ const STAT = {
 const OPEN_ENTRIES = [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }];
 const NODES: readonly NodeRecord[] = [
   createNodeRecord('', { acl: OPEN_ENTRIES, stat: { ...STAT, dataLength: 0 } }),
-  createNodeRecord('config', { acl: OPEN_ENTRIES, stat: STAT, data: toBytes('hello') }),
-  createNodeRecord('config/配置', { data: toBytes('{}'), stat: { ...STAT, numChildren: 0, dataLength: 2 } }),
+  createNodeRecord('config', { acl: OPEN_ENTRIES, stat: STAT, data: toUtf8Bytes('hello') }),
+  createNodeRecord('config/配置', { data: toUtf8Bytes('{}'), stat: { ...STAT, numChildren: 0, dataLength: 2 } }),
   createNodeRecord('locks', { acl: OPEN_ENTRIES, stat: { ...STAT, dataLength: 0 } }),
 ];
 const FILE = '/exports/app.jsonl';
 
 async function openExport(): Promise<{ h: ServiceHarness; connectionId: string }> {
   const h = createServiceHarness();
-  h.transfer.files.contents.set(FILE, encodeUtf8(buildExport(NODES).text));
+  h.transfer.files.contents.set(FILE, encodeUtf8(buildExportText(NODES).text));
   const { connectionId } = await h.call('connections.openFile', { file: FILE });
   return { h, connectionId };
 }
@@ -65,7 +65,7 @@ test('an opened file serves the tree and znode calls', async () => {
   expect(await h.call('tree.children', { connectionId, path: '/', wideAbove: null, watch: true })).toMatchObject({
     kind: 'listed',
     count: 2,
-    names: Uint8Array.of(0, 0, 0, 2, 0, 0, 0, 6, ...toBytes('config'), 0, 0, 0, 5, ...toBytes('locks')),
+    names: Uint8Array.of(0, 0, 0, 2, 0, 0, 0, 6, ...toUtf8Bytes('config'), 0, 0, 0, 5, ...toUtf8Bytes('locks')),
   });
   expect(await h.call('tree.children', { connectionId, path: '/', wideAbove: 1, watch: true })).toMatchObject({
     kind: 'wide',
@@ -77,7 +77,7 @@ test('an opened file serves the tree and znode calls', async () => {
     { stat: null, error: 'NoNode' },
   ]);
   expect(await h.call('node.read', { ...target, watch: true })).toMatchObject({
-    data: toBytes('hello'),
+    data: toUtf8Bytes('hello'),
     stat: STAT,
     read: { server: 'app.jsonl', zxid: 0x1_0000_0abcn, atMs: 1_790_000_000_000 },
   });
@@ -137,7 +137,7 @@ test('copy and compare jobs read an opened file as a file source', async () => {
 
 test('a damaged file, a missing file and a relative path are rejected', async () => {
   const h = createServiceHarness();
-  h.transfer.files.contents.set(FILE, encodeUtf8(buildExport(NODES).text.replace('"path":"config"', '"path":"config')));
+  h.transfer.files.contents.set(FILE, encodeUtf8(buildExportText(NODES).text.replace('"path":"config"', '"path":"config')));
   expect(await h.fail('connections.openFile', { file: FILE })).toMatchObject({
     code: 'BadExport',
     message: expect.stringMatching(/line 3/),

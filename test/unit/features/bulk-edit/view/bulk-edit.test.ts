@@ -4,7 +4,7 @@ import { parseFilter } from '../../../../../src/core/filter/parse-filter.ts';
 import type { Stat } from '../../../../../src/core/model/stat.ts';
 import { fuzzyMatchPaths } from '../../../../../src/app/view/base/fuzzy-paths.ts';
 import { isNodeChangePreview, previewValueEdit } from '../../../../../src/features/bulk-edit/view/preview-rows.ts';
-import { toSearchResultSelection, formatSearchHitsAsCsv } from '../../../../../src/features/search/view/hit-rows.ts';
+import { toBulkEditSelection, formatSearchHitsAsCsv } from '../../../../../src/features/search/view/hit-rows.ts';
 import { layOutTreemap } from '../../../../../src/features/search/view/space/treemap-layout.ts';
 import { formatSnippetForDisplay } from '../../../../../src/app/view/components/patterns/highlighted-snippet.ts';
 import {
@@ -78,7 +78,7 @@ test('secrets are masked in excerpts, even if the match is inside the secret', (
 });
 
 test('a replacement matches case-insensitively if the search did', () => {
-  const { sought } = toSearchResultSelection(parseFilter('value db.a').filter, [
+  const { sought } = toBulkEditSelection(parseFilter('value db.a').filter, [
     { path: '/a', stat: null, excerpt: { before: '', match: 'DB.A', after: '' } },
   ]);
   expect(applyEdit('DB.A db.a dbxa', createRegexReplaceEdit(sought!.text, 'n'))).toBe('n n dbxa');

@@ -5,7 +5,7 @@
 
 import { expect, test } from 'vitest';
 import type {
-  ProtocolLeaderFault,
+  SimulatedLeaderFault,
   CommitProtocolName,
   ProtocolSimulationResult,
 } from '../../../../../src/features/comparisons/contract.ts';
@@ -13,7 +13,7 @@ import { simulateProtocolUnderFault } from '../../../../../src/features/comparis
 
 const runWithFaultAtEveryStep = (
   protocol: CommitProtocolName,
-  fault: ProtocolLeaderFault,
+  fault: SimulatedLeaderFault,
 ): ProtocolSimulationResult[] =>
   Array.from({ length: simulateProtocolUnderFault(protocol, fault, null).moments }, (_, index) =>
     simulateProtocolUnderFault(protocol, fault, index + 1),

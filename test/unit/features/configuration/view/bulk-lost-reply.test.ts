@@ -15,7 +15,7 @@ import {
 } from '../../../../../src/features/configuration/view/config-loader.ts';
 import { createConfigWriter } from '../../../../../src/features/configuration/view/config-writer.ts';
 import { flushAsyncWork } from '../../../app/service/fake-clock.ts';
-import { createServiceHarness, toBytes } from '../../../app/service/service-harness.ts';
+import { createServiceHarness, toUtf8Bytes } from '../../../app/service/service-harness.ts';
 
 const PATHS = ['/app/a', '/app/b'];
 const lost = () => new ConnectionLostError('the connection was lost', true);
@@ -141,7 +141,7 @@ test('Configuration, saved again after a lost reply, reports success and no conf
   state.update(connectionId, { here: createUnloadedConfigSubtree(connectionId, '/app') });
   await createConfigLoader(state).read(connectionId, 'here');
   const { edit, write } = createConfigWriter(state);
-  edit(connectionId, '/app/a', toBytes('db-2'));
+  edit(connectionId, '/app/a', toUtf8Bytes('db-2'));
   loseNextMulti({ offline: true });
   expect(await write(connectionId)).toMatchObject({ written: 0, unconfirmed: ['/app/a'] });
   faults.offline = false;

@@ -16,13 +16,13 @@ import {
   type PendingConfigEdits,
   type ConfigEntrySnapshot,
 } from '../../../../../src/features/configuration/view/config-edits.ts';
-import { createNodeValue } from '../../../app/view/fake-api.ts';
+import { createNodeReadResult } from '../../../app/view/fake-api.ts';
 
 const bytes = (text: string): Uint8Array<ArrayBuffer> => new TextEncoder().encode(text);
-const currentValue = (text: string, version: number): ConfigEntrySnapshot => createNodeValue(text, version);
+const currentValue = (text: string, version: number): ConfigEntrySnapshot => createNodeReadResult(text, version);
 const setting = (path: string, text: string): ConfigEntry => ({
   path,
-  stat: createNodeValue(text, 1).stat,
+  stat: createNodeReadResult(text, 1).stat,
   value: { kind: 'read', data: bytes(text) },
 });
 

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import {
-  areServersCloseToLeader,
+  areServersInSyncWithLeader,
   haveServersDiverged,
-  type ServerSrvrReport,
+  type SrvrReplyWithAddress,
 } from '../../../../../src/features/console/service/commands/compare-servers.ts';
 
 /** Builds one report per server. The first server is the leader. */
 const reports = (
   product: 'zookeeper' | 'keeper',
   ...servers: [zxid: bigint, nodeCount: number][]
-): ServerSrvrReport[] =>
+): SrvrReplyWithAddress[] =>
   servers.map(([zxid, nodeCount], index) => ({
     server: `zk${index}`,
     product,
@@ -27,10 +27,10 @@ test('chkzk reports a difference of one znode at the same zxid only if a second 
 });
 
 test('chkzk accepts followers in the previous epoch before the first write, but not on Keeper', () => {
-  expect(areServersCloseToLeader(reports('zookeeper', [2n << 32n, 7], [(1n << 32n) + 9n, 7]))).toBe(true);
-  expect(areServersCloseToLeader(reports('keeper', [2n << 32n, 7], [(1n << 32n) + 9n, 7]))).toBe(false);
+  expect(areServersInSyncWithLeader(reports('zookeeper', [2n << 32n, 7], [(1n << 32n) + 9n, 7]))).toBe(true);
+  expect(areServersInSyncWithLeader(reports('keeper', [2n << 32n, 7], [(1n << 32n) + 9n, 7]))).toBe(false);
 });
 
 test('chkzk fails if a server did not reply', () => {
-  expect(areServersCloseToLeader([...reports('zookeeper', [5n, 7]), { server: 'zk1' }])).toBe(false);
+  expect(areServersInSyncWithLeader([...reports('zookeeper', [5n, 7]), { server: 'zk1' }])).toBe(false);
 });

@@ -5,10 +5,10 @@
 
 import { expect, test } from 'vitest';
 import { splitZkCliLine } from '../../../../../src/features/console/core/zkcli-tokenizer.ts';
-import { findZkCliDifferences } from '../../../../../src/features/console/service/zkcli-differences.ts';
+import { findZkCliParsingDifferences } from '../../../../../src/features/console/service/zkcli-differences.ts';
 
 const findKeys = (text: string, isScript: boolean): string[] =>
-  findZkCliDifferences(text, isScript).map(({ key, line }) => `${line} ${key}`);
+  findZkCliParsingDifferences(text, isScript).map(({ key, line }) => `${line} ${key}`);
 
 test.each([
   [String.raw`create /r ^\d+\.\d+$`, ['0 zkcliValue']],

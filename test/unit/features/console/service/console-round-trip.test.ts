@@ -13,7 +13,7 @@ import { CreateMode } from '../../../../../src/core/model/create-mode.ts';
 import { escapeForDisplay } from '../../../../../src/core/model/display-escape.ts';
 import { describeInvalidPath } from '../../../../../src/core/model/znode-path.ts';
 import { nodeClock } from '../../../../../src/platform/runtime/node-clock.ts';
-import { nodeTransferTools } from '../../../../../src/platform/transfer/tools.ts';
+import { nodeTransferPlatformUtils } from '../../../../../src/platform/transfer/tools.ts';
 import { parseAclArgument } from '../../../../../src/features/console/service/commands/acls.ts';
 import {
   parseCreateArguments,
@@ -68,7 +68,7 @@ function createShell(children: readonly string[] = []): ConsoleShell {
     getChildren: () => Promise.resolve({ children }),
   };
   const open = () => Promise.resolve({ client, source: { requestBytesMax: 1_000_000 } });
-  const host = { clock: nodeClock, tools: nodeTransferTools, open } as unknown as ConsoleHost;
+  const host = { clock: nodeClock, tools: nodeTransferPlatformUtils, open } as unknown as ConsoleHost;
   return new ConsoleShell(host, { line: () => undefined } as unknown as ConsoleOutput);
 }
 

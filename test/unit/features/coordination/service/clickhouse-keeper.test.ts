@@ -3,14 +3,14 @@
 import { afterAll, expect, test } from 'vitest';
 import { silentLogger } from '../../../../../src/core/base/logger.ts';
 import { parseCliArguments } from '../../../../../src/hosts/cli/command-line.ts';
-import { runEnsembleQueryCommand } from '../../../../../src/features/sessions/cli/run-query.ts';
+import { runSessionsCommand } from '../../../../../src/features/sessions/cli/run-query.ts';
 import { connect, takeLock } from '../../../../../src/hosts/library/client.ts';
 import { formatHexId } from '../../../../../src/core/model/zxid.ts';
 import { startFakeKeeper } from '../../../../support/keeper.ts';
 import { DEFAULT_KEEPER_COMMANDS } from '../../../../support/keeper/four-letter.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../../support/process-guard.ts';
-import { runLocks } from '../../../../../src/features/coordination/cli/locks.ts';
-import type { QueryDeps } from '../../../../../src/app/cli/run-query.ts';
+import { runLocksCommand } from '../../../../../src/features/coordination/cli/locks.ts';
+import type { QueryCommandDeps } from '../../../../../src/app/cli/run-query.ts';
 
 const dataDirectory = createTemporaryDirectory();
 afterAll(() => removeTemporaryDirectory(dataDirectory));
@@ -20,18 +20,18 @@ async function runJson(...argv: string[]): Promise<unknown[]> {
   if (command.kind !== 'look' && command.kind !== 'locks') throw new TypeError(JSON.stringify(command));
   const lines: unknown[] = [];
   const decline = () => Promise.resolve(null);
-  const deps: QueryDeps = {
+  const deps: QueryCommandDeps = {
     dataDirectory,
     env: {},
-    terminal: { isTty: false, ask: decline, askHidden: decline, print: () => undefined },
+    terminal: { isTty: false, prompt: decline, askHidden: decline, print: () => undefined },
     logger: silentLogger,
     signal: new AbortController().signal,
     stdout: (line) => void lines.push(JSON.parse(line)),
     stderr: () => undefined,
   };
   const exitCode = await (command.kind === 'look'
-    ? runEnsembleQueryCommand({ ...deps, command })
-    : runLocks({ ...deps, command }));
+    ? runSessionsCommand({ ...deps, command })
+    : runLocksCommand({ ...deps, command }));
   expect(exitCode).toBe(0);
   return lines;
 }

@@ -19,9 +19,9 @@ import {
 } from '../../../../../src/features/coordination/service/recipe-finder.ts';
 import type { SessionLocator } from '../../../../../src/features/coordination/service/report.ts';
 import { isLockBreakable } from '../../../../../src/features/coordination/view/locks/lock-rows.ts';
-import { FIXTURE_NOW_MS, loadRecording, RECORDINGS_FOLDER } from '../../../../support/products/tree-fixture.ts';
+import { FIXTURE_NOW_MS, loadProductRecording, PRODUCT_RECORDINGS_FOLDER } from '../../../../support/products/tree-fixture.ts';
 import { toProtectedName, createKazooPrefix } from '../../../core/recipes/recipe-fixtures.ts';
-import { FINDER_CONTEXT, listFindings, listRecipes, findRecipesInTree, sceneToMemoryTree } from './finder-helpers.ts';
+import { TEST_RECIPE_SEARCH_CONTEXT, formatFindingLines, formatRecipeLines, findRecipesInTree, createMemoryTreeFromFixture } from './finder-helpers.ts';
 import { MemoryTree } from './memory-tree.ts';
 
 const ephemerals = (parent: string, ...names: string[]): Record<string, bigint> =>
@@ -52,7 +52,7 @@ describe('recognition', () => {
     ['n_0000000001', 'election'],
   ])('an ephemeral %s is a confirmed %s', async (name, kind) => {
     const report = await findRecipesInTree(new MemoryTree(ephemerals('/app/nightly', name)));
-    expect(listRecipes(report)).toEqual([`/app/nightly ${kind} confirmed`]);
+    expect(formatRecipeLines(report)).toEqual([`/app/nightly ${kind} confirmed`]);
     expect(report.found.filter(isLockBreakable)).toHaveLength(1);
   });
 
@@ -77,7 +77,7 @@ describe('recognition', () => {
       [`/slots/leases/${toProtectedName(1, 'lease-0000000001')}`]: 1n,
       '/shop/leases': {},
     });
-    expect(listRecipes(await findRecipesInTree(tree))).toEqual([
+    expect(formatRecipeLines(await findRecipesInTree(tree))).toEqual([
       '/locks/a lock confirmed',
       '/locks/a/b lock confirmed',
       '/slots semaphore confirmed',
@@ -95,12 +95,12 @@ describe('findings', () => {
     ],
     ['nothing else', { '/locks/a/lock-0000000001': {} }, 'risky inferred open'],
   ])('a persistent holder is rated by its evidence: %s', async (_evidence, nodes, expected) => {
-    expect(listFindings(await findRecipesInTree(new MemoryTree(nodes)))).toEqual([`lastingNode ${expected}`]);
+    expect(formatFindingLines(await findRecipesInTree(new MemoryTree(nodes)))).toEqual([`lastingNode ${expected}`]);
   });
 
   test('a persistent holder is only inferred if an unreadable ancestor might be a product’s root', async () => {
     const tree = new MemoryTree({ '/app': { locked: true }, [`/app/a/${toProtectedName(1, 'lock-0000000001')}`]: {} });
-    expect(listFindings((await readRecipeAtPath(tree, '/app/a', false, FINDER_CONTEXT))!)).toEqual([
+    expect(formatFindingLines((await readRecipeAtPath(tree, '/app/a', false, TEST_RECIPE_SEARCH_CONTEXT))!)).toEqual([
       'lastingNode risky inferred open',
     ]);
   });
@@ -114,7 +114,7 @@ describe('findings', () => {
       '/locks/b/lock-0000000001': 2n,
       '/locks/b/lock-0000000002': { session: 1n, ctimeMs: FIXTURE_NOW_MS - ageMs },
     });
-    expect(listFindings(await findRecipesInTree(tree))).toEqual([`deadlock ${tone} inferred open`]);
+    expect(formatFindingLines(await findRecipesInTree(tree))).toEqual([`deadlock ${tone} inferred open`]);
   });
 
   test.each([
@@ -122,12 +122,12 @@ describe('findings', () => {
     [true, []],
   ])('a disconnected holder is reported only if its znode still exists (deleted: %s)', async (isDeleted, expected) => {
     const tree = new MemoryTree({ '/locks/a/lock-0000000001': 1n });
-    const findPlaces: SessionLocator = () => {
+    const findSessionLocations: SessionLocator = () => {
       if (isDeleted) tree.remove('/locks/a/lock-0000000001');
       const location = { session: 1n, address: null, server: null, connected: false, expiresAtMs: null };
       return Promise.resolve({ at: new Map([[1n, location]]), setting: null });
     };
-    expect(listFindings(await findRecipesInTree(tree, {}, { findPlaces }))).toEqual(expected);
+    expect(formatFindingLines(await findRecipesInTree(tree, {}, { findSessionLocations }))).toEqual(expected);
   });
 
   test('on ClickHouse Keeper, nothing is derived from cversion', async () => {
@@ -137,7 +137,7 @@ describe('findings', () => {
       '/locks/a/lock-0000000001': { session: 1n, ctimeMs: FIXTURE_NOW_MS - 600_000 },
       '/locks/a/lock-0000000002': 2n,
     });
-    expect(listFindings(await findRecipesInTree(tree))).toEqual(['heldLong risky inferred open']);
+    expect(formatFindingLines(await findRecipesInTree(tree))).toEqual(['heldLong risky inferred open']);
     const { found, findings } = await findRecipesInTree(Object.assign(tree, { getTraits: () => SERVER_TRAITS.keeper }));
     expect(found.map(({ usualMs, nextNumber }) => [usualMs, nextNumber])).toEqual([
       [null, undefined],
@@ -150,7 +150,7 @@ describe('findings', () => {
     const empty = Object.fromEntries(
       Array.from({ length: 30 }, (_, index) => [`/orders/${index}`, { createdChildren: 1 }]),
     );
-    expect((await findAllRecipesInMemory(new MemoryTree(empty), '/', FINDER_CONTEXT)).findings).toEqual([]);
+    expect((await findAllRecipesInMemory(new MemoryTree(empty), '/', TEST_RECIPE_SEARCH_CONTEXT)).findings).toEqual([]);
   });
 });
 
@@ -165,7 +165,7 @@ describe('a product’s lens', () => {
         '/brokers/topics': {},
       }),
     );
-    expect(listRecipes(report)).toEqual(['/brokers/ids group confirmed kafka', '/controller election confirmed kafka']);
+    expect(formatRecipeLines(report)).toEqual(['/brokers/ids group confirmed kafka', '/controller election confirmed kafka']);
     expect(report.found[1]?.holders[0]?.who).toBe('KRaft controller 3000');
     expect([report.findings, report.found.filter(isLockBreakable)]).toEqual([[], []]);
   });
@@ -183,20 +183,20 @@ describe('a product’s lens', () => {
       [`/acme/other/${toProtectedName(1, 'lock-0000000001')}`]: 1n,
     });
     const report = await findRecipesInTree(tree, {}, { lenses: [lens] });
-    expect(listRecipes(report)).toEqual(['/acme/other lock confirmed', '/acme/own/a lock confirmed acme']);
+    expect(formatRecipeLines(report)).toEqual(['/acme/other lock confirmed', '/acme/own/a lock confirmed acme']);
     expect(report.findings).toEqual([]);
-    expect(await readRecipeAtPath(tree, '/acme/own/election', false, { ...FINDER_CONTEXT, lenses: [lens] })).toBeNull();
+    expect(await readRecipeAtPath(tree, '/acme/own/election', false, { ...TEST_RECIPE_SEARCH_CONTEXT, lenses: [lens] })).toBeNull();
   });
 
-  const products = readdirSync(RECORDINGS_FOLDER)
+  const products = readdirSync(PRODUCT_RECORDINGS_FOLDER)
     .filter((file) => file.endsWith('.jsonl') && !file.startsWith('curator-'))
     .map((file) => file.replace(/\.jsonl$/, ''));
 
   test.each(products)('prevents lock findings and breakable locks in the recording %s', async (name) => {
     const { found, findings } = await findAllRecipesInMemory(
-      sceneToMemoryTree(loadRecording(name).scene),
+      createMemoryTreeFromFixture(loadProductRecording(name).scene),
       '/',
-      FINDER_CONTEXT,
+      TEST_RECIPE_SEARCH_CONTEXT,
     );
     const services = found.filter(({ kind }) => kind === 'service').map(({ path }) => path);
     expect(found.filter(isLockBreakable).map(({ path }) => path)).toEqual([]);
@@ -216,13 +216,13 @@ describe('coverage', () => {
     const report = await findRecipesInTree(createTree(size), {
       listEphemerals: () => Promise.reject(new Error('unneeded')),
     });
-    expect(listRecipes(report)).toEqual(['/app/nightly lock confirmed']);
+    expect(formatRecipeLines(report)).toEqual(['/app/nightly lock confirmed']);
     expect([report.coverage, formatLocksNotes(report)]).toEqual(['tree', '']);
   });
 
   test('a large tree is not scanned, and dump finds the lock', async () => {
     const report = await findRecipesInTree(createTree(5_000), { listEphemerals: () => Promise.resolve([holder]) });
-    expect(listRecipes(report)).toEqual(['/app/nightly lock confirmed']);
+    expect(formatRecipeLines(report)).toEqual(['/app/nightly lock confirmed']);
     expect(report.coverage).toBe('ephemerals');
     expect(report.requests).toBeLessThan(40);
   });

@@ -9,8 +9,8 @@ import {
 import { FIXTURE_NOW_MS, type TreeFixture } from '../../../../support/products/tree-fixture.ts';
 import { MemoryTree } from './memory-tree.ts';
 
-export const FINDER_CONTEXT: RecipeSearchContext = {
-  findPlaces: () => Promise.resolve({ at: new Map(), setting: null }),
+export const TEST_RECIPE_SEARCH_CONTEXT: RecipeSearchContext = {
+  findSessionLocations: () => Promise.resolve({ at: new Map(), setting: null }),
   nowMs: FIXTURE_NOW_MS,
   signal: new AbortController().signal,
 };
@@ -19,12 +19,12 @@ export const findRecipesInTree = (
   tree: MemoryTree,
   hints: RecipeSearchHints = {},
   context: Partial<RecipeSearchContext> = {},
-): Promise<RecipeReport> => findRecipesWithinBudget(tree, null, { ...FINDER_CONTEXT, ...context }, hints);
+): Promise<RecipeReport> => findRecipesWithinBudget(tree, null, { ...TEST_RECIPE_SEARCH_CONTEXT, ...context }, hints);
 
 /** Builds an in-memory tree from a product's recorded or synthetic znodes. */
-export function sceneToMemoryTree(scene: TreeFixture): MemoryTree {
+export function createMemoryTreeFromFixture(fixture: TreeFixture): MemoryTree {
   const tree = new MemoryTree({ '/': {} });
-  for (const [path, { data, session = 0n, ageMs = 60_000, cversion }] of Object.entries(scene))
+  for (const [path, { data, session = 0n, ageMs = 60_000, cversion }] of Object.entries(fixture))
     tree.add(path, {
       value: data,
       session,
@@ -35,9 +35,9 @@ export function sceneToMemoryTree(scene: TreeFixture): MemoryTree {
 }
 
 /** Returns one line per recipe, with its path, kind, confidence and product. */
-export const listRecipes = ({ found }: RecipeReport): string[] =>
+export const formatRecipeLines = ({ found }: RecipeReport): string[] =>
   found.map(({ path, kind, confidence, product }) => [path, kind, confidence, product?.lens ?? []].flat().join(' '));
 
 /** Returns one line per finding, with its code, severity, confidence and repair action. */
-export const listFindings = ({ findings }: RecipeReport): string[] =>
+export const formatFindingLines = ({ findings }: RecipeReport): string[] =>
   findings.map(({ code, tone, confidence, repair }) => `${code} ${tone} ${confidence} ${repair}`);

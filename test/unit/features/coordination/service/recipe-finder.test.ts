@@ -32,7 +32,7 @@ async function find(
     ]),
   );
   return findRecipesWithinBudget(tree, null, {
-    findPlaces: () => Promise.resolve({ at: locations, setting: null }),
+    findSessionLocations: () => Promise.resolve({ at: locations, setting: null }),
     nowMs: NOW_MS,
     signal,
   });

@@ -22,13 +22,13 @@ import {
 import {
   ephemeralZnode,
   persistentZnode,
-  loadRecording,
-  RECORDINGS_FOLDER,
+  loadProductRecording,
+  PRODUCT_RECORDINGS_FOLDER,
   createFixtureLensSource,
   type TreeFixture,
 } from '../../../../support/products/tree-fixture.ts';
 import { buildDubboUrlPath } from '../../../../support/products/trees.ts';
-import { FINDER_CONTEXT, listFindings, findRecipesInTree, sceneToMemoryTree } from './finder-helpers.ts';
+import { TEST_RECIPE_SEARCH_CONTEXT, formatFindingLines, findRecipesInTree, createMemoryTreeFromFixture } from './finder-helpers.ts';
 
 type Counts = Readonly<Record<string, number>>;
 interface DubboOutcome {
@@ -38,14 +38,14 @@ interface DubboOutcome {
 }
 
 const ORDERS = '/dubbo/com.shop.OrderService';
-const search = (scene: TreeFixture) => findRecipesInTree(sceneToMemoryTree(scene));
+const search = (scene: TreeFixture) => findRecipesInTree(createMemoryTreeFromFixture(scene));
 const listRecordings = (prefix: string): string[] =>
-  readdirSync(RECORDINGS_FOLDER).flatMap((file) => (file.startsWith(prefix) ? [file.replace('.jsonl', '')] : []));
+  readdirSync(PRODUCT_RECORDINGS_FOLDER).flatMap((file) => (file.startsWith(prefix) ? [file.replace('.jsonl', '')] : []));
 const findService = async (scene: TreeFixture, path: string): Promise<DetectedRecipe> =>
   (await search(scene)).found.find((item) => item.path === path)!;
 
 describe.each(listRecordings('dubbo-'))('the recording %s', (name) => {
-  const { scene, says, expected } = loadRecording<DubboOutcome>(name);
+  const { scene, says, expected } = loadProductRecording<DubboOutcome>(name);
 
   test('Services reports exactly the consumers whose calls failed, unless its confidence is unknown', async () => {
     const { findings } = await search(scene);
@@ -82,7 +82,7 @@ describe.each(listRecordings('dubbo-'))('the recording %s', (name) => {
 
 describe('Dubbo', () => {
   test('the expected shares equal those of real calls, with weights, warm-up and a tag', async () => {
-    const { scene, says, atMs } = loadRecording<DubboOutcome>('dubbo-weights');
+    const { scene, says, atMs } = loadProductRecording<DubboOutcome>('dubbo-weights');
     const service = await findService(scene, ORDERS);
     const findShare = (name: string): number | null => {
       const provider = service.holders.find(({ instance }) => instance?.address.endsWith(`:${says.ports[name]}`));
@@ -97,13 +97,13 @@ describe('Dubbo', () => {
     ['dubbo-interface-disabled', ['off', 'unknown']],
     ['dubbo-all-disabled', ['unknown', 'unknown']],
   ])('in %s, a provider is out of service only if no consumer calls it', async (name, states) => {
-    expect((await findService(loadRecording(name).scene, ORDERS)).holders.map(getServiceInstanceState).sort()).toEqual(
+    expect((await findService(loadProductRecording(name).scene, ORDERS)).holders.map(getServiceInstanceState).sort()).toEqual(
       states,
     );
   });
 
   test('a routing rule and an application instance have no expected share', async () => {
-    const { scene, atMs } = loadRecording('dubbo-all-healthy');
+    const { scene, atMs } = loadProductRecording('dubbo-all-healthy');
     const rule = {
       '/dubbo/config/dubbo/com.shop.OrderService:1.0.0:.condition-router': persistentZnode('force: true'),
     };
@@ -115,13 +115,13 @@ describe('Dubbo', () => {
   });
 
   test('the CLI shows the instances of an interface without provider URLs', async () => {
-    expect(formatLocksTable(await search(loadRecording('dubbo-instance-healthy').scene))).toMatch(
+    expect(formatLocksTable(await search(loadProductRecording('dubbo-instance-healthy').scene))).toMatch(
       /OrderService +service +2 instances of orders \[unknown\]/,
     );
   });
 
   test('a persistent provider is never offered for deletion', async () => {
-    expect(listFindings(await search(loadRecording('dubbo-crashed').scene))).toContain(
+    expect(formatFindingLines(await search(loadProductRecording('dubbo-crashed').scene))).toContain(
       'lastingInstance risky confirmed open',
     );
   });
@@ -135,17 +135,17 @@ describe('Dubbo', () => {
       scene[buildDubboUrlPath(`S${index}`, 'consumers', 'c', 'version=1')] = ephemeralZnode();
     }
     const report = await search(scene);
-    expect(listFindings(report).filter((line) => !line.includes('unknown'))).toEqual([
+    expect(formatFindingLines(report).filter((line) => !line.includes('unknown'))).toEqual([
       'noProvider wrong confirmed open',
     ]);
     expect(report.requests).toBeLessThanOrEqual(MAX_RECIPE_FIND_REQUESTS);
   });
 
   test('an export without ephemeral znodes does not make a service look unavailable', async () => {
-    const { scene } = loadRecording('dubbo-all-healthy');
+    const { scene } = loadProductRecording('dubbo-all-healthy');
     const persistent = Object.fromEntries(Object.entries(scene).filter(([, { session }]) => !session));
-    const tree = Object.assign(sceneToMemoryTree(persistent), { lacksEphemerals: true });
-    expect((await findAllRecipesInMemory(tree, '/', FINDER_CONTEXT)).findings).toEqual([]);
+    const tree = Object.assign(createMemoryTreeFromFixture(persistent), { lacksEphemerals: true });
+    expect((await findAllRecipesInMemory(tree, '/', TEST_RECIPE_SEARCH_CONTEXT)).findings).toEqual([]);
   });
 });
 
@@ -153,7 +153,7 @@ describe('Spring Cloud', () => {
   test.each(['healthy', 'out-of-service', 'none-serving', 'curator-disabled'])(
     'when %s, the expected shares equal the choices of the real load balancer',
     async (scenario) => {
-      const { scene, says, atMs } = loadRecording<Counts>(`spring-cloud-${scenario}`);
+      const { scene, says, atMs } = loadProductRecording<Counts>(`spring-cloud-${scenario}`);
       const service = await findService(scene, '/services/payment');
       expect(service.holders.map(getServiceInstanceVersion)).toEqual(['2.1', '2.1']);
       for (const holder of service.holders) {
@@ -173,11 +173,11 @@ describe('Spring Cloud', () => {
     ['stopped', ['noInstance wrong inferred open']],
     ['crashed', ['registeredTwice note confirmed open']],
   ])('when %s, the findings are %j', async (scenario, findings) => {
-    expect(listFindings(await search(loadRecording(`spring-cloud-${scenario}`).scene))).toEqual(findings);
+    expect(formatFindingLines(await search(loadProductRecording(`spring-cloud-${scenario}`).scene))).toEqual(findings);
   });
 
   test('the CLI marks an instance that is out of service', async () => {
-    const report = await search(loadRecording('spring-cloud-none-serving').scene);
+    const report = await search(loadProductRecording('spring-cloud-none-serving').scene);
     expect(formatLocksTable(report)).toContain('(out of service)');
     expect(toLockJson(report.found[0]!, report.findings)).toMatchObject({ holder: { enabled: false } });
   });

@@ -18,7 +18,7 @@ import { OPEN_ACL } from '../../../../../src/core/model/acl.ts';
 import { parentPath } from '../../../../../src/core/model/znode-path.ts';
 import { inspectDataDir } from '../../../../../src/features/data-dir/core/inspect.ts';
 import { encodeTxnLog } from '../../../../support/data-dir-files.ts';
-import { openTestDataDir, summarizeVerdict, NEVER_CANCELLED } from '../../../../support/inspect-data-dir.ts';
+import { openTestDataDir, summarizeDataDirInspection, NEVER_CANCELLED_OPTIONS } from '../../../../support/inspect-data-dir.ts';
 
 const EPOCH_1 = 0x1_0000_0001n;
 const EPOCH_2 = 0x2_0000_0001n;
@@ -77,7 +77,7 @@ class History {
 const listSuspects = async (): Promise<string[]> =>
   (await openTestDataDir(home, folder)).suspectLogs.map(({ name }) => name);
 const inspect = async (): Promise<string> =>
-  summarizeVerdict(await inspectDataDir((await openTestDataDir(home, folder)).withoutIndexes(), NEVER_CANCELLED));
+  summarizeDataDirInspection(await inspectDataDir((await openTestDataDir(home, folder)).withoutIndexes(), NEVER_CANCELLED_OPTIONS));
 
 function writeMixedDirectory(): void {
   new History(false).log(1n, 'session +/cfg -/cfg +/cfg');
@@ -91,7 +91,7 @@ async function listDeletions(json: boolean, path?: string) {
     command: { kind: 'dataDir', path: folder, json, task },
     dataDirectory: home,
     logger: silentLogger,
-    signal: NEVER_CANCELLED.signal,
+    signal: NEVER_CANCELLED_OPTIONS.signal,
     stderr: (text) => (output.err += text),
     stdout: new Writable({ write: (chunk: Buffer, _encoding, done) => done(void (output.out += chunk.toString())) }),
   });
@@ -133,7 +133,7 @@ test.each([
   const past = await readTreeFromDataDir(
     folder,
     { zxid },
-    { ...NEVER_CANCELLED, dataDirectory: home, stderr: (text) => (err += text) },
+    { ...NEVER_CANCELLED_OPTIONS, dataDirectory: home, stderr: (text) => (err += text) },
   );
   expect(past.tree.has('/cfg')).toBe(isSuspect);
   expect(err.includes('This tree includes transactions from log.1')).toBe(isSuspect);

@@ -31,7 +31,7 @@ import { createDataDirFiles } from '../../../../../src/features/data-dir/core/ne
 import { ReplayedTree } from '../../../../../src/features/data-dir/core/replayed-tree.ts';
 import type { DataDirFile } from '../../../../../src/features/data-dir/core/ports.ts';
 import {
-  listContiguousLogSpans,
+  listContiguousTxnRanges,
   summarizeTxnLogs,
   buildActivityHistogram,
 } from '../../../../../src/features/data-dir/core/summary.ts';
@@ -239,8 +239,8 @@ it('indexing continues for one reader when another cancels', async () => {
   const dir = (await openWithout()).withoutIndexes();
   const abortedReader = new AbortController();
   const both = Promise.allSettled([
-    listContiguousLogSpans(dir, abortedReader),
-    listContiguousLogSpans(dir, cancelOptions),
+    listContiguousTxnRanges(dir, abortedReader),
+    listContiguousTxnRanges(dir, cancelOptions),
   ]);
   abortedReader.abort();
   expect(await both).toMatchObject([{ reason: { code: 'Cancelled' } }, { value: [{ count: 0xc00 }] }]);

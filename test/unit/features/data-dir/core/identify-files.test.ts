@@ -19,14 +19,14 @@ import { rebuildLatestTree } from '../../../../../src/features/data-dir/core/poi
 import { PastSessionResolver } from '../../../../../src/features/data-dir/service/past-sessions.ts';
 import type { SessionHistory } from '../../../../../src/features/sessions/service/session-history.ts';
 import {
-  encodeForeignLog,
+  encodeOtherEnsembleTxnLog,
   encodeTxnLog,
-  LOG_FILE_NAMES,
+  FIXTURE_TXN_LOG_NAMES,
   DataDirFixture,
-  SNAPSHOT_FILE_NAMES,
+  FIXTURE_SNAPSHOT_NAMES,
   toEpochOneZxid,
 } from '../../../../support/data-dir-files.ts';
-import { openTestDataDir, NEVER_CANCELLED } from '../../../../support/inspect-data-dir.ts';
+import { openTestDataDir, NEVER_CANCELLED_OPTIONS } from '../../../../support/inspect-data-dir.ts';
 
 let home: string;
 let files: DataDirFixture;
@@ -51,10 +51,10 @@ async function expectOwnHistory(dir: DataDir): Promise<void> {
     [{ firstZxid: toEpochOneZxid(0x18) }, headers.slice(0x17)],
   ] as const) {
     const found = [];
-    for await (const { header } of searchTxnLogs(dir, query, NEVER_CANCELLED)) found.push(header);
+    for await (const { header } of searchTxnLogs(dir, query, NEVER_CANCELLED_OPTIONS)) found.push(header);
     expect(found).toEqual(expected);
   }
-  expect(await rebuildLatestTree(dir, NEVER_CANCELLED)).toMatchObject({ zxid: files.lastZxid, precision: 'exact' });
+  expect(await rebuildLatestTree(dir, NEVER_CANCELLED_OPTIONS)).toMatchObject({ zxid: files.lastZxid, precision: 'exact' });
 }
 
 test('opening a healthy directory indexes no log and skips nothing', async () => {
@@ -69,21 +69,21 @@ test.each([
   ['begins where an own log does', 'log.100000011.other', 0x11, 500],
   ['has a name that hides its zxids', 'log.2', 0x12, 500],
 ])('a foreign log that %s is skipped', async (_title, name, counter, count) => {
-  files.write(name, encodeForeignLog(toEpochOneZxid(counter), count));
+  files.write(name, encodeOtherEnsembleTxnLog(toEpochOneZxid(counter), count));
   const dir = await open();
   expect(dir.skipped).toMatchObject([{ name, reason: 'conflict', confidence: 'inferred' }]);
   await expectOwnHistory(dir);
 });
 
 test('renamed logs are read, and every skipped file is listed with the reason', async () => {
-  files.rename(LOG_FILE_NAMES[1], 'tuesday.dat');
+  files.rename(FIXTURE_TXN_LOG_NAMES[1], 'tuesday.dat');
   files.write('log.100000003.part', encodeTxnLog(files.txns.slice(2, 5)));
   files.write('log.100000015', 'a text');
   files.write('log.100000016', encodeTxnLog([]));
-  files.write('old.gz', gzipSync(files.read(LOG_FILE_NAMES[0])));
+  files.write('old.gz', gzipSync(files.read(FIXTURE_TXN_LOG_NAMES[0])));
   files.write('nightly.bin', files.encodeSnapshot());
   files.write('notes.txt', '');
-  files.write('../backup/log.1', encodeForeignLog(1n, 1));
+  files.write('../backup/log.1', encodeOtherEnsembleTxnLog(1n, 1));
   const dir = await open();
   expect(listSkipped(dir)).toEqual([
     `${join('backup', 'log.1')} otherFolder`,
@@ -97,7 +97,7 @@ test('renamed logs are read, and every skipped file is listed with the reason', 
 });
 
 test('logs that overlap but agree are both read', async () => {
-  files.write(LOG_FILE_NAMES[0], encodeTxnLog(files.txns.slice(0, 20)));
+  files.write(FIXTURE_TXN_LOG_NAMES[0], encodeTxnLog(files.txns.slice(0, 20)));
   const dir = await open();
   expect(dir.skipped).toEqual([]);
   await expectOwnHistory(dir);
@@ -109,15 +109,15 @@ test.each(['plain', 'gzip', 'snappy'])('a %s snapshot opens under any name', asy
   if (form === 'snappy') await pipeline(compressSnappyStream([snapshot]), createWriteStream(file));
   else writeFileSync(file, form === 'gzip' ? gzipSync(snapshot) : snapshot);
   expect([looksLikeDataDirPath(file), await createAppDataDirFileSystem(home).recognises(file)]).toEqual([true, true]);
-  const past = await rebuildLatestTree(await open(file), NEVER_CANCELLED);
+  const past = await rebuildLatestTree(await open(file), NEVER_CANCELLED_OPTIONS);
   expect([past.zxid, past.precision, past.tree.children('/app')?.length]).toEqual([files.lastZxid, 'exact', 47]);
 });
 
 test('a renamed snapshot without a digest is not reported as exact', async () => {
   const old = new DataDirFixture(join(home, 'old'), false);
-  old.remove(SNAPSHOT_FILE_NAMES[0]);
-  old.rename(SNAPSHOT_FILE_NAMES[1], 'nightly.bin');
-  expect(await rebuildLatestTree(await open(old.dataDir), NEVER_CANCELLED)).toMatchObject({
+  old.remove(FIXTURE_SNAPSHOT_NAMES[0]);
+  old.rename(FIXTURE_SNAPSHOT_NAMES[1], 'nightly.bin');
+  expect(await rebuildLatestTree(await open(old.dataDir), NEVER_CANCELLED_OPTIONS)).toMatchObject({
     zxid: old.lastZxid,
     precision: 'about',
   });
@@ -127,8 +127,8 @@ test('an archive and the files in it are identified by content', async () => {
   const archive = pack();
   archive.entry({ name: 'b/readme' }, 'x'.repeat(300_000));
   archive.entry({ name: 'b/empty' }, '');
-  archive.entry({ name: 'b/nightly.bin' }, files.read(SNAPSHOT_FILE_NAMES[1]));
-  for (const [index, log] of LOG_FILE_NAMES.entries()) archive.entry({ name: `b/${index}.dat` }, files.read(log));
+  archive.entry({ name: 'b/nightly.bin' }, files.read(FIXTURE_SNAPSHOT_NAMES[1]));
+  for (const [index, log] of FIXTURE_TXN_LOG_NAMES.entries()) archive.entry({ name: `b/${index}.dat` }, files.read(log));
   archive.finalize();
   await pipeline(
     archive as unknown as NodeJS.ReadableStream,
@@ -142,7 +142,7 @@ test('an archive and the files in it are identified by content', async () => {
 });
 
 test('zooscope log names a skipped file on standard error and in its JSON', async () => {
-  files.write('log.100000005', encodeForeignLog(toEpochOneZxid(5), 500));
+  files.write('log.100000005', encodeOtherEnsembleTxnLog(toEpochOneZxid(5), 500));
   let out = '';
   let err = '';
   const task = { verb: 'log', query: {}, deletions: false, values: false, reverse: false, limit: Infinity } as const;
@@ -150,7 +150,7 @@ test('zooscope log names a skipped file on standard error and in its JSON', asyn
     command: { kind: 'dataDir', path: files.dataDir, json: true, task },
     dataDirectory: home,
     logger: silentLogger,
-    signal: NEVER_CANCELLED.signal,
+    signal: NEVER_CANCELLED_OPTIONS.signal,
     stderr: (text) => (err += text),
     stdout: new Writable({ write: (chunk: Buffer, _encoding, done) => done(void (out += chunk.toString())) }),
   });
@@ -167,5 +167,5 @@ test.each([
 ])('a session is identified by the server log line %j', async (line) => {
   files.write('../zookeeper.log', `${line}\n`);
   const sessions = new PastSessionResolver(await open(), {} as SessionHistory);
-  expect(await sessions.identify(7n, NEVER_CANCELLED)).toEqual({ address: '10.0.0.9:5000', who: null, toldBy: 'log' });
+  expect(await sessions.identify(7n, NEVER_CANCELLED_OPTIONS)).toEqual({ address: '10.0.0.9:5000', who: null, toldBy: 'log' });
 });

@@ -12,18 +12,18 @@ import {
   formatInspectionRemedies,
 } from '../../../../../src/features/data-dir/cli/format-inspection.ts';
 import { inspectDataDir } from '../../../../../src/features/data-dir/core/inspect.ts';
-import { DATA_DIR_CASES } from '../../../../support/data-dir-cases.ts';
+import { DATA_DIR_DAMAGE_CASES } from '../../../../support/data-dir-cases.ts';
 import {
-  encodeForeignLog,
+  encodeOtherEnsembleTxnLog,
   encodeTxnLog,
-  LOG_FILE_NAMES,
+  FIXTURE_TXN_LOG_NAMES,
   DataDirFixture,
-  SNAPSHOT_FILE_NAMES,
+  FIXTURE_SNAPSHOT_NAMES,
 } from '../../../../support/data-dir-files.ts';
 import {
   openTestDataDir,
-  summarizeVerdict,
-  NEVER_CANCELLED,
+  summarizeDataDirInspection,
+  NEVER_CANCELLED_OPTIONS,
   writeZooCfg,
 } from '../../../../support/inspect-data-dir.ts';
 
@@ -36,11 +36,11 @@ beforeEach(() => {
 afterEach(() => rmSync(home, { recursive: true }));
 
 const inspect = async (path = files.dataDir, maxBuffer: number | null = null) =>
-  inspectDataDir((await openTestDataDir(home, path)).withoutIndexes(), NEVER_CANCELLED, maxBuffer);
+  inspectDataDir((await openTestDataDir(home, path)).withoutIndexes(), NEVER_CANCELLED_OPTIONS, maxBuffer);
 
-test.each(DATA_DIR_CASES)('$title: $expected', async ({ damage, expected }) => {
+test.each(DATA_DIR_DAMAGE_CASES)('$title: $expected', async ({ damage, expected }) => {
   damage(files);
-  expect(summarizeVerdict(await inspect(writeZooCfg(files.dataDir)))).toBe(expected);
+  expect(summarizeDataDirInspection(await inspect(writeZooCfg(files.dataDir)))).toBe(expected);
 });
 
 test('a known jute.maxbuffer settles the verdict on a large record', async () => {
@@ -48,52 +48,52 @@ test('a known jute.maxbuffer settles the verdict on a large record', async () =>
   expect(formatDataDirInspection(await inspect(), [])).toMatch(
     /missing\. \[inferred\]\nerror: .*-Djute\.maxbuffer=24000\d\d /,
   );
-  expect(summarizeVerdict(await inspect(files.dataDir, 1_048_575))).toBe('fails confirmed tooLarge > repairedCopy');
-  expect(summarizeVerdict(await inspect(files.dataDir, 4_000_000))).toBe('starts confirmed');
+  expect(summarizeDataDirInspection(await inspect(files.dataDir, 1_048_575))).toBe('fails confirmed tooLarge > repairedCopy');
+  expect(summarizeDataDirInspection(await inspect(files.dataDir, 4_000_000))).toBe('starts confirmed');
 });
 
 test('a record of 1.5 MB is flagged only if 3.4 may have written the files', async () => {
   const old = new DataDirFixture(join(home, 'old'), false);
   for (const each of [files, old]) each.append({ type: -11, paths: [`/${'e'.repeat(1_500_000)}`] });
-  expect(summarizeVerdict(await inspect())).toBe('starts confirmed');
-  expect(summarizeVerdict(await inspect(old.dataDir))).toBe('starts inferred mayBeTooLarge');
+  expect(summarizeDataDirInspection(await inspect())).toBe('starts confirmed');
+  expect(summarizeDataDirInspection(await inspect(old.dataDir))).toBe('starts inferred mayBeTooLarge');
 });
 
 test('an incomplete set of files gives an unknown verdict, and no advice to discard data', async () => {
-  const single = await inspect(files.pathOf(LOG_FILE_NAMES[1]));
-  expect(summarizeVerdict(single)).toBe('fails unknown snapshotsElsewhere');
+  const single = await inspect(files.pathOf(FIXTURE_TXN_LOG_NAMES[1]));
+  expect(summarizeDataDirInspection(single)).toBe('fails unknown snapshotsElsewhere');
   expect(formatDataDirInspection(single, [])).toMatch(/^It is unknown whether a server starts.*\nnote: /);
   expect(formatInspectionRemedies(single)).toBe('');
 
-  files.remove(LOG_FILE_NAMES[0]);
-  for (const log of LOG_FILE_NAMES.slice(1)) files.rename(log, `../../log-dir/version-2/${log}`);
-  expect(summarizeVerdict(await inspect())).toBe('starts unknown noLogs');
-  expect(summarizeVerdict(await inspect(join(home, 'log-dir')))).toBe('fails unknown snapshotsElsewhere');
-  expect(summarizeVerdict(await inspect(home))).toBe('starts confirmed');
+  files.remove(FIXTURE_TXN_LOG_NAMES[0]);
+  for (const log of FIXTURE_TXN_LOG_NAMES.slice(1)) files.rename(log, `../../log-dir/version-2/${log}`);
+  expect(summarizeDataDirInspection(await inspect())).toBe('starts unknown noLogs');
+  expect(summarizeDataDirInspection(await inspect(join(home, 'log-dir')))).toBe('fails unknown snapshotsElsewhere');
+  expect(summarizeDataDirInspection(await inspect(home))).toBe('starts confirmed');
 });
 
 test('a wrong digest does not stop a server, but is reported', async () => {
-  files.write(LOG_FILE_NAMES[2], encodeTxnLog(files.txns.slice(32).map((txn) => ({ ...txn, digest: 1n }))));
-  expect(summarizeVerdict(await inspect())).toBe('starts inferred digestMismatch');
+  files.write(FIXTURE_TXN_LOG_NAMES[2], encodeTxnLog(files.txns.slice(32).map((txn) => ({ ...txn, digest: 1n }))));
+  expect(summarizeDataDirInspection(await inspect())).toBe('starts inferred digestMismatch');
 });
 
 test('a foreign log of a later epoch is detected by its timestamps', async () => {
   files.remove('currentEpoch', 'acceptedEpoch');
-  files.write('log.900000001', encodeForeignLog(0x9_0000_0001n, 3, 1_000));
-  expect(summarizeVerdict(await inspect())).toBe('starts inferred datesGoBack');
+  files.write('log.900000001', encodeOtherEnsembleTxnLog(0x9_0000_0001n, 3, 1_000));
+  expect(summarizeDataDirInspection(await inspect())).toBe('starts inferred datesGoBack');
 });
 
 test('a renamed snapshot needs its proper name before a server loads it', async () => {
-  files.remove(SNAPSHOT_FILE_NAMES[0]);
-  files.rename(SNAPSHOT_FILE_NAMES[1], 'nightly.bin');
+  files.remove(FIXTURE_SNAPSHOT_NAMES[0]);
+  files.rename(FIXTURE_SNAPSHOT_NAMES[1], 'nightly.bin');
   expect((await inspect()).problems).toMatchObject([
-    { reason: 'notRead', file: 'nightly.bin', detail: SNAPSHOT_FILE_NAMES[1] },
+    { reason: 'notRead', file: 'nightly.bin', detail: FIXTURE_SNAPSHOT_NAMES[1] },
   ]);
 });
 
 test('no name is suggested for a renamed snapshot that no digest confirms', async () => {
   const old = new DataDirFixture(join(home, 'old'), false);
-  old.remove(SNAPSHOT_FILE_NAMES[0]);
-  old.rename(SNAPSHOT_FILE_NAMES[1], 'nightly.bin');
-  expect(summarizeVerdict(await inspect(old.dataDir))).toBe('fails confirmed originalNameNeeded unverified');
+  old.remove(FIXTURE_SNAPSHOT_NAMES[0]);
+  old.rename(FIXTURE_SNAPSHOT_NAMES[1], 'nightly.bin');
+  expect(summarizeDataDirInspection(await inspect(old.dataDir))).toBe('fails confirmed originalNameNeeded unverified');
 });

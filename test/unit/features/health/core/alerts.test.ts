@@ -3,14 +3,14 @@
 import { expect, test } from 'vitest';
 import { getSampleValue } from '../../../../../src/features/health/core/metrics.ts';
 import { parseAlertRules } from '../../../../../src/features/health/core/rules/rules-file.ts';
-import { pickFigures } from '../../../../../src/app/core/cluster/figures.ts';
+import { pickHealthMetrics } from '../../../../../src/app/core/cluster/figures.ts';
 import { MS_PER_HOUR, MS_PER_MINUTE } from '../../../../../src/features/health/core/units.ts';
 import { formatHealthFinding } from '../../../../../src/features/health/core/messages/format-findings.ts';
-import { createSimulatedMonitor, SimulatedServers } from '../../../../support/health/simulated-servers.ts';
+import { createSimulatedHealthMonitor, SimulatedHealthEnsemble } from '../../../../support/health/simulated-servers.ts';
 
 async function createMonitoredEnsemble(count = 3) {
-  const servers = new SimulatedServers(count);
-  const simulated = createSimulatedMonitor(servers);
+  const servers = new SimulatedHealthEnsemble(count);
+  const simulated = createSimulatedHealthMonitor(servers);
   /** Polls for `seconds` and returns the alert notifications, each prefixed with its time in seconds. */
   async function reported(seconds: number, step = 5): Promise<string[]> {
     const lines: string[] = [];
@@ -203,5 +203,5 @@ test('mntr metrics are recognised under the names of the Prometheus provider', (
     ['fsynctime_count', 329],
     ['max_proposal_size', -1],
   ]);
-  expect(pickFigures((name) => reported.get(name) ?? null)).toEqual({ sum_fsynctime: 1626, cnt_fsynctime: 329 });
+  expect(pickHealthMetrics((name) => reported.get(name) ?? null)).toEqual({ sum_fsynctime: 1626, cnt_fsynctime: 329 });
 });

@@ -6,32 +6,32 @@ import { findSecurityAdvisories } from '../../../../../src/features/health/core/
 import { getSampleValue } from '../../../../../src/features/health/core/metrics.ts';
 import { HEALTH_FINDING_TEXTS } from '../../../../../src/features/health/core/messages/findings.ts';
 import { StoredHealthTimeline } from '../../../../../src/features/health/service/stored-timeline.ts';
-import { simulateCheckup } from '../../../../support/health/simulated-checkup.ts';
-import { createSimulatedMonitor, SimulatedServers } from '../../../../support/health/simulated-servers.ts';
+import { simulateHealthCheck } from '../../../../support/health/simulated-checkup.ts';
+import { createSimulatedHealthMonitor, SimulatedHealthEnsemble } from '../../../../support/health/simulated-servers.ts';
 import { createMemoryLogFolder } from '../../../app/service/memory-logs.ts';
 
-function createServers(change: (servers: SimulatedServers) => void = () => undefined): SimulatedServers {
-  const servers = new SimulatedServers();
+function createServers(change: (servers: SimulatedHealthEnsemble) => void = () => undefined): SimulatedHealthEnsemble {
+  const servers = new SimulatedHealthEnsemble();
   change(servers);
   return servers;
 }
 
 test('a healthy ensemble that allows every command passes every check', async () => {
-  const { results } = await simulateCheckup(createServers());
+  const { results } = await simulateHealthCheck(createServers());
   expect(Object.entries(results).filter(([, result]) => result !== 'fine')).toEqual(
     ['packet', 'version', 'purge', 'snapshots'].map((point) => [point, 'fine inferred']),
   );
 });
 
 describe('servers with different znode counts', () => {
-  const diverged = (): SimulatedServers =>
+  const diverged = (): SimulatedHealthEnsemble =>
     createServers((servers) => {
       servers.allowed = ['srvr'];
       servers.at(2).nodes = 19_999;
     });
 
   test('fail the health check at the same zxid, with only srvr allowed', async () => {
-    const { results, text } = await simulateCheckup(diverged());
+    const { results, text } = await simulateHealthCheck(diverged());
     expect(results).toMatchObject({ consistency: 'wrong', errors: 'unknown untold mntr' });
     expect(text).toContain('At zxid 0x100000001 their znode counts are 20000 (zk-1:2181), 19999 (zk-2:2181)');
   });
@@ -39,21 +39,21 @@ describe('servers with different znode counts', () => {
   test('are only inferred to have diverged if there were writes between the polls', async () => {
     const servers = diverged();
     const between = (): void => servers.all.forEach((server) => server.counter++);
-    expect((await simulateCheckup(servers, { between })).results['consistency']).toBe('wrong inferred');
+    expect((await simulateHealthCheck(servers, { between })).results['consistency']).toBe('wrong inferred');
   });
 
   test('are unknown if only one poll shows the difference, or if the zxids differ', async () => {
     const once = createServers();
     const between = (): void => void once.at(2).nodes++;
-    expect((await simulateCheckup(once, { between })).results['consistency']).toBe('unknown zxid');
+    expect((await simulateHealthCheck(once, { between })).results['consistency']).toBe('unknown zxid');
     const busy = diverged();
     busy.at(2).counter = 2;
-    expect((await simulateCheckup(busy)).results['consistency']).toBe('unknown zxid');
+    expect((await simulateHealthCheck(busy)).results['consistency']).toBe('unknown zxid');
   });
 
   test('fire an alert that lasts while writes prevent a comparison, and resolves when the counts agree', async () => {
     const servers = diverged();
-    const { read } = createSimulatedMonitor(servers);
+    const { read } = createSimulatedHealthMonitor(servers);
     const next = async (): Promise<string[]> =>
       (await read(60_000)).news.map(({ state, alarm }) => `${state} ${alarm.code} ${alarm.confidence}`);
     expect([await next(), await next()]).toEqual([[], ['firing diverged confirmed']]);
@@ -67,7 +67,7 @@ describe('servers with different znode counts', () => {
 describe('a reply that cannot be parsed', () => {
   test('to srvr is neither a hung server nor a serving one', async () => {
     const servers = createServers((each) => (each.at(2).answers = { srvr: 'HTTP/1.1 400 Bad Request\n' }));
-    const { results } = await simulateCheckup(servers);
+    const { results } = await simulateHealthCheck(servers);
     expect(results).toMatchObject({ leader: 'fine', down: 'unknown untold srvr', latency: 'unknown partial' });
     expect(Object.values(results).filter((result) => /wrong|risky/.test(result))).toEqual([]);
   });
@@ -79,25 +79,25 @@ describe('a reply that cannot be parsed', () => {
     ['envi', { memory: 'unknown untold envi' }],
   ])('to %s leaves its checks unknown', async (command, expected) => {
     const servers = createServers((each) => (each.at(2).answers = { [command]: '???\n' }));
-    expect((await simulateCheckup(servers)).results).toMatchObject(expected);
+    expect((await simulateHealthCheck(servers)).results).toMatchObject(expected);
   });
 
   test('in the member list does not produce an even number of voters', async () => {
     const config = 'server.1=zk-1:2888:3888\nserver.2=zk-2:2888:3888\nserver.3=';
-    const { results } = await simulateCheckup(createServers(), { config });
+    const { results } = await simulateHealthCheck(createServers(), { config });
     expect(results).toMatchObject({ voters: 'unknown members', hosts: 'unknown members', listed: 'unknown members' });
   });
 });
 
 test('a server that closes connections is not reported as hung', async () => {
-  const { text } = await simulateCheckup(createServers((each) => (each.at(2).answers = { srvr: '' })));
+  const { text } = await simulateHealthCheck(createServers((each) => (each.at(2).answers = { srvr: '' })));
   expect(text).toContain('zk-2:2181 closes connections without a reply [inferred]');
 });
 
 test.each([[[1]], [[3]], [[1, 2]]])(
   'with only servers %j listed, nothing is claimed about all servers',
   async (listed) => {
-    const { results } = await simulateCheckup(createServers(), { listed });
+    const { results } = await simulateHealthCheck(createServers(), { listed });
     expect(results).toMatchObject({ lag: 'unknown epoch', errors: 'unknown partial', nodes: 'fine', listed: 'note' });
     expect(results['consistency']).toMatch(/^unknown/);
   },
@@ -105,7 +105,7 @@ test.each([[[1]], [[3]], [[1, 2]]])(
 
 test('ACLs that were not read do not pass', async () => {
   const check = async (acls: object): Promise<string | undefined> =>
-    (await simulateCheckup(createServers(), { acls: { ...acls } })).results['acl'];
+    (await simulateHealthCheck(createServers(), { acls: { ...acls } })).results['acl'];
   expect(await check({ a: READ_ACL })).toBe('fine');
   expect(await check({ a: null })).toBe('unknown nodes');
   expect(await check({ a: null, b: [{ perms: Perms.WRITE, id: WORLD_ANYONE_ID }] })).toBe('risky');
@@ -117,7 +117,7 @@ test('ACLs that were not read do not pass', async () => {
 test('cons of one port does not show that no client is near its limit on the other', async () => {
   const conf = 'clientPort=2181\nsecureClientPort=2281\nmaxClientCnxns=60\n';
   const servers = createServers((each) => (each.at(1).answers = { conf }));
-  expect((await simulateCheckup(servers)).results['clients']).toBe('unknown otherPort');
+  expect((await simulateHealthCheck(servers)).results['clients']).toBe('unknown otherPort');
 });
 
 test('on ZooKeeper 3.4, each unavailable check names the release it needs, and dirs is not sent', async () => {
@@ -127,7 +127,7 @@ test('on ZooKeeper 3.4, each unavailable check names the release it needs, and d
       server.answers = { srvr, mntr: 'zk_watch_count\t1\nzk_approximate_data_size\t27\n' };
     }),
   );
-  const { results, sent } = await simulateCheckup(servers, { config: '' });
+  const { results, sent } = await simulateHealthCheck(servers, { config: '' });
   expect(results).toMatchObject({
     consistency: 'fine',
     errors: 'unknown release 3.6',
@@ -137,7 +137,7 @@ test('on ZooKeeper 3.4, each unavailable check names the release it needs, and d
     version: 'risky inferred',
   });
   expect(sent).not.toContain('dirs');
-  const { monitor, read } = createSimulatedMonitor(servers);
+  const { monitor, read } = createSimulatedHealthMonitor(servers);
   await read(5_000);
   expect((await read(5_000)).evidence.health.confidence).toBe('inferred');
   expect(monitor.unmeasured).toEqual(['errors', 'fsync', 'expired', 'descriptors', 'memory', 'disk']);
@@ -148,7 +148,7 @@ test.each(['3.4.14', '3.5.10'])(
   async (version) => {
     const srvr = `Zookeeper version: ${version}-x\nZxid: 0x1\nMode: standalone\nNode count: 4\n`;
     const servers = createServers((each) => (each.at(1).answers = { srvr, mntr: 'zk_watch_count\t1\n' }));
-    const { results } = await simulateCheckup(servers, { listed: [1], config: '' });
+    const { results } = await simulateHealthCheck(servers, { listed: [1], config: '' });
     expect(results).toMatchObject({ packet: 'unknown release 3.6', descriptors: 'unknown unreported mntr' });
     expect(Object.values(results).filter((result) => /untold.*mntr/.test(result))).toEqual([]);
   },
@@ -156,7 +156,7 @@ test.each(['3.4.14', '3.5.10'])(
 
 test('the heap is read under the names of ZooKeeper 3.10', async () => {
   const envi = 'jvm.memory.free=600MB\njvm.memory.max=1000MB\njvm.memory.total=900MB\n';
-  const { read } = createSimulatedMonitor(createServers((each) => (each.at(1).answers = { envi })));
+  const { read } = createSimulatedHealthMonitor(createServers((each) => (each.at(1).answers = { envi })));
   await read(5_000);
   expect(getSampleValue((await read(5_000)).evidence.sample, 'zk-1:2181', 'memory')).toBe(30);
 });

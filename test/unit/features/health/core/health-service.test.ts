@@ -4,12 +4,12 @@ import { expect, test } from 'vitest';
 import type { ProfileDraft } from '../../../../../src/app/contract/connections.ts';
 import { MS_PER_DAY, MS_PER_MINUTE } from '../../../../../src/features/health/core/units.ts';
 import { formatHealthFinding } from '../../../../../src/features/health/core/messages/format-findings.ts';
-import { SimulatedServers } from '../../../../support/health/simulated-servers.ts';
+import { SimulatedHealthEnsemble } from '../../../../support/health/simulated-servers.ts';
 import { createServiceHarness } from '../../../app/service/service-harness.ts';
 import { createMemoryLogFolder } from '../../../app/service/memory-logs.ts';
 
 async function openMonitoredConnection(draft: Partial<ProfileDraft> = {}) {
-  const servers = new SimulatedServers();
+  const servers = new SimulatedHealthEnsemble();
   const folder = createMemoryLogFolder();
   const webhook = { fails: false, texts: [] as string[] };
   const post = async (_to: string, json: string) => {

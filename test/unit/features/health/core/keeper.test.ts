@@ -4,14 +4,14 @@ import { expect, test } from 'vitest';
 import { formatHealthFinding } from '../../../../../src/features/health/core/messages/format-findings.ts';
 import { parseEnsembleConfig } from '../../../../../src/app/service/cluster/parse-config.ts';
 import { startFakeKeeper } from '../../../../support/keeper.ts';
-import { runLiveCheckup } from '../../../../support/health/live-checkup.ts';
-import { simulateCheckup } from '../../../../support/health/simulated-checkup.ts';
-import { createSimulatedMonitor, SimulatedServers } from '../../../../support/health/simulated-servers.ts';
+import { runLiveHealthCheck } from '../../../../support/health/live-checkup.ts';
+import { simulateHealthCheck } from '../../../../support/health/simulated-checkup.ts';
+import { createSimulatedHealthMonitor, SimulatedHealthEnsemble } from '../../../../support/health/simulated-servers.ts';
 
 const config = [1, 2, 3].map((id) => `server.${id}=zk-${id}:9234;participant;1`).join('\n');
 const keeperOptions = { product: 'keeper', config, acls: { keeper: [], clickhouse: [] } } as const;
 
-function useKeeperReplies(servers: SimulatedServers, overrides: Record<string, string> = {}): SimulatedServers {
+function useKeeperReplies(servers: SimulatedHealthEnsemble, overrides: Record<string, string> = {}): SimulatedHealthEnsemble {
   servers.all.forEach((server, index) => {
     const isLeader = index + 1 === servers.leader;
     server.answers = {
@@ -29,7 +29,7 @@ function useKeeperReplies(servers: SimulatedServers, overrides: Record<string, s
 }
 
 test('a healthy Keeper gets no ZooKeeper-only check, and only read-only commands', async () => {
-  const { results, sent, text } = await simulateCheckup(useKeeperReplies(new SimulatedServers()), keeperOptions);
+  const { results, sent, text } = await simulateHealthCheck(useKeeperReplies(new SimulatedHealthEnsemble()), keeperOptions);
   const fine = 'leader down lag latency outstanding descriptors nodes data watches voters hosts settings listed words';
   expect(results).toEqual({
     // Keeper returns an empty ACL for an open znode.
@@ -45,8 +45,8 @@ test('a healthy Keeper gets no ZooKeeper-only check, and only read-only commands
 });
 
 test('an old Keeper without lgif has unknown lag, and a disabled mntr names Keeper’s own setting', async () => {
-  const { results, text } = await simulateCheckup(
-    useKeeperReplies(new SimulatedServers(), { lgif: '', mntr: '' }),
+  const { results, text } = await simulateHealthCheck(
+    useKeeperReplies(new SimulatedHealthEnsemble(), { lgif: '', mntr: '' }),
     keeperOptions,
   );
   expect(results).toMatchObject({ down: 'fine', lag: 'unknown untold lgif', words: 'note' });
@@ -54,14 +54,14 @@ test('an old Keeper without lgif has unknown lag, and a disabled mntr names Keep
 });
 
 test('a Keeper that holds our session and has srvr disabled is not reported as failing', async () => {
-  const { results } = await simulateCheckup(useKeeperReplies(new SimulatedServers(), { srvr: '' }), keeperOptions);
+  const { results } = await simulateHealthCheck(useKeeperReplies(new SimulatedHealthEnsemble(), { srvr: '' }), keeperOptions);
   expect(results).toMatchObject({ leader: 'unknown noServer', down: 'unknown noServer', voters: 'fine' });
   expect(results).not.toHaveProperty('quotas');
 });
 
 test('lag comes from lgif, zxids have no epoch, and a new leader is an election', async () => {
-  const servers = useKeeperReplies(new SimulatedServers());
-  const { read, monitor } = createSimulatedMonitor(servers);
+  const servers = useKeeperReplies(new SimulatedHealthEnsemble());
+  const { read, monitor } = createSimulatedHealthMonitor(servers);
   await read(5_000);
   const { evidence, events } = await read(5_000);
   expect(evidence.status.servers).toMatchObject(Array(3).fill({ lag: 1, epoch: null, counter: null }));
@@ -77,9 +77,9 @@ test('lag comes from lgif, zxids have no epoch, and a new leader is an election'
 });
 
 test('a dead follower is down, although the leader still counts it as synced', async () => {
-  const servers = useKeeperReplies(new SimulatedServers());
+  const servers = useKeeperReplies(new SimulatedHealthEnsemble());
   servers.at(1).state = 'down';
-  expect((await simulateCheckup(servers, keeperOptions)).text).toMatch(/zk-1:2181 is down\n +2 of 3 voters/);
+  expect((await simulateHealthCheck(servers, keeperOptions)).text).toMatch(/zk-1:2181 is down\n +2 of 3 voters/);
 });
 
 test('a learner in /keeper/config has no vote, and its priority is not a port', () => {
@@ -95,9 +95,9 @@ test.each(['old', 'new'] as const)(
   async (release) => {
     await using keeper = await startFakeKeeper(release, { servers: 3 });
     const healthy = { leader: 'fine', down: 'fine', lag: 'fine', voters: 'fine', settings: 'fine', acl: 'risky' };
-    expect(await runLiveCheckup(keeper.connectString)).toMatchObject(healthy);
+    expect(await runLiveHealthCheck(keeper.connectString)).toMatchObject(healthy);
     await keeper.members[2]?.stop();
-    expect(await runLiveCheckup(keeper.connectString)).toMatchObject({ leader: 'fine', down: 'wrong' });
+    expect(await runLiveHealthCheck(keeper.connectString)).toMatchObject({ leader: 'fine', down: 'wrong' });
     expect(keeper.unknownOperations).toEqual([]);
     expect([...new Set(keeper.receivedCommands)].sort()).toEqual(['conf', 'dirs', 'lgif', 'mntr', 'srvr']);
   },

@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { randomIntBelow, createSeededRandom, toShuffled } from '../../../../../src/core/base/random.ts';
 import {
-  MAX_EVENTS_FILE_BYTES,
+  MAX_LAB_RECORDING_BYTES,
   parseLabRecording,
   serializeLabRecording,
   type LabEventRecording,
@@ -198,7 +198,7 @@ test('concatenated per-server event files give the same arrows', () => {
 test('an empty, newer or oversized event file is rejected with the reason', () => {
   expect(() => parse('')).toThrow('no line of it is an event');
   expect(() => parse(STORED.replace('"version":1', '"version":2'))).toThrow('of version 2');
-  expect(() => parseLabRecording(new Uint8Array(MAX_EVENTS_FILE_BYTES + 1))).toThrow('32 MiB at most');
+  expect(() => parseLabRecording(new Uint8Array(MAX_LAB_RECORDING_BYTES + 1))).toThrow('32 MiB at most');
 });
 
 test('a line with a corrupt field is either narrated correctly or counted as skipped', () => {

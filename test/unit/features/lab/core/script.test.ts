@@ -10,7 +10,7 @@ import {
   parseLabScriptLeniently,
   decodeLabScriptFile,
 } from '../../../../../src/features/lab/core/script/parse.ts';
-import { getScriptEnsembleConfig } from '../../../../../src/features/lab/core/script/ensemble-config.ts';
+import { getLabScriptEnsembleConfig } from '../../../../../src/features/lab/core/script/ensemble-config.ts';
 import { WALKTHROUGHS } from '../../../../../src/features/lab/core/walkthroughs/walkthroughs.ts';
 import { quoteCommandArgument } from '../../../../../src/core/model/command-tokenizer.ts';
 import type { UsageError } from '../../../../../src/core/model/errors.ts';
@@ -38,13 +38,13 @@ test.each([
   ['client A; expect A never said “working”', 'curly quotes'],
   ['exec echo "a', 'ends within "'],
 ])('the script %j is rejected before it runs', (script, message) => {
-  expect(() => getScriptEnsembleConfig(parseLabScript(script))).toThrow(message);
+  expect(() => getLabScriptEnsembleConfig(parseLabScript(script))).toThrow(message);
 });
 
 function listErrors(script: string): string[] {
   try {
     const { steps, mistakes } = parseLabScriptLeniently(script);
-    getScriptEnsembleConfig(steps, mistakes);
+    getLabScriptEnsembleConfig(steps, mistakes);
     return [];
   } catch (error) {
     return (error as UsageError).message.split('\n');

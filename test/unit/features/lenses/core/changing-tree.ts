@@ -6,7 +6,7 @@
 import { BUILT_IN_LENSES } from '../../../../../src/features/lenses/core/built-in.ts';
 import { LENS_READ_BUDGETS, LensReader, type LensSource } from '../../../../../src/features/lenses/core/kit/reader.ts';
 import { readLensReport } from '../../../../../src/features/lenses/core/read-report.ts';
-import { listProblems } from '../../../../support/products/problems.ts';
+import { listLensProblemCodes } from '../../../../support/products/problems.ts';
 import { createFixtureLensSource, type TreeFixture } from '../../../../support/products/tree-fixture.ts';
 import { PRODUCT_ROOTS, type LensId } from '../../../../support/products/trees.ts';
 
@@ -14,7 +14,7 @@ import { PRODUCT_ROOTS, type LensId } from '../../../../support/products/trees.t
  * Runs the lens repeatedly, and switches the tree from `before` to `after` at a different request each time. Returns
  * the warnings and errors of all runs.
  */
-export async function listProblemsDuringChange(id: LensId, before: TreeFixture, after: TreeFixture): Promise<string[]> {
+export async function listLensProblemsDuringTreeChange(id: LensId, before: TreeFixture, after: TreeFixture): Promise<string[]> {
   const lens = BUILT_IN_LENSES.find((each) => each.id === id)!;
   const sources = [createFixtureLensSource(before), createFixtureLensSource(after)] as const;
   const problems = new Set<string>();
@@ -27,7 +27,7 @@ export async function listProblemsDuringChange(id: LensId, before: TreeFixture, 
       listChildren: (path) => next().listChildren(path),
       read: (path) => next().read(path),
     };
-    for (const code of listProblems(
+    for (const code of listLensProblemCodes(
       await readLensReport(new LensReader(source, LENS_READ_BUDGETS.first), lens, PRODUCT_ROOTS[id]),
     ))
       problems.add(code);

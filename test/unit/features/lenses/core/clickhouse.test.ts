@@ -6,26 +6,26 @@ import {
   createSequentialZnodes,
   persistentZnode,
   FIXTURE_NOW_MS,
-  loadRecording,
+  loadProductRecording,
   omitSubtrees,
   type TreeFixture,
 } from '../../../../support/products/tree-fixture.ts';
-import { readReportSummary } from './support.ts';
+import { readLensReportSummary } from './support.ts';
 
 const TABLES = '/clickhouse/tables/01';
 const EVENTS = `${TABLES}/events`;
 const CH2 = `${EVENTS}/replicas/ch2`;
 const HOUR_MS = 3_600_000;
-const HEALTHY = loadRecording('clickhouse-healthy').scene;
-const BROKEN = loadRecording('clickhouse-broken').scene;
+const HEALTHY = loadProductRecording('clickhouse-healthy').scene;
+const BROKEN = loadProductRecording('clickhouse-broken').scene;
 
-const read = (...trees: TreeFixture[]) => readReportSummary('clickhouse', Object.assign({}, ...trees) as TreeFixture);
+const read = (...trees: TreeFixture[]) => readLensReportSummary('clickhouse', Object.assign({}, ...trees) as TreeFixture);
 const entry = (action: string, ageMs: number) =>
   persistentZnode(`format version: 4\nblock_id: \n${action}\n`, { ageMs });
 const longActive = { [`${CH2}/is_active`]: persistentZnode('', { session: 1n, ageMs: HOUR_MS }) };
 
 it.each(['healthy', 'queued', 'broken'])('agrees with system.replicas in the state "%s"', async (scenario) => {
-  const { scene, says } = loadRecording(`clickhouse-${scenario}`);
+  const { scene, says } = loadProductRecording(`clickhouse-${scenario}`);
   const rows = (await read(scene)).rows('replicas');
   expect(says.length).toBeGreaterThan(1);
   for (const expected of says) {
@@ -97,7 +97,7 @@ describe('a queue', () => {
   });
 
   it('is described by its oldest entry', async () => {
-    expect((await read(loadRecording('clickhouse-queued').scene)).says['behind']).toContain(
+    expect((await read(loadProductRecording('clickhouse-queued').scene)).says['behind']).toContain(
       '“get all_2_2_0”, has been waiting for 5 min',
     );
   });
@@ -163,7 +163,7 @@ it('shows what accounts for the znodes (ClickHouse/ClickHouse#54968)', async () 
 });
 
 it('reports a mutation that is unfinished after a day, without advising to kill it', async () => {
-  const { findings } = await readReportSummary('clickhouse', BROKEN, { atMs: FIXTURE_NOW_MS + 48 * HOUR_MS });
+  const { findings } = await readLensReportSummary('clickhouse', BROKEN, { atMs: FIXTURE_NOW_MS + 48 * HOUR_MS });
   expect(findings.find(({ code }) => code === 'oldMutation')).toMatchObject({
     confidence: 'inferred',
     text: expect.stringContaining('waiting for ch2'),

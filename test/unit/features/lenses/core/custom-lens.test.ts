@@ -20,7 +20,7 @@ import {
   persistentZnode,
   createFixtureLensSource,
   type TreeFixture,
-  type FixtureSourceOptions,
+  type FixtureLensSourceOptions,
 } from '../../../../support/products/tree-fixture.ts';
 import { CANAL_TREE, encodeProtobufMessage } from '../../../../support/products/trees.ts';
 
@@ -28,7 +28,7 @@ const EXAMPLE = /```json\n(.*?)```/s.exec(readFileSync('docs/writing-a-lens.md',
 const lensWith = (overrides: object): string =>
   JSON.stringify({ version: 1, name: 'Mine', recognise: { children: ['a'] }, ...overrides });
 
-async function readWithLens(text: string, tree: TreeFixture, root: string, options?: FixtureSourceOptions) {
+async function readWithLens(text: string, tree: TreeFixture, root: string, options?: FixtureLensSourceOptions) {
   const report = await readLensReport(
     new LensReader(createFixtureLensSource(tree, options), LENS_READ_BUDGETS.first),
     createCustomLens('mine', parseCustomLensFile(text) as CustomLensDefinition),

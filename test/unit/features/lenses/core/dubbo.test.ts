@@ -7,16 +7,16 @@ import { readLensReport } from '../../../../../src/features/lenses/core/read-rep
 import {
   ephemeralZnode,
   persistentZnode,
-  loadRecording,
+  loadProductRecording,
   createFixtureLensSource,
   omitSubtrees,
   type TreeFixture,
 } from '../../../../support/products/tree-fixture.ts';
-import { BROKEN_TREES, buildDubboUrlPath, HEALTHY_TREES } from '../../../../support/products/trees.ts';
-import { readReportSummary } from './support.ts';
+import { BROKEN_PRODUCT_TREES, buildDubboUrlPath, HEALTHY_PRODUCT_TREES } from '../../../../support/products/trees.ts';
+import { readLensReportSummary } from './support.ts';
 
 const listFindings = async (tree: TreeFixture): Promise<string[]> =>
-  (await readReportSummary('dubbo', tree)).findings.map(({ code, confidence }) => `${code} ${confidence}`);
+  (await readLensReportSummary('dubbo', tree)).findings.map(({ code, confidence }) => `${code} ${confidence}`);
 const readGroup = (tree: TreeFixture) =>
   readLensReport(new LensReader(createFixtureLensSource(tree), LENS_READ_BUDGETS.first), dubboLens, '/shop');
 
@@ -38,7 +38,7 @@ test.each([
     /Requested by mobile: version 2\.0\.0\. Offered: version 1\.0\.0 over dubbo/,
   ],
 ])('the Dubbo lens reports the problem: %s', async (_name, code, text) =>
-  expect((await readReportSummary('dubbo', BROKEN_TREES.dubbo)).says[code]).toMatch(text),
+  expect((await readLensReportSummary('dubbo', BROKEN_PRODUCT_TREES.dubbo)).says[code]).toMatch(text),
 );
 
 test.each([
@@ -52,38 +52,38 @@ test.each([
   ['providers', '172.17.0.2:20880', 'version=1.0.0', ['localAddress']],
 ])('a URL in %s for %s with %s gives %j', async (folder, address, query, codes) => {
   const tree = {
-    ...HEALTHY_TREES.dubbo,
+    ...HEALTHY_PRODUCT_TREES.dubbo,
     [buildDubboUrlPath('OrderService', folder, address, query)]: ephemeralZnode(),
   };
-  expect((await readReportSummary('dubbo', tree)).codes).toEqual(codes);
+  expect((await readLensReportSummary('dubbo', tree)).codes).toEqual(codes);
 });
 
 describe('application-level registration', () => {
   test('an application without instances provides nothing', async () => {
     expect(
-      (await readReportSummary('dubbo', omitSubtrees(HEALTHY_TREES.dubbo, '/services'))).says['noProvider'],
+      (await readLensReportSummary('dubbo', omitSubtrees(HEALTHY_PRODUCT_TREES.dubbo, '/services'))).says['noProvider'],
     ).toContain('CartService');
   });
 
   test('a Dubbo 2 consumer does not see instances', async () => {
     const consumer = buildDubboUrlPath('CartService', 'consumers', '10.0.3.9', 'release=2.7.23');
-    expect(await listFindings({ ...HEALTHY_TREES.dubbo, [consumer]: ephemeralZnode() })).toEqual([
+    expect(await listFindings({ ...HEALTHY_PRODUCT_TREES.dubbo, [consumer]: ephemeralZnode() })).toEqual([
       'interfaceOnly confirmed',
     ]);
   });
 
   test('provided-by replaces the mapping', async () => {
     const consumer = buildDubboUrlPath('CartService', 'consumers', '10.0.3.9', 'provided-by=carts');
-    const tree = omitSubtrees(HEALTHY_TREES.dubbo, '/dubbo/mapping', '/dubbo/com.shop.CartService');
+    const tree = omitSubtrees(HEALTHY_PRODUCT_TREES.dubbo, '/dubbo/mapping', '/dubbo/com.shop.CartService');
     expect(await listFindings({ ...tree, [consumer]: ephemeralZnode() })).toEqual([]);
   });
 
   test('a missing provider is only inferred if the mappings may be in another metadata center', async () => {
-    expect(await listFindings(omitSubtrees(HEALTHY_TREES.dubbo, '/dubbo/mapping'))).toEqual(['noProvider inferred']);
+    expect(await listFindings(omitSubtrees(HEALTHY_PRODUCT_TREES.dubbo, '/dubbo/mapping'))).toEqual(['noProvider inferred']);
   });
 
   test('a mapping alone does not count as a provider', async () => {
-    const report = await readReportSummary('dubbo', loadRecording('dubbo-unexported-local').scene);
+    const report = await readLensReportSummary('dubbo', loadProductRecording('dubbo-unexported-local').scene);
     expect(report.headline).toBe('1 interface has a provider, 1 interface has a running application');
     expect(report.findings).toMatchObject([{ code: 'unverified', tone: 'note', confidence: 'unknown' }]);
     expect(report.answers[1]?.answer).toBe('not known');
@@ -91,7 +91,7 @@ describe('application-level registration', () => {
 
   test('a registry group is recognised by its instances, which are not counted as interfaces', async () => {
     const report = await readGroup(
-      omitSubtrees(loadRecording('dubbo-group-instance-healthy').scene, '/shop/com.shop.OrderService'),
+      omitSubtrees(loadProductRecording('dubbo-group-instance-healthy').scene, '/shop/com.shop.OrderService'),
     );
     expect(report?.product).toMatchObject({ certain: true, brief: { en: '1 interface' } });
     expect(report?.tables.map(({ key, rows }) => `${key} ${rows.length}`)).toEqual(
@@ -101,7 +101,7 @@ describe('application-level registration', () => {
 
   test('a registry group ignores an application of the same name in /services', async () => {
     const tree = {
-      ...loadRecording('dubbo-group-instance-stopped').scene,
+      ...loadProductRecording('dubbo-group-instance-stopped').scene,
       '/services/orders/other:20880': persistentZnode(),
     };
     expect((await readGroup(tree))?.findings).toMatchObject([{ code: 'noProvider' }]);

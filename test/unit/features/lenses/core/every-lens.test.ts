@@ -4,13 +4,13 @@ import { execFileSync } from 'node:child_process';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { randomIntBelow, createSeededRandom } from '../../../../../src/core/base/random.ts';
-import { lensCommands, type LensReport } from '../../../../../src/features/lenses/contract.ts';
+import { lensesCommands, type LensReport } from '../../../../../src/features/lenses/contract.ts';
 import {
   toLensReportJson,
   formatLensReport,
   formatFullLensTable,
 } from '../../../../../src/features/lenses/cli/format-lens.ts';
-import { jsonLine } from '../../../../../src/app/cli/json.ts';
+import { toJsonOutputLine } from '../../../../../src/app/cli/json.ts';
 import { BUILT_IN_LENSES } from '../../../../../src/features/lenses/core/built-in.ts';
 import { explainNode } from '../../../../../src/features/lenses/core/explain.ts';
 import {
@@ -31,14 +31,14 @@ import {
   type TreeFixture,
 } from '../../../../support/products/tree-fixture.ts';
 import {
-  BROKEN_TREES,
-  LOOKALIKE_TREE,
+  BROKEN_PRODUCT_TREES,
+  PRODUCT_LOOKALIKE_TREE,
   PRODUCT_ROOTS,
   createKafkaTopicTree,
-  HEALTHY_TREES,
+  HEALTHY_PRODUCT_TREES,
   type LensId,
 } from '../../../../support/products/trees.ts';
-import { readFixtureReport, readReportSummary } from './support.ts';
+import { readFixtureReport, readLensReportSummary } from './support.ts';
 
 const IDS = BUILT_IN_LENSES.map(({ id }) => id as LensId);
 const createReader = (tree: TreeFixture): LensReader =>
@@ -60,42 +60,42 @@ test.each([
 
 describe.each(IDS)('the %s lens', (id) => {
   test('finds no problem in a healthy tree, and answers every question', async () => {
-    const { codes, certain, whole, answers } = await readReportSummary(id, HEALTHY_TREES[id]);
+    const { codes, certain, whole, answers } = await readLensReportSummary(id, HEALTHY_PRODUCT_TREES[id]);
     expect({ codes, certain, whole }).toEqual({ codes: [], certain: true, whole: true });
     expect(answers.map(({ answer }) => answer)).not.toContain('not known');
   });
 
   test('reports no false problem for an unreadable znode, an exhausted budget or a file without ephemerals', async () => {
-    for (const deniedPath of listAllPaths(HEALTHY_TREES[id]))
+    for (const deniedPath of listAllPaths(HEALTHY_PRODUCT_TREES[id]))
       expect(
-        listProblemCodes(await readFixtureReport(id, HEALTHY_TREES[id], { denied: (path) => path === deniedPath })),
+        listProblemCodes(await readFixtureReport(id, HEALTHY_PRODUCT_TREES[id], { denied: (path) => path === deniedPath })),
         deniedPath,
       ).toEqual([]);
-    const needed = (await readFixtureReport(id, HEALTHY_TREES[id]))!.requests;
+    const needed = (await readFixtureReport(id, HEALTHY_PRODUCT_TREES[id]))!.requests;
     for (let requests = 0; requests < needed; requests++) {
-      const report = await readFixtureReport(id, HEALTHY_TREES[id], {}, { ...LENS_READ_BUDGETS.first, requests });
+      const report = await readFixtureReport(id, HEALTHY_PRODUCT_TREES[id], {}, { ...LENS_READ_BUDGETS.first, requests });
       expect([listProblemCodes(report), report?.whole ?? false, report?.requests ?? requests]).toEqual([
         [],
         false,
         requests,
       ]);
     }
-    const fileReport = await readFixtureReport(id, HEALTHY_TREES[id], { hasEphemerals: false });
+    const fileReport = await readFixtureReport(id, HEALTHY_PRODUCT_TREES[id], { hasEphemerals: false });
     expect([fileReport?.product.lens, listProblemCodes(fileReport)]).toEqual([id, []]);
   });
 
   test('links only to existing znodes, and shows no secret', async () => {
-    const report = (await readFixtureReport(id, BROKEN_TREES[id]))!;
+    const report = (await readFixtureReport(id, BROKEN_PRODUCT_TREES[id]))!;
     const links = [
       ...report.findings.flatMap(({ paths }) => paths),
       ...[...report.answers, ...report.tables.flatMap(({ rows }) => rows)].flatMap(({ path }) => path ?? []),
     ];
-    expect(listAllPaths(BROKEN_TREES[id])).toEqual(expect.arrayContaining(links));
+    expect(listAllPaths(BROKEN_PRODUCT_TREES[id])).toEqual(expect.arrayContaining(links));
     // Dubbo stores its token in the znode path, so Dubbo paths are excluded from this check for secrets.
-    expect(jsonLine(report).replace(/"\/dubbo\/[^"]*"/g, '')).not.toContain('not-for-all-eyes');
-    for (const each of [report, (await readFixtureReport(id, HEALTHY_TREES[id]))!]) {
+    expect(toJsonOutputLine(report).replace(/"\/dubbo\/[^"]*"/g, '')).not.toContain('not-for-all-eyes');
+    for (const each of [report, (await readFixtureReport(id, HEALTHY_PRODUCT_TREES[id]))!]) {
       expect(
-        [jsonLine(toLensReportJson(each)), formatLensReport(each, true), ...each.tables.map(formatFullLensTable)].join(
+        [toJsonOutputLine(toLensReportJson(each)), formatLensReport(each, true), ...each.tables.map(formatFullLensTable)].join(
           '',
         ),
       ).not.toContain('not-for-all-eyes');
@@ -117,7 +117,7 @@ describe.each(IDS)('the %s lens', (id) => {
       '{"__proto__":{"toString":1}}',
     ];
     for (let run = 0; run < 80; run++) {
-      const tree = { ...omitSubtrees(BROKEN_TREES[id], pick(listAllPaths(BROKEN_TREES[id]))) };
+      const tree = { ...omitSubtrees(BROKEN_PRODUCT_TREES[id], pick(listAllPaths(BROKEN_PRODUCT_TREES[id]))) };
       for (const [path, old] of Object.entries(tree).filter(
         ([, { data }]) => data.length < 9_999 && randomIntBelow(random, 5) === 0,
       )) {
@@ -130,15 +130,15 @@ describe.each(IDS)('the %s lens', (id) => {
         };
       }
       const report = await readFixtureReport(id, tree);
-      expect(v.safeParse(lensCommands['lenses.read'].result, report).issues).toBeUndefined();
-      expect(jsonLine({ report })).not.toMatch(/\{\w+(:\w+)?\}|undefined|NaN|\[object| \| /);
+      expect(v.safeParse(lensesCommands['lenses.read'].result, report).issues).toBeUndefined();
+      expect(toJsonOutputLine({ report })).not.toMatch(/\{\w+(:\w+)?\}|undefined|NaN|\[object| \| /);
     }
   });
 
   test('explains each of its znodes', async () => {
-    const reader = createReader(BROKEN_TREES[id]);
+    const reader = createReader(BROKEN_PRODUCT_TREES[id]);
     const products = await findProductsAtDefaultPaths(reader, BUILT_IN_LENSES);
-    for (const path of listAllPaths(BROKEN_TREES[id]).filter(
+    for (const path of listAllPaths(BROKEN_PRODUCT_TREES[id]).filter(
       (each) => each !== '/' && each.startsWith(PRODUCT_ROOTS[id]),
     )) {
       expect((await explainNode(reader, BUILT_IN_LENSES, products, path))?.text, path).toEqual({
@@ -150,7 +150,7 @@ describe.each(IDS)('the %s lens', (id) => {
 });
 
 test('detection finds all products in one ensemble with few requests, and needs four for a plain tree', async () => {
-  const reader = createReader(Object.assign({}, ...Object.values(HEALTHY_TREES)) as TreeFixture);
+  const reader = createReader(Object.assign({}, ...Object.values(HEALTHY_PRODUCT_TREES)) as TreeFixture);
   expect(
     Object.fromEntries(
       (await findProductsAtDefaultPaths(reader, BUILT_IN_LENSES)).map(({ lens, root }) => [lens, root]),
@@ -165,21 +165,21 @@ test('detection finds all products in one ensemble with few requests, and needs 
 });
 
 test('a lookalike tree is not detected as a product from any starting path', async () => {
-  expect(await findProductsBelow(createReader(LOOKALIKE_TREE), BUILT_IN_LENSES, '/')).toEqual([]);
+  expect(await findProductsBelow(createReader(PRODUCT_LOOKALIKE_TREE), BUILT_IN_LENSES, '/')).toEqual([]);
   expect(
     await findProductsBelow(
-      new LensReader(createFixtureLensSource(LOOKALIKE_TREE, { hasEphemerals: false }), LENS_READ_BUDGETS.search),
+      new LensReader(createFixtureLensSource(PRODUCT_LOOKALIKE_TREE, { hasEphemerals: false }), LENS_READ_BUDGETS.search),
       BUILT_IN_LENSES,
       '/',
     ),
   ).toEqual([]);
-  for (const path of Object.keys(LOOKALIKE_TREE))
-    expect(await findEnclosingProducts(createReader(LOOKALIKE_TREE), BUILT_IN_LENSES, path), path).toEqual([]);
+  for (const path of Object.keys(PRODUCT_LOOKALIKE_TREE))
+    expect(await findEnclosingProducts(createReader(PRODUCT_LOOKALIKE_TREE), BUILT_IN_LENSES, path), path).toEqual([]);
 });
 
 test('matching names with unreadable values give only an uncertain detection', async () => {
   expect(
-    await readReportSummary('kafka', HEALTHY_TREES.kafka, { denied: (path) => path.startsWith('/kafka/') }),
+    await readLensReportSummary('kafka', HEALTHY_PRODUCT_TREES.kafka, { denied: (path) => path.startsWith('/kafka/') }),
   ).toMatchObject({
     certain: false,
     headline: 'Kafka',
@@ -192,7 +192,7 @@ test.each(['kafka', 'clickhouse', 'dubbo', 'solr', 'hdfs', 'hbase', 'patroni', '
   async (id) => {
     expect(
       await findProductsAtDefaultPaths(
-        createReader(moveSubtree(HEALTHY_TREES[id], PRODUCT_ROOTS[id], '')),
+        createReader(moveSubtree(HEALTHY_PRODUCT_TREES[id], PRODUCT_ROOTS[id], '')),
         BUILT_IN_LENSES,
       ),
     ).toMatchObject([{ lens: id, root: '/', certain: true }]);
@@ -202,8 +202,8 @@ test.each(['kafka', 'clickhouse', 'dubbo', 'solr', 'hdfs', 'hbase', 'patroni', '
 test('a search finds products at unusual paths, even next to a queue that exceeds its budget', async () => {
   const tree = {
     ...createSequentialZnodes('/a/queue-', 3_000),
-    ...prefixPaths('/prod/eu', moveSubtree(HEALTHY_TREES.kafka, '/kafka', '/bus')),
-    ...moveSubtree(omitSubtrees(HEALTHY_TREES.clickhouse, '/clickhouse/task_queue'), '/clickhouse/tables', '/ch'),
+    ...prefixPaths('/prod/eu', moveSubtree(HEALTHY_PRODUCT_TREES.kafka, '/kafka', '/bus')),
+    ...moveSubtree(omitSubtrees(HEALTHY_PRODUCT_TREES.clickhouse, '/clickhouse/task_queue'), '/clickhouse/tables', '/ch'),
   };
   const reader = createReader(omitSubtrees(tree, '/clickhouse'));
   expect(await findProductsBelow(reader, BUILT_IN_LENSES, '/')).toMatchObject([
@@ -215,7 +215,7 @@ test('a search finds products at unusual paths, even next to a queue that exceed
 
 test('with more partitions than its budget, the Kafka lens reads those on missing brokers first', async () => {
   const tree = {
-    ...BROKEN_TREES.kafka,
+    ...BROKEN_PRODUCT_TREES.kafka,
     ...createKafkaTopicTree(
       'a',
       Array.from({ length: 200 }, () => [[1], 1, [1]]),
@@ -227,7 +227,7 @@ test('with more partitions than its budget, the Kafka lens reads those on missin
 });
 
 test('a tree rebuilt from logs alone is reported as partial, without other findings', async () => {
-  expect(await readReportSummary('kafka', BROKEN_TREES.kafka, { isPartial: true })).toMatchObject({
+  expect(await readLensReportSummary('kafka', BROKEN_PRODUCT_TREES.kafka, { isPartial: true })).toMatchObject({
     codes: ['partial'],
     whole: false,
   });
@@ -236,7 +236,7 @@ test('a tree rebuilt from logs alone is reported as partial, without other findi
 test('a lens read rejects when it is cancelled', async () => {
   const abort = new AbortController();
   const denied = (path: string): boolean => (path.endsWith('/orders') && abort.abort()) ?? false;
-  await expect(readFixtureReport('kafka', HEALTHY_TREES.kafka, { signal: abort.signal, denied })).rejects.toMatchObject(
+  await expect(readFixtureReport('kafka', HEALTHY_PRODUCT_TREES.kafka, { signal: abort.signal, denied })).rejects.toMatchObject(
     {
       code: 'Cancelled',
     },

@@ -6,14 +6,14 @@ import {
   ephemeralZnode,
   createSequentialZnodes,
   persistentZnode,
-  loadRecording,
+  loadProductRecording,
   omitSubtrees,
   type TreeFixture,
   type ZnodeFixture,
 } from '../../../../support/products/tree-fixture.ts';
-import { YARN_APP_ROOT, BROKEN_TREES, encodeProtobufMessage } from '../../../../support/products/trees.ts';
-import { listProblemsDuringChange } from './changing-tree.ts';
-import { readFixtureReport, readReportSummary } from './support.ts';
+import { YARN_APP_ROOT, BROKEN_PRODUCT_TREES, encodeProtobufMessage } from '../../../../support/products/trees.ts';
+import { listLensProblemsDuringTreeChange } from './changing-tree.ts';
+import { readFixtureReport, readLensReportSummary } from './support.ts';
 
 const withFields = (scene: TreeFixture, path: string, fields: Partial<ZnodeFixture>): TreeFixture => ({
   ...scene,
@@ -25,8 +25,8 @@ describe('HDFS', () => {
   const CRUMB = '/hadoop-ha/lake/ActiveBreadCrumb';
 
   test('the active NameNode is the one that haadmin reports', async () => {
-    const { scene, says } = loadRecording<string[]>('hdfs-healthy');
-    expect((await readReportSummary('hdfs', scene)).headline).toBe(
+    const { scene, says } = loadProductRecording<string[]>('hdfs-healthy');
+    expect((await readLensReportSummary('hdfs', scene)).headline).toBe(
       `nn${says.indexOf('active') + 1} is the active NameNode`,
     );
   });
@@ -35,9 +35,9 @@ describe('HDFS', () => {
     ['hdfs-controllers-stopped', ['active', 'standby']],
     ['hdfs-active-down', ['Failed', 'standby']],
   ])('without a lock, the lens does not say whether a NameNode is active (%s)', async (name, states) => {
-    const { scene, says } = loadRecording<string[]>(name);
+    const { scene, says } = loadProductRecording<string[]>(name);
     expect(says).toEqual(states);
-    expect(await readReportSummary('hdfs', scene)).toMatchObject({
+    expect(await readLensReportSummary('hdfs', scene)).toMatchObject({
       headline: 'Automatic failover is not working in lake',
       answers: [{ answer: 'not known' }],
       says: { noSuccessor: expect.stringMatching(/was nn1 \(localhost:\d+\)\. It is still active if only/) },
@@ -45,10 +45,10 @@ describe('HDFS', () => {
   });
 
   test('a persistent lock has no active holder, and is not a failover', async () => {
-    const { scene } = loadRecording('hdfs-persistent-lock');
+    const { scene } = loadProductRecording('hdfs-persistent-lock');
     const copied = withFields(scene, CRUMB, { data: encodeProtobufMessage('lake', 'nn2', 'b', 8020, 8019) });
     for (const options of [{}, { hasEphemerals: false }]) {
-      expect(await readReportSummary('hdfs', copied, options)).toMatchObject({
+      expect(await readLensReportSummary('hdfs', copied, options)).toMatchObject({
         headline: 'Automatic failover is not working in lake',
         codes: ['persistentLock'],
         findings: [{ confidence: 'confirmed', steps: [{ command: `delete ${LOCK}`, destructive: true }] }],
@@ -57,7 +57,7 @@ describe('HDFS', () => {
   });
 
   test('skipping the fencing is marked as destructive', async () => {
-    const [finding] = (await readReportSummary('hdfs', loadRecording('hdfs-fencing').scene)).findings;
+    const [finding] = (await readLensReportSummary('hdfs', loadProductRecording('hdfs-fencing').scene)).findings;
     expect(finding?.title).toMatch(/^nn2 .* holds the lock of nameservice lake, but has not fenced nn1/);
     expect(finding?.steps.filter(({ destructive }) => destructive)).toMatchObject([
       { text: expect.stringMatching(/Only if the edit log is on JournalNodes/) },
@@ -65,20 +65,20 @@ describe('HDFS', () => {
   });
 
   test('a NameNode with a new address must fence its old address', async () => {
-    const moved = withFields(loadRecording('hdfs-healthy').scene, LOCK, {
+    const moved = withFields(loadProductRecording('hdfs-healthy').scene, LOCK, {
       data: encodeProtobufMessage('lake', 'nn1', 'new', 8020, 8019),
     });
-    expect((await readReportSummary('hdfs', moved)).codes).toEqual(['fencing']);
+    expect((await readLensReportSummary('hdfs', moved)).codes).toEqual(['fencing']);
   });
 
   test('fencing that ends before the last request of a read is not reported', async () => {
-    const { scene } = loadRecording('hdfs-fencing');
+    const { scene } = loadProductRecording('hdfs-fencing');
     const finished = withFields(scene, CRUMB, { data: scene[LOCK]!.data });
-    expect(await listProblemsDuringChange('hdfs', scene, finished)).toEqual([]);
+    expect(await listLensProblemsDuringTreeChange('hdfs', scene, finished)).toEqual([]);
   });
 
   test('each nameservice is assessed separately', async () => {
-    expect((await readReportSummary('hdfs', BROKEN_TREES.hdfs)).findings).toMatchObject([
+    expect((await readLensReportSummary('hdfs', BROKEN_PRODUCT_TREES.hdfs)).findings).toMatchObject([
       { code: 'noSuccessor', paths: ['/hadoop-ha/lake'] },
       { code: 'noCandidate', paths: ['/hadoop-ha/new'] },
       { code: 'fencing', paths: ['/hadoop-ha/logs'] },
@@ -90,7 +90,7 @@ describe('YARN', () => {
   const LOCK = '/yarn-leader-election/batch/ActiveStandbyElectorLock';
   const CRUMB = '/yarn-leader-election/batch/ActiveBreadCrumb';
   const EPOCH = '/rmstore/ZKRMStateRoot/EpochNode';
-  const healthy = loadRecording('yarn-healthy').scene;
+  const healthy = loadProductRecording('yarn-healthy').scene;
   /**
    * Returns a YARN tree in which a ResourceManager took the lock `ms` milliseconds ago and is still loading its state
    * store. The newest master key is a day old.
@@ -105,8 +105,8 @@ describe('YARN', () => {
   test.each(['yarn-healthy', 'yarn-curator'])(
     'the active ResourceManager is the one that rmadmin reports (%s)',
     async (name) => {
-      const { scene, says } = loadRecording<string[]>(name);
-      expect(await readReportSummary('yarn', scene)).toMatchObject({
+      const { scene, says } = loadProductRecording<string[]>(name);
+      expect(await readLensReportSummary('yarn', scene)).toMatchObject({
         headline: `rm${says.indexOf('active') + 1} is the active ResourceManager`,
         codes: [],
       });
@@ -114,8 +114,8 @@ describe('YARN', () => {
   );
 
   test('a lock holder that cannot load the store is not called active', async () => {
-    const { scene } = loadRecording('yarn-recovery-fails');
-    const report = await readReportSummary('yarn', { ...scene, [LOCK]: { ...scene[CRUMB]!, session: 1n, ageMs: 100 } });
+    const { scene } = loadProductRecording('yarn-recovery-fails');
+    const report = await readLensReportSummary('yarn', { ...scene, [LOCK]: { ...scene[CRUMB]!, session: 1n, ageMs: 100 } });
     expect(report.findings).toMatchObject([{ code: 'recoveryFails', confidence: 'confirmed' }]);
     expect(report.findings[0]?.steps.at(-1)).toMatchObject({ destructive: true });
     expect([report.headline, report.answers[0]?.answer]).toEqual(
@@ -124,9 +124,9 @@ describe('YARN', () => {
   });
 
   test('a lock holder with an invalid scheduler configuration is not called active', async () => {
-    const { scene } = loadRecording('yarn-activation-fails');
+    const { scene } = loadProductRecording('yarn-activation-fails');
     expect(
-      await readReportSummary('yarn', { ...scene, [LOCK]: { ...scene[CRUMB]!, session: 1n, ageMs: 100 } }),
+      await readLensReportSummary('yarn', { ...scene, [LOCK]: { ...scene[CRUMB]!, session: 1n, ageMs: 100 } }),
     ).toMatchObject({
       headline: 'No ResourceManager has become active',
       findings: [{ code: 'activationFails', confidence: 'inferred' }],
@@ -134,32 +134,32 @@ describe('YARN', () => {
   });
 
   test('earlier takeovers are no problem once a ResourceManager is active', async () => {
-    expect((await readReportSummary('yarn', withFields(healthy, CRUMB, { version: 7 }))).codes).toEqual([]);
+    expect((await readLensReportSummary('yarn', withFields(healthy, CRUMB, { version: 7 }))).codes).toEqual([]);
   });
 
   test('loading the store is a note, until it has taken ten minutes', async () => {
-    expect((await readReportSummary('yarn', loadingFor(5_000))).findings).toMatchObject([
+    expect((await readLensReportSummary('yarn', loadingFor(5_000))).findings).toMatchObject([
       { code: 'recovering', tone: 'note' },
     ]);
-    expect((await readReportSummary('yarn', loadingFor(11 * MINUTE_MS))).findings).toMatchObject([
+    expect((await readLensReportSummary('yarn', loadingFor(11 * MINUTE_MS))).findings).toMatchObject([
       { code: 'recoveryFails', tone: 'wrong', confidence: 'inferred' },
     ]);
   });
 
   test('takeovers that may have succeeded do not justify removing an application', async () => {
-    const report = await readReportSummary('yarn', withFields(loadingFor(5_000), CRUMB, { version: 7 }));
+    const report = await readLensReportSummary('yarn', withFields(loadingFor(5_000), CRUMB, { version: 7 }));
     expect(report.findings).toMatchObject([{ code: 'recoveryFails', confidence: 'inferred' }]);
     expect(report.says['recoveryFails']).not.toContain('-remove-application');
   });
 
   test('an old failure in a store that is no longer used is ignored', async () => {
     expect(
-      (await readReportSummary('yarn', withFields(loadingFor(60 * MINUTE_MS), LOCK, { ageMs: 1_000 }))).codes,
+      (await readLensReportSummary('yarn', withFields(loadingFor(60 * MINUTE_MS), LOCK, { ageMs: 1_000 }))).codes,
     ).toEqual([]);
   });
 
   test('a breadcrumb of another ResourceManager is only a note', async () => {
-    const report = await readReportSummary(
+    const report = await readLensReportSummary(
       'yarn',
       withFields(healthy, CRUMB, { data: encodeProtobufMessage('batch', 'rm2') }),
     );
@@ -167,14 +167,14 @@ describe('YARN', () => {
   });
 
   test('a store without an election leaves the state unknown', async () => {
-    const report = await readReportSummary('yarn', omitSubtrees(healthy, '/yarn-leader-election'));
+    const report = await readLensReportSummary('yarn', omitSubtrees(healthy, '/yarn-leader-election'));
     expect(report.findings).toMatchObject([{ code: 'noElection', tone: 'note', confidence: 'unknown' }]);
   });
 
   test('fields of later releases do not make the lock malformed', async () => {
     expect(
       (
-        await readReportSummary('yarn', {
+        await readLensReportSummary('yarn', {
           ...healthy,
           [LOCK]: ephemeralZnode(encodeProtobufMessage('batch', 'rm1', 'more')),
         })
@@ -183,7 +183,7 @@ describe('YARN', () => {
   });
 
   test('a large application is a note, without advice to remove it', async () => {
-    const report = await readReportSummary('yarn', {
+    const report = await readLensReportSummary('yarn', {
       ...healthy,
       [`${YARN_APP_ROOT}/application_9_0001`]: persistentZnode('x'.repeat(950_000)),
     });
@@ -193,13 +193,13 @@ describe('YARN', () => {
   test('the old default retention of 10,000 applications is fine, and 24,000 are a warning', async () => {
     expect(
       (
-        await readReportSummary('yarn', {
+        await readLensReportSummary('yarn', {
           ...healthy,
           ...createSequentialZnodes(`${YARN_APP_ROOT}/application_1_`, 10_100),
         })
       ).codes,
     ).toEqual([]);
-    const { says } = await readReportSummary('yarn', {
+    const { says } = await readLensReportSummary('yarn', {
       ...healthy,
       ...createSequentialZnodes(`${YARN_APP_ROOT}/application_1_`, 24_000),
     });
@@ -207,8 +207,8 @@ describe('YARN', () => {
   });
 
   test('a split store is counted, unless a part of it is unreadable', async () => {
-    const { scene } = loadRecording('yarn-split-index');
-    const report = await readReportSummary('yarn', scene);
+    const { scene } = loadProductRecording('yarn-split-index');
+    const report = await readLensReportSummary('yarn', scene);
     expect(report.answers.at(-1)?.answer).toBe('2 applications');
     expect(report.rows('applications').map((row) => row['application'])).toEqual(
       Array(2).fill(expect.stringMatching(/^application_\d{13}_\d{4}$/)),

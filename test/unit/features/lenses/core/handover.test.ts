@@ -7,8 +7,8 @@ import { describe, expect, test } from 'vitest';
 import { BUILT_IN_LENSES } from '../../../../../src/features/lenses/core/built-in.ts';
 import { LENS_READ_BUDGETS, LensReader, type LensSource } from '../../../../../src/features/lenses/core/kit/reader.ts';
 import { readLensReport } from '../../../../../src/features/lenses/core/read-report.ts';
-import { listProblems } from '../../../../support/products/problems.ts';
-import { loadRecording, createFixtureLensSource, omitSubtrees } from '../../../../support/products/tree-fixture.ts';
+import { listLensProblemCodes } from '../../../../support/products/problems.ts';
+import { loadProductRecording, createFixtureLensSource, omitSubtrees } from '../../../../support/products/tree-fixture.ts';
 
 describe.each([
   ['hdfs', /\/Active(StandbyElectorLock|BreadCrumb)$/, 'noCandidate'],
@@ -17,7 +17,7 @@ describe.each([
   ['helix', /\/CONTROLLER\/LEADER$/, 'noController'],
 ])('the %s lens on a live ensemble', (id, leaderPaths, outage) => {
   async function readWithLeaderMissingFor(missingMs: number) {
-    const { scene, expected } = loadRecording(`${id}-healthy`);
+    const { scene, expected } = loadProductRecording(`${id}-healthy`);
     const vacant = createFixtureLensSource(
       omitSubtrees(scene, ...Object.keys(scene).filter((path) => leaderPaths.test(path))),
     );
@@ -32,7 +32,7 @@ describe.each([
       sleep: (ms) => Promise.resolve(void (waitedMs += ms)),
     };
     const lens = BUILT_IN_LENSES.find((each) => each.id === id)!;
-    const problems = listProblems(
+    const problems = listLensProblemCodes(
       await readLensReport(new LensReader(source, LENS_READ_BUDGETS.first), lens, expected!.root),
     );
     return { problems, waitedMs };

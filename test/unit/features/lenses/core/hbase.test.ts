@@ -5,22 +5,22 @@ import { explainNode } from '../../../../../src/features/lenses/core/explain.ts'
 import { findProductsAtDefaultPaths } from '../../../../../src/features/lenses/core/detect-products.ts';
 import { hbaseLens } from '../../../../../src/features/lenses/core/hbase/lens.ts';
 import { LENS_READ_BUDGETS, LensReader } from '../../../../../src/features/lenses/core/kit/reader.ts';
-import { listProblems } from '../../../../support/products/problems.ts';
+import { listLensProblemCodes } from '../../../../support/products/problems.ts';
 import {
   persistentZnode,
   FIXTURE_NOW_MS,
-  loadRecording,
+  loadProductRecording,
   createFixtureLensSource,
   omitSubtrees,
   type TreeFixture,
 } from '../../../../support/products/tree-fixture.ts';
-import { readFixtureReport, readReportSummary } from './support.ts';
+import { readFixtureReport, readLensReportSummary } from './support.ts';
 
 const META = '/hbase/meta-region-server';
-const { scene: healthy, says: located } = loadRecording<{ master: string; meta: string }>('hbase-healthy');
+const { scene: healthy, says: located } = loadProductRecording<{ master: string; meta: string }>('hbase-healthy');
 
 test('the master and the location of hbase:meta are those that the HBase client reports', async () => {
-  const { headline, answers, rows } = await readReportSummary('hbase', healthy);
+  const { headline, answers, rows } = await readLensReportSummary('hbase', healthy);
   expect(headline).toBe('An active master and 3 region servers are registered');
   expect(answers.slice(0, 2)).toMatchObject([{ answer: located.master }, { answer: `${located.meta} (OPEN)` }]);
   expect(rows('masters')).toMatchObject([{ role: 'active', infoPort: null }, { role: 'backup' }]);
@@ -29,20 +29,20 @@ test('the master and the location of hbase:meta are those that the HBase client 
 
 test('a missing balancer znode does not mean that the balancer is enabled', async () => {
   // The balancer was disabled when this tree was recorded.
-  expect((await readReportSummary('hbase', healthy)).answers[2]?.answer).toContain('run balancer_enabled');
+  expect((await readLensReportSummary('hbase', healthy)).answers[2]?.answer).toContain('run balancer_enabled');
 });
 
 test('the switches of HBase 2.5 are read, and a disabled balancer is a note', async () => {
-  const { answers, findings, rows } = await readReportSummary('hbase', loadRecording('hbase-switches-off').scene);
+  const { answers, findings, rows } = await readLensReportSummary('hbase', loadProductRecording('hbase-switches-off').scene);
   expect(answers[2]?.answer).toBe('disabled');
   expect(findings).toContainEqual(expect.objectContaining({ code: 'balancerOff', tone: 'note' }));
   expect(rows('switches')).toMatchObject(Array(5).fill({ state: 'disabled' }));
 });
 
 test('hbase:meta in transition is a note at first, and an error after a minute or without timestamps', async () => {
-  const { scene } = loadRecording('hbase-no-region-servers');
+  const { scene } = loadProductRecording('hbase-no-region-servers');
   const readCodes = async (unchangedMs: number) =>
-    (await readReportSummary('hbase', { ...healthy, [META]: { ...scene[META]!, unchangedMs } })).codes;
+    (await readLensReportSummary('hbase', { ...healthy, [META]: { ...scene[META]!, unchangedMs } })).codes;
   expect(await readCodes(3_000)).toEqual(['metaInTransition']);
   expect(await readCodes(61_000)).toEqual(['metaNotOpen']);
   expect(await readCodes(FIXTURE_NOW_MS)).toEqual(['metaNotOpen']);
@@ -50,32 +50,32 @@ test('hbase:meta in transition is a note at first, and an error after a minute o
 
 test('a master that has only just started may not have published hbase:meta yet', async () => {
   const starting = { ...omitSubtrees(healthy, META), '/hbase/master': { ...healthy['/hbase/master']!, ageMs: 2_000 } };
-  expect((await readReportSummary('hbase', starting)).findings).toMatchObject([
+  expect((await readLensReportSummary('hbase', starting)).findings).toMatchObject([
     { code: 'metaUnassigned', tone: 'note' },
   ]);
 });
 
 test('servers are not assessed while the cluster starts or stops', async () => {
   expect(
-    (await readReportSummary('hbase', omitSubtrees(healthy, '/hbase/running', '/hbase/rs/' + located.meta))).codes,
+    (await readLensReportSummary('hbase', omitSubtrees(healthy, '/hbase/running', '/hbase/rs/' + located.meta))).codes,
   ).toEqual(['notRunning']);
 });
 
 test('hbase:meta on an unregistered server shows no duration', async () => {
   const readDuration = async (scene: typeof healthy) =>
-    (await readReportSummary('hbase', scene)).rows('meta')[0]?.['unchangedMs'];
+    (await readLensReportSummary('hbase', scene)).rows('meta')[0]?.['unchangedMs'];
   expect(await readDuration(healthy)).toBeTypeOf('number');
   expect(await readDuration(omitSubtrees(healthy, '/hbase/rs/' + located.meta))).toBeNull();
 });
 
 test('replicas of hbase:meta are listed', async () => {
-  const { rows } = await readReportSummary('hbase', { ...healthy, [`${META}-1`]: healthy[META]! });
+  const { rows } = await readLensReportSummary('hbase', { ...healthy, [`${META}-1`]: healthy[META]! });
   expect(rows('meta')).toMatchObject([{ replica: '0' }, { replica: '1' }]);
 });
 
 test('the queue lengths add up to the number that HBase reports', async () => {
-  const { scene, says } = loadRecording<string>('hbase-backlog');
-  const { rows } = await readReportSummary('hbase', scene);
+  const { scene, says } = loadProductRecording<string>('hbase-backlog');
+  const { rows } = await readLensReportSummary('hbase', scene);
   expect(rows('peers')).toMatchObject([
     { peer: 'dr', state: 'enabled', clusterKey: expect.stringMatching(/:\/standby$/) },
   ]);
@@ -86,7 +86,7 @@ test('the queue lengths add up to the number that HBase reports', async () => {
 });
 
 test('removing a disabled peer is marked as destructive', async () => {
-  expect((await readReportSummary('hbase', loadRecording('hbase-peer-disabled').scene)).findings).toMatchObject([
+  expect((await readLensReportSummary('hbase', loadProductRecording('hbase-peer-disabled').scene)).findings).toMatchObject([
     {
       code: 'peerDisabled',
       steps: [
@@ -98,9 +98,9 @@ test('removing a disabled peer is marked as destructive', async () => {
 });
 
 test('the queue of a stopped server is unclaimed, until another server takes it over', async () => {
-  const before = loadRecording<{ meta: string }>('hbase-meta-server-down');
-  expect((await readReportSummary('hbase', before.scene)).says['unclaimedQueues']).toContain(before.says.meta);
-  const { rows } = await readReportSummary('hbase', loadRecording('hbase-queues-claimed').scene);
+  const before = loadProductRecording<{ meta: string }>('hbase-meta-server-down');
+  expect((await readLensReportSummary('hbase', before.scene)).says['unclaimedQueues']).toContain(before.says.meta);
+  const { rows } = await readLensReportSummary('hbase', loadProductRecording('hbase-queues-claimed').scene);
   expect(rows('queues')).toContainEqual(expect.objectContaining({ peer: 'dr', previousServers: before.says.meta }));
 });
 
@@ -113,7 +113,7 @@ test.each<[string, TreeFixture, string[]]>([
     ['malformed'],
   ],
 ])('%s is not reported as an HBase failure', async (_name, edit, problems) => {
-  expect(listProblems(await readFixtureReport('hbase', { ...healthy, ...edit }))).toEqual(problems);
+  expect(listLensProblemCodes(await readFixtureReport('hbase', { ...healthy, ...edit }))).toEqual(problems);
 });
 
 test('an open znode shows its decoded value', async () => {

@@ -4,12 +4,12 @@ import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import {
   persistentZnode,
-  loadRecording,
+  loadProductRecording,
   omitSubtrees,
   type TreeFixture,
 } from '../../../../support/products/tree-fixture.ts';
-import { BROKEN_TREES, PRODUCT_ROOTS, HEALTHY_TREES } from '../../../../support/products/trees.ts';
-import { readReportSummary } from './support.ts';
+import { BROKEN_PRODUCT_TREES, PRODUCT_ROOTS, HEALTHY_PRODUCT_TREES } from '../../../../support/products/trees.ts';
+import { readLensReportSummary } from './support.ts';
 
 const ROOT = PRODUCT_ROOTS.helix;
 const HOUR_MS = 3_600_000;
@@ -27,7 +27,7 @@ function withTable(ideal: States, view: States, ageMs = HOUR_MS, fields = {}): T
   const simple = { REBALANCE_MODE: 'CUSTOMIZED', STATE_MODEL_DEF_REF: 'Segment', ...fields };
   const states = { STATE_PRIORITY_LIST: ['ONLINE', 'CONSUMING', 'OFFLINE', 'DROPPED'] };
   return {
-    ...HEALTHY_TREES.helix,
+    ...HEALTHY_PRODUCT_TREES.helix,
     [`${ROOT}/STATEMODELDEFS/Segment`]: persistentZnode(toRecord({}, { INITIAL_STATE: 'OFFLINE' }, states)),
     [`${ROOT}/IDEALSTATES/clicks`]: persistentZnode(gzipSync(JSON.stringify(toRecord(ideal, simple))), { ageMs }),
     [`${ROOT}/EXTERNALVIEW/clicks`]: persistentZnode(toRecord(view), { ageMs }),
@@ -42,8 +42,8 @@ const segment = (...states: string[]): States => ({
 test.each(['healthy', 'broken'])(
   'the replica states of helix-%s equal those of Helix’s admin API',
   async (scenario) => {
-    const { scene, says } = loadRecording<States>(`helix-${scenario}`);
-    const rows = (await readReportSummary('helix', scene)).rows('partitions').filter(({ states }) => states !== '');
+    const { scene, says } = loadProductRecording<States>(`helix-${scenario}`);
+    const rows = (await readLensReportSummary('helix', scene)).rows('partitions').filter(({ states }) => states !== '');
     const format = (states: object): string =>
       Object.entries(states)
         .map((pair) => pair.join(': '))
@@ -55,19 +55,19 @@ test.each(['healthy', 'broken'])(
 );
 
 test('findings name the replica, and only a pending transition is inferred', async () => {
-  const { says, findings } = await readReportSummary('helix', BROKEN_TREES.helix);
+  const { says, findings } = await readLensReportSummary('helix', BROKEN_PRODUCT_TREES.helix);
   expect(says['errorState']).toContain('--zkSvr HOST:2181 --resetPartition helix-shop node1_7000 stock stock_0');
   expect(says['stuckMessage']).toContain('node2_7000 has not moved segment5 from OFFLINE to ONLINE in 5 min');
   expect(findings.filter(({ confidence }) => confidence !== 'confirmed')).toMatchObject([{ code: 'stuckMessage' }]);
 });
 
 test('a restart gives only notes, which become warnings when it lasts', async () => {
-  const { scene } = loadRecording('helix-restarting');
-  expect((await readReportSummary('helix', scene)).codes).toEqual(['instanceOffline', 'converging']);
+  const { scene } = loadProductRecording('helix-restarting');
+  expect((await readLensReportSummary('helix', scene)).codes).toEqual(['instanceOffline', 'converging']);
   const aged = Object.fromEntries(
     Object.entries(scene).map(([path, each]) => [path, { ...each, unchangedMs: HOUR_MS }]),
   );
-  expect((await readReportSummary('helix', aged)).codes).toEqual(['instanceDown', 'underReplicated']);
+  expect((await readLensReportSummary('helix', aged)).codes).toEqual(['instanceDown', 'underReplicated']);
 });
 
 test.each([
@@ -80,16 +80,16 @@ test.each([
   ['no external view', withTable(segment('ONLINE'), {}, HOUR_MS, { EXTERNAL_VIEW_DISABLED: 'true' }), []],
   ['a job', withTable(segment('ONLINE'), {}, HOUR_MS, { STATE_MODEL_DEF_REF: 'Task' }), []],
 ])('a table with %s gives the expected findings', async (_name, scene, codes) =>
-  expect((await readReportSummary('helix', scene)).codes).toEqual(codes),
+  expect((await readLensReportSummary('helix', scene)).codes).toEqual(codes),
 );
 
 test('the buckets of an external view are merged', async () => {
   const bucket = { [`${ROOT}/EXTERNALVIEW/clicks/clicks_p0-p9`]: persistentZnode(toRecord(segment('ONLINE'))) };
-  expect((await readReportSummary('helix', { ...withTable(segment('ONLINE'), {}), ...bucket })).codes).toEqual([]);
+  expect((await readLensReportSummary('helix', { ...withTable(segment('ONLINE'), {}), ...bucket })).codes).toEqual([]);
 });
 
 test('an old external view is no outage while the controller is about to replace a lost instance', async () => {
   const scene = withTable(segment('ONLINE', 'ONLINE'), segment('ONLINE', 'ONLINE'));
-  const { codes } = await readReportSummary('helix', omitSubtrees(scene, `${ROOT}/LIVEINSTANCES/node1_7000`));
+  const { codes } = await readLensReportSummary('helix', omitSubtrees(scene, `${ROOT}/LIVEINSTANCES/node1_7000`));
   expect(codes).toEqual(['instanceOffline', 'converging']);
 });

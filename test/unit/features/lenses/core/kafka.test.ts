@@ -2,31 +2,31 @@
 
 import { describe, expect, test } from 'vitest';
 import { MINUTE_MS } from '../../../../../src/features/lenses/core/kit/phrases.ts';
-import { listProblems } from '../../../../support/products/problems.ts';
+import { listLensProblemCodes } from '../../../../support/products/problems.ts';
 import {
   ephemeralZnode,
   persistentZnode,
   FIXTURE_NOW_MS,
-  loadRecording,
+  loadProductRecording,
   omitSubtrees,
   type TreeFixture,
 } from '../../../../support/products/tree-fixture.ts';
 import {
-  kafkaBrokerRegistration,
-  BROKEN_TREES,
+  createKafkaBrokerRegistration,
+  BROKEN_PRODUCT_TREES,
   createKafkaTopicTree,
-  HEALTHY_TREES,
+  HEALTHY_PRODUCT_TREES,
 } from '../../../../support/products/trees.ts';
-import { listProblemsDuringChange } from './changing-tree.ts';
-import { readFixtureReport, readReportSummary } from './support.ts';
+import { listLensProblemsDuringTreeChange } from './changing-tree.ts';
+import { readFixtureReport, readLensReportSummary } from './support.ts';
 
 const LATER = { atMs: FIXTURE_NOW_MS + 11 * MINUTE_MS };
-const load = (scenario: string): TreeFixture => loadRecording(`kafka-${scenario}`).scene;
+const load = (scenario: string): TreeFixture => loadProductRecording(`kafka-${scenario}`).scene;
 const config = (entity: string, minIsr: number): TreeFixture => ({
   [`/kafka/config/${entity}`]: persistentZnode({ version: 1, config: { 'min.insync.replicas': String(minIsr) } }),
 });
 const findProblems = async (...args: [TreeFixture, Parameters<typeof readFixtureReport>[2]?]) =>
-  listProblems(await readFixtureReport('kafka', ...args));
+  listLensProblemCodes(await readFixtureReport('kafka', ...args));
 
 async function listDestructiveFindings(...args: Parameters<typeof findProblems>): Promise<string[]> {
   const { findings } = (await readFixtureReport('kafka', ...args))!;
@@ -36,8 +36,8 @@ async function listDestructiveFindings(...args: Parameters<typeof findProblems>)
 test.each(['healthy', 'restarting', 'below-min-isr', 'offline', 'migration'])(
   'the leaders and ISRs in the recording %s match kafka-topics.sh',
   async (scenario) => {
-    const { scene, says } = loadRecording<unknown>(`kafka-${scenario}`);
-    const partitions = (await readReportSummary('kafka', scene)).rows('partitions').map((row) => {
+    const { scene, says } = loadProductRecording<unknown>(`kafka-${scenario}`);
+    const partitions = (await readLensReportSummary('kafka', scene)).rows('partitions').map((row) => {
       const replicas = row['replicas'] as { name: string; state: string }[];
       const isr = replicas.filter(({ state }) => state === 'leader' || state === 'inSync').map(({ name }) => name);
       // The ISR of an offline partition is not compared. Kafka prints the last known ISR, but the lens shows that list
@@ -51,7 +51,7 @@ test.each(['healthy', 'restarting', 'below-min-isr', 'offline', 'migration'])(
 
 test('a partition shows a duration only if its state znode records the state that is shown', async () => {
   const listDurations = async (scene: TreeFixture, leader?: string) =>
-    (await readReportSummary('kafka', scene))
+    (await readLensReportSummary('kafka', scene))
       .rows('partitions')
       .filter((row) => leader === undefined || row['leader'] === leader)
       .map((row) => typeof row['unchangedMs'] === 'number');
@@ -86,19 +86,19 @@ describe('restarts', () => {
 
   test('a missing controller is a note only just after a broker has stopped', async () => {
     const electing = omitSubtrees(load('restarting'), '/kafka/controller');
-    expect((await readReportSummary('kafka', electing)).codes).toContain('controllerElection');
+    expect((await readLensReportSummary('kafka', electing)).codes).toContain('controllerElection');
     expect(await findProblems(electing)).toEqual([]);
     expect(await findProblems(electing, { atMs: FIXTURE_NOW_MS + 2 * MINUTE_MS })).toEqual(['noController']);
     expect(await findProblems(omitSubtrees(load('healthy'), '/kafka/controller'))).toEqual(['noController']);
   });
 
   test('a broker that starts during the read is not reported as missing', async () => {
-    expect(await listProblemsDuringChange('kafka', load('restarting'), load('healthy'))).toEqual([]);
+    expect(await listLensProblemsDuringTreeChange('kafka', load('restarting'), load('healthy'))).toEqual([]);
   });
 
   test('a broker id that is held by a disconnected session names the session and its expiry', async () => {
     const owners = new Map([[2n, { address: null, connected: false, expiresAtMs: FIXTURE_NOW_MS + 12_000 }]]);
-    const { says, findings } = await readReportSummary('kafka', HEALTHY_TREES.kafka, { owners });
+    const { says, findings } = await readLensReportSummary('kafka', HEALTHY_PRODUCT_TREES.kafka, { owners });
     expect(says['staleSession']).toMatch(/^Broker id 2 .*NodeExists until the session expires, in 12 s/);
     expect(findings).toMatchObject([{ session: 2n, paths: ['/kafka/brokers/ids/2'] }]);
   });
@@ -106,13 +106,13 @@ describe('restarts', () => {
 
 describe('min.insync.replicas', () => {
   const shrunk = {
-    ...HEALTHY_TREES.kafka,
+    ...HEALTHY_PRODUCT_TREES.kafka,
     ...createKafkaTopicTree('t', [[[1, 2, 3], 1, [1, 2]]]),
     '/kafka/config/topics/t': persistentZnode({}),
   };
 
   test('a value above the replica count is capped', async () => {
-    expect((await readReportSummary('kafka', load('min-isr-capped'))).codes).toEqual(['minIsrTooHigh', 'loopback']);
+    expect((await readLensReportSummary('kafka', load('min-isr-capped'))).codes).toEqual(['minIsrTooHigh', 'loopback']);
     expect(await findProblems({ ...shrunk, ...config('topics/t', 5) })).toContain('belowMinIsr');
   });
 
@@ -135,12 +135,12 @@ describe('min.insync.replicas', () => {
 });
 
 describe('topics', () => {
-  const created = { ...HEALTHY_TREES.kafka, ...createKafkaTopicTree('t', [[[1], 1, [1]]]) };
+  const created = { ...HEALTHY_PRODUCT_TREES.kafka, ...createKafkaTopicTree('t', [[[1], 1, [1]]]) };
 
   test('a partition without a state znode is offline only if its topic is not new', async () => {
     const path = '/kafka/brokers/topics/t';
     const scene = { ...omitSubtrees(created, `${path}/partitions`), [path]: { ...created[path]!, ageMs: 100 } };
-    expect(await readReportSummary('kafka', scene)).toMatchObject({
+    expect(await readLensReportSummary('kafka', scene)).toMatchObject({
       codes: [],
       headline: expect.not.stringContaining('All'),
     });
@@ -153,12 +153,12 @@ describe('topics', () => {
       ...createKafkaTopicTree('t', [[[1], -1, [1]]]),
       '/kafka/admin/delete_topics/t': persistentZnode(),
     };
-    expect(await listProblemsDuringChange('kafka', created, deleting)).toEqual([]);
-    expect(await listProblemsDuringChange('kafka', created, HEALTHY_TREES.kafka)).toEqual([]);
+    expect(await listLensProblemsDuringTreeChange('kafka', created, deleting)).toEqual([]);
+    expect(await listLensProblemsDuringTreeChange('kafka', created, HEALTHY_PRODUCT_TREES.kafka)).toEqual([]);
   });
 
   test('a lost broker blocks a deletion and a reassignment to it, but not one away from it', async () => {
-    const { says } = await readReportSummary('kafka', load('broker-lost'), LATER);
+    const { says } = await readLensReportSummary('kafka', load('broker-lost'), LATER);
     expect(says['deletionBlocked']).toMatch(/^Topic carts has been marked for deletion for 11 min.*on broker 3/);
     expect(says['moveStuck']).toMatch(/^The reassignment of arriving-0 is waiting/);
   });
@@ -203,13 +203,13 @@ describe('topics', () => {
       ['malformed'],
     ],
   ])('%s gives the expected findings', async (_title, change, codes) => {
-    expect((await readReportSummary('kafka', { ...HEALTHY_TREES.kafka, ...change })).codes).toEqual(codes);
+    expect((await readLensReportSummary('kafka', { ...HEALTHY_PRODUCT_TREES.kafka, ...change })).codes).toEqual(codes);
   });
 });
 
 describe('destructive steps', () => {
   test('an unclean election is suggested only if an out-of-sync replica is known to run', async () => {
-    const { says, headline } = await readReportSummary('kafka', BROKEN_TREES.kafka);
+    const { says, headline } = await readLensReportSummary('kafka', BROKEN_PRODUCT_TREES.kafka);
     expect(headline).toBe('1 of 16 partitions has no leader');
     expect(says['offline']).toMatch(
       /Last in sync for orders-1: broker 2\..*10\.0\.4\.11:9093 --election-type UNCLEAN --topic orders --partition 1/,
@@ -226,7 +226,7 @@ describe('destructive steps', () => {
   });
 
   test('a persistent broker registration may be deleted', async () => {
-    const scene = { ...HEALTHY_TREES.kafka, '/kafka/brokers/ids/2': persistentZnode(kafkaBrokerRegistration(2)) };
+    const scene = { ...HEALTHY_PRODUCT_TREES.kafka, '/kafka/brokers/ids/2': persistentZnode(createKafkaBrokerRegistration(2)) };
     expect(await listDestructiveFindings(scene)).toEqual(['persistent']);
   });
 });
@@ -235,8 +235,8 @@ describe('migration to KRaft', () => {
   test.each(['migration', 'migrated'])('the persistent /controller in the recording %s is normal', async (scenario) => {
     const scene = load(scenario);
     expect(scene['/kafka/controller']?.session).toBe(0n);
-    expect((await readReportSummary('kafka', scene)).answers[0]?.answer).toMatch(/^KRaft controller 3000/);
-    expect((await readReportSummary('kafka', scene, { hasEphemerals: false })).codes).toContain('migrated');
+    expect((await readLensReportSummary('kafka', scene)).answers[0]?.answer).toMatch(/^KRaft controller 3000/);
+    expect((await readLensReportSummary('kafka', scene, { hasEphemerals: false })).codes).toContain('migrated');
     expect(await findProblems(scene, LATER)).toEqual([]);
     expect(await findProblems(scene, { ...LATER, denied: (path) => path === '/kafka/controller' })).toEqual([]);
   });

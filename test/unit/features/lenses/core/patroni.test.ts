@@ -7,18 +7,18 @@ import { LENS_READ_BUDGETS, LensReader } from '../../../../../src/features/lense
 import { readLensReport } from '../../../../../src/features/lenses/core/read-report.ts';
 import {
   persistentZnode,
-  loadRecording,
+  loadProductRecording,
   createFixtureLensSource,
   omitSubtrees,
   type TreeFixture,
 } from '../../../../support/products/tree-fixture.ts';
-import { readReportSummary } from './support.ts';
+import { readLensReportSummary } from './support.ts';
 
 const ROOT = '/service/orders';
 const HOUR_MS = 3_600_000;
 const MB = 1_000_000;
 
-const readRecording = (name: string) => readReportSummary('patroni', loadRecording(`patroni-${name}`).scene);
+const readRecording = (name: string) => readLensReportSummary('patroni', loadProductRecording(`patroni-${name}`).scene);
 const znode = (name: string, value: unknown, unchangedMs = HOUR_MS): TreeFixture => ({
   [`${ROOT}/${name}`]: persistentZnode(value, { ageMs: HOUR_MS, unchangedMs }),
 });
@@ -45,7 +45,7 @@ const HEALTHY: TreeFixture = {
   ...member('pg2', STREAMING),
   ...member('pg3', STREAMING),
 };
-const read = (...trees: TreeFixture[]) => readReportSummary('patroni', Object.assign({}, ...trees) as TreeFixture);
+const read = (...trees: TreeFixture[]) => readLensReportSummary('patroni', Object.assign({}, ...trees) as TreeFixture);
 const synchronous = (settings: object, sync: object, unchangedMs?: number): TreeFixture => ({
   ...znode('config', { synchronous_mode: true, ...settings }),
   ...znode('sync', { leader: 'pg1', ...sync }, unchangedMs),
@@ -68,7 +68,7 @@ describe('the Patroni lens on recordings', () => {
           toMebibytes(row['lagBytes']),
         ]),
       ).toEqual(
-        loadRecording(`patroni-${name}`).says.map((row) => [
+        loadProductRecording(`patroni-${name}`).says.map((row) => [
           row['Member'],
           row['Host'],
           row['Role'],

@@ -5,18 +5,18 @@ import { describe, expect, it } from 'vitest';
 import { BUILT_IN_LENSES } from '../../../../../src/features/lenses/core/built-in.ts';
 import { LENS_READ_BUDGETS, LensReader } from '../../../../../src/features/lenses/core/kit/reader.ts';
 import { readLensReport } from '../../../../../src/features/lenses/core/read-report.ts';
-import { listProblems } from '../../../../support/products/problems.ts';
+import { listLensProblemCodes } from '../../../../support/products/problems.ts';
 import {
-  loadRecording,
-  RECORDINGS_FOLDER,
+  loadProductRecording,
+  PRODUCT_RECORDINGS_FOLDER,
   createFixtureLensSource,
 } from '../../../../support/products/tree-fixture.ts';
 
-const recordings = readdirSync(RECORDINGS_FOLDER)
+const recordings = readdirSync(PRODUCT_RECORDINGS_FOLDER)
   .filter((file) => file.endsWith('.jsonl'))
   .flatMap((file) => {
     const name = file.replace(/\.jsonl$/, '');
-    const { scene, expected } = loadRecording(name);
+    const { scene, expected } = loadProductRecording(name);
     return expected === undefined ? [] : [{ name, scene, ...expected }];
   });
 
@@ -32,7 +32,7 @@ describe.each(recordings)('the recording $name', ({ scene, lens: lensId, root, f
 
   it('has the same warnings and errors as the running product had', async () => {
     expect(
-      listProblems(
+      listLensProblemCodes(
         await readLensReport(new LensReader(createFixtureLensSource(scene), LENS_READ_BUDGETS.first), lens, root),
       ),
     ).toEqual(findings);

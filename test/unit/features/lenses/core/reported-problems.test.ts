@@ -2,12 +2,12 @@
 
 import { describe, expect, test } from 'vitest';
 import {
-  BROKEN_TREES,
+  BROKEN_PRODUCT_TREES,
   createEnsembleConfigTree,
   createQuotaTree,
-  HEALTHY_TREES,
+  HEALTHY_PRODUCT_TREES,
 } from '../../../../support/products/trees.ts';
-import { readReportSummary } from './support.ts';
+import { readLensReportSummary } from './support.ts';
 
 describe('the /zookeeper lens', () => {
   test.each([
@@ -16,7 +16,7 @@ describe('the /zookeeper lens', () => {
     ['bitnami/bitnami-docker-zookeeper 34: no quorum with 0.0.0.0', 'anyAddress', /^Server 1 has a wildcard/],
     ['pravega/zookeeper-operator 66: a member stays observer', 'noSpare', /Voters: 2 of 3/],
   ])('reports the problem of %s', async (_name, code, pattern) =>
-    expect((await readReportSummary('zookeeper', BROKEN_TREES.zookeeper)).says[code]).toMatch(pattern),
+    expect((await readLensReportSummary('zookeeper', BROKEN_PRODUCT_TREES.zookeeper)).says[code]).toMatch(pattern),
   );
   test.each([
     [
@@ -26,6 +26,6 @@ describe('the /zookeeper lens', () => {
     [createQuotaTree('/app', 'count=-1,bytes=100', 'count=1,bytes=81'), ['nearLimit']],
     [createEnsembleConfigTree('a participant', 'b participant', 'c participant', 'd participant'), ['evenVoters']],
   ])('reports related problem %#', async (change, codes) =>
-    expect((await readReportSummary('zookeeper', { ...HEALTHY_TREES.zookeeper, ...change })).codes).toEqual(codes),
+    expect((await readLensReportSummary('zookeeper', { ...HEALTHY_PRODUCT_TREES.zookeeper, ...change })).codes).toEqual(codes),
   );
 });

@@ -2,26 +2,26 @@
 
 import { describe, expect, test } from 'vitest';
 import { MINUTE_MS } from '../../../../../src/features/lenses/core/kit/phrases.ts';
-import { listProblems } from '../../../../support/products/problems.ts';
+import { listLensProblemCodes } from '../../../../support/products/problems.ts';
 import {
   ephemeralZnode,
   createSequentialZnodes,
   persistentZnode,
   FIXTURE_NOW_MS,
-  loadRecording,
+  loadProductRecording,
   omitSubtrees,
   type TreeFixture,
 } from '../../../../support/products/tree-fixture.ts';
-import { BROKEN_TREES, createSolrCollectionTree, HEALTHY_TREES } from '../../../../support/products/trees.ts';
-import { listProblemsDuringChange } from './changing-tree.ts';
-import { readFixtureReport, readReportSummary } from './support.ts';
+import { BROKEN_PRODUCT_TREES, createSolrCollectionTree, HEALTHY_PRODUCT_TREES } from '../../../../support/products/trees.ts';
+import { listLensProblemsDuringTreeChange } from './changing-tree.ts';
+import { readFixtureReport, readLensReportSummary } from './support.ts';
 
 const LATER = { atMs: FIXTURE_NOW_MS + 6 * MINUTE_MS };
 const PRODUCTS = '/solr/collections/products/state.json';
 const REVIEWS = '/solr/collections/reviews/state.json';
-const load = (scenario: string): TreeFixture => loadRecording(`solr-${scenario}`).scene;
+const load = (scenario: string): TreeFixture => loadProductRecording(`solr-${scenario}`).scene;
 const findProblems = async (...args: [TreeFixture, Parameters<typeof readFixtureReport>[2]?]) =>
-  listProblems(await readFixtureReport('solr', ...args));
+  listLensProblemCodes(await readFixtureReport('solr', ...args));
 
 async function listDestructiveCommands(scene: TreeFixture): Promise<(string | undefined)[]> {
   const steps = (await readFixtureReport('solr', scene, LATER))!.findings.flatMap((finding) => finding.steps);
@@ -31,8 +31,8 @@ async function listDestructiveCommands(scene: TreeFixture): Promise<(string | un
 test.each(['healthy', 'restarting', 'no-leader', 'misconfigured'])(
   'the replica states in the recording %s match CLUSTERSTATUS',
   async (scenario) => {
-    const { scene, says } = loadRecording(`solr-${scenario}`);
-    const rows = (await readReportSummary('solr', scene)).rows('replicas');
+    const { scene, says } = loadProductRecording(`solr-${scenario}`);
+    const rows = (await readLensReportSummary('solr', scene)).rows('replicas');
     expect(rows).toHaveLength(says.length);
     for (const { core, node_name, state } of says)
       expect(rows).toContainEqual({ core, on: node_name, type: 'NRT', state: expect.stringMatching(`${state}$`) });
@@ -44,7 +44,7 @@ describe('state formats', () => {
     const scene = load('healthy');
     expect(scene[PRODUCTS]?.data[0]).toBe(0x78);
     expect(Object.keys(scene).filter((path) => path.startsWith(`${REVIEWS}/`))).toHaveLength(2);
-    expect(await readReportSummary('solr', scene, LATER)).toMatchObject({
+    expect(await readLensReportSummary('solr', scene, LATER)).toMatchObject({
       headline: '3 shards have a leader',
       codes: [],
     });
@@ -59,22 +59,22 @@ describe('state formats', () => {
 
   test('children of state.json are ignored if the collection has no per-replica states', async () => {
     expect(
-      await findProblems({ ...HEALTHY_TREES.solr, [`${PRODUCTS}/core_node1:1:D`]: persistentZnode() }, LATER),
+      await findProblems({ ...HEALTHY_PRODUCT_TREES.solr, [`${PRODUCTS}/core_node1:1:D`]: persistentZnode() }, LATER),
     ).toEqual([]);
   });
 
   test('the shared clusterstate.json of old releases is read', async () => {
     const shared = {
-      '/solr/clusterstate.json': HEALTHY_TREES.solr[PRODUCTS]!,
+      '/solr/clusterstate.json': HEALTHY_PRODUCT_TREES.solr[PRODUCTS]!,
       '/solr/collections/products': persistentZnode(),
     };
-    const scene = { ...omitSubtrees(HEALTHY_TREES.solr, PRODUCTS), ...shared };
-    expect((await readReportSummary('solr', scene)).headline).toBe('2 shards have a leader');
+    const scene = { ...omitSubtrees(HEALTHY_PRODUCT_TREES.solr, PRODUCTS), ...shared };
+    expect((await readLensReportSummary('solr', scene)).headline).toBe('2 shards have a leader');
   });
 });
 
 describe('restarts', () => {
-  const stopping = omitSubtrees(HEALTHY_TREES.solr, '/solr/live_nodes/solr-2:8983_solr');
+  const stopping = omitSubtrees(HEALTHY_PRODUCT_TREES.solr, '/solr/live_nodes/solr-2:8983_solr');
   const candidate = (id: number): TreeFixture => ({
     [`/solr/overseer_elect/election/7-solr-${id}:8983_solr-n_000000000${id}`]: ephemeralZnode(),
   });
@@ -90,7 +90,7 @@ describe('restarts', () => {
   });
 
   test('a crashed node is an error immediately, because its replicas are still marked as active', async () => {
-    expect((await readReportSummary('solr', load('crashed'))).says['nodeGone']).toContain('still active (1 of 1)');
+    expect((await readLensReportSummary('solr', load('crashed'))).says['nodeGone']).toContain('still active (1 of 1)');
   });
 
   test.each([
@@ -116,8 +116,8 @@ describe('restarts', () => {
   });
 
   test('a missing overseer is a note only while a candidate can take over after a recent change', async () => {
-    const scene = omitSubtrees(HEALTHY_TREES.solr, '/solr/overseer_elect/leader');
-    expect((await readReportSummary('solr', { ...scene, ...candidate(2), ...update(500) })).codes).toEqual([
+    const scene = omitSubtrees(HEALTHY_PRODUCT_TREES.solr, '/solr/overseer_elect/leader');
+    expect((await readLensReportSummary('solr', { ...scene, ...candidate(2), ...update(500) })).codes).toEqual([
       'overseerElection',
     ]);
     expect(await findProblems({ ...scene, ...update(500) })).toEqual(['noOverseer']);
@@ -127,37 +127,37 @@ describe('restarts', () => {
 
   test('a recovering replica is a note at first, but a failed recovery is a warning immediately', async () => {
     const withFollower = (state: string): TreeFixture => ({
-      ...HEALTHY_TREES.solr,
+      ...HEALTHY_PRODUCT_TREES.solr,
       ...createSolrCollectionTree('c', 'shop', [
         [1, 'active'],
         [2, state],
       ]),
     });
-    expect((await readReportSummary('solr', withFollower('recovering'))).codes).toEqual(['replicaStarting']);
+    expect((await readLensReportSummary('solr', withFollower('recovering'))).codes).toEqual(['replicaStarting']);
     expect(await findProblems(withFollower('recovering'), LATER)).toEqual(['notActive']);
     expect(await findProblems(withFollower('recovery_failed'))).toEqual(['notActive']);
   });
 
   test('a node that starts during the read is not reported as missing', async () => {
-    expect(await listProblemsDuringChange('solr', load('restarting'), load('healthy'))).toEqual([]);
+    expect(await listLensProblemsDuringTreeChange('solr', load('restarting'), load('healthy'))).toEqual([]);
   });
 
   test('a long queue is a warning if its oldest message is old, or if it is too long to list', async () => {
     const queue = (count: number): TreeFixture => ({
-      ...HEALTHY_TREES.solr,
+      ...HEALTHY_PRODUCT_TREES.solr,
       ...createSequentialZnodes('/solr/overseer/queue/qn-', count),
       '/solr/overseer/queue/qn-0000000000': persistentZnode('', { ageMs: 500 }),
     });
     expect(await findProblems(queue(150))).toEqual([]);
     expect(await findProblems(queue(150), LATER)).toEqual(['longQueue']);
-    expect(await readReportSummary('solr', queue(1_001))).toMatchObject({ codes: ['longQueue'], whole: true });
+    expect(await readLensReportSummary('solr', queue(1_001))).toMatchObject({ codes: ['longQueue'], whole: true });
   });
 });
 
 describe('destructive steps', () => {
   test('a replica may be replaced only if its shard has a leader', async () => {
     expect(await listDestructiveCommands(load('crashed'))).toEqual(['DELETEREPLICA']);
-    expect((await readReportSummary('solr', load('no-leader'), LATER)).says['nodeGone']).not.toContain('ADDREPLICA');
+    expect((await readLensReportSummary('solr', load('no-leader'), LATER)).says['nodeGone']).not.toContain('ADDREPLICA');
     expect(await listDestructiveCommands(load('no-leader'))).toEqual(['FORCELEADER']);
   });
 
@@ -166,11 +166,11 @@ describe('destructive steps', () => {
       [],
     );
     expect(
-      await listDestructiveCommands({ ...HEALTHY_TREES.solr, ...createSolrCollectionTree('c', 'shop', [[3, 'down']]) }),
+      await listDestructiveCommands({ ...HEALTHY_PRODUCT_TREES.solr, ...createSolrCollectionTree('c', 'shop', [[3, 'down']]) }),
     ).toEqual([]);
     expect(
       await listDestructiveCommands({
-        ...BROKEN_TREES.solr,
+        ...BROKEN_PRODUCT_TREES.solr,
         '/solr/collections/reviews/terms/shard1': persistentZnode({ core_node1: 2, core_node2: 1 }),
       }),
     ).toEqual([]);
@@ -187,7 +187,7 @@ describe('configuration', () => {
 
   test('the commands include the chroot and the decoded context path', async () => {
     const scene = { ...load('misconfigured'), '/solr/live_nodes/0:80_my%2Fsolr': ephemeralZnode() };
-    const { says } = await readReportSummary('solr', scene);
+    const { says } = await readLensReportSummary('solr', scene);
     expect(says['noConfig']).toContain('upconfig -n shop -d FOLDER -z HOST:2181/solr');
     expect(says['brokenAlias']).toContain(
       "curl 'http://0:80/my/solr/admin/collections?action=CREATEALIAS&name=catalog",
@@ -199,8 +199,8 @@ describe('configuration', () => {
       [1, 'active'],
       [1, 'active'],
     ]);
-    const { codes, says } = await readReportSummary('solr', {
-      ...HEALTHY_TREES.solr,
+    const { codes, says } = await readLensReportSummary('solr', {
+      ...HEALTHY_PRODUCT_TREES.solr,
       ...twins,
       '/solr/configs/old': persistentZnode(),
     });

@@ -10,14 +10,14 @@ import { readLensReport } from '../../../../../src/features/lenses/core/read-rep
 import {
   createFixtureLensSource,
   type TreeFixture,
-  type FixtureSourceOptions,
+  type FixtureLensSourceOptions,
 } from '../../../../support/products/tree-fixture.ts';
 import { PRODUCT_ROOTS, type LensId } from '../../../../support/products/trees.ts';
 
 export const readFixtureReport = (
   id: LensId,
   tree: TreeFixture,
-  options: FixtureSourceOptions = {},
+  options: FixtureLensSourceOptions = {},
   budget: LensReadBudget = LENS_READ_BUDGETS.first,
 ): Promise<LensReport | null> =>
   readLensReport(
@@ -30,7 +30,7 @@ export const readFixtureReport = (
  * Runs a lens on the tree and returns its report in English. The `says` field maps each finding's code to its full
  * text.
  */
-export async function readReportSummary(id: LensId, tree: TreeFixture, options?: FixtureSourceOptions) {
+export async function readLensReportSummary(id: LensId, tree: TreeFixture, options?: FixtureLensSourceOptions) {
   const report = toLensReportJson((await readFixtureReport(id, tree, options))!);
   const says = Object.fromEntries(
     report.findings.map(({ code, title, text, steps }) => [

@@ -6,7 +6,7 @@ import { createSeededRandom } from '../../../../../src/core/base/random.ts';
 import { parseCliArguments } from '../../../../../src/hosts/cli/command-line.ts';
 import {
   DEMO_QUEUE,
-  DEMO_SETTING,
+  DEMO_RATE_LIMIT_SETTING,
   DEMO_PARTICIPANTS,
 } from '../../../../../src/features/local-ensemble/cli/demo/fixtures.ts';
 import {
@@ -22,7 +22,7 @@ import {
 } from '../../../../../src/features/local-ensemble/cli/demo/participant.ts';
 import { ConnectionLostError } from '../../../../../src/core/model/errors.ts';
 import { sortBySequenceNumber } from '../../../../../src/core/model/znode-path.ts';
-import { nodeHash } from '../../../../../src/platform/runtime/node-hash.ts';
+import { nodeSha1Hasher } from '../../../../../src/platform/runtime/node-hash.ts';
 import { parseSampleTree, writeSampleTree } from '../../../../../src/features/local-ensemble/service/sample-tree.ts';
 import { createCancelSource, type CancelSource } from '../../../../../src/core/tasks/cancel.ts';
 import { createFakeClock, flushAsyncWork, type FakeClock } from '../../../app/service/fake-clock.ts';
@@ -149,7 +149,7 @@ test('service instances register without waiting for each other', async () => {
 test("only the sample tree's placeholders are removed, including those of earlier releases", async () => {
   const client = openClient();
   const sample = readFileSync(new URL('../../../../../resources/sample-tree.json', import.meta.url), 'utf8');
-  await writeSampleTree(client, await parseSampleTree(sample, nodeHash));
+  await writeSampleTree(client, await parseSampleTree(sample, nodeSha1Hasher));
   expect(listQueue(LOCK)).toEqual(['worker-1', 'worker-2', 'worker-3']);
   ensemble.put(`${LOCK}/lock-0000000007`, 'worker-2 (waits for the one before)');
   ensemble.put(`${LOCK}/lock-0000000008`, 'worker-20');
@@ -184,11 +184,11 @@ describe("the demo's persistent znodes", () => {
   test('include a setting that is updated until another client overwrites it', async () => {
     startClients(updateDemoSetting);
     await sampleQueueHeads('/', 60);
-    expect(readText(DEMO_SETTING.path)).toMatch(DEMO_SETTING.valuePattern);
-    expect(ensemble.node(DEMO_SETTING.path).stat.version).toBeGreaterThanOrEqual(4);
-    ensemble.put(DEMO_SETTING.path, 'mine');
+    expect(readText(DEMO_RATE_LIMIT_SETTING.path)).toMatch(DEMO_RATE_LIMIT_SETTING.valuePattern);
+    expect(ensemble.node(DEMO_RATE_LIMIT_SETTING.path).stat.version).toBeGreaterThanOrEqual(4);
+    ensemble.put(DEMO_RATE_LIMIT_SETTING.path, 'mine');
     await sampleQueueHeads('/', 60);
-    expect(readText(DEMO_SETTING.path)).toBe('mine');
+    expect(readText(DEMO_RATE_LIMIT_SETTING.path)).toBe('mine');
   });
 });
 

@@ -4,14 +4,14 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { createLocalServers } from '../../../../../src/features/local-ensemble/node/local-servers.ts';
+import { createLocalServerManager } from '../../../../../src/features/local-ensemble/node/local-servers.ts';
 import { acquireInstanceLock } from '../../../../../src/platform/files/instance-lock.ts';
 import type {
   LocalServerExit,
   LocalServerManager,
   LocalServerStartOptions,
 } from '../../../../../src/features/local-ensemble/service/ports.ts';
-import { freePort } from '../../../../support/ports.ts';
+import { pickFreePort } from '../../../../support/ports.ts';
 import { removeTemporaryDirectory, createTemporaryDirectory } from '../../../../support/process-guard.ts';
 
 let folder: string;
@@ -40,10 +40,10 @@ describe('local servers', () => {
   afterEach(async () => {
     await Promise.all(managers.splice(0).map((manager) => manager.close()));
   });
-  const testServers = (script = FAKE_SERVER_SCRIPT): ReturnType<typeof createLocalServers> => {
+  const testServers = (script = FAKE_SERVER_SCRIPT): ReturnType<typeof createLocalServerManager> => {
     const entry = join(folder, 'server.cjs');
     writeFileSync(entry, script);
-    const manager = createLocalServers({
+    const manager = createLocalServerManager({
       directory: join(folder, 'servers'),
       command: process.execPath,
       entry,
@@ -72,7 +72,7 @@ describe('local servers', () => {
     writeFileSync(file, '');
     const parts = { command: process.execPath, entry: file, guard: FAKE_GUARD, guardDirectory: folder };
     await expect(
-      createLocalServers({ ...parts, directory: file }).create('abc', ensembleOfSize(3)),
+      createLocalServerManager({ ...parts, directory: file }).create('abc', ensembleOfSize(3)),
     ).rejects.toMatchObject({
       code: 'FileFailed',
     });
@@ -81,7 +81,7 @@ describe('local servers', () => {
     while (deep.length < 4_080) deep = join(deep, 'd'.repeat(Math.max(1, Math.min(200, 4_079 - deep.length))));
     mkdirSync(deep, { recursive: true });
     await expect(
-      createLocalServers({ ...parts, directory: deep }).create('abc', ensembleOfSize(3)),
+      createLocalServerManager({ ...parts, directory: deep }).create('abc', ensembleOfSize(3)),
     ).rejects.toMatchObject({
       code: 'FileFailed',
       message: expect.stringContaining('ENAMETOOLONG'),
@@ -158,7 +158,7 @@ describe('local servers', () => {
   test('start from the flat directory layout of an earlier release', async () => {
     const dir = join(folder, 'servers', 'old');
     mkdirSync(join(dir, 'data'), { recursive: true });
-    const port = await freePort();
+    const port = await pickFreePort();
     writeFileSync(join(dir, 'zoo.cfg'), `dataDir=${join(dir, 'data')}\nclientPort=${port}\n`);
     const manager = testServers();
     expect(await manager.read(dir)).toStrictEqual([{ id: 1, clientPort: port, observer: false }]);

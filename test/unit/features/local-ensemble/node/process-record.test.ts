@@ -17,7 +17,7 @@ import {
 } from '../../../../../src/features/local-ensemble/node/process-record.ts';
 import type { ServerProcessExit } from '../../../../../src/platform/processes/server-process.ts';
 import { queryProcessInfo } from '../../../../../src/platform/processes/process-info.ts';
-import { guardProcess, removeTemporaryDirectory, createTemporaryDirectory } from '../../../../support/process-guard.ts';
+import { killChildOnExit, removeTemporaryDirectory, createTemporaryDirectory } from '../../../../support/process-guard.ts';
 
 let folder: string;
 let configFile: string;
@@ -48,7 +48,7 @@ const IDLE_SCRIPT = `
 /** Starts a long-running process that has `argument` in its command line. */
 async function spawnIdleProcess(argument = configFile): Promise<ChildProcess & { pid: number }> {
   const child = spawn(process.execPath, ['-e', IDLE_SCRIPT, '--', argument], { stdio: ['pipe', 'pipe', 'ignore'] });
-  guardProcess(child);
+  killChildOnExit(child);
   children.push(child);
   await once(child.stdout, 'data');
   return child as ChildProcess & { pid: number };
@@ -171,7 +171,7 @@ describe.skipIf(process.platform === 'win32')('process information', () => {
 
   test('keeps the same start time after exec replaces the process', async () => {
     const child = spawn('/bin/sh', ['-c', 'read -r line && exec sleep 1000'], { stdio: ['pipe', 'ignore', 'ignore'] });
-    guardProcess(child);
+    killChildOnExit(child);
     children.push(child);
     const before = await queryProcessInfo(child.pid ?? 0);
     child.stdin.write('go\n');

@@ -13,7 +13,7 @@ import {
   findRunningServer,
   writeServerProcessRecord,
 } from '../../../../../src/features/local-ensemble/node/process-record.ts';
-import { guardProcess, removeTemporaryDirectory, createTemporaryDirectory } from '../../../../support/process-guard.ts';
+import { killChildOnExit, removeTemporaryDirectory, createTemporaryDirectory } from '../../../../support/process-guard.ts';
 
 /** A mock that returns PowerShell's output, or null to simulate a timeout. */
 const powerShell = vi.hoisted(() => vi.fn<() => string | null>());
@@ -34,7 +34,7 @@ beforeEach(() => {
   folder = createTemporaryDirectory('zooscope-张三-');
   configFile = join(folder, 'zoo.cfg');
   child = spawn(process.execPath, ['-e', 'process.stdin.resume()']);
-  guardProcess(child);
+  killChildOnExit(child);
   pid = child.pid!;
   powerShell.mockReset();
 });

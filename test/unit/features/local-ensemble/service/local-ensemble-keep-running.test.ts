@@ -8,7 +8,7 @@ import { createLocalEnsembleOptions } from '../../../../support/local-ensemble-o
 import { flushAsyncWork } from '../../../app/service/fake-clock.ts';
 import {
   createServiceHarness,
-  createMemoryStore,
+  createMemoryDocumentStore,
   type FakeLocalServer,
   type ServiceHarness,
 } from '../../../app/service/service-harness.ts';
@@ -132,7 +132,7 @@ describe('the sample clients', () => {
     const restarted = createServiceHarness({
       stores: {
         ...h.stores,
-        lab: createMemoryStore({ kind: 'document', value: { ...rest, servers: [legacyRecord] } }),
+        lab: createMemoryDocumentStore({ kind: 'document', value: { ...rest, servers: [legacyRecord] } }),
       },
     });
     const { labId } = (await getFirstEnsemble(restarted))!;

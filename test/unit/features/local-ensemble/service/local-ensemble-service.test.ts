@@ -11,8 +11,8 @@ import type { LocalEnsembleInfo } from '../../../../../src/features/local-ensemb
 import {
   createServiceHarness,
   createProfileDraft,
-  createMemoryStore,
-  toBytes,
+  createMemoryDocumentStore,
+  toUtf8Bytes,
   type FakeLocalServer,
   type ServiceHarness,
 } from '../../../app/service/service-harness.ts';
@@ -28,7 +28,7 @@ describe('the sample tree', () => {
     expect(JSON.parse(decode('/config/app/features.json'))).toHaveProperty('checkout');
     expect(decode('/config/app/routes.xml')).toMatch(/^<\?xml/);
     expect(data('/samples/null')).toBeNull();
-    expect(data('/samples/empty')).toEqual(toBytes(''));
+    expect(data('/samples/empty')).toEqual(toUtf8Bytes(''));
     expect([...(data('/samples/binary') ?? [])]).toContain(0xff);
     expect([...nodes.keys()].filter((path) => path.startsWith('/samples/wide/')).length).toBe(200);
     expect(decode('/samples/wide/item-007')).toBe('item 007');
@@ -221,7 +221,7 @@ describe('local servers', () => {
   });
 
   test('leave nothing behind if they cannot be saved', async () => {
-    const h = createServiceHarness({ stores: { lab: createMemoryStore(), profiles: createMemoryStore() } });
+    const h = createServiceHarness({ stores: { lab: createMemoryDocumentStore(), profiles: createMemoryDocumentStore() } });
     for (const storeName of ['profiles', 'lab'] as const) {
       const store = h.stores[storeName];
       if (store === undefined) throw new TypeError(`no store ${storeName}`);
@@ -271,14 +271,14 @@ describe('local servers', () => {
 
   test('from an earlier release are listed, and marked as failed if their files are missing', async () => {
     const stored = { schema: 1, servers: [{ labId: 'old', name: 'of old', dir: '/data/old', profileId: 'p' }] };
-    const h = createServiceHarness({ stores: { lab: createMemoryStore({ kind: 'document', value: stored }) } });
+    const h = createServiceHarness({ stores: { lab: createMemoryDocumentStore({ kind: 'document', value: stored }) } });
     expect(await h.call('localEnsemble.start', { labId: 'old' })).toMatchObject({
       name: 'of old',
       state: 'running',
       servers: [{ id: 1 }],
     });
     const withoutFiles = createServiceHarness({
-      stores: { lab: createMemoryStore({ kind: 'document', value: stored }) },
+      stores: { lab: createMemoryDocumentStore({ kind: 'document', value: stored }) },
     });
     withoutFiles.localServers.read = async () => {
       throw new UsageError('LocalServerFailed', 'the directory is gone');

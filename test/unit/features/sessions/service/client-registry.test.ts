@@ -3,7 +3,7 @@ import { OPEN_ACL } from '../../../../../src/core/model/acl.ts';
 import { formatSessionsTable, formatSessionDetails } from '../../../../../src/features/sessions/cli/format-sessions.ts';
 import { parseClientIdentityHint, guessClientName } from '../../../../../src/features/sessions/service/client-name.ts';
 import { parseCons } from '../../../../../src/app/service/server-queries/parse-cons.ts';
-import { createServiceHarness, toBytes, type ServiceHarness } from '../../../app/service/service-harness.ts';
+import { createServiceHarness, toUtf8Bytes, type ServiceHarness } from '../../../app/service/service-harness.ts';
 import { readRecordedReply } from './recorded-replies.ts';
 
 const srvr = (role: string, connections: number): string =>
@@ -80,9 +80,9 @@ test("with Apache's default whitelist, sessions are derived from znodes and sess
   );
   h.ensemble.put('/locks', null);
   h.ensemble.put('/locks/a', null);
-  h.ensemble.add('/locks/a/lock-0000000001', toBytes('10.0.5.17'), OPEN_ACL, 0x200000000000041n);
+  h.ensemble.add('/locks/a/lock-0000000001', toUtf8Bytes('10.0.5.17'), OPEN_ACL, 0x200000000000041n);
   h.ensemble.put('/other', null);
-  h.ensemble.add('/other/x', toBytes('worker-3'), OPEN_ACL, 0x100000000000042n);
+  h.ensemble.add('/other/x', toUtf8Bytes('worker-3'), OPEN_ACL, 0x100000000000042n);
   const connectionId = await h.open();
   const report = await h.call('sessions.list', { connectionId });
   expect(report).toMatchObject({ nodesBy: 'reading', looked: ['/locks'], setting: WHITELIST_SETTING });
@@ -134,7 +134,7 @@ test("sessions.who returns a znode's owner and watchers, and no owner for a pers
   );
   h.ensemble.put('/brokers', null);
   h.ensemble.put('/brokers/ids', null);
-  h.ensemble.add('/brokers/ids/2', toBytes('{"host":"10.0.5.18"}'), OPEN_ACL, owner?.session ?? 0n);
+  h.ensemble.add('/brokers/ids/2', toUtf8Bytes('{"host":"10.0.5.18"}'), OPEN_ACL, owner?.session ?? 0n);
   const connectionId = await h.open();
   const result = await h.call('sessions.who', { connectionId, path: '/brokers/ids/2', watchers: true });
   expect(result.owner).toMatchObject({
@@ -153,12 +153,12 @@ test("sessions.who returns a znode's owner and watchers, and no owner for a pers
 });
 
 test('a short text value gives a client name, and an address gives a host', () => {
-  expect(parseClientIdentityHint(toBytes('10.0.3.7:4711'))).toEqual({ name: null, machine: '10.0.3.7' });
-  expect(parseClientIdentityHint(toBytes('worker-3 (holds it)'))).toEqual({
+  expect(parseClientIdentityHint(toUtf8Bytes('10.0.3.7:4711'))).toEqual({ name: null, machine: '10.0.3.7' });
+  expect(parseClientIdentityHint(toUtf8Bytes('worker-3 (holds it)'))).toEqual({
     name: 'worker-3 (holds it)',
     machine: null,
   });
-  expect(parseClientIdentityHint(toBytes('{"address":"a.example","port":1}'))).toEqual({
+  expect(parseClientIdentityHint(toUtf8Bytes('{"address":"a.example","port":1}'))).toEqual({
     name: null,
     machine: 'a.example',
   });
@@ -186,7 +186,7 @@ test('a name guessed from a path is labelled, and a list of znodes without dump 
   stubServers(h, []);
   for (const path of ['/hbase', '/hbase/rs', '/locks']) h.ensemble.put(path, null);
   h.ensemble.add('/hbase/rs/rs1,16020,1', null, OPEN_ACL, 7n);
-  h.ensemble.add('/locks/lock-1', toBytes('worker-3'), OPEN_ACL, 8n);
+  h.ensemble.add('/locks/lock-1', toUtf8Bytes('worker-3'), OPEN_ACL, 8n);
   const report = await h.call('sessions.list', { connectionId: await h.open() });
   expect(formatSessionsTable(report)).toContain('HBase region server rs1 [inferred]');
   expect(formatSessionsTable(report)).toMatch(/worker-3 +unknown/);

@@ -1,13 +1,13 @@
 /** Tests that a session is reported as disconnected only if every connection of the ensemble was listed. */
 
 import { describe, expect, test } from 'vitest';
-import { noCounts } from '../../../../../src/app/contract/scan.ts';
+import { createEmptyScanCounts } from '../../../../../src/app/contract/scan.ts';
 import { parseFilter } from '../../../../../src/core/filter/parse-filter.ts';
 import { ConnectionLostError } from '../../../../../src/core/model/errors.ts';
 import type { ServerCommandSender } from '../../../../../src/app/service/ports.ts';
 import { findMatchingNodes } from '../../../../../src/features/search/service/find-nodes.ts';
 import type { ScanContext } from '../../../../../src/app/service/scan/scan-source.ts';
-import { resolveFilterHostSessions } from '../../../../../src/features/search/service/host-sessions.ts';
+import { findSessionsOfHostsInFilter } from '../../../../../src/features/search/service/host-sessions.ts';
 import { queryEnsembleClients } from '../../../../../src/features/sessions/service/query-clients.ts';
 import type { ServerQueryContext } from '../../../../../src/app/service/server-queries/server-queries.ts';
 import { lookUpSessions } from '../../../../../src/features/sessions/service/find-sessions.ts';
@@ -167,11 +167,11 @@ describe('a search by the address of the owner', () => {
     const scanContext = {
       source: { entries: () => [entries] },
       control: { acquire: (count: number) => count },
-      counts: noCounts(),
+      counts: createEmptyScanCounts(),
       onStep: () => undefined,
     } as unknown as ScanContext;
     const queryContext = createQueryContext({ srvr: srvr(3), cons: CONS, conf });
-    const owners = await resolveFilterHostSessions(filter, queryContext, new AbortController().signal);
+    const owners = await findSessionsOfHostsInFilter(filter, queryContext, new AbortController().signal);
     const paths: string[] = [];
     await findMatchingNodes(scanContext, filter, { nowMs: 0, zoneMinutes: 0, ...owners }, ({ path }) =>
       paths.push(path),

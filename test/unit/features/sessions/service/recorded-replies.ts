@@ -2,8 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 
-export const RECORDED_ENGINES = ['apache-3.8.0', 'apache-3.9.5', 'embedded'] as const;
-export type RecordedServer = 'alone' | 'member-1' | 'member-3';
+export const RECORDED_SERVER_RELEASES = ['apache-3.8.0', 'apache-3.9.5', 'embedded'] as const;
+export type RecordedServerName = 'alone' | 'member-1' | 'member-3';
 
 /**
  * Returns a real server's recorded reply to a command.
@@ -12,8 +12,8 @@ export type RecordedServer = 'alone' | 'member-1' | 'member-3';
  *   only the HTTP body is returned.
  */
 export function readRecordedReply(
-  engine: (typeof RECORDED_ENGINES)[number],
-  server: RecordedServer,
+  engine: (typeof RECORDED_SERVER_RELEASES)[number],
+  server: RecordedServerName,
   command: string,
 ): string {
   const name = command.includes('.') ? command : `${command}.txt`;

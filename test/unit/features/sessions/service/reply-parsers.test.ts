@@ -15,7 +15,7 @@ import {
   parseWatchesBySession,
   parseWatchSummary,
 } from '../../../../../src/features/sessions/service/parse-watches.ts';
-import { readRecordedReply, RECORDED_ENGINES } from './recorded-replies.ts';
+import { readRecordedReply, RECORDED_SERVER_RELEASES } from './recorded-replies.ts';
 
 const PATHS = [['/locks/stock/lock-0000000000', '/services/a bü:x'], ['/brokers/ids/2']];
 const WATCHED = [['/brokers/ids/2'], ['/brokers/ids/2', '/nothing', '/services']];
@@ -25,7 +25,7 @@ const valuesBySessionId = <V>(map: ReadonlyMap<bigint, V>): V[] =>
 const readAdminReply = (...args: Parameters<typeof readRecordedReply>) =>
   parseAdminServerReply(readRecordedReply(...args)) ?? {};
 
-describe.each(RECORDED_ENGINES)('parsing the replies of %s', (engine) => {
+describe.each(RECORDED_SERVER_RELEASES)('parsing the replies of %s', (engine) => {
   test("cons and the AdminServer's connections list the same clients", () => {
     const clients = parseCons(readRecordedReply(engine, 'alone', 'cons'))!
       .filter(({ session }) => session !== null)

@@ -1,7 +1,7 @@
 /** Tests the progress output of a command that is not attached to a terminal. */
 
 import { expect, test } from 'vitest';
-import { createProgressLine } from '../../../../../src/features/transfer/cli/progress.ts';
+import { createTransferProgressLine } from '../../../../../src/features/transfer/cli/progress.ts';
 import type { JobProgress } from '../../../../../src/core/transfer/api.ts';
 
 const COUNTS = { create: 0, change: 0, remove: 0, same: 0, leave: 0, fail: 0 };
@@ -20,7 +20,7 @@ function recordProgress(
 ): string[] {
   const written: string[] = [];
   let nowMs = 0;
-  const line = createProgressLine({
+  const line = createTransferProgressLine({
     columns: null,
     write: (text) => written.push(`${nowMs / 1_000} ${text.trim()}`),
     nowMs: () => nowMs,

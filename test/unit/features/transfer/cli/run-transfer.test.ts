@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { parseCliArguments } from '../../../../../src/hosts/cli/command-line.ts';
 import { runTransfer, type RunTransferOptions } from '../../../../../src/features/transfer/cli/run-transfer.ts';
-import { installNodeTextRoutines } from '../../../../../src/platform/runtime/node-text.ts';
-import { freePort } from '../../../../support/ports.ts';
+import { installNodeUtf8Codec } from '../../../../../src/platform/runtime/node-text.ts';
+import { pickFreePort } from '../../../../support/ports.ts';
 import { UsageError, KeeperError, type ZooError } from '../../../../../src/core/model/errors.ts';
 import { createJob } from '../../../../../src/core/transfer/job.ts';
 import type {
@@ -93,7 +93,7 @@ async function run(
     columns: null,
     terminal: {
       isTty: false,
-      ask: () => Promise.resolve(null),
+      prompt: () => Promise.resolve(null),
       askHidden: () => Promise.resolve(null),
       print: () => undefined,
     },
@@ -231,7 +231,7 @@ describe('a recursive delete', () => {
     let prompt = '';
     const terminal = {
       isTty: true,
-      ask: (question: string) => ((prompt = question), Promise.resolve(answer)),
+      prompt: (question: string) => ((prompt = question), Promise.resolve(answer)),
       askHidden: () => Promise.resolve(null),
       print: () => undefined,
     };
@@ -459,8 +459,8 @@ describe('an unreachable ensemble', () => {
   const unusedJob: FakeJobRun = () => createJobResult();
 
   test('is reported with its reason once while waiting, and again at the end', async () => {
-    installNodeTextRoutines();
-    const server = `127.0.0.1:${await freePort()}`;
+    installNodeUtf8Codec();
+    const server = `127.0.0.1:${await pickFreePort()}`;
     const refused = `${server}: connection refused (nothing listens there)`;
     const { code, err, out } = await run(['export', server, '/x', '-o', join(home, 'f')], unusedJob, shortTimeout);
     expect(code).toBe(3);
@@ -472,9 +472,9 @@ describe('an unreachable ensemble', () => {
   }, 15_000);
 
   test('is identified as the first or the second ensemble', async () => {
-    installNodeTextRoutines();
-    const one = `127.0.0.1:${await freePort()}`;
-    const other = `127.0.0.1:${await freePort()}`;
+    installNodeUtf8Codec();
+    const one = `127.0.0.1:${await pickFreePort()}`;
+    const other = `127.0.0.1:${await pickFreePort()}`;
     const { err } = await run(['diff', one, '/x', other, '/x'], unusedJob, { ...shortTimeout, columns: 200 });
     expect(err).toMatch(
       new RegExp(`\\rwaiting: (?:first ensemble: ${one}|second ensemble: ${other}): connection refused`),
