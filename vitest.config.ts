@@ -36,8 +36,8 @@ const extendedFiles = [
 /** These depend on the cryptography library, so they run a second time in Electron, which has BoringSSL. */
 const electronRuntimeFiles = [
   'test/interop/tls-*.test.ts',
-  'test/interop/way-tls.test.ts',
-  'test/interop/way-ssh.test.ts',
+  'test/interop/route-tls.test.ts',
+  'test/interop/route-ssh.test.ts',
   'test/interop/server-tls.test.ts',
   'test/interop/server-sasl.test.ts',
   'test/interop/quorum-tls.test.ts',

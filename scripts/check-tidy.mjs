@@ -36,7 +36,9 @@ export const lengthLimitExceptions = [];
 export function checkTidy(root) {
   const files = listFilesRecursively(root, 'src').filter(isSourceFile);
   const findings = files.flatMap((file) => checkFile(file, readRepositoryFile(root, file)));
-  const exceptionsByKey = new Map(lengthLimitExceptions.map((entry) => [toExceptionKey(entry.file, entry.function), entry]));
+  const exceptionsByKey = new Map(
+    lengthLimitExceptions.map((entry) => [toExceptionKey(entry.file, entry.function), entry]),
+  );
   const used = new Set();
   const problems = findings.flatMap(({ file, line, what, exception }) => {
     if (exception === undefined || !exceptionsByKey.has(exception)) return [`${file}:${line}: ${what}`];

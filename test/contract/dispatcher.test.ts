@@ -106,7 +106,9 @@ describe('access checks and validation', () => {
     const harness = createServiceHarness();
     const connectionId = await harness.open({ readOnly: true });
     harness.ensemble.put('/a', 'one');
-    expect((await harness.call('node.read', { connectionId, path: '/a', watch: false })).data).toEqual(toUtf8Bytes('one'));
+    expect((await harness.call('node.read', { connectionId, path: '/a', watch: false })).data).toEqual(
+      toUtf8Bytes('one'),
+    );
     const [profile] = await harness.call('profiles.list', {});
     await harness.call('profiles.save', createProfileDraft({ id: profile?.id ?? null, readOnly: false }));
     const write = { connectionId, path: '/a', data: toUtf8Bytes('two'), version: 0 };

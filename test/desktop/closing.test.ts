@@ -84,7 +84,9 @@ describeWithPrerequisites(['electron', 'desktop'], 'a window with an unsaved edi
     });
 
     test('on a system shutdown, which it delays', async () => {
-      await retryUntilPasses(() => expect(services.eventsOf('login1.Inhibit').map(([what]) => what)).toContain('shutdown'));
+      await retryUntilPasses(() =>
+        expect(services.eventsOf('login1.Inhibit').map(([what]) => what)).toContain('shutdown'),
+      );
       services.announceShutdown();
       await cancelPrompt();
       expect(services.eventsOf('login1.Released')).not.toContainEqual(['shutdown']);
@@ -145,7 +147,9 @@ describeWithPrerequisites(['electron', 'desktop'], 'a window with an unsaved edi
     /** Kills the renderer and attaches to the new one, because Playwright cannot use a page after it has crashed. */
     async function crashAndReattach(): Promise<void> {
       const killed = await killRenderer();
-      await retryUntilPasses(async () => expect((await listRendererPids(page)).some((pid) => !killed.includes(pid))).toBe(true));
+      await retryUntilPasses(async () =>
+        expect((await listRendererPids(page)).some((pid) => !killed.includes(pid))).toBe(true),
+      );
       page = await attachToWindow(app.port);
       await page.getByRole('tab', { name: 'orders' }).waitFor();
     }

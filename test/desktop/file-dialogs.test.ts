@@ -23,7 +23,9 @@ describeWithPrerequisites(['electron', 'desktop'], 'file dialogs in Electron', (
 
   beforeAll(async () => {
     [server, session] = await Promise.all([startEmbeddedStandalone(), DesktopSession.start()]);
-    ({ page } = await launchApp(session, { dataDirectory: createDataDirectoryWithProfile(session, server.connectString) }));
+    ({ page } = await launchApp(session, {
+      dataDirectory: createDataDirectoryWithProfile(session, server.connectString),
+    }));
     await openSavedConnection(page);
   });
   afterAll(async () => {

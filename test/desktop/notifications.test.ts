@@ -29,7 +29,10 @@ describeWithPrerequisites(['electron', 'desktop'], 'the app and the desktop arou
 
   beforeAll(async () => {
     [servers, session] = await Promise.all([startEmbeddedStandalone(), DesktopSession.start()]);
-    [services, notifications] = await Promise.all([startMockDesktopServices(session), startNotificationDaemon(session)]);
+    [services, notifications] = await Promise.all([
+      startMockDesktopServices(session),
+      startNotificationDaemon(session),
+    ]);
     dataDirectory = createDataDirectoryWithProfile(session, servers.connectString);
     app = await launchApp(session, { dataDirectory });
     await openSavedConnection(app.page);
@@ -77,7 +80,9 @@ describeWithPrerequisites(['electron', 'desktop'], 'the app and the desktop arou
     }
     await clickTreeRowMenuItem(page, '/slow', 'Export…');
     const dialog = page.getByRole('dialog', { name: /^Export / });
-    await retryUntilPasses(async () => expect(await dialog.getByLabel('File on this machine').inputValue()).not.toBe(''));
+    await retryUntilPasses(async () =>
+      expect(await dialog.getByLabel('File on this machine').inputValue()).not.toBe(''),
+    );
     await dialog.getByLabel('Nodes per second at most').fill('1');
     await dialog.getByRole('button', { name: 'Export', exact: true }).click();
     await retryUntilPasses(() => expect(services.eventsOf('PowerManagement.Inhibit')).toHaveLength(1));

@@ -34,7 +34,13 @@ import {
   purgeDeb,
   readDebDependencies,
 } from './support/deb.ts';
-import { findLinuxPackage, listProcessTree, prepareDesktopPackages, unpackApp, type UnpackedApp } from './support/packages.ts';
+import {
+  findLinuxPackage,
+  listProcessTree,
+  prepareDesktopPackages,
+  unpackApp,
+  type UnpackedApp,
+} from './support/packages.ts';
 import { DesktopSession } from './support/session.ts';
 import { closeWindow } from './support/window.ts';
 
@@ -121,7 +127,11 @@ function testLinuxCommand(): void {
   });
 
   test('serves the app to a browser if there is no display', async () => {
-    const env = { ...createEnvironment(), ZOOSCOPE_HOME: createDataDirectoryWithProfile(session, '127.0.0.1:1'), DISPLAY: '' };
+    const env = {
+      ...createEnvironment(),
+      ZOOSCOPE_HOME: createDataDirectoryWithProfile(session, '127.0.0.1:1'),
+      DISPLAY: '',
+    };
     const { child, exitCode, output } = start(unpacked.command, [], env);
     const url = await retryUntilPasses(() => {
       const address = /^Zooscope: (\S+)\n/m.exec(output())?.[1];
@@ -181,7 +191,9 @@ function testInstalledDeb(): void {
     apache = await startApacheStandalone();
     installDeb(findLinuxPackage(packages, 'deb'));
     installedPaths = listInstalledDebPaths();
-    Object.assign(session.env, createEnvironment(), { ZOOSCOPE_HOME: createDataDirectoryWithProfile(session, '127.0.0.1:1') });
+    Object.assign(session.env, createEnvironment(), {
+      ZOOSCOPE_HOME: createDataDirectoryWithProfile(session, '127.0.0.1:1'),
+    });
     exportFile = join(session.createDirectory('exports'), '配置 backup.jsonl');
   });
   afterAll(async () => {
@@ -270,7 +282,10 @@ function testInstalledDeb(): void {
   test('fills in a new connection from a zk:// link', async () => {
     await run('xdg-open', [`zk://${apache.connectString}/linked`]);
     const servers = page.getByRole('dialog', { name: 'New connection' }).getByLabel('Servers', { exact: true });
-    await retryUntilPasses(async () => expect(await servers.inputValue()).toBe(`${apache.connectString}/linked`), 60_000);
+    await retryUntilPasses(
+      async () => expect(await servers.inputValue()).toBe(`${apache.connectString}/linked`),
+      60_000,
+    );
     await page.keyboard.press('Escape');
   });
 

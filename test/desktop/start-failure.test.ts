@@ -8,7 +8,12 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { EXIT_DESKTOP_FAILED } from '../../src/app/node/exit-codes.ts';
 import { startEmbeddedStandalone, type ServerGroupHandle } from '../support/embedded.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
-import { createDataDirectoryWithProfile, spawnApp, prepareElectronCommand, type DesktopLaunchOptions } from './support/app.ts';
+import {
+  createDataDirectoryWithProfile,
+  spawnApp,
+  prepareElectronCommand,
+  type DesktopLaunchOptions,
+} from './support/app.ts';
 import { DesktopSession } from './support/session.ts';
 import { pressKeysInMessageBox } from './support/window.ts';
 

@@ -187,7 +187,8 @@ describeWithPrerequisites(['java', 'zookeeper', 'chromium', 'kazoo'], 'the ACL e
     const connectionId = (await api.call('connections.list', {}))[0]?.connectionId ?? '';
     const allowWrites = (allowed: boolean) => api.call('connections.allowWrites', { connectionId, allowed });
     const apply = page.getByRole('button', { name: 'Apply to 3 znodes…' });
-    const expectEnabled = (enabled: boolean) => retryUntilPasses(async () => expect(await apply.isEnabled()).toBe(enabled));
+    const expectEnabled = (enabled: boolean) =>
+      retryUntilPasses(async () => expect(await apply.isEnabled()).toBe(enabled));
     await allowWrites(true);
     await checkbox(page, 'Apply to descendants').click();
     await page.getByText('3 znodes scanned: 0 will change, 3 are unchanged').waitFor();

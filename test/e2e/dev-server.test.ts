@@ -20,7 +20,13 @@ import {
 import { killChildOnExit, createTemporaryDirectory } from '../support/process-guard.ts';
 import { describeWithPrerequisites } from '../support/requirements.ts';
 import { launchBrowser, captureScreenshot, captureScreenshotOnFailure } from './support/browser.ts';
-import { retryUntilPasses, navigateToNode, waitUntilConnected, getTreeRow, waitForEditorText } from './support/workbench.ts';
+import {
+  retryUntilPasses,
+  navigateToNode,
+  waitUntilConnected,
+  getTreeRow,
+  waitForEditorText,
+} from './support/workbench.ts';
 
 const REPOSITORY = join(import.meta.dirname, '../..');
 const COPIED = ['src', 'scripts', 'resources', 'package.json', 'tsconfig.shared.json', 'electron.vite.config.ts'];

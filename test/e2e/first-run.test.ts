@@ -92,7 +92,9 @@ describeWithPrerequisites(['chromium', 'kazoo'], 'the first run on the embedded 
       await clickTreeRowMenuItem(page, '/made', 'Create a child…');
       const dialog = page.getByRole('dialog', { name: 'Create a node' });
       // The path field has the focus, and typed text is appended to the parent path.
-      await retryUntilPasses(async () => expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('INPUT'));
+      await retryUntilPasses(async () =>
+        expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('INPUT'),
+      );
       if (kind === 'Persistent') {
         await page.keyboard.type('typed');
         expect(await dialog.getByLabel('Path', { exact: true }).inputValue()).toBe('/made/typed');

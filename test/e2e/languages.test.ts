@@ -69,7 +69,12 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages
     expect(
       await page.evaluate(() => [document.documentElement.lang, document.documentElement.dataset['theme']]),
     ).toEqual(['zh-CN', 'dark']);
-    for (const tabName of [chineseMessages.node.tabs.data, chineseMessages.node.tabs.stat, chineseMessages.node.tabs.acl, chineseMessages.node.tabs.watch]) {
+    for (const tabName of [
+      chineseMessages.node.tabs.data,
+      chineseMessages.node.tabs.stat,
+      chineseMessages.node.tabs.acl,
+      chineseMessages.node.tabs.watch,
+    ]) {
       await page.getByRole('tab', { name: tabName, exact: true }).click();
       expect(await findVisibleEnglishMessages(page), tabName).toEqual([]);
       expect(await findLowContrastTexts(page), tabName).toEqual([]);
@@ -176,7 +181,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages
     await page.getByRole('tab', { name: 'orders' }).waitFor();
     await keyboard.press('Control+Alt+n');
     await page.getByRole('dialog', { name: 'New connection' }).waitFor();
-    await retryUntilPasses(async () => expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('TEXTAREA'));
+    await retryUntilPasses(async () =>
+      expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('TEXTAREA'),
+    );
     await keyboard.press('Control+a');
     await keyboard.type(suite.server.connectString);
     await keyboard.press('Tab');
@@ -196,7 +203,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'languages
     await keyboard.press('Control+a');
     await keyboard.type('arrived');
     await keyboard.press('Control+s');
-    await retryUntilPasses(async () => expect((await suite.other.get('/journey/end')).data.toString('utf8')).toBe('arrived'));
+    await retryUntilPasses(async () =>
+      expect((await suite.other.get('/journey/end')).data.toString('utf8')).toBe('arrived'),
+    );
     await keyboard.press('Control+Shift+E');
     await retryUntilPasses(async () =>
       expect(await page.evaluate(() => document.activeElement?.getAttribute('role'))).toBe('tree'),

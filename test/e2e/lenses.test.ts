@@ -93,7 +93,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
       .getByRole('button', { name: /^Kafka.*not checked.*3 topics/ })
       .waitFor();
     const thirdBroker = await startKazoo(server(), { timeoutSeconds: 10 });
-    await thirdBroker.create('/kafka/brokers/ids/3', JSON.stringify(createKafkaBrokerRegistration(3)), { ephemeral: true });
+    await thirdBroker.create('/kafka/brokers/ids/3', JSON.stringify(createKafkaBrokerRegistration(3)), {
+      ephemeral: true,
+    });
     await sidebar(page, 'Kafka').click();
     await page.getByRole('heading', { name: '1 of 16 partitions has no leader' }).waitFor();
     await thirdBroker.kill();
@@ -227,7 +229,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium'], 'lenses', 
         Array.from({ length: 5_100 }, () => [[1], 1, [1]]),
       ),
     };
-    await createTreeOnServer(suite.other, prefixPaths('/odd', { ...PRODUCT_LOOKALIKE_TREE, ...prefixPaths('/eu', large) }));
+    await createTreeOnServer(
+      suite.other,
+      prefixPaths('/odd', { ...PRODUCT_LOOKALIKE_TREE, ...prefixPaths('/eu', large) }),
+    );
     const { page, app } = await suite.open(`${server()}/odd`, {}, VIEWPORT);
     await waitUntilConnected(page);
     await button(page, 'Products').click();

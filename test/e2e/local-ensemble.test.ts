@@ -307,7 +307,9 @@ describeWithPrerequisites(['chromium'], 'a local ensemble', () => {
     await dialog.waitFor({ state: 'detached' });
     const before = findServerPids(app.home);
     await clickServerAction(page, id, 'Restart');
-    await retryUntilPasses(() => expect(findServerPids(app.home).filter((pid) => !before.includes(pid))).toHaveLength(1));
+    await retryUntilPasses(() =>
+      expect(findServerPids(app.home).filter((pid) => !before.includes(pid))).toHaveLength(1),
+    );
     await serverItem(page, id).getByText('follower', { exact: true }).waitFor();
   });
 

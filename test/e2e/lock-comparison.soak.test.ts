@@ -45,7 +45,9 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo', 'chromium', 'sqlite', '
     await page.getByRole('button', { name: 'Run', exact: true }).click();
     await page.locator('.lock [aria-busy=true]').first().waitFor();
     await page.getByRole('button', { name: 'Stop', exact: true }).click();
-    await retryUntilPasses(async () => expect(await suite.other.run('result = zk.get_children("/")')).toEqual(['zookeeper']));
+    await retryUntilPasses(async () =>
+      expect(await suite.other.run('result = zk.get_children("/")')).toEqual(['zookeeper']),
+    );
   });
 
   test.each(['table', 'redis'] as const)(

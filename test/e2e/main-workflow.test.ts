@@ -36,176 +36,182 @@ import {
   waitForEditorText,
 } from './support/workbench.ts';
 
-describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'the main workflow on three Apache servers', () => {
-  let ensemble: ServerGroupHandle;
-  let otherClient: KazooClient;
-  let app: WebAppProcess;
-  let opened: AppPage;
+describeWithPrerequisites(
+  ['chromium', 'java', 'zookeeper', 'kazoo'],
+  'the main workflow on three Apache servers',
+  () => {
+    let ensemble: ServerGroupHandle;
+    let otherClient: KazooClient;
+    let app: WebAppProcess;
+    let opened: AppPage;
 
-  captureScreenshotOnFailure(() => opened?.page);
-  beforeAll(async () => {
-    [ensemble, app] = await Promise.all([startApacheEnsemble({ servers: 3 }), startWebApp(null)]);
-    otherClient = await startKazoo(ensemble.connectString);
-    await otherClient.create('/a', '');
-    await otherClient.create('/a/b', '{"limit": 10, "on": true}');
-    await otherClient.create('/a/c', 'plain');
-    opened = await openAppPage(app.url);
-  });
-  afterAll(async () => {
-    await closeAppPages();
-    await otherClient?.close();
-    await app?.stop();
-    await ensemble?.stopAll();
-  });
-
-  test('tests a connect string step by step, then saves and opens it', async () => {
-    const { page } = opened;
-    const dialog = await fillConnectionDialog(page, { name: 'orders', connectString: ensemble.connectString });
-    await dialog.getByRole('button', { name: 'Test' }).click();
-    await dialog.getByText('Everything works.').waitFor();
-    const steps = await dialog.getByRole('region', { name: 'Test' }).getByRole('listitem').allTextContents();
-    // The connection test shows one line for each reachable server, and then runs its remaining steps on one of them.
-    expect(steps.filter((step) => /^127\.0\.0\.1:\d+can be reached/.test(step))).toHaveLength(3);
-    expect(
-      steps.slice(3).map((step) => /^(Open a session|Authenticate|Read the root).*(?:passed|skipped)/.exec(step)?.[1]),
-    ).toEqual(['Open a session', 'Authenticate', 'Read the root']);
-    await captureScreenshot(page, 'connection-dialog-tested');
-    await dialog.getByRole('button', { name: 'Save and open' }).click();
-    await page.getByRole('tab', { name: 'orders', selected: true }).waitFor();
-    await waitUntilConnected(page);
-  });
-
-  test('opens a znode from the tree and from the path bar', async () => {
-    const { page } = opened;
-    await expandTreeRow(page, '/a');
-    await getTreeRow(page, '/a/b').click();
-    await waitForEditorText(page, '/a/b', '"limit"');
-    await navigateToNode(page, '/a/c');
-    await waitForEditorText(page, '/a/c', 'plain');
-    await navigateToNode(page, '/a/b');
-    await waitForEditorText(page, '/a/b', '"limit"');
-    expect(await getTreeRow(page, '/a/b').getAttribute('aria-selected')).toBe('true');
-  });
-
-  test('edits and saves JSON', async () => {
-    const { page } = opened;
-    // Showing the value formatted does not mark it as edited.
-    await getNodeView(page, '/a/b').getByRole('radio', { name: 'Formatted' }).click();
-    await waitForEditorText(page, '/a/b', /\n {2}"limit": 10/);
-    expect(await getEditedBadge(page, '/a/b').count()).toBe(0);
-    // An edit in the formatted view keeps the stored value on one line.
-    await page.getByRole('textbox', { name: 'Data of /a/b, formatted' }).focus();
-    for (const key of ['Control+Home', 'ArrowDown', 'End', 'Enter']) await page.keyboard.press(key);
-    await page.keyboard.type('"new": 1,');
-    await getNodeView(page, '/a/b').getByRole('radio', { name: 'As stored' }).click();
-    await waitForEditorText(page, '/a/b', '{"limit": 10, "new": 1, "on": true}');
-    await getNodeView(page, '/a/b').getByRole('button', { name: 'Change the value, or take it from a file' }).click();
-    await page.getByRole('menuitem', { name: 'Lay out the value itself' }).click();
-    await waitForEditorText(page, '/a/b', /\n {2}"limit": 10/);
-    await getValueEditor(page, '/a/b').focus();
-    await page.keyboard.press('Control+Home');
-    await page.keyboard.press('ArrowDown');
-    await page.keyboard.press('End');
-    await page.keyboard.press('ArrowLeft');
-    await page.keyboard.type('0');
-    await waitForEditorText(page, '/a/b', '"limit": 100,');
-    await captureScreenshot(page, 'node-json-edited');
-    await saveNodeValue(page, '/a/b');
-    const { data, stat } = await otherClient.get('/a/b');
-    expect(JSON.parse(data.toString('utf8'))).toEqual({ limit: 100, new: 1, on: true });
-    expect(stat.version).toBe(1);
-  });
-
-  test("shows another client's changes without a refresh", async () => {
-    const { page } = opened;
-    await otherClient.set('/a/b', '{"limit": 777}');
-    await waitForEditorText(page, '/a/b', '777');
-    expect(await getNodeView(page, '/a/b').textContent()).toContain('Version 2');
-    await otherClient.create('/a/newcomer', 'x');
-    await getTreeRow(page, '/a/newcomer').waitFor();
-    await otherClient.delete('/a/newcomer');
-    await getTreeRow(page, '/a/newcomer').waitFor({ state: 'detached' });
-  });
-
-  test('shows the new roles, keeps the session and accepts writes after the leader is killed', async () => {
-    const { page } = opened;
-    await openBottomPanel(page, 'Cluster');
-    const leader = await ensemble.leader();
-    const readRowText = async (server: ServerHandle): Promise<string> =>
-      (await getClusterServerRow(page, server.connectString).textContent()) ?? '';
-    await retryUntilPasses(async () => {
-      expect(await readRowText(leader)).toMatch(/leader/);
-      const followers = ensemble.servers.filter(({ id }) => id !== leader.id);
-      for (const server of followers) expect(await readRowText(server)).toMatch(/follower/);
+    captureScreenshotOnFailure(() => opened?.page);
+    beforeAll(async () => {
+      [ensemble, app] = await Promise.all([startApacheEnsemble({ servers: 3 }), startWebApp(null)]);
+      otherClient = await startKazoo(ensemble.connectString);
+      await otherClient.create('/a', '');
+      await otherClient.create('/a/b', '{"limit": 10, "on": true}');
+      await otherClient.create('/a/c', 'plain');
+      opened = await openAppPage(app.url);
     });
-    await captureScreenshot(page, 'cluster-three');
-    const session = await readDisplayedSessionId(page);
-    expect(session).toMatch(/^0x[0-9a-f]+$/);
-
-    await leader.kill();
-    const newLeader = await ensemble.leader();
-    await retryUntilPasses(async () => {
-      expect(await readRowText(newLeader)).toMatch(/leader/);
-      expect(await readRowText(leader)).toMatch(/down/);
-      expect(await page.getByRole('region', { name: 'Panel' }).textContent()).toContain('2 of 3 up');
-    }, 30_000);
-    await waitUntilConnected(page);
-    expect(await readDisplayedSessionId(page)).toBe(session);
-    expect(await getStatusLine(page).textContent()).not.toContain(leader.connectString);
-    await captureScreenshot(page, 'cluster-leader-killed');
-
-    await pasteIntoEditor(page, '/a/b', '{"after": "the election"}');
-    // A write during the election fails and the edit stays unsaved, so retry the save.
-    await retryUntilPasses(async () => {
-      if (await getSaveButton(page, '/a/b').isEnabled()) await getSaveButton(page, '/a/b').click();
-      await getEditedBadge(page, '/a/b').waitFor({ state: 'detached', timeout: 3_000 });
-    }, 30_000);
-    // The kazoo client may still be reconnecting.
-    const written = await retryUntilPasses(async () => otherClient.get('/a/b'), 30_000);
-    expect(written.data.toString('utf8')).toBe('{"after": "the election"}');
-    expect(opened.complaints).toEqual([]);
-  });
-
-  test('with the cluster panel closed, shows server failures in the tab, status line and start page, and announces each once', async () => {
-    const { page } = opened;
-    await openBottomPanel(page, 'Feed');
-    const liveRegion = page.locator('[data-health-news]');
-    await liveRegion.getByText('orders: 2 of 3 up: one more failure stops it').waitFor({ state: 'attached' });
-    const announcements: string[] = [];
-    await page.exposeFunction('hear', (text: string) => announcements.push(text));
-    await liveRegion.evaluate((element) => {
-      new MutationObserver(() =>
-        (window as unknown as { hear(text: string | null): void }).hear(element.textContent),
-      ).observe(element, { childList: true, characterData: true, subtree: true });
+    afterAll(async () => {
+      await closeAppPages();
+      await otherClient?.close();
+      await app?.stop();
+      await ensemble?.stopAll();
     });
-    const tab = page.getByRole('tab', { name: 'orders' });
-    await tab.getByText('2 of 3 up').waitFor();
-    await getStatusLine(page).getByText('2 of 3 up: one more failure stops it').waitFor();
-    const dead = ensemble.servers.find(({ running }) => !running) as ServerHandle;
-    await dead.start();
-    await tab.getByText('3 of 3 up').waitFor({ timeout: 30_000 });
-    await getStatusLine(page).getByText('3 of 3 up', { exact: true }).waitFor();
-    await retryUntilPasses(() => expect(announcements).toEqual(['orders: 3 of 3 up']));
-    await Promise.all(ensemble.servers.slice(1).map((server) => server.kill()));
-    await tab.getByText('no majority').waitFor({ timeout: 30_000 });
-    await getStatusLine(page).getByText('1 of 3 up: no majority, nothing can be written').waitFor();
-    await page.getByRole('alert').getByText('1 of 3 up: no majority, nothing can be written').waitFor();
-    // The app may poll the last server before that server notices that the others are gone.
-    const transientAnnouncement = 'orders: It serves, but only 1 of 3 can be reached from here';
-    await retryUntilPasses(() =>
-      expect(announcements.filter((text, index) => index !== 1 || text !== transientAnnouncement)).toEqual([
-        'orders: 3 of 3 up',
-        'orders: 1 of 3 up: no majority, nothing can be written',
-      ]),
-    );
-    expect(await page.title()).toMatch(/^⚠ no majority · /);
-    await captureScreenshot(page, 'no-majority');
-    await page.getByRole('button', { name: 'Start page' }).click();
-    await page
-      .getByRole('row', { name: 'orders' })
-      .getByText('1 of 3 up: no majority, nothing can be written')
-      .waitFor();
-    await captureScreenshot(page, 'no-majority-start');
-    expect(opened.complaints).toEqual([]);
-  });
-});
+
+    test('tests a connect string step by step, then saves and opens it', async () => {
+      const { page } = opened;
+      const dialog = await fillConnectionDialog(page, { name: 'orders', connectString: ensemble.connectString });
+      await dialog.getByRole('button', { name: 'Test' }).click();
+      await dialog.getByText('Everything works.').waitFor();
+      const steps = await dialog.getByRole('region', { name: 'Test' }).getByRole('listitem').allTextContents();
+      // The connection test shows one line for each reachable server, and then runs its remaining steps on one of them.
+      expect(steps.filter((step) => /^127\.0\.0\.1:\d+can be reached/.test(step))).toHaveLength(3);
+      expect(
+        steps
+          .slice(3)
+          .map((step) => /^(Open a session|Authenticate|Read the root).*(?:passed|skipped)/.exec(step)?.[1]),
+      ).toEqual(['Open a session', 'Authenticate', 'Read the root']);
+      await captureScreenshot(page, 'connection-dialog-tested');
+      await dialog.getByRole('button', { name: 'Save and open' }).click();
+      await page.getByRole('tab', { name: 'orders', selected: true }).waitFor();
+      await waitUntilConnected(page);
+    });
+
+    test('opens a znode from the tree and from the path bar', async () => {
+      const { page } = opened;
+      await expandTreeRow(page, '/a');
+      await getTreeRow(page, '/a/b').click();
+      await waitForEditorText(page, '/a/b', '"limit"');
+      await navigateToNode(page, '/a/c');
+      await waitForEditorText(page, '/a/c', 'plain');
+      await navigateToNode(page, '/a/b');
+      await waitForEditorText(page, '/a/b', '"limit"');
+      expect(await getTreeRow(page, '/a/b').getAttribute('aria-selected')).toBe('true');
+    });
+
+    test('edits and saves JSON', async () => {
+      const { page } = opened;
+      // Showing the value formatted does not mark it as edited.
+      await getNodeView(page, '/a/b').getByRole('radio', { name: 'Formatted' }).click();
+      await waitForEditorText(page, '/a/b', /\n {2}"limit": 10/);
+      expect(await getEditedBadge(page, '/a/b').count()).toBe(0);
+      // An edit in the formatted view keeps the stored value on one line.
+      await page.getByRole('textbox', { name: 'Data of /a/b, formatted' }).focus();
+      for (const key of ['Control+Home', 'ArrowDown', 'End', 'Enter']) await page.keyboard.press(key);
+      await page.keyboard.type('"new": 1,');
+      await getNodeView(page, '/a/b').getByRole('radio', { name: 'As stored' }).click();
+      await waitForEditorText(page, '/a/b', '{"limit": 10, "new": 1, "on": true}');
+      await getNodeView(page, '/a/b').getByRole('button', { name: 'Change the value, or take it from a file' }).click();
+      await page.getByRole('menuitem', { name: 'Lay out the value itself' }).click();
+      await waitForEditorText(page, '/a/b', /\n {2}"limit": 10/);
+      await getValueEditor(page, '/a/b').focus();
+      await page.keyboard.press('Control+Home');
+      await page.keyboard.press('ArrowDown');
+      await page.keyboard.press('End');
+      await page.keyboard.press('ArrowLeft');
+      await page.keyboard.type('0');
+      await waitForEditorText(page, '/a/b', '"limit": 100,');
+      await captureScreenshot(page, 'node-json-edited');
+      await saveNodeValue(page, '/a/b');
+      const { data, stat } = await otherClient.get('/a/b');
+      expect(JSON.parse(data.toString('utf8'))).toEqual({ limit: 100, new: 1, on: true });
+      expect(stat.version).toBe(1);
+    });
+
+    test("shows another client's changes without a refresh", async () => {
+      const { page } = opened;
+      await otherClient.set('/a/b', '{"limit": 777}');
+      await waitForEditorText(page, '/a/b', '777');
+      expect(await getNodeView(page, '/a/b').textContent()).toContain('Version 2');
+      await otherClient.create('/a/newcomer', 'x');
+      await getTreeRow(page, '/a/newcomer').waitFor();
+      await otherClient.delete('/a/newcomer');
+      await getTreeRow(page, '/a/newcomer').waitFor({ state: 'detached' });
+    });
+
+    test('shows the new roles, keeps the session and accepts writes after the leader is killed', async () => {
+      const { page } = opened;
+      await openBottomPanel(page, 'Cluster');
+      const leader = await ensemble.leader();
+      const readRowText = async (server: ServerHandle): Promise<string> =>
+        (await getClusterServerRow(page, server.connectString).textContent()) ?? '';
+      await retryUntilPasses(async () => {
+        expect(await readRowText(leader)).toMatch(/leader/);
+        const followers = ensemble.servers.filter(({ id }) => id !== leader.id);
+        for (const server of followers) expect(await readRowText(server)).toMatch(/follower/);
+      });
+      await captureScreenshot(page, 'cluster-three');
+      const session = await readDisplayedSessionId(page);
+      expect(session).toMatch(/^0x[0-9a-f]+$/);
+
+      await leader.kill();
+      const newLeader = await ensemble.leader();
+      await retryUntilPasses(async () => {
+        expect(await readRowText(newLeader)).toMatch(/leader/);
+        expect(await readRowText(leader)).toMatch(/down/);
+        expect(await page.getByRole('region', { name: 'Panel' }).textContent()).toContain('2 of 3 up');
+      }, 30_000);
+      await waitUntilConnected(page);
+      expect(await readDisplayedSessionId(page)).toBe(session);
+      expect(await getStatusLine(page).textContent()).not.toContain(leader.connectString);
+      await captureScreenshot(page, 'cluster-leader-killed');
+
+      await pasteIntoEditor(page, '/a/b', '{"after": "the election"}');
+      // A write during the election fails and the edit stays unsaved, so retry the save.
+      await retryUntilPasses(async () => {
+        if (await getSaveButton(page, '/a/b').isEnabled()) await getSaveButton(page, '/a/b').click();
+        await getEditedBadge(page, '/a/b').waitFor({ state: 'detached', timeout: 3_000 });
+      }, 30_000);
+      // The kazoo client may still be reconnecting.
+      const written = await retryUntilPasses(async () => otherClient.get('/a/b'), 30_000);
+      expect(written.data.toString('utf8')).toBe('{"after": "the election"}');
+      expect(opened.complaints).toEqual([]);
+    });
+
+    test('with the cluster panel closed, shows server failures in the tab, status line and start page, and announces each once', async () => {
+      const { page } = opened;
+      await openBottomPanel(page, 'Feed');
+      const liveRegion = page.locator('[data-health-news]');
+      await liveRegion.getByText('orders: 2 of 3 up: one more failure stops it').waitFor({ state: 'attached' });
+      const announcements: string[] = [];
+      await page.exposeFunction('hear', (text: string) => announcements.push(text));
+      await liveRegion.evaluate((element) => {
+        new MutationObserver(() =>
+          (window as unknown as { hear(text: string | null): void }).hear(element.textContent),
+        ).observe(element, { childList: true, characterData: true, subtree: true });
+      });
+      const tab = page.getByRole('tab', { name: 'orders' });
+      await tab.getByText('2 of 3 up').waitFor();
+      await getStatusLine(page).getByText('2 of 3 up: one more failure stops it').waitFor();
+      const dead = ensemble.servers.find(({ running }) => !running) as ServerHandle;
+      await dead.start();
+      await tab.getByText('3 of 3 up').waitFor({ timeout: 30_000 });
+      await getStatusLine(page).getByText('3 of 3 up', { exact: true }).waitFor();
+      await retryUntilPasses(() => expect(announcements).toEqual(['orders: 3 of 3 up']));
+      await Promise.all(ensemble.servers.slice(1).map((server) => server.kill()));
+      await tab.getByText('no majority').waitFor({ timeout: 30_000 });
+      await getStatusLine(page).getByText('1 of 3 up: no majority, nothing can be written').waitFor();
+      await page.getByRole('alert').getByText('1 of 3 up: no majority, nothing can be written').waitFor();
+      // The app may poll the last server before that server notices that the others are gone.
+      const transientAnnouncement = 'orders: It serves, but only 1 of 3 can be reached from here';
+      await retryUntilPasses(() =>
+        expect(announcements.filter((text, index) => index !== 1 || text !== transientAnnouncement)).toEqual([
+          'orders: 3 of 3 up',
+          'orders: 1 of 3 up: no majority, nothing can be written',
+        ]),
+      );
+      expect(await page.title()).toMatch(/^⚠ no majority · /);
+      await captureScreenshot(page, 'no-majority');
+      await page.getByRole('button', { name: 'Start page' }).click();
+      await page
+        .getByRole('row', { name: 'orders' })
+        .getByText('1 of 3 up: no majority, nothing can be written')
+        .waitFor();
+      await captureScreenshot(page, 'no-majority-start');
+      expect(opened.complaints).toEqual([]);
+    });
+  },
+);

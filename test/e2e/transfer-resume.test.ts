@@ -17,7 +17,13 @@ import {
   captureScreenshotOnFailure,
   type AppPage,
 } from './support/browser.ts';
-import { retryUntilPasses, waitUntilConnected, getTreeRow, clickTreeRowMenuItem, getToast } from './support/workbench.ts';
+import {
+  retryUntilPasses,
+  waitUntilConnected,
+  getTreeRow,
+  clickTreeRowMenuItem,
+  getToast,
+} from './support/workbench.ts';
 
 describeWithPrerequisites(
   ['chromium', 'java', 'zookeeper', 'kazoo'],
@@ -108,7 +114,9 @@ describeWithPrerequisites(
       await differences.getByText('n-7', { exact: true }).click();
       await page.getByRole('button', { name: 'Make B like A' }).click();
       await getToast(page, 'The node is written; the comparison shows how it was').waitFor();
-      await retryUntilPasses(async () => expect((await otherClient.get('/to/n-7')).data.toString('utf8')).toBe('value 7'));
+      await retryUntilPasses(async () =>
+        expect((await otherClient.get('/to/n-7')).data.toString('utf8')).toBe('value 7'),
+      );
       expect((await otherClient.get('/to/n-8')).data.toString('utf8')).toBe('ours, too');
       await page.getByRole('button', { name: 'Compare again' }).click();
       await differences.getByText('n-7', { exact: true }).waitFor({ state: 'detached' });

@@ -85,6 +85,8 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'safe tran
     await page.getByRole('button', { name: 'Show in History' }).click();
     await page.getByRole('button', { name: /^Undo/ }).first().click();
     await page.getByRole('dialog').getByRole('button', { name: /^Undo/ }).click();
-    await retryUntilPasses(async () => expect([await other.children('/to'), await readAcl('/to')]).toEqual([[], [LOOPBACK]]));
+    await retryUntilPasses(async () =>
+      expect([await other.children('/to'), await readAcl('/to')]).toEqual([[], [LOOPBACK]]),
+    );
   });
 });

@@ -69,7 +69,9 @@ describeWithPrerequisites(['chromium', 'java', 'zookeeper', 'kazoo'], 'network f
     // A request made while disconnected waits, and its row is shown as busy.
     await getTreeRow(page, '/zookeeper').click();
     await getTreeWidget(page).press('ArrowRight');
-    await retryUntilPasses(async () => expect(await getTreeRow(page, '/zookeeper').getAttribute('aria-busy')).toBe('true'));
+    await retryUntilPasses(async () =>
+      expect(await getTreeRow(page, '/zookeeper').getAttribute('aria-busy')).toBe('true'),
+    );
     await getTreeRow(page, path).click();
     await captureScreenshot(page, 'trouble-disconnected');
     await suite.other.create('/meanwhile', '');

@@ -43,7 +43,9 @@ describeWithPrerequisites(['chromium'], 'the shell', () => {
     const palette = page.getByRole('dialog', { name: 'Commands' });
     await palette.getByRole('option', { name: 'Go to path… Ctrl+P' }).waitFor();
     await palette.getByRole('combobox').fill('dark theme');
-    await retryUntilPasses(async () => expect(await palette.getByRole('option').allTextContents()).toEqual(['Theme: dark']));
+    await retryUntilPasses(async () =>
+      expect(await palette.getByRole('option').allTextContents()).toEqual(['Theme: dark']),
+    );
     await palette.getByRole('combobox').press('Enter');
     await palette.waitFor({ state: 'detached' });
     expect(await page.evaluate(() => getComputedStyle(document.documentElement).colorScheme)).toBe('dark');

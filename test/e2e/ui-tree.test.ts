@@ -175,7 +175,9 @@ describeWithPrerequisites(['chromium'], 'the tree', () => {
     );
     expect(scrolled).toBeLessThan(2);
     await getTreeWidget(page).evaluate((element) => element.scrollTo(0, element.scrollHeight / 2));
-    await retryUntilPasses(async () => expect(await page.locator('[data-key^="/wide/item-01"]').count()).toBeGreaterThan(10));
+    await retryUntilPasses(async () =>
+      expect(await page.locator('[data-key^="/wide/item-01"]').count()).toBeGreaterThan(10),
+    );
     await captureScreenshot(page, 'tree-wide');
   });
 

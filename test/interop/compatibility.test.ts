@@ -52,7 +52,7 @@ for (const version of pickRegularOrSoak({ regular: ['3.4.14', '3.9.7'], soak: Ob
   });
 }
 
-describeWithPrerequisites(['java', 'maven'], 'the compatibility suite\'s check for unknown operations', () => {
+describeWithPrerequisites(['java', 'maven'], "the compatibility suite's check for unknown operations", () => {
   test('notices that 3.4 received create2 and closed the connection', async () => {
     await using servers = await startApacheRelease('3.4.14');
     const client = await connectTestClient(servers.connectString, {

@@ -55,7 +55,10 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a data directory of Apache', (
     ]);
     expect([dir.logs.length > 1, dir.skipped]).toEqual([true, []]);
     expect(summarizeDataDirInspection(await inspectDataDir(dir, NEVER_CANCELLED_OPTIONS))).toBe('starts confirmed');
-    const identity = await new PastSessionResolver(dir, {} as SessionHistory).identify(sessionId, NEVER_CANCELLED_OPTIONS);
+    const identity = await new PastSessionResolver(dir, {} as SessionHistory).identify(
+      sessionId,
+      NEVER_CANCELLED_OPTIONS,
+    );
     expect(identity.address).toMatch(/^127\.0\.0\.1:\d+$/);
   });
 

@@ -21,7 +21,7 @@ import { runCliCommand, type CliExitResult } from './transfer-support.ts';
 const IP_ACL = [{ perms: 31, id: { scheme: 'ip', id: '127.0.0.1' } }];
 const jvm = ['-Dzookeeper.preAllocSize=64'];
 
-describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a server\'s data directory', () => {
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "a server's data directory", () => {
   let group: ServerGroupHandle;
   let owner: ZooKeeper;
   let home = '';

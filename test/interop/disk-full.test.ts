@@ -100,7 +100,8 @@ describeWithPrerequisites(['java', 'zookeeper'], 'a full disk', () => {
     const server = limitedServers.server(1);
     const client = await connectRaw(server.host, server.clientPort);
     await client.connectSession({ timeoutMs: 30_000 });
-    for (let i = 0; i < WRITES; i++) expect((await client.request(1, requestBodyEncoders.create(`/n${i}`, VALUE))).err).toBe(0);
+    for (let i = 0; i < WRITES; i++)
+      expect((await client.request(1, requestBodyEncoders.create(`/n${i}`, VALUE))).err).toBe(0);
     const mntr = await server.fourLetterWord('mntr');
     expect(Number(/^zk_snapshot_error_count\t(\d+)/m.exec(mntr)?.[1])).toBeGreaterThan(0);
     expect(server.log()).toMatch(/a snapshot could not be written.*EFBIG/);

@@ -47,7 +47,10 @@ async function writeDirectory(dataDir: string, seed: number, compression: Snapsh
   const database = createTestDatabase();
   await writeSnapshot(storage, database.snapshot(), () => Promise.resolve(), format);
   const log = new TxnLog(storage, { preallocateBytes: 64 * 1024 });
-  const generator = new RandomTxnGenerator(createSeededRandom(seed), database.tree, { nodesMax: 1500, dataBytesMax: 2000 });
+  const generator = new RandomTxnGenerator(createSeededRandom(seed), database.tree, {
+    nodesMax: 1500,
+    dataBytesMax: 2000,
+  });
   for (let round = 0; round < 5; round++) {
     for (let i = 0; i < 800; i++) commit(database, log, generator);
     await log.sync();

@@ -74,7 +74,8 @@ export const EAGER_ACL_SCENARIOS: readonly EnsembleScenario[] = [
         await client.request(type, body);
       }
       await client.request(EXISTS, requestBodyEncoders.read('/closed'));
-      for (const path of ['/open', '/closed', '/managed']) await client.request(DELETE, requestBodyEncoders.delete(path));
+      for (const path of ['/open', '/closed', '/managed'])
+        await client.request(DELETE, requestBodyEncoders.delete(path));
     },
   },
   {

@@ -200,7 +200,7 @@ const normalizeOutput = (text: string): string =>
     .sort()
     .join('\n');
 
-describeWithPrerequisites(['java', 'zookeeper'], 'status output of ensemble members, compared with Apache\'s', () => {
+describeWithPrerequisites(['java', 'zookeeper'], "status output of ensemble members, compared with Apache's", () => {
   let apache: ComparedEnsemble;
   let ours: ComparedEnsemble;
 

@@ -284,7 +284,7 @@ const SCENARIOS: readonly (readonly [string, Scenario, CounterIncreases])[] = [
   ],
 ];
 
-describeWithPrerequisites(['java', 'zookeeper'], 'metrics of ensemble members, compared with Apache\'s', () => {
+describeWithPrerequisites(['java', 'zookeeper'], "metrics of ensemble members, compared with Apache's", () => {
   let apache: ComparedEnsemble;
   let ours: ComparedEnsemble;
   beforeAll(async () => {
@@ -364,7 +364,7 @@ function hasAtLeast(increases: CounterIncreases, expected: CounterIncreases): bo
   );
 }
 
-describeWithPrerequisites(['java', 'zookeeper'], 'metrics of a standalone server, compared with Apache\'s', () => {
+describeWithPrerequisites(['java', 'zookeeper'], "metrics of a standalone server, compared with Apache's", () => {
   describe('after a restart', () => {
     test('have the same names, and count what was loaded from disk', async () => {
       const counters: Counters[] = [];

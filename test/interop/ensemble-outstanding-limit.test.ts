@@ -41,7 +41,11 @@ async function countAcceptedRequests(kind: 'apache' | 'embedded'): Promise<Reado
       try {
         for (let index = 0; index < REQUEST_COUNT; index++)
           raw.sendFrame(
-            Buffer.concat([jute.int(index + 1), jute.int(CREATE), requestBodyEncoders.create(`/${role}-${index}`, 'x')]),
+            Buffer.concat([
+              jute.int(index + 1),
+              jute.int(CREATE),
+              requestBodyEncoders.create(`/${role}-${index}`, 'x'),
+            ]),
           );
         let before = -1;
         let now = 0;
@@ -63,16 +67,20 @@ async function countAcceptedRequests(kind: 'apache' | 'embedded'): Promise<Reado
   }
 }
 
-describeWithPrerequisites(['java', 'zookeeper'], 'globalOutstandingLimit in an ensemble, compared with Apache\'s', () => {
-  test('a voter accepts its share of the limit, and an observer accepts the whole limit', async () => {
-    const apache = await countAcceptedRequests('apache');
-    const ours = await countAcceptedRequests('embedded');
-    for (const [role, limit] of ROLES) {
-      expect(ours.get(role), role).toBe(limit + 1);
-      // Apache's server may accept up to twice as many requests. Its first processing stage can hold requests that the
-      // later stages have not counted yet.
-      expect(apache.get(role), role).toBeGreaterThan(limit);
-      expect(apache.get(role), role).toBeLessThanOrEqual(2 * (limit + 1));
-    }
-  }, 120_000);
-});
+describeWithPrerequisites(
+  ['java', 'zookeeper'],
+  "globalOutstandingLimit in an ensemble, compared with Apache's",
+  () => {
+    test('a voter accepts its share of the limit, and an observer accepts the whole limit', async () => {
+      const apache = await countAcceptedRequests('apache');
+      const ours = await countAcceptedRequests('embedded');
+      for (const [role, limit] of ROLES) {
+        expect(ours.get(role), role).toBe(limit + 1);
+        // Apache's server may accept up to twice as many requests. Its first processing stage can hold requests that the
+        // later stages have not counted yet.
+        expect(apache.get(role), role).toBeGreaterThan(limit);
+        expect(apache.get(role), role).toBeLessThanOrEqual(2 * (limit + 1));
+      }
+    }, 120_000);
+  },
+);

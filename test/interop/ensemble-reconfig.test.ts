@@ -121,45 +121,41 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a reconfiguration', (
   });
 });
 
-describeWithPrerequisites(
-  ['java', 'zookeeper', 'kazoo'],
-  'an ensemble that grows from a single server',
-  () => {
-    test.each([
-      ['ours', 'participant', ['embedded', 'apache', 'embedded']],
-      ['Apache’s', 'observer', ['apache', 'embedded', 'embedded']],
-    ] as const)(
-      '%s: accepts writes while two servers configured as %s join and all but the last leave',
-      async (_name, newcomer, kinds) => {
-        await using group = await prepareReconfigurableEnsemble({ kinds, members: 1, newcomer });
-        const { servers, formatServerLine } = group;
-        const [first, ...others] = servers as [ServerHandle, ...ServerHandle[]];
-        await first.start();
-        expect(await readConfig(first)).toBe(`${formatServerLine(1)}\nversion=100000000`);
-        for (const server of others) {
-          await server.start();
-          expect(await reconfigureWithKazoo(first, formatServerLine(server.id), '')).toContain(
-            formatServerLine(server.id),
-          );
-          await pollUntil('it follows', async () => (await server.mode()) === 'follower');
-          await createZnodesOnServer(server, `/with-${server.id}`, 20);
-        }
-        await expectSameTree(servers);
-        const last = others[1] as ServerHandle;
-        for (const server of [first, others[0] as ServerHandle]) {
-          await removeServer(
-            server,
-            last,
-            servers.filter(({ id }) => id > server.id),
-          );
-          await server.kill();
-          await createZnodesOnServer(last, `/without-${server.id}`, 20);
-        }
-        expect([await last.mode(), (await readConfig(last)).split('\n')[0]]).toEqual(['leader', formatServerLine(3)]);
-      },
-    );
-  },
-);
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'an ensemble that grows from a single server', () => {
+  test.each([
+    ['ours', 'participant', ['embedded', 'apache', 'embedded']],
+    ['Apache’s', 'observer', ['apache', 'embedded', 'embedded']],
+  ] as const)(
+    '%s: accepts writes while two servers configured as %s join and all but the last leave',
+    async (_name, newcomer, kinds) => {
+      await using group = await prepareReconfigurableEnsemble({ kinds, members: 1, newcomer });
+      const { servers, formatServerLine } = group;
+      const [first, ...others] = servers as [ServerHandle, ...ServerHandle[]];
+      await first.start();
+      expect(await readConfig(first)).toBe(`${formatServerLine(1)}\nversion=100000000`);
+      for (const server of others) {
+        await server.start();
+        expect(await reconfigureWithKazoo(first, formatServerLine(server.id), '')).toContain(
+          formatServerLine(server.id),
+        );
+        await pollUntil('it follows', async () => (await server.mode()) === 'follower');
+        await createZnodesOnServer(server, `/with-${server.id}`, 20);
+      }
+      await expectSameTree(servers);
+      const last = others[1] as ServerHandle;
+      for (const server of [first, others[0] as ServerHandle]) {
+        await removeServer(
+          server,
+          last,
+          servers.filter(({ id }) => id > server.id),
+        );
+        await server.kill();
+        await createZnodesOnServer(last, `/without-${server.id}`, 20);
+      }
+      expect([await last.mode(), (await readConfig(last)).split('\n')[0]]).toEqual(['leader', formatServerLine(3)]);
+    },
+  );
+});
 
 describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a follower', () => {
   const cases: ReconfigCase[] = [

@@ -60,30 +60,34 @@ async function runRound(
   await expectNoDigestMismatch(servers);
 }
 
-describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], `an ensemble with random member restarts (seed ${seed})`, () => {
-  test.each(CASES.map((kinds) => [kinds.join(', '), kinds] as const))(
-    '%s: loses no acknowledged write',
-    { timeout: soakMs * 2 + 180_000 },
-    async (_name, kinds) => {
-      const random = createSeededRandom(seed);
-      await using servers = await startMixedEnsemble(kinds, { config: { maxSessionTimeout: '40000' } });
-      const deadline = Date.now() + soakMs;
-      let rounds = 0;
-      const reports: KazooWorkloadReport[] = [];
-      do {
-        await using workload = await startKazooWorkload(servers.connectString);
-        await workload.waitForProgress();
-        for (let remaining = soakMs === 0 ? MIN_ROUNDS : ROUNDS_PER_WORKLOAD; remaining > 0; remaining--, rounds++)
-          await runRound(servers, random, () => workload.waitForProgress(20));
-        reports.push(await workload.finish(servers));
-      } while (Date.now() < deadline);
-      const sum = (name: 'answered' | 'interrupted' | 'lost' | 'watched'): number =>
-        reports.reduce((all, report) => all + report[name], 0);
-      if (soakMs > 0)
-        console.log(
-          `${kinds.join(', ')}: ${rounds} rounds, ${sum('answered')} answers, ${sum('interrupted')} interrupted, ${sum('lost')} sessions lost`,
-        );
-      expect(sum('answered')).toBeGreaterThan(rounds * 100);
-    },
-  );
-});
+describeWithPrerequisites(
+  ['java', 'zookeeper', 'kazoo'],
+  `an ensemble with random member restarts (seed ${seed})`,
+  () => {
+    test.each(CASES.map((kinds) => [kinds.join(', '), kinds] as const))(
+      '%s: loses no acknowledged write',
+      { timeout: soakMs * 2 + 180_000 },
+      async (_name, kinds) => {
+        const random = createSeededRandom(seed);
+        await using servers = await startMixedEnsemble(kinds, { config: { maxSessionTimeout: '40000' } });
+        const deadline = Date.now() + soakMs;
+        let rounds = 0;
+        const reports: KazooWorkloadReport[] = [];
+        do {
+          await using workload = await startKazooWorkload(servers.connectString);
+          await workload.waitForProgress();
+          for (let remaining = soakMs === 0 ? MIN_ROUNDS : ROUNDS_PER_WORKLOAD; remaining > 0; remaining--, rounds++)
+            await runRound(servers, random, () => workload.waitForProgress(20));
+          reports.push(await workload.finish(servers));
+        } while (Date.now() < deadline);
+        const sum = (name: 'answered' | 'interrupted' | 'lost' | 'watched'): number =>
+          reports.reduce((all, report) => all + report[name], 0);
+        if (soakMs > 0)
+          console.log(
+            `${kinds.join(', ')}: ${rounds} rounds, ${sum('answered')} answers, ${sum('interrupted')} interrupted, ${sum('lost')} sessions lost`,
+          );
+        expect(sum('answered')).toBeGreaterThan(rounds * 100);
+      },
+    );
+  },
+);

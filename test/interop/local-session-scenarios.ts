@@ -58,7 +58,10 @@ async function createUseAndClose(
   await client.request(CREATE, requestBodyEncoders.create('/p', 'x'));
   await client.request(SET, requestBodyEncoders.setData('/p', 'y'));
   await client.request(GET, requestBodyEncoders.read('/p', true));
-  await client.request(MULTI, requestBodyEncoders.multi([2, requestBodyEncoders.delete('/p')], [1, requestBodyEncoders.create('/q', 'z')]));
+  await client.request(
+    MULTI,
+    requestBodyEncoders.multi([2, requestBodyEncoders.delete('/p')], [1, requestBodyEncoders.create('/q', 'z')]),
+  );
   await client.request(EPHEMERALS, requestBodyEncoders.path('/'));
   await expectSessionCounts(context, role, 1, 0);
   await client.request(CLOSE);
@@ -101,14 +104,24 @@ const EPHEMERAL_REQUESTS: readonly (readonly [string, number, Uint8Array])[] = [
   [
     'multi that fails before',
     MULTI,
-    requestBodyEncoders.multi([2, requestBodyEncoders.delete('/none')], [1, requestBodyEncoders.create('/e', 'x', EPHEMERAL)]),
+    requestBodyEncoders.multi(
+      [2, requestBodyEncoders.delete('/none')],
+      [1, requestBodyEncoders.create('/e', 'x', EPHEMERAL)],
+    ),
   ],
   [
     'multi that fails behind',
     MULTI,
-    requestBodyEncoders.multi([1, requestBodyEncoders.create('/e', 'x', EPHEMERAL)], [13, requestBodyEncoders.delete('/none', 1)]),
+    requestBodyEncoders.multi(
+      [1, requestBodyEncoders.create('/e', 'x', EPHEMERAL)],
+      [13, requestBodyEncoders.delete('/none', 1)],
+    ),
   ],
-  ['multi without one', MULTI, requestBodyEncoders.multi([1, requestBodyEncoders.create('/m', 'x')], [2, requestBodyEncoders.delete('/m')])],
+  [
+    'multi without one',
+    MULTI,
+    requestBodyEncoders.multi([1, requestBodyEncoders.create('/m', 'x')], [2, requestBodyEncoders.delete('/m')]),
+  ],
   // Skip this request on older Apache releases. They fail only the operation that has the unknown flag, while later
   // releases fail the whole multi.
   ...(installedApacheHasChange('create2InMulti')
@@ -116,7 +129,10 @@ const EPHEMERAL_REQUESTS: readonly (readonly [string, number, Uint8Array])[] = [
         [
           UNREADABLE_MULTI,
           MULTI,
-          requestBodyEncoders.multi([1, requestBodyEncoders.create('/m', 'x', 99)], [1, requestBodyEncoders.create('/e', 'x', EPHEMERAL)]),
+          requestBodyEncoders.multi(
+            [1, requestBodyEncoders.create('/m', 'x', 99)],
+            [1, requestBodyEncoders.create('/e', 'x', EPHEMERAL)],
+          ),
         ] as const,
       ]
     : []),

@@ -1,6 +1,6 @@
 /**
  * Runs the examples in the README and docs/: every code block, according to its language, and every table of examples.
- * MANUAL_EXPECTATIONS lists the commands that cannot run here, each with its reason.
+ * MANUAL_COMMAND_EXPECTATIONS lists the commands that cannot run here, each with its reason.
  */
 
 import { join } from 'node:path';
@@ -38,7 +38,8 @@ const normalizeLine = (line: string): string =>
 async function runCommands(sandbox: ManualSandbox, block: ManualCodeBlock): Promise<void> {
   expect(extractShellCommands(block)).not.toEqual([]);
   for (const { line, prints } of extractShellCommands(block)) {
-    const expected = MANUAL_COMMAND_EXPECTATIONS[findManualCommandPrefix(line) ?? ''] ?? expect.unreachable(`no row for: ${line}`);
+    const expected =
+      MANUAL_COMMAND_EXPECTATIONS[findManualCommandPrefix(line) ?? ''] ?? expect.unreachable(`no row for: ${line}`);
     if ('why' in expected) {
       sandbox.write('line.sh', line);
       await sandbox.run('bash -n line.sh');

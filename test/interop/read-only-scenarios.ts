@@ -3,7 +3,12 @@
  * must produce the same transcripts.
  */
 
-import { requestBodyEncoders, ENCODED_OPEN_ACL, type ScenarioRecorder, type RecordingClient } from './server-scenario.ts';
+import {
+  requestBodyEncoders,
+  ENCODED_OPEN_ACL,
+  type ScenarioRecorder,
+  type RecordingClient,
+} from './server-scenario.ts';
 import { jute } from '../support/raw-client.ts';
 
 const WRITES: readonly (readonly [string, number, Uint8Array])[] = [
@@ -39,7 +44,11 @@ const READS: readonly (readonly [string, number, Uint8Array])[] = [
   [
     'multiRead',
     22,
-    requestBodyEncoders.multi([4, requestBodyEncoders.read('/r/a')], [8, requestBodyEncoders.read('/r')], [4, requestBodyEncoders.read('/none')]),
+    requestBodyEncoders.multi(
+      [4, requestBodyEncoders.read('/r/a')],
+      [8, requestBodyEncoders.read('/r')],
+      [4, requestBodyEncoders.read('/none')],
+    ),
   ],
   ['setWatches', 101, requestBodyEncoders.setWatches(0n, ['/r/a'], ['/r/a'], ['/none'])],
   ['getEphemerals', 103, requestBodyEncoders.path('/')],

@@ -12,7 +12,7 @@ import { build } from 'vite';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { createDirectAccess } from '../../src/app/contract/access.ts';
 import type { ProfileDraft } from '../../src/app/contract/connections.ts';
-import type { RoutePrompt } from '../../src/app/contract/questions.ts';
+import type { RoutePrompt } from '../../src/app/contract/route-prompts.ts';
 import { BASTION_KEY_PASSPHRASE, startBastion, type BastionServer, type SshHostEntry } from '../support/bastion.ts';
 import { startPasswordBastion } from '../support/password-bastion.ts';
 import { startApacheStandalone } from '../support/apache.ts';

@@ -90,7 +90,7 @@ function maskVolatileFields(text: string): string {
     .replace(/\[ (\d{10,}(, )?)+ \]/g, '[ # ]');
 }
 
-describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the AdminServer compared with Apache\'s', () => {
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "the AdminServer compared with Apache's", () => {
   const sides: ComparedServer[] = [];
 
   beforeAll(async () => {

@@ -32,7 +32,10 @@ const replayedEvents: ServerScenario = {
   async run(recorder) {
     const a = await recorder.openSession('a');
     await a.request(1, requestBodyEncoders.create('/replay-open', ''));
-    await a.request(1, requestBodyEncoders.create('/replay-secret', '', 0, jute.vector([jute.acl(30, 'world', 'anyone')])));
+    await a.request(
+      1,
+      requestBodyEncoders.create('/replay-secret', '', 0, jute.vector([jute.acl(30, 'world', 'anyone')])),
+    );
     const paths = ['/replay-open', '/replay-secret', '/replay-missing'];
     await a.request(101, requestBodyEncoders.setWatches(0n, paths, paths, paths));
     await a.request(2, requestBodyEncoders.delete('/replay-open'));

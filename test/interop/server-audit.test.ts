@@ -101,7 +101,7 @@ function maskSessionIds(lines: readonly string[]): string[] {
   );
 }
 
-describeWithPrerequisites(['java', 'zookeeper'], 'the audit log compared with Apache\'s', () => {
+describeWithPrerequisites(['java', 'zookeeper'], "the audit log compared with Apache's", () => {
   test('has the same lines', async () => {
     const apache = await startApacheStandalone({ config, jvm });
     const ours = await startEmbeddedStandalone({ config, jvm });

@@ -41,7 +41,9 @@ const SCENARIOS: Readonly<Record<string, (client: RawClient) => Promise<string[]
     await sendRequestAndSummarizeReply(client, EXISTS, EXISTS_BODY),
     await sendRequestAndSummarizeReply(client, EXISTS, EXISTS_BODY),
   ],
-  'a write': async (client) => [await sendRequestAndSummarizeReply(client, CREATE, encodeCreateWithAcl('/x', 'world', 'anyone'))],
+  'a write': async (client) => [
+    await sendRequestAndSummarizeReply(client, CREATE, encodeCreateWithAcl('/x', 'world', 'anyone')),
+  ],
   'a ping': async (client) => [await sendRequestAndSummarizeReply(client, PING, Buffer.alloc(0), -2)],
   whoAmI: async (client) => [await sendRequestAndSummarizeReply(client, WHO_AM_I)],
   'a goodbye': async (client) => [await sendRequestAndSummarizeReply(client, CLOSE)],

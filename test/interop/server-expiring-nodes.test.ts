@@ -41,7 +41,10 @@ async function runScenario(recorder: ScenarioRecorder): Promise<void> {
   // Create the TTL znode and its child in one transaction, so that the TTL cannot run out before the child exists.
   await a.request(
     14,
-    requestBodyEncoders.multi([21, requestBodyEncoders.createTtl('/e/parent', 1000n)], [1, requestBodyEncoders.create('/e/parent/c', 'x')]),
+    requestBodyEncoders.multi(
+      [21, requestBodyEncoders.createTtl('/e/parent', 1000n)],
+      [1, requestBodyEncoders.create('/e/parent/c', 'x')],
+    ),
   );
   await readEvents(b, 2);
   await a.request(21, requestBodyEncoders.createTtl('/e/s-', 1n, 6));

@@ -237,32 +237,36 @@ describeWithPrerequisites(['java', 'zookeeper'], 'the data directory of a killed
   );
 });
 
-describeWithPrerequisites(['java', 'zookeeper'], 'a data directory that alternates between both servers after kills', () => {
-  test(
-    'keeps every acknowledged write',
-    async () => {
-      const dataDir = createDirectory();
-      let states: WriterState[] = [];
-      const random = createSeededRandom(SEED + 2);
-      for (let round = 0; round < Math.ceil(ROUNDS / 2); round++) {
-        await using ours = await startEmbeddedStandalone({ dataDir, config });
-        const server = ours.server(1);
-        if (round === 0) states = await createWriterNodes(server);
-        await expectAcknowledgedWrites(server, states);
-        await writeAndKill(server, states, random);
+describeWithPrerequisites(
+  ['java', 'zookeeper'],
+  'a data directory that alternates between both servers after kills',
+  () => {
+    test(
+      'keeps every acknowledged write',
+      async () => {
+        const dataDir = createDirectory();
+        let states: WriterState[] = [];
+        const random = createSeededRandom(SEED + 2);
+        for (let round = 0; round < Math.ceil(ROUNDS / 2); round++) {
+          await using ours = await startEmbeddedStandalone({ dataDir, config });
+          const server = ours.server(1);
+          if (round === 0) states = await createWriterNodes(server);
+          await expectAcknowledgedWrites(server, states);
+          await writeAndKill(server, states, random);
 
-        await using theirs = await startApacheStandalone({
-          dataDir,
-          jvm: ['-Dzookeeper.snapCount=400', '-Dzookeeper.preAllocSize=64'],
-        });
-        await expectAcknowledgedWrites(theirs.server(1), states);
-        await writeAndKill(theirs.server(1), states, random);
-      }
-      await using last = await startEmbeddedStandalone({ dataDir, config });
-      await expectAcknowledgedWrites(last.server(1), states);
-      const mntr = await last.server(1).fourLetterWord('mntr');
-      expect(mntr).toContain('zk_digest_mismatches_count\t0\n');
-    },
-    ROUNDS * SECONDS_PER_ROUND * 1000,
-  );
-});
+          await using theirs = await startApacheStandalone({
+            dataDir,
+            jvm: ['-Dzookeeper.snapCount=400', '-Dzookeeper.preAllocSize=64'],
+          });
+          await expectAcknowledgedWrites(theirs.server(1), states);
+          await writeAndKill(theirs.server(1), states, random);
+        }
+        await using last = await startEmbeddedStandalone({ dataDir, config });
+        await expectAcknowledgedWrites(last.server(1), states);
+        const mntr = await last.server(1).fourLetterWord('mntr');
+        expect(mntr).toContain('zk_digest_mismatches_count\t0\n');
+      },
+      ROUNDS * SECONDS_PER_ROUND * 1000,
+    );
+  },
+);

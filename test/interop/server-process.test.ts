@@ -264,7 +264,8 @@ describe('startup and shutdown', () => {
     await waitUntilServing(second);
     const after = await connectRaw('127.0.0.1', port);
     await after.connectSession();
-    for (let i = 0; i < acknowledged; i++) expect((await after.request(3, requestBodyEncoders.read(`/n${i}`))).err).toBe(0);
+    for (let i = 0; i < acknowledged; i++)
+      expect((await after.request(3, requestBodyEncoders.read(`/n${i}`))).err).toBe(0);
     after.destroy();
   });
 

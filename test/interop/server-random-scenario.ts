@@ -103,7 +103,10 @@ class RandomRequestGenerator extends ScenarioRandom {
         // Avoid the empty path: it is an alias of the root, but reports one more descendant than '/'.
         return [104, requestBodyEncoders.path(path === '' ? '/' : path)];
       case 7:
-        return [22, requestBodyEncoders.multi([4, requestBodyEncoders.read(path)], [8, requestBodyEncoders.read(this.path())])];
+        return [
+          22,
+          requestBodyEncoders.multi([4, requestBodyEncoders.read(path)], [8, requestBodyEncoders.read(this.path())]),
+        ];
       default: {
         const write = this.write();
         // Replace a check operation (13) with createContainer (19). A check outside a multi corrupts the log of older

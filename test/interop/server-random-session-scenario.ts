@@ -184,7 +184,10 @@ class RandomSessionDriver {
     switch (random.below(16)) {
       case 0:
       case 1:
-        return [14, requestBodyEncoders.multi(...Array.from({ length: 1 + random.below(4) }, () => this.#multiOperation()))];
+        return [
+          14,
+          requestBodyEncoders.multi(...Array.from({ length: 1 + random.below(4) }, () => this.#multiOperation())),
+        ];
       case 2:
         return [7, requestBodyEncoders.setAcl(path, this.#acl(), random.version())];
       case 3:
@@ -218,7 +221,9 @@ class RandomSessionDriver {
 
   #write(): OpcodeAndBody {
     const operation = this.#multiOperation();
-    return operation[0] === 13 ? [5, requestBodyEncoders.setData(this.#path(), 'instead', this.#random.version())] : operation;
+    return operation[0] === 13
+      ? [5, requestBodyEncoders.setData(this.#path(), 'instead', this.#random.version())]
+      : operation;
   }
 
   /** Returns a random operation that is also valid inside a multi. */
@@ -228,14 +233,20 @@ class RandomSessionDriver {
     switch (random.below(12)) {
       case 0:
       case 1:
-        return [random.pick([1, 15]), requestBodyEncoders.create(path, random.data(), random.pick([0, 0, 1]), this.#acl())];
+        return [
+          random.pick([1, 15]),
+          requestBodyEncoders.create(path, random.data(), random.pick([0, 0, 1]), this.#acl()),
+        ];
       case 2:
         return [
           random.pick([1, 15]),
           requestBodyEncoders.create(`${path}/s-`, random.data(), random.pick([2, 3]), this.#acl()),
         ];
       case 3:
-        return [random.pick([1, 15]), requestBodyEncoders.create(`${path}/e${random.below(4)}`, random.data(), 1, this.#acl())];
+        return [
+          random.pick([1, 15]),
+          requestBodyEncoders.create(`${path}/e${random.below(4)}`, random.data(), 1, this.#acl()),
+        ];
       case 4:
         return [19, requestBodyEncoders.create(`${path}/k${random.below(2)}`, random.data(), 4, this.#acl())];
       case 5:

@@ -120,10 +120,9 @@ function createDigestResponse(
   const uri = 'zookeeper/zk-sasl-md5';
   const credentials = `${user}:zk-sasl-md5:${password}`;
   const isLatin1 = [...credentials].every((char) => (char.codePointAt(0) ?? 0) < 0x100);
-  const secret = md5(
-    md5(Buffer.from(credentials, isLatin1 ? 'latin1' : 'utf8')),
-    `:${nonce}:${cnonce}`,
-  ).toString('hex');
+  const secret = md5(md5(Buffer.from(credentials, isLatin1 ? 'latin1' : 'utf8')), `:${nonce}:${cnonce}`).toString(
+    'hex',
+  );
   const value = (method: string): string =>
     md5(`${secret}:${nonce}:00000001:${cnonce}:auth:${md5(`${method}:${uri}`).toString('hex')}`).toString('hex');
   const fields = {

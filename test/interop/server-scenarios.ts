@@ -99,7 +99,9 @@ export const FIXED_SERVER_SCENARIOS: readonly ServerScenario[] = [
       const a = await recorder.openSession('a');
       await a.request(1, requestBodyEncoders.create('/m', null));
       await runForEach([-1, 0, 1, 2, 3, 4, 5, 6, 7], async (flags) => {
-        await runForEach([1, 15, 19], (op) => a.request(op, requestBodyEncoders.create(`/m/f${flags}op${op}`, 'x', flags)));
+        await runForEach([1, 15, 19], (op) =>
+          a.request(op, requestBodyEncoders.create(`/m/f${flags}op${op}`, 'x', flags)),
+        );
         await a.request(21, requestBodyEncoders.createTtl(`/m/f${flags}ttl`, 100_000n, flags));
       });
       await runForEach([0n, -1n, 0xff_ffff_ffffn, 0x100_0000_0000n], (ttl) =>
@@ -177,7 +179,10 @@ export const FIXED_SERVER_SCENARIOS: readonly ServerScenario[] = [
         await a.request(6, requestBodyEncoders.path(`/acl${index}`));
       }
       await a.request(1, requestBodyEncoders.create('/bob', 'x', 0, acl([31, 'digest', BOB])));
-      await a.request(1, requestBodyEncoders.create('/bobread', 'x', 0, acl([1, 'world', 'anyone'], [30, 'digest', BOB])));
+      await a.request(
+        1,
+        requestBodyEncoders.create('/bobread', 'x', 0, acl([1, 'world', 'anyone'], [30, 'digest', BOB])),
+      );
       await a.request(1, requestBodyEncoders.create('/bobread/c', 'x'));
       await runForEach([4, 12], (op) => a.request(op, requestBodyEncoders.read('/bob')));
       await a.request(104, requestBodyEncoders.path('/bob'));
@@ -213,7 +218,10 @@ export const FIXED_SERVER_SCENARIOS: readonly ServerScenario[] = [
       const a = await recorder.openSession('a');
       const b = await recorder.openSession('b');
       await b.request(100, requestBodyEncoders.auth('digest', 'bob:bobsecret'), -4);
-      await b.request(1, requestBodyEncoders.create('/secret', 'x', 0, acl([31, 'digest', BOB], [4, 'world', 'anyone'])));
+      await b.request(
+        1,
+        requestBodyEncoders.create('/secret', 'x', 0, acl([31, 'digest', BOB], [4, 'world', 'anyone'])),
+      );
       await a.request(3, requestBodyEncoders.read('/secret', true));
       await a.request(106, requestBodyEncoders.pathInt('/secret', 0));
       await a.request(106, requestBodyEncoders.pathInt('/', 1));
@@ -284,7 +292,13 @@ export const FIXED_SERVER_SCENARIOS: readonly ServerScenario[] = [
       );
       await a.request(3, requestBodyEncoders.read('/w'));
       await a.request(14, requestBodyEncoders.multi([2, requestBodyEncoders.delete('/nope')]));
-      await a.request(14, requestBodyEncoders.multi([1, requestBodyEncoders.create('bad', '')], [1, requestBodyEncoders.create('/ok', '')]));
+      await a.request(
+        14,
+        requestBodyEncoders.multi(
+          [1, requestBodyEncoders.create('bad', '')],
+          [1, requestBodyEncoders.create('/ok', '')],
+        ),
+      );
       await a.request(
         14,
         requestBodyEncoders.multi(
@@ -305,7 +319,10 @@ export const FIXED_SERVER_SCENARIOS: readonly ServerScenario[] = [
       if (installedApacheHasChange('create2InMulti'))
         await a.request(
           14,
-          requestBodyEncoders.multi([2, requestBodyEncoders.delete('/nope')], [1, requestBodyEncoders.create('/x/bad', '', 9)]),
+          requestBodyEncoders.multi(
+            [2, requestBodyEncoders.delete('/nope')],
+            [1, requestBodyEncoders.create('/x/bad', '', 9)],
+          ),
         );
       await a.request(14, requestBodyEncoders.multi([21, requestBodyEncoders.createTtl('/x/ttl', 5n)]));
       await a.request(14, requestBodyEncoders.multi([4, requestBodyEncoders.read('/x')]));
@@ -530,7 +547,13 @@ export const FIXED_SERVER_SCENARIOS: readonly ServerScenario[] = [
       a.send(4, requestBodyEncoders.read('/p'));
       a.send(5, requestBodyEncoders.setData('/p', 'x', 9));
       a.send(3, requestBodyEncoders.read('/p', true));
-      a.send(14, requestBodyEncoders.multi([5, requestBodyEncoders.setData('/p', 'two')], [1, requestBodyEncoders.create('/p/c', '')]));
+      a.send(
+        14,
+        requestBodyEncoders.multi(
+          [5, requestBodyEncoders.setData('/p', 'two')],
+          [1, requestBodyEncoders.create('/p/c', '')],
+        ),
+      );
       a.send(12, requestBodyEncoders.read('/p'));
       a.send(2, requestBodyEncoders.delete('/p/c'));
       a.send(2, requestBodyEncoders.delete('/p'));

@@ -228,7 +228,7 @@ result = zk.retry(zk.exists, "/later")
   });
 });
 
-describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'snapshots exchanged with Apache\'s server', () => {
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "snapshots exchanged with Apache's server", () => {
   test("Apache's server starts from our snapshot, and our server restores Apache's", async () => {
     const ours = await startServer();
     try {

@@ -171,17 +171,22 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'TLS clients of a mi
       const clients = await Promise.all(ports.map((port) => openTlsSession(port, alice)));
       const bobClients = await Promise.all(ports.map((port) => openTlsSession(port, bob)));
       for (const [index, client] of clients.entries()) {
-        expect(await sendRequestAndSummarizeReply(client, 1, encodeCreateWithAcl(`/own-${index}`, 'auth', ''))).toContain('err 0');
+        expect(
+          await sendRequestAndSummarizeReply(client, 1, encodeCreateWithAcl(`/own-${index}`, 'auth', '')),
+        ).toContain('err 0');
       }
       const read = (index: number): Buffer => Buffer.concat([jute.string(`/own-${index}`), jute.bool(false)]);
       for (const [member, client] of clients.entries()) {
         await client.request(9, jute.string('/'));
         await bobClients[member]?.request(9, jute.string('/'));
         for (const index of ports.keys()) {
-          expect(await sendRequestAndSummarizeReply(client, 4, read(index)), `member ${member + 1}, node ${index}`).toContain(
-            'err 0',
+          expect(
+            await sendRequestAndSummarizeReply(client, 4, read(index)),
+            `member ${member + 1}, node ${index}`,
+          ).toContain('err 0');
+          expect(await sendRequestAndSummarizeReply(bobClients[member] as RawClient, 4, read(index))).toContain(
+            'err -102',
           );
-          expect(await sendRequestAndSummarizeReply(bobClients[member] as RawClient, 4, read(index))).toContain('err -102');
         }
       }
       for (const client of [...clients, ...bobClients]) client.destroy();

@@ -124,12 +124,22 @@ describeWithPrerequisites(
             );
         }
         out.push(
-          await sendRequestAndSummarizeReply(a, AUTH, Buffer.concat([jute.int(0), jute.string('x509'), jute.string('')]), -4),
+          await sendRequestAndSummarizeReply(
+            a,
+            AUTH,
+            Buffer.concat([jute.int(0), jute.string('x509'), jute.string('')]),
+            -4,
+          ),
           ...(await readWhoAmIIdentities(a)),
         );
         out.push(await sendRequestAndSummarizeReply(plain, CREATE, encodeCreateWithAcl('/plain', 'auth', '')));
         out.push(
-          await sendRequestAndSummarizeReply(plain, AUTH, Buffer.concat([jute.int(0), jute.string('x509'), jute.string('')]), -4),
+          await sendRequestAndSummarizeReply(
+            plain,
+            AUTH,
+            Buffer.concat([jute.int(0), jute.string('x509'), jute.string('')]),
+            -4,
+          ),
           await sendRequestAndSummarizeReply(plain, GET_DATA),
         );
         for (const client of [a, b, superClient, plain]) client.destroy();

@@ -74,7 +74,9 @@ test('a killed server with the sample tree is reported as failed, and restarts w
   const restarted = await app.call('localEnsemble.start', { labId });
   expect(restarted).toMatchObject({ state: 'running', connectString: server!.connectString });
   expect(restarted.servers[0]!.pid).not.toBe(pid);
-  expect((await app.call('node.read', { connectionId, path: '/readme', watch: false })).data).toEqual(toUtf8Bytes('mine'));
+  expect((await app.call('node.read', { connectionId, path: '/readme', watch: false })).data).toEqual(
+    toUtf8Bytes('mine'),
+  );
   expect((await app.call('connections.list', {}))[0]?.state).toBe('connected');
 
   const stopped = await app.call('localEnsemble.stop', { labId });

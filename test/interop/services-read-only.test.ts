@@ -125,13 +125,13 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl'], 'the app on an ensem
       expect(await app.callExpectingFailure('node.read', { ...target, watch: false, newest: true })).toMatchObject({
         code: 'NotReadOnly',
       });
-      expect(await app.callExpectingFailure('node.write', { ...target, data: toUtf8Bytes('y'), version: 0 })).toMatchObject(
-        {
-          layer: 'session',
-          code: 'NotReadOnly',
-          hint: 'hint.noQuorum',
-        },
-      );
+      expect(
+        await app.callExpectingFailure('node.write', { ...target, data: toUtf8Bytes('y'), version: 0 }),
+      ).toMatchObject({
+        layer: 'session',
+        code: 'NotReadOnly',
+        hint: 'hint.noQuorum',
+      });
       const { servers: rows } = await app.call('cluster.status', { connectionId });
       expect(rows.map(({ server, reach, role }) => [server, reach, role])).toEqual([
         [names[0], 'down', null],

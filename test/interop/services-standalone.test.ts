@@ -52,7 +52,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'services on Apache st
     );
     const write = { connectionId, path: '/edit', data: toUtf8Bytes('mine'), version: shown.stat.version };
     const conflict = await app.call('node.write', write);
-    expect(conflict).toMatchObject({ kind: 'conflict', current: { data: toUtf8Bytes('theirs'), stat: { version: 1 } } });
+    expect(conflict).toMatchObject({
+      kind: 'conflict',
+      current: { data: toUtf8Bytes('theirs'), stat: { version: 1 } },
+    });
     expect(await app.call('node.write', { ...write, version: 1 })).toMatchObject({
       kind: 'written',
       stat: { version: 2 },

@@ -69,7 +69,10 @@ async function moveAndMoveBack(
   await first.waitForClose();
   await moved.request(
     MULTI,
-    requestBodyEncoders.multi([1, requestBodyEncoders.create('/f', 'x', EPHEMERAL)], [5, requestBodyEncoders.setData('/e', 'y')]),
+    requestBodyEncoders.multi(
+      [1, requestBodyEncoders.create('/f', 'x', EPHEMERAL)],
+      [5, requestBodyEncoders.setData('/e', 'y')],
+    ),
   );
   await context.waitForSync();
   const back = await context.resumeSession(first, role);
@@ -97,7 +100,14 @@ const STALE_CONNECTION_REQUESTS: readonly (readonly [string, number, Uint8Array]
   ['delete', DELETE, requestBodyEncoders.delete('/none')],
   ['setData', SET, requestBodyEncoders.setData('/', 'x')],
   ['setACL', 7, requestBodyEncoders.setAcl('/', ENCODED_OPEN_ACL)],
-  ['multi', MULTI, requestBodyEncoders.multi([1, requestBodyEncoders.create('/never', 'x')], [13, requestBodyEncoders.delete('/none', 3)])],
+  [
+    'multi',
+    MULTI,
+    requestBodyEncoders.multi(
+      [1, requestBodyEncoders.create('/never', 'x')],
+      [13, requestBodyEncoders.delete('/none', 3)],
+    ),
+  ],
   ['multi of nothing', MULTI, requestBodyEncoders.multi()],
   ['what cannot be read', CREATE, Buffer.of(0, 0)],
 ];
@@ -242,7 +252,10 @@ async function resumeAfterServerKill(
   await back.readReply(-1);
   await back.request(
     MULTI,
-    requestBodyEncoders.multi([1, requestBodyEncoders.create('/f', 'x', EPHEMERAL)], [2, requestBodyEncoders.delete('/e')]),
+    requestBodyEncoders.multi(
+      [1, requestBodyEncoders.create('/f', 'x', EPHEMERAL)],
+      [2, requestBodyEncoders.delete('/e')],
+    ),
   );
   await watcher.request(EXISTS, requestBodyEncoders.read('/f', true));
   back.raw.destroy();

@@ -86,14 +86,17 @@ describeWithPrerequisites(['openssl'], 'the TLS client against OpenSSL’s serve
   });
 
   describe.each(['-tls1_2', '-tls1_3'])('with %s', (version) => {
-    test.each<CertificateKeyType>(['P-384', 'P-521', 'Ed25519', 'RSA'])('%s works for CA, server and client', async (keyType) => {
-      const ca = new TestCertificateAuthority('/CN=CA', undefined, keyType);
-      const certificate = ca.issue({ ...SERVER, keyType });
-      const verify = ['-Verify', '1', '-verify_return_error', '-CAfile', ca.own.certificateFile];
-      const port = await startOpenSsl(certificate, version, ...verify);
-      expect(await sendRuok(port, ca, { certificateFile: certificate.pemFile })).toBe(REVERSED);
-      expect(await sendRuok(port, ca)).toMatch(/^ClientCertificateNeeded/);
-    });
+    test.each<CertificateKeyType>(['P-384', 'P-521', 'Ed25519', 'RSA'])(
+      '%s works for CA, server and client',
+      async (keyType) => {
+        const ca = new TestCertificateAuthority('/CN=CA', undefined, keyType);
+        const certificate = ca.issue({ ...SERVER, keyType });
+        const verify = ['-Verify', '1', '-verify_return_error', '-CAfile', ca.own.certificateFile];
+        const port = await startOpenSsl(certificate, version, ...verify);
+        expect(await sendRuok(port, ca, { certificateFile: certificate.pemFile })).toBe(REVERSED);
+        expect(await sendRuok(port, ca)).toMatch(/^ClientCertificateNeeded/);
+      },
+    );
 
     test.each<CertificateKeyType>(['Ed448', 'RSA-PSS'])(
       '%s works if the runtime offers it, and is explained if not',
@@ -171,10 +174,9 @@ describeWithPrerequisites(
       });
       onTestFinished(async () => void (await runOnApacheAndEmbedded(pair, ({ group }) => group.stopAll())));
       const certificateFile = ca.issue({ subject: '/CN=alice', keyType }).pemFile;
-      expect(await runOnApacheAndEmbedded(pair, ({ securePort }) => sendRuok(securePort, ca, { certificateFile }))).toEqual([
-        'imok',
-        'imok',
-      ]);
+      expect(
+        await runOnApacheAndEmbedded(pair, ({ securePort }) => sendRuok(securePort, ca, { certificateFile })),
+      ).toEqual(['imok', 'imok']);
     });
 
     test('Apache’s server with only a DHE suite works if the runtime offers DHE, and is explained if not', async () => {

@@ -14,7 +14,7 @@ import { createFakeLocalServers, toUtf8Bytes } from '../unit/app/service/service
 import { createMemoryTransferPorts } from '../unit/app/service/memory-logs.ts';
 import { startInteropApp, waitForValue, type InteropTestApp } from './services-app.ts';
 
-describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'the app\'s transfers on an Apache server', () => {
+describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], "the app's transfers on an Apache server", () => {
   let apache: ServerGroupHandle;
   let other: KazooClient;
 
@@ -182,7 +182,12 @@ assert not any(isinstance(each, Exception) for each in transaction.commit())`,
 
     transfer.history.failFrom = transfer.history.appends;
     expect(
-      await app.callExpectingFailure('node.write', { connectionId, path: '/rights', data: toUtf8Bytes('x'), version: 0 }),
+      await app.callExpectingFailure('node.write', {
+        connectionId,
+        path: '/rights',
+        data: toUtf8Bytes('x'),
+        version: 0,
+      }),
     ).toMatchObject({
       code: 'FileFailed',
       hint: 'hint.checkDisk',

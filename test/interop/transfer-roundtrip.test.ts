@@ -130,7 +130,10 @@ describeWithPrerequisites(['java', 'zookeeper', 'kazoo'], 'a tree of edge cases 
     async () => {
       await runCliExpectingSuccess({ home }, 'copy', connect, '/ugly', connect, '/copy');
       expect(diffTreeDumps(before, await dumpSubtreeWithKazoo(connect, '/copy'))).toStrictEqual([]);
-      const other = await pickRegularOrSoak({ regular: startTransferTestStandalone, soak: startTransferTestEnsemble })();
+      const other = await pickRegularOrSoak({
+        regular: startTransferTestStandalone,
+        soak: startTransferTestEnsemble,
+      })();
       try {
         await runCliExpectingSuccess({ home }, 'move', connect, '/copy', other.connectString, '/moved');
         expect(diffTreeDumps(before, await dumpSubtreeWithKazoo(other.connectString, '/moved'))).toStrictEqual([]);

@@ -154,7 +154,10 @@ export interface EdgeCaseTreeOptions {
  * the cost of a transfer, so the fault tests include them only in a soak run. transfer-roundtrip.test.ts always
  * includes them.
  */
-export const FAULT_TEST_TREE_OPTIONS = pickRegularOrSoak({ regular: { depth: 20, big: 0 }, soak: { depth: 200, big: 2 } });
+export const FAULT_TEST_TREE_OPTIONS = pickRegularOrSoak({
+  regular: { depth: 20, big: 0 },
+  soak: { depth: 200, big: 2 },
+});
 
 /** Creates a tree of edge cases (unusual names, values, ACLs and znode kinds) through the first server. */
 export async function createEdgeCaseTreeOnServer(

@@ -7,9 +7,20 @@ import { MINUTE_MS } from '../../src/features/lenses/core/kit/phrases.ts';
 import { startApacheStandalone } from '../support/apache.ts';
 import { listLensProblemCodes } from '../support/products/problems.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
-import { KAFKA_BROKER_IDS, KRAFT_CONTROLLER_ID, KAFKA_VERSION, KafkaCluster, type KafkaProperties } from './kafka/cluster.ts';
+import {
+  KAFKA_BROKER_IDS,
+  KRAFT_CONTROLLER_ID,
+  KAFKA_VERSION,
+  KafkaCluster,
+  type KafkaProperties,
+} from './kafka/cluster.ts';
 import { waitFor } from './support/processes.ts';
-import { getFindingByCode, listCommandsOfFinding, readLiveLensReport, type ReadLensOptions } from './support/read-lens.ts';
+import {
+  getFindingByCode,
+  listCommandsOfFinding,
+  readLiveLensReport,
+  type ReadLensOptions,
+} from './support/read-lens.ts';
 import { ProductRecorder } from './support/recorder.ts';
 
 const ROOT = '/kafka';

@@ -9,7 +9,12 @@ import { listLensProblemCodes } from '../support/products/problems.ts';
 import type { ServerGroupHandle } from '../support/server-group.ts';
 import { SOLR_CONFIG_FOLDER, SOLR_VERSION, SolrCloud } from './solr/cloud.ts';
 import { waitFor } from './support/processes.ts';
-import { getFindingByCode, listCommandsOfFinding, readLiveLensReport, type ReadLensOptions } from './support/read-lens.ts';
+import {
+  getFindingByCode,
+  listCommandsOfFinding,
+  readLiveLensReport,
+  type ReadLensOptions,
+} from './support/read-lens.ts';
 import { ProductRecorder } from './support/recorder.ts';
 
 const ROOT = '/solr';

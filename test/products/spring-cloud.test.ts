@@ -5,7 +5,10 @@ import { startApacheStandalone } from '../support/apache.ts';
 import { resolveClasspath } from '../support/maven.ts';
 import { pickFreePorts } from '../support/ports.ts';
 import { loadProductRecording } from '../support/products/tree-fixture.ts';
-import { findRecipesInTree, createMemoryTreeFromFixture } from '../unit/features/coordination/service/finder-helpers.ts';
+import {
+  findRecipesInTree,
+  createMemoryTreeFromFixture,
+} from '../unit/features/coordination/service/finder-helpers.ts';
 import { compileJavaLauncher, startCommandDrivenJvm, type CommandDrivenJvm } from './support/command-jvm.ts';
 import { ProductRecorder } from './support/recorder.ts';
 
@@ -32,7 +35,9 @@ async function record(scenario: string, indexes: readonly number[]): Promise<str
   const expected = indexes.length === 0 ? ['none'] : indexes.map((index) => `127.0.0.1:${ports[index]}`);
   await expect.poll(async () => Object.keys(await choose()).sort(), { timeout: 30_000 }).toEqual(expected.sort());
   await recorder.record(scenario, [], await choose());
-  const { findings } = await findRecipesInTree(createMemoryTreeFromFixture(loadProductRecording(`spring-cloud-${scenario}`).scene));
+  const { findings } = await findRecipesInTree(
+    createMemoryTreeFromFixture(loadProductRecording(`spring-cloud-${scenario}`).scene),
+  );
   return findings.map(({ code, tone }) => `${code} ${tone}`);
 }
 

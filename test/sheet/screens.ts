@@ -97,7 +97,10 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
     services: [runCommand(englishMessages.coordination.view.services.show), clickFirstRow],
     register: [clickButton(englishMessages.coordination.services.register.open)],
     configuration: [runCommand(englishMessages.configuration.view.configuration.show), clickFirstRow],
-    space: [runCommand(englishMessages.search.view.space.show), waitForVisibleText(englishMessages.search.space.tables.subtrees)],
+    space: [
+      runCommand(englishMessages.search.view.space.show),
+      waitForVisibleText(englishMessages.search.space.tables.subtrees),
+    ],
     products: [runCommand(englishMessages.lenses.view.products.show), waitForVisibleText(englishMessages.lenses.own)],
     product: [clickFirstRow, waitForVisibleText(englishMessages.lenses.whatToDo)],
   },
@@ -157,8 +160,15 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
     feed: [runCommand(view.feed.show)],
     cluster: [runCommand(view.cluster.show)],
     requests: [runCommand(view.requests.show)],
-    console: [runCommand(englishMessages.console.view.console.show), fill(englishMessages.console.input, 'ls /config/app'), pressKey('Enter')],
-    practice: [runCommand(englishMessages.playground.view.practice.show), clickButton(englishMessages.playground.begin.lock)],
+    console: [
+      runCommand(englishMessages.console.view.console.show),
+      fill(englishMessages.console.input, 'ls /config/app'),
+      pressKey('Enter'),
+    ],
+    practice: [
+      runCommand(englishMessages.playground.view.practice.show),
+      clickButton(englishMessages.playground.begin.lock),
+    ],
     closed: [runCommand(command.togglePanel)],
   },
   pages: {
@@ -198,8 +208,14 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
       waitForVisibleText(englishMessages.overview.livesNothing),
     ],
     health: [runCommand(englishMessages.health.view.health.show)],
-    sessions: [runCommand(englishMessages.sessions.view.sessions.show), waitForVisibleText(englishMessages.sessions.setting.title)],
-    locks: [runCommand(englishMessages.coordination.view.locks.show), waitForVisibleText(englishMessages.coordination.locks.title.noneUsual)],
+    sessions: [
+      runCommand(englishMessages.sessions.view.sessions.show),
+      waitForVisibleText(englishMessages.sessions.setting.title),
+    ],
+    locks: [
+      runCommand(englishMessages.coordination.view.locks.show),
+      waitForVisibleText(englishMessages.coordination.locks.title.noneUsual),
+    ],
     services: [
       runCommand(englishMessages.coordination.view.services.show),
       waitForVisibleText(englishMessages.coordination.services.title.noneUsual),
@@ -211,10 +227,16 @@ export const SCREEN_NAVIGATION_STEPS: Readonly<Record<string, Readonly<Record<st
       runCommand(view.overview.show),
       waitForVisibleText(englishMessages.status.verdict.singleDown),
     ],
-    failing: [runCommand(englishMessages.lenses.view.products.show), ({ page }) => page.locator('.page .error-note').waitFor()],
+    failing: [
+      runCommand(englishMessages.lenses.view.products.show),
+      ({ page }) => page.locator('.page .error-note').waitFor(),
+    ],
   },
   lab: {
-    protocols: [runCommand(englishMessages.comparisons.view.comparisons.show), waitForVisibleText(englishMessages.comparisons.names.paxos)],
+    protocols: [
+      runCommand(englishMessages.comparisons.view.comparisons.show),
+      waitForVisibleText(englishMessages.comparisons.names.paxos),
+    ],
     locks: [selectRadio(englishMessages.comparisons.locks.name)],
     closed: [runCommand(englishMessages.lab.view.lab.show)],
     open: [clickButton(englishMessages.lab.open), waitForVisibleText('3 of 3 servers serve')],

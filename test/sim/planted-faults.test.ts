@@ -11,13 +11,15 @@ describe('the simulation detects', () => {
   });
 
   test('a disk whose fsync does nothing', async () => {
-    expect((await findViolationsBySeed(30, { faults: { lyingSync: true } }, ANY_VIOLATION_PATTERN)).size).toBeGreaterThan(0);
+    expect(
+      (await findViolationsBySeed(30, { faults: { lyingSync: true } }, ANY_VIOLATION_PATTERN)).size,
+    ).toBeGreaterThan(0);
   });
 
   test('a recovery that trusts the data that a failed fsync left in the page cache', async () => {
-    expect((await findViolationsBySeed(600, { faults: { forgetsDoubt: true } }, ANY_VIOLATION_PATTERN)).size).toBeGreaterThan(
-      0,
-    );
+    expect(
+      (await findViolationsBySeed(600, { faults: { forgetsDoubt: true } }, ANY_VIOLATION_PATTERN)).size,
+    ).toBeGreaterThan(0);
   });
 
   test('a deleted transaction log, because the server refuses to start and names the problem', async () => {

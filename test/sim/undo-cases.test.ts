@@ -25,7 +25,13 @@ async function setUp(znodes: Readonly<Record<string, string>>) {
     const { items } = await simulation.call('jobs.items', { jobId, actions: ['leave', 'fail'], from: 0, count: 100 });
     return items.map(({ path, reason }) => `${path} ${reason}`.trim());
   };
-  return { world: simulation, create, newest, undo, paths: () => [...simulation.tree.keys()].filter((path) => path.startsWith('/t')) };
+  return {
+    world: simulation,
+    create,
+    newest,
+    undo,
+    paths: () => [...simulation.tree.keys()].filter((path) => path.startsWith('/t')),
+  };
 }
 
 test('the console warns before deleting an ephemeral znode, and its undo fails and names the znode', async () => {
@@ -38,7 +44,12 @@ test('the console warns before deleting an ephemeral znode, and its undo fails a
 });
 
 test('a znode whose ACL was masked is not recreated, and neither is a parent for its children', async () => {
-  const { world: simulation, newest, undo, paths } = await setUp({
+  const {
+    world: simulation,
+    newest,
+    undo,
+    paths,
+  } = await setUp({
     '/t': `world:anyone:cdrw,${BOB_DIGEST_ID}:a`,
     '/t/a': OPEN_ACL_TEXT,
   });
@@ -58,7 +69,12 @@ test('a save is refused if the znode has become unreadable', async () => {
 });
 
 test('a value that was damaged on disk is reported, and the other entries keep their numbers', async () => {
-  const { world: simulation, newest, undo, paths } = await setUp({
+  const {
+    world: simulation,
+    newest,
+    undo,
+    paths,
+  } = await setUp({
     '/t': OPEN_ACL_TEXT,
     '/t/a': OPEN_ACL_TEXT,
     '/t/b': OPEN_ACL_TEXT,
@@ -74,7 +90,12 @@ test('a value that was damaged on disk is reported, and the other entries keep t
 });
 
 test('a second undo does not repeat the entries that the first one restored', async () => {
-  const { world: simulation, newest, undo, paths } = await setUp({
+  const {
+    world: simulation,
+    newest,
+    undo,
+    paths,
+  } = await setUp({
     '/t': OPEN_ACL_TEXT,
     '/t/a': OPEN_ACL_TEXT,
     '/t/b': OPEN_ACL_TEXT,
@@ -101,7 +122,11 @@ test('overwriting an open znode restricts its ACL before it restores the secret'
 });
 
 test('undoing a copy restores a wider ACL only after it has removed the copied secret', async () => {
-  const { world: simulation, newest, undo } = await setUp({ '/secret': `${ALICE_DIGEST_ID}:cdrwa`, '/t': OPEN_ACL_TEXT });
+  const {
+    world: simulation,
+    newest,
+    undo,
+  } = await setUp({ '/secret': `${ALICE_DIGEST_ID}:cdrwa`, '/t': OPEN_ACL_TEXT });
   await simulation.runConsole('cp -f /secret /t');
   const start = simulation.changes.length;
   expect(await undo(await newest())).toEqual([]);
@@ -126,7 +151,13 @@ test('an overwriting undo whose reply is lost does not overwrite a later write',
 });
 
 test('undoing a rename deletes the copy only if the original is restored', async () => {
-  const { world: simulation, create, newest, undo, paths } = await setUp({ '/t': OPEN_ACL_TEXT, '/t/a': OPEN_ACL_TEXT });
+  const {
+    world: simulation,
+    create,
+    newest,
+    undo,
+    paths,
+  } = await setUp({ '/t': OPEN_ACL_TEXT, '/t/a': OPEN_ACL_TEXT });
   await simulation.call('node.rename', { connectionId: simulation.connectionId, path: '/t/a', to: '/t/b' });
   const operationId = await newest();
   await create('/t/a', OPEN_ACL_TEXT, CreateMode.PERSISTENT, 'theirs');

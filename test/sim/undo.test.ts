@@ -18,7 +18,14 @@ test(
     const counts = new Map<string, number>();
     for (const seed of seeds) await runUndoScenario(seed, counts);
     if (seeds.length < 40) return;
-    const expected = [...Object.keys(WRITE_OPERATION_FACTORIES), 'loseReply', 'loseRequest', 'changed', 'exists', 'hasChildren'];
+    const expected = [
+      ...Object.keys(WRITE_OPERATION_FACTORIES),
+      'loseReply',
+      'loseRequest',
+      'changed',
+      'exists',
+      'hasChildren',
+    ];
     expect(expected.filter((name) => !counts.has(name))).toEqual([]);
   },
   Math.max(120_000, seeds.length * 2_000),

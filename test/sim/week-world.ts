@@ -61,7 +61,9 @@ export class LongRunSimulation {
   #serial = 0;
 
   constructor() {
-    const fakes: { -readonly [Name in keyof TestBackendPorts]: TestBackendPorts[Name] } = { ...createServiceHarness().ports };
+    const fakes: { -readonly [Name in keyof TestBackendPorts]: TestBackendPorts[Name] } = {
+      ...createServiceHarness().ports,
+    };
     delete fakes.openClient;
     delete fakes.askServer;
     delete fakes.askAdmin;

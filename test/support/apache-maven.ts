@@ -56,7 +56,12 @@ export async function startApacheRelease(
 ): Promise<ServerGroupHandle> {
   const { dataDir } = options;
   const member = { ...(await resolveApacheEngine(version)), ...(dataDir === undefined ? {} : { dataDir }) };
-  return startServers({ ...toServerGroupSettings(options), name: `Apache ${version}`, quorum: false, members: [member] });
+  return startServers({
+    ...toServerGroupSettings(options),
+    name: `Apache ${version}`,
+    quorum: false,
+    members: [member],
+  });
 }
 
 export async function startApacheReleaseEnsemble(

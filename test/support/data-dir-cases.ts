@@ -38,7 +38,12 @@ const flipValue = (file: Buffer): Buffer =>
 const closeSession = (bytes: number) => (files: DataDirFixture) =>
   files.append({ type: -11, paths: Array.from({ length: bytes / 1_000 }, (_, at) => `/${at}`.padEnd(996, 'e')) });
 
-const defineCase = (title: string, expected: string, damage: DataDirDamageCase['damage'], varies?: 'varies'): DataDirDamageCase => ({
+const defineCase = (
+  title: string,
+  expected: string,
+  damage: DataDirDamageCase['damage'],
+  varies?: 'varies',
+): DataDirDamageCase => ({
   title,
   expected,
   damage,
@@ -86,10 +91,13 @@ const LOG_DAMAGE = [
       files.change(OLD_LOG, flipValue);
     },
   ),
-  defineCase('zeros that end a log which the snapshot covers', 'starts confirmed logDamaged gapBeforeSnapshot', (files) =>
-    files.change(OLD_LOG, (log) =>
-      log.fill(0, encodeTxnLog(files.txns.slice(0, 4), 0).length, encodeTxnLog(files.txns.slice(0, 4), 12).length),
-    ),
+  defineCase(
+    'zeros that end a log which the snapshot covers',
+    'starts confirmed logDamaged gapBeforeSnapshot',
+    (files) =>
+      files.change(OLD_LOG, (log) =>
+        log.fill(0, encodeTxnLog(files.txns.slice(0, 4), 0).length, encodeTxnLog(files.txns.slice(0, 4), 12).length),
+      ),
   ),
   defineCase('zeros that end the last log early', 'fails confirmed logDamaged > resync repairedCopy', (files) =>
     files.change(LAST_LOG, (log) => log.fill(0, 2_048, 4_096).fill(0, 16, 28)),
@@ -213,11 +221,15 @@ const NAMES = [
   defineCase('a log of another ensemble', 'fails inferred conflictRead', (files) =>
     files.write('log.100000015', encodeOtherEnsembleTxnLog(toEpochOneZxid(0x15), 100)),
   ),
-  defineCase('a log without transactions that hides an earlier one', 'fails confirmed shadowed > repairedCopy', (files) => {
-    files.write(OLD_LOG, encodeTxnLog(files.txns));
-    files.remove(MIDDLE_LOG, LAST_LOG);
-    files.write('log.100000005', encodeTxnLog([]));
-  }),
+  defineCase(
+    'a log without transactions that hides an earlier one',
+    'fails confirmed shadowed > repairedCopy',
+    (files) => {
+      files.write(OLD_LOG, encodeTxnLog(files.txns));
+      files.remove(MIDDLE_LOG, LAST_LOG);
+      files.write('log.100000005', encodeTxnLog([]));
+    },
+  ),
   defineCase('logs in dataDir although dataLogDir is set', 'fails confirmed misplaced', (files) =>
     files.write('../logs/version-2/.keep', ''),
   ),

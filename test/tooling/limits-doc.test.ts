@@ -14,7 +14,7 @@ import { MAX_BROWSER_CLIENTS } from '../../src/hosts/web/web-host.ts';
 import { LENS_READ_BUDGETS, type LensReadBudget } from '../../src/features/lenses/core/kit/reader.ts';
 import { MAX_LENS_FILE_BYTES, MAX_LENS_FILES } from '../../src/features/lenses/node/lens-folder.ts';
 import { MAX_CONNECT_STRING_LENGTH } from '../../src/core/model/connect-string.ts';
-import { MAX_DELETION_BURSTS } from '../../src/features/data-dir/core/log/deletion-runs.ts';
+import { MAX_DELETION_BURSTS } from '../../src/features/data-dir/core/log/deletion-bursts.ts';
 import { MAX_SESSION_UNDO_NODES } from '../../src/features/data-dir/core/undo-session.ts';
 import { MAX_OPEN_CONNECTIONS } from '../../src/app/service/connections/connections-service.ts';
 import { MAX_CHILDREN_FOR_COMPLETION } from '../../src/features/console/service/completer.ts';

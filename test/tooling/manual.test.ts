@@ -75,7 +75,9 @@ test('every code block has a language, every example command has an expectation,
     }),
   ).toEqual([]);
   expect(
-    Object.keys(MANUAL_COMMAND_EXPECTATIONS).filter((key) => !COMMANDS.some(({ line }) => findManualCommandPrefix(line) === key)),
+    Object.keys(MANUAL_COMMAND_EXPECTATIONS).filter(
+      (key) => !COMMANDS.some(({ line }) => findManualCommandPrefix(line) === key),
+    ),
   ).toEqual([]);
 });
 

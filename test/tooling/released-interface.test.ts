@@ -5,7 +5,11 @@
 
 import { expect, expectTypeOf, test } from 'vitest';
 import type * as client from '../../src/hosts/library/client.ts';
-import { listCliInterfaceEntries, listConsoleInterfaceEntries, listLibraryExportEntries } from '../support/released-interface/declared.ts';
+import {
+  listCliInterfaceEntries,
+  listConsoleInterfaceEntries,
+  listLibraryExportEntries,
+} from '../support/released-interface/declared.ts';
 import { findMissingReleasedEntries } from '../support/released-interface/recording.ts';
 
 test('the command line accepts every released command, argument, flag and choice', () => {

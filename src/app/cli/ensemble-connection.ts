@@ -165,7 +165,10 @@ export async function connectEnsemble(
       requestBytesMax,
       serverQueries: createServerQueryContext(way.transport, connect, client, hasSession),
       describeFailure: () =>
-        source.getPermanentFailure() ?? loginFailure ?? client.failure?.message ?? withLikelyCause(source.describeFailure()),
+        source.getPermanentFailure() ??
+        loginFailure ??
+        client.failure?.message ??
+        withLikelyCause(source.describeFailure()),
       openSession,
       close,
     };

@@ -59,10 +59,17 @@ export interface CliSessionProvider extends JobSessionProvider {
 }
 
 /** Creates the session factory that a job uses for its source or target ensemble. */
-export async function createCliSessionProvider(options: CliSessionProviderOptions, logger: Logger): Promise<CliSessionProvider> {
+export async function createCliSessionProvider(
+  options: CliSessionProviderOptions,
+  logger: Logger,
+): Promise<CliSessionProvider> {
   const { connect, auth, sessionTimeoutMs, requestBytesMax, way, settings, isFromCommandLine } = options;
   const { servers } = parseConnectString(connect);
-  const diagnostics = createTransportDiagnostics(way.transport, new Set(servers.map(formatServer)).size, isFromCommandLine);
+  const diagnostics = createTransportDiagnostics(
+    way.transport,
+    new Set(servers.map(formatServer)).size,
+    isFromCommandLine,
+  );
   const { transport } = diagnostics;
   let permanentFailure: string | null = null;
   const sasl = createSaslLogin(
@@ -131,7 +138,10 @@ function getAttemptTimeoutOption(
 async function findMissingChroot(options: Parameters<typeof connectZooKeeper>[0]): Promise<string | null> {
   const { chroot, servers } = parseConnectString(options.connectString);
   if (chroot === '') return null;
-  const client = connectZooKeeper({ ...options, ...getAttemptTimeoutOption(servers, CHROOT_TIMEOUT_MS, CHROOT_TIMEOUT_MS) });
+  const client = connectZooKeeper({
+    ...options,
+    ...getAttemptTimeoutOption(servers, CHROOT_TIMEOUT_MS, CHROOT_TIMEOUT_MS),
+  });
   const probe = withTimeout(
     nodeClock,
     CHROOT_TIMEOUT_MS,
@@ -152,7 +162,10 @@ export async function computeDigestIdentities(auth: readonly AuthArgument[]): Pr
   return Promise.all(
     digests.map(async ({ scheme, credentials }) => {
       const colon = credentials.indexOf(':');
-      return { scheme, id: await computeDigestId(nodeSha1Hasher, credentials.slice(0, colon), credentials.slice(colon + 1)) };
+      return {
+        scheme,
+        id: await computeDigestId(nodeSha1Hasher, credentials.slice(0, colon), credentials.slice(colon + 1)),
+      };
     }),
   );
 }

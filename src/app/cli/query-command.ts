@@ -12,7 +12,8 @@ import {
 } from './one-ensemble-options.ts';
 import { looksLikeDataDirPath } from './server-files/data-dir-arguments.ts';
 
-const HELP_FOOTER = '\nNothing is changed. Exit codes: 0 told, 1 not known, 2 wrong use, 130 interrupted. More in docs/';
+const HELP_FOOTER =
+  '\nNothing is changed. Exit codes: 0 told, 1 not known, 2 wrong use, 130 interrupted. More in docs/';
 
 export interface QueryCommandDefinition<Options, Task> {
   readonly name: string;
@@ -56,7 +57,9 @@ export function addQueryCommand<Options extends RawEnsembleTargetOptions, Task>(
     if (acceptsFiles || option.long !== '--at') command.addOption(option);
   command.action(() => {
     const options = command.opts<Options>();
-    const [connect = '', argumentText = ''] = usesSavedConnection ? [SAVED_CONNECTION_PLACEHOLDER, ...command.args] : command.args;
+    const [connect = '', argumentText = ''] = usesSavedConnection
+      ? [SAVED_CONNECTION_PLACEHOLDER, ...command.args]
+      : command.args;
     try {
       if (!acceptsFiles && looksLikeDataDirPath(connect))
         throw new InvalidArgumentError(`${name} asks running servers; of files, zooscope log tells who did what.`);

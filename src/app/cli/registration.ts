@@ -32,7 +32,12 @@ export interface CommandSyntax<Parsed extends ParsedCommand> {
    *
    * @param argv All arguments. Some commands need them, because their positional arguments depend on their options.
    */
-  define(program: Command, onParsed: (command: Parsed) => void, argv: readonly string[], env: EnvironmentVariables): void;
+  define(
+    program: Command,
+    onParsed: (command: Parsed) => void,
+    argv: readonly string[],
+    env: EnvironmentVariables,
+  ): void;
   /** Rewrites the arguments before they are parsed. It is called only if the first argument is one of `names`. */
   rewriteArguments?(argv: readonly string[]): readonly string[];
   /**

@@ -77,6 +77,9 @@ export async function runQueryCommand<Ensemble extends CliEnsembleConnection>(
  * Returns whether the connect string has a chroot that does not exist. Without this check, a query would report an
  * empty result as if it were valid.
  */
-async function isChrootMissing({ client, isSessionEstablished }: CliEnsembleConnection, signal: AbortSignal): Promise<boolean> {
+async function isChrootMissing(
+  { client, isSessionEstablished }: CliEnsembleConnection,
+  signal: AbortSignal,
+): Promise<boolean> {
   return isSessionEstablished && client.chroot !== '' && !(await znodeExists(client, '/', { signal }));
 }

@@ -26,4 +26,5 @@ export function formatTextTable(headings: readonly string[], rows: readonly (rea
 /** Matches Chinese, Japanese and Korean characters, which are two columns wide in a terminal. */
 const WIDE_CHARACTER_PATTERN = /[\u2e80-\ua4cf\uac00-\ud7a3\uff01-\uff60]/g;
 const getDisplayWidth = (text: string): number => text.length + (text.match(WIDE_CHARACTER_PATTERN)?.length ?? 0);
-const padToWidth = (text: string, columns: number): string => text + ' '.repeat(Math.max(0, columns - getDisplayWidth(text)));
+const padToWidth = (text: string, columns: number): string =>
+  text + ' '.repeat(Math.max(0, columns - getDisplayWidth(text)));

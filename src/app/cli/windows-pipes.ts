@@ -36,7 +36,9 @@ export function guessWindowsPipeShell(platform: string, env: Environment): Windo
  * Redirection with `<` and `>` in cmd does not create a pipe.
  */
 export function detectWindowsPipeShell(stream: { readonly isTTY?: boolean }): WindowsPipeShell | null {
-  return stream.isTTY !== true && stream instanceof Socket ? guessWindowsPipeShell(process.platform, process.env) : null;
+  return stream.isTTY !== true && stream instanceof Socket
+    ? guessWindowsPipeShell(process.platform, process.env)
+    : null;
 }
 
 const printWarning = (text: string): void =>

@@ -10,7 +10,7 @@ import { connectionCommands, connectionEvents } from './connections.ts';
 import type { InferCommandParams, InferCommandResult } from './define.ts';
 import { historyCommands, historyEvents } from './history.ts';
 import { nodeCommands, nodeEvents } from './nodes.ts';
-import { routePromptCommands, routePromptEvents } from './questions.ts';
+import { routePromptCommands, routePromptEvents } from './route-prompts.ts';
 import { secretCommands, secretEvents } from './secrets.ts';
 import { transferCommands, transferEvents } from './jobs.ts';
 import { watchCommands, watchEvents } from './watches.ts';

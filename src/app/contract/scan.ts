@@ -21,4 +21,10 @@ export const ScanCounts = v.object({
 });
 export type ScanCounts = v.InferOutput<typeof ScanCounts>;
 
-export const createEmptyScanCounts = (): ScanCounts => ({ nodes: 0, found: 0, values: 0, unreadable: 0, unreadablePaths: [] });
+export const createEmptyScanCounts = (): ScanCounts => ({
+  nodes: 0,
+  found: 0,
+  values: 0,
+  unreadable: 0,
+  unreadablePaths: [],
+});

@@ -12,7 +12,7 @@ import type { MessageDigests } from '../../core/base/message-digests.ts';
 import type { Random } from '../../core/base/random.ts';
 import type { CancelSignal } from '../../core/base/signal.ts';
 import type { AccessSettings, AccessSecretName } from '../contract/access.ts';
-import type { RoutePrompt } from '../contract/questions.ts';
+import type { RoutePrompt } from '../contract/route-prompts.ts';
 import type { SecretStorageState, SecretStorageRequest } from '../contract/secrets.ts';
 import type {
   AppendOnlyLog,

@@ -113,16 +113,22 @@ export const EXISTS_REQUEST_DEFINITION = defineRequest(
   (err, _call, reply) => (err === ErrorCode.NoNode ? { stat: null, reply } : undefined),
 );
 
-export const GET_DATA_REQUEST_DEFINITION = defineRequest(GET_DATA_OPERATION, ({ data, stat }, _call, reply): DataResult => ({
-  data: copyBytes(data),
-  stat,
-  reply,
-}));
-export const RECONFIG_REQUEST_DEFINITION = defineRequest(RECONFIG_OPERATION, ({ data, stat }, _call, reply): DataResult => ({
-  data: copyBytes(data),
-  stat,
-  reply,
-}));
+export const GET_DATA_REQUEST_DEFINITION = defineRequest(
+  GET_DATA_OPERATION,
+  ({ data, stat }, _call, reply): DataResult => ({
+    data: copyBytes(data),
+    stat,
+    reply,
+  }),
+);
+export const RECONFIG_REQUEST_DEFINITION = defineRequest(
+  RECONFIG_OPERATION,
+  ({ data, stat }, _call, reply): DataResult => ({
+    data: copyBytes(data),
+    stat,
+    reply,
+  }),
+);
 export const SET_DATA_REQUEST_DEFINITION = defineRequest(SET_DATA_OPERATION, withStat);
 export const SET_ACL_REQUEST_DEFINITION = defineRequest(SET_ACL_OPERATION, withStat);
 /**
@@ -134,11 +140,14 @@ export const GET_ACL_REQUEST_DEFINITION = defineRequest(GET_ACL_OPERATION, ({ ac
   stat,
   reply,
 }));
-export const GET_CHILDREN_REQUEST_DEFINITION = defineRequest(GET_CHILDREN2_OPERATION, ({ children, stat }, _call, reply) => ({
-  children,
-  stat,
-  reply,
-}));
+export const GET_CHILDREN_REQUEST_DEFINITION = defineRequest(
+  GET_CHILDREN2_OPERATION,
+  ({ children, stat }, _call, reply) => ({
+    children,
+    stat,
+    reply,
+  }),
+);
 
 /** Validates the lengths of the child names, but does not decode them or allocate strings. */
 export const GET_CHILDREN_RAW_REQUEST_DEFINITION = defineRawRequest(GET_CHILDREN2_OPERATION, (reader, _call, reply) => {
@@ -166,17 +175,23 @@ export const MULTI_REQUEST_DEFINITION = defineRequest(MULTI_OPERATION, (results,
   return { results: removeChrootFromResults(call.chroot, results), reply };
 });
 
-export const MULTI_READ_REQUEST_DEFINITION = defineRequest(MULTI_READ_OPERATION, (results, _call, reply): MultiCallResult => ({
-  results: results.map((each) => (each.type === OpCode.getData ? { ...each, data: copyBytes(each.data) } : each)),
-  reply,
-}));
+export const MULTI_READ_REQUEST_DEFINITION = defineRequest(
+  MULTI_READ_OPERATION,
+  (results, _call, reply): MultiCallResult => ({
+    results: results.map((each) => (each.type === OpCode.getData ? { ...each, data: copyBytes(each.data) } : each)),
+    reply,
+  }),
+);
 
 export const ADD_WATCH_REQUEST_DEFINITION = defineRawRequest(ADD_WATCH_OPERATION, ignoreBody);
 export const CHECK_WATCHES_REQUEST_DEFINITION = defineRawRequest(CHECK_WATCHES_OPERATION, ignoreBody);
 export const REMOVE_WATCHES_REQUEST_DEFINITION = defineRawRequest(REMOVE_WATCHES_OPERATION, ignoreBody);
 export const SET_WATCHES_REQUEST_DEFINITION = defineRawRequest(SET_WATCHES_OPERATION, ignoreBody);
 export const SET_WATCHES2_REQUEST_DEFINITION = defineRawRequest(SET_WATCHES2_OPERATION, ignoreBody);
-export const CLOSE_SESSION_REQUEST_DEFINITION = defineRawRequest(CLOSE_SESSION_OPERATION, (_reader, _call, reply) => reply);
+export const CLOSE_SESSION_REQUEST_DEFINITION = defineRawRequest(
+  CLOSE_SESSION_OPERATION,
+  (_reader, _call, reply) => reply,
+);
 
 export const GET_EPHEMERALS_REQUEST_DEFINITION = defineRequest(GET_EPHEMERALS_OPERATION, ({ ephemerals }, call) =>
   ephemerals.map((path) => withoutChroot(call.chroot, path)),

@@ -5,7 +5,12 @@ import { isKeeperError } from '../model/errors.ts';
 import { KeeperState } from '../model/watch.ts';
 import type { SetWatches2Request } from '../wire/operations/watches.ts';
 import { ClientCall, type RequestDefinition, type RequestPromiseCallbacks } from './call.ts';
-import { CLOSE_SESSION_REQUEST_DEFINITION, GET_DATA_REQUEST_DEFINITION, SET_WATCHES_REQUEST_DEFINITION, SET_WATCHES2_REQUEST_DEFINITION } from './call-kinds.ts';
+import {
+  CLOSE_SESSION_REQUEST_DEFINITION,
+  GET_DATA_REQUEST_DEFINITION,
+  SET_WATCHES_REQUEST_DEFINITION,
+  SET_WATCHES2_REQUEST_DEFINITION,
+} from './call-kinds.ts';
 import type { RequestPipeline } from './request-pipeline.ts';
 import { encodeRequestFrame } from './request-frame.ts';
 import { MAX_SET_WATCHES_BYTES, buildWatchRenewalBatches } from './watch-renewal.ts';
@@ -27,7 +32,9 @@ export function createWatchRenewalCalls(
 ): ClientCall[] {
   const maxBytes = Math.min(MAX_SET_WATCHES_BYTES, requestBytesMax - 64);
   return buildWatchRenewalBatches(watches, pipeline.lastZxid, maxBytes).map(({ persistent, request }) => {
-    const kind: RequestDefinition<unknown, SetWatches2Request> = persistent ? SET_WATCHES2_REQUEST_DEFINITION : SET_WATCHES_REQUEST_DEFINITION;
+    const kind: RequestDefinition<unknown, SetWatches2Request> = persistent
+      ? SET_WATCHES2_REQUEST_DEFINITION
+      : SET_WATCHES_REQUEST_DEFINITION;
     return createInternalCall(kind, encodeRequestFrame(kind.code, kind.request, request, Infinity), {
       resolve: () => undefined,
       reject(error) {
@@ -59,7 +66,12 @@ export function renewWatches(deps: WatchRenewalDeps, mayBeOldServer: boolean): C
 /** Reads a znode by its server path, ignoring the chroot. The request bypasses the queue. */
 export function readSystemZnode(pipeline: RequestPipeline, path: string): Promise<Uint8Array | null> {
   return new Promise((resolve, reject) => {
-    const frame = encodeRequestFrame(GET_DATA_REQUEST_DEFINITION.code, GET_DATA_REQUEST_DEFINITION.request, { path, watch: false }, Infinity);
+    const frame = encodeRequestFrame(
+      GET_DATA_REQUEST_DEFINITION.code,
+      GET_DATA_REQUEST_DEFINITION.request,
+      { path, watch: false },
+      Infinity,
+    );
     const waiter = { resolve: (value: unknown) => resolve((value as { data: Uint8Array | null }).data), reject };
     pipeline.sendNow(createInternalCall(GET_DATA_REQUEST_DEFINITION, frame, waiter, path));
   });

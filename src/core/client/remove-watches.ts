@@ -115,7 +115,8 @@ function planRemovalRequests(
     ...(emptiedKinds.includes('persistent') ? [WatcherType.Persistent] : []),
     ...(emptiedKinds.includes('recursive') ? [WatcherType.PersistentRecursive] : []),
   ];
-  if (persistentTypes.length > 0) return persistentTypes.map((each) => ({ kind: REMOVE_WATCHES_REQUEST_DEFINITION, type: each }));
+  if (persistentTypes.length > 0)
+    return persistentTypes.map((each) => ({ kind: REMOVE_WATCHES_REQUEST_DEFINITION, type: each }));
   return [{ kind: CHECK_WATCHES_REQUEST_DEFINITION, type: type >= WatcherType.Persistent ? WatcherType.Any : type }];
 }
 

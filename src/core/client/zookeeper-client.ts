@@ -187,7 +187,9 @@ export class ZooKeeperClient implements ZooKeeper {
       checkVersionArgument(aversion);
       return { path: serverPath, acl: [...acl], version: aversion };
     };
-    return this.#call(kinds.SET_ACL_REQUEST_DEFINITION, path, options, build, () => ({ features: listFeaturesRequiredByAcl(acl) }));
+    return this.#call(kinds.SET_ACL_REQUEST_DEFINITION, path, options, build, () => ({
+      features: listFeaturesRequiredByAcl(acl),
+    }));
   }
 
   getChildren(

@@ -157,7 +157,9 @@ class Parser {
     if (token === undefined || token.kind === 'sign' || this.#peek(['or', 'and'])) this.#fail('condition');
     // Reject the `name:x` syntax of other tools, which would otherwise silently match nothing.
     const keywordWithColon =
-      token.kind === 'plain' ? KEYWORDS.find((keyword) => token.text.toLowerCase().startsWith(`${keyword}:`)) : undefined;
+      token.kind === 'plain'
+        ? KEYWORDS.find((keyword) => token.text.toLowerCase().startsWith(`${keyword}:`))
+        : undefined;
     if (keywordWithColon !== undefined) this.#fail('condition');
     if (token.kind === 'plain' && UNSUPPORTED_OPERATOR.test(token.text)) this.#fail('joining');
     const on = token.text.includes('/') ? 'path' : 'name';
@@ -231,11 +233,13 @@ class Parser {
       this.#fail('expression');
     return this.#read('text', (typed, { kind }) => {
       const text = of === 'value' ? typed : unescapeDisplayText(typed);
-      if (operator === '=' || operator === '!=') return (operator === '=' ? createEqualsPattern : createNotEqualsPattern)(text);
+      if (operator === '=' || operator === '!=')
+        return (operator === '=' ? createEqualsPattern : createNotEqualsPattern)(text);
       const ignoreCase = kind === 'plain' && text === text.toLowerCase();
       if (operator === undefined && kind === 'plain' && of === 'value' && text.includes('*'))
         return createGlobPattern(`*${text}*`, ignoreCase, false);
-      const isGlob = operator === 'like' || (operator === undefined && kind === 'plain' && of !== 'value' && /[*?]/.test(text));
+      const isGlob =
+        operator === 'like' || (operator === undefined && kind === 'plain' && of !== 'value' && /[*?]/.test(text));
       if (!isGlob) return createContainsPattern(text, ignoreCase);
       return createGlobPattern(of === 'value' ? typed : unescapeDisplayedGlob(typed), ignoreCase, of === 'path');
     });

@@ -190,7 +190,10 @@ function groupServersByState({ servers, members }: EnsemblePollResult): ServerGr
   };
 }
 
-function assessStandalone({ servers }: EnsemblePollResult, { alone: standalone, gone: unresponsive }: ServerGroups): Assessment {
+function assessStandalone(
+  { servers }: EnsemblePollResult,
+  { alone: standalone, gone: unresponsive }: ServerGroups,
+): Assessment {
   const withVerdict = (verdict: EnsembleHealthVerdict, tone: EnsembleHealth['tone']): Assessment => ({
     ...UNKNOWN,
     verdict,

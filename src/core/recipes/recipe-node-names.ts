@@ -60,7 +60,10 @@ const namingRule = (
   isDistinctive: true,
 });
 
-const genericRule = (...args: Parameters<typeof namingRule>): RecipeNamingRule => ({ ...namingRule(...args), isDistinctive: false });
+const genericRule = (...args: Parameters<typeof namingRule>): RecipeNamingRule => ({
+  ...namingRule(...args),
+  isDistinctive: false,
+});
 
 const NAMING_RULES: readonly RecipeNamingRule[] = [
   genericRule('Curator InterProcessMutex', 'exclusive', /^lock-$/, true, 'lock-'),

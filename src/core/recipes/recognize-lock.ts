@@ -1,7 +1,7 @@
 /** Recognizes the recipes that queue sequential znodes: locks, read-write locks and elections. */
 
 import type { Confidence } from '../model/confidence.ts';
-import { isDistinctiveRecipeName, parseRecipeNodeName, type RecipeNamingRule } from './node-names.ts';
+import { isDistinctiveRecipeName, parseRecipeNodeName, type RecipeNamingRule } from './recipe-node-names.ts';
 import type { RecipeParentNode, RecognizedParticipant, RecognizedRecipe, RecipeChildNode } from './types.ts';
 import { sortByCreationOrder } from './creation-order.ts';
 import { znodeDataClaimsLeadership, extractParticipantIdentity } from './participant-identity.ts';

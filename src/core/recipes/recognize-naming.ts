@@ -5,8 +5,13 @@
 
 import { decodeUtf8 } from '../base/utf8.ts';
 import { isKnownPersistent, toRecognizedParticipant } from './recognize-lock.ts';
-import { parseRecipeNodeName } from './node-names.ts';
-import { RECOGNIZED_RECIPE_DEFAULTS, type RecipeParentNode, type RecognizedRecipe, type RecipeChildNode } from './types.ts';
+import { parseRecipeNodeName } from './recipe-node-names.ts';
+import {
+  RECOGNIZED_RECIPE_DEFAULTS,
+  type RecipeParentNode,
+  type RecognizedRecipe,
+  type RecipeChildNode,
+} from './types.ts';
 import { sortByCreationOrder } from './creation-order.ts';
 
 /** The names that are commonly used for the parent znode of a name table. */

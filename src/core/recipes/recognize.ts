@@ -18,9 +18,14 @@ import {
   LEADER_NODE_PATTERNS,
   parseRecipeNodeName,
   type RecipeNamingRule,
-} from './node-names.ts';
+} from './recipe-node-names.ts';
 import { recognizeNameTable, recognizeIdSequence } from './recognize-naming.ts';
-import { RECOGNIZED_RECIPE_DEFAULTS, type RecipeParentNode, type RecognizedRecipe, type RecipeChildNode } from './types.ts';
+import {
+  RECOGNIZED_RECIPE_DEFAULTS,
+  type RecipeParentNode,
+  type RecognizedRecipe,
+  type RecipeChildNode,
+} from './types.ts';
 import { sortByCreationOrder } from './creation-order.ts';
 import { parseJsonObject, extractParticipantIdentity } from './participant-identity.ts';
 
@@ -163,7 +168,12 @@ function recognizeLockingQueue({ children, beside }: RecipeParentNode): Recogniz
     return null;
   const entries = beside?.['/entries'];
   const taken = beside?.['/taken'];
-  const base = { ...RECOGNIZED_RECIPE_DEFAULTS, kind: 'queue', madeBy: 'kazoo LockingQueue', ephemeral: false } as const;
+  const base = {
+    ...RECOGNIZED_RECIPE_DEFAULTS,
+    kind: 'queue',
+    madeBy: 'kazoo LockingQueue',
+    ephemeral: false,
+  } as const;
   if (entries === undefined || taken === undefined) return { ...base, wants: ['/entries', '/taken'] };
   const claimed = new Set(taken.map(({ name }) => name));
   return {

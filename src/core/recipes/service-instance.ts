@@ -4,7 +4,7 @@
  */
 
 import { decodeUtf8 } from '../base/utf8.ts';
-import { parseRecipeNodeName } from './node-names.ts';
+import { parseRecipeNodeName } from './recipe-node-names.ts';
 import type { RecipeChildNode } from './types.ts';
 import { parseJsonObject } from './participant-identity.ts';
 

@@ -48,7 +48,9 @@ export function decodeBinaryValueAsJson(bytes: Uint8Array, requested?: BinaryFor
   if (bytes.length > MAX_BINARY_DECODE_BYTES) return null;
   const listMatching = (test: 'hasMagic' | 'mayBe'): BinaryFormatName[] =>
     BINARY_FORMAT_NAMES.filter((name) => BINARY_FORMAT_READERS[name][test]?.(bytes));
-  for (const reader of requested === undefined ? [...listMatching('hasMagic'), ...listMatching('mayBe')] : [requested]) {
+  for (const reader of requested === undefined
+    ? [...listMatching('hasMagic'), ...listMatching('mayBe')]
+    : [requested]) {
     const text = nullOnValueError(() => formatDatumAsJson(BINARY_FORMAT_READERS[reader].read(bytes)));
     if (text !== null) return { reader, text };
   }

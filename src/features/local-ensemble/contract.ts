@@ -156,7 +156,10 @@ export const localEnsembleCommands = {
   'localEnsemble.watch': defineCommand('read', v.object({ on: v.boolean() }), v.null()),
 };
 
-export const localEnsembleEvents = { 'localEnsemble.changed': LocalEnsembleInfo, 'localEnsemble.removed': EnsembleRefSchema };
+export const localEnsembleEvents = {
+  'localEnsemble.changed': LocalEnsembleInfo,
+  'localEnsemble.removed': EnsembleRefSchema,
+};
 
 declare module '../../app/contract/contract.ts' {
   interface Commands extends Readonly<typeof localEnsembleCommands> {}

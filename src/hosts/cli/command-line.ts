@@ -20,8 +20,17 @@ type FeatureCommand = Parameters<(typeof CLI_FEATURES)[number]['run']>[0];
 type RegisteredCommand = OpenCommand | ServeCommand | FeatureCommand;
 export type CliCommand = RegisteredCommand | ServerCommand | PrintAndExitCommand;
 
-export const CLI_REGISTRATIONS: readonly CliRegistration<RegisteredCommand>[] = [openCommandRegistration, serveCommandRegistration, ...CLI_FEATURES];
-const COMMANDS: readonly CommandSyntax<CliCommand>[] = [openCommandRegistration, serveCommandRegistration, serverCommandSyntax, ...CLI_FEATURES];
+export const CLI_REGISTRATIONS: readonly CliRegistration<RegisteredCommand>[] = [
+  openCommandRegistration,
+  serveCommandRegistration,
+  ...CLI_FEATURES,
+];
+const COMMANDS: readonly CommandSyntax<CliCommand>[] = [
+  openCommandRegistration,
+  serveCommandRegistration,
+  serverCommandSyntax,
+  ...CLI_FEATURES,
+];
 
 /**
  * Parses the command line.

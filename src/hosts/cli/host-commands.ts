@@ -52,7 +52,13 @@ export const openCommandRegistration: CliRegistration<OpenCommand> = {
   define: addOpenCommand,
   async run({ file }, { deps, files }) {
     const { runOpenCommand } = await import('./open.ts');
-    return runOpenCommand({ ...deps, files, signal: createTerminationSignal(), machine: createHostSystem(), ...resolveFileArgument(file) });
+    return runOpenCommand({
+      ...deps,
+      files,
+      signal: createTerminationSignal(),
+      machine: createHostSystem(),
+      ...resolveFileArgument(file),
+    });
   },
 };
 

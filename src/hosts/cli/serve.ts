@@ -117,7 +117,10 @@ function toStartupOptions({ access, environment, env = {}, file }: ServeCommandO
     : { connection: access.connection, secrets };
 }
 
-async function listen(options: ServeCommandOptions, { createDispatcher, exportFolder }: ComposedApp): Promise<WebHost | null> {
+async function listen(
+  options: ServeCommandOptions,
+  { createDispatcher, exportFolder }: ComposedApp,
+): Promise<WebHost | null> {
   const { files, host, logger } = options;
   const icon = join(files.resources, 'icon.png');
   const start = (port: number): Promise<WebHost> =>

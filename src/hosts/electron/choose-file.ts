@@ -103,7 +103,14 @@ async function chooseSaveTarget(
 
 async function confirmReplace(window: BrowserWindow, file: string, texts: MainProcessTexts): Promise<boolean> {
   const requiredPortalVersion = app.commandLine.getSwitchValue('xdg-portal-required-version');
-  if (await doesSaveDialogConfirmReplace({ platform: process.platform, requiredPortalVersion, readPortalVersion: readXdgPortalVersion, usesGtk4 }))
+  if (
+    await doesSaveDialogConfirmReplace({
+      platform: process.platform,
+      requiredPortalVersion,
+      readPortalVersion: readXdgPortalVersion,
+      usesGtk4,
+    })
+  )
     return true;
   const { response } = await dialog.showMessageBox(window, {
     type: 'warning',

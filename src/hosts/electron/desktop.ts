@@ -81,7 +81,12 @@ async function launch(options: StartDesktopOptions): Promise<void> {
 
   // The callback is safe, because `texts` is assigned long before the renderer can open a file dialog.
   const composed = await compose(options, () => texts());
-  const stopIpcServer = startIpcServer({ ipcMain, createDispatcher: composed.createDispatcher, logger, isAppPage: isAppPageUrl });
+  const stopIpcServer = startIpcServer({
+    ipcMain,
+    createDispatcher: composed.createDispatcher,
+    logger,
+    isAppPage: isAppPageUrl,
+  });
   const windowStore = createJsonFileStore(join(dataDirectory, 'window.json'));
   closeBeforeQuit(async () => {
     stopIpcServer();
@@ -170,7 +175,12 @@ function compose(
   texts: () => MainProcessTexts,
 ): Promise<ComposedApp> {
   const { platform } = process;
-  const legacyOptions = { safeStorage, platform, store: createJsonFileStore(join(dataDirectory, 'secrets.json')), logger };
+  const legacyOptions = {
+    safeStorage,
+    platform,
+    store: createJsonFileStore(join(dataDirectory, 'secrets.json')),
+    logger,
+  };
   const secrets = openAppSecrets({
     dataDirectory,
     logger,

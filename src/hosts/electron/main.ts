@@ -47,7 +47,9 @@ if (app.requestSingleInstanceLock()) {
   // Not awaited: the app becomes ready only after this module has been evaluated (electron/electron#40719).
   void app
     .whenReady()
-    .then(() => startDesktopApp({ files, dataDirectory: directory, logger, logFile: file, onOpenRequest: openRequests }));
+    .then(() =>
+      startDesktopApp({ files, dataDirectory: directory, logger, logFile: file, onOpenRequest: openRequests }),
+    );
 } else {
   // Another instance is running. It comes to the front and receives this instance's arguments.
   app.quit();

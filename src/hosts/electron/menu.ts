@@ -60,13 +60,19 @@ const addMnemonic = (label: string, letter: string): string =>
  * Builds the Edit menu. Undo, Redo and Select All are sent to the renderer as commands, because Electron's built-in
  * roles do not reach the app's editors.
  */
-function createEditItems({ platform, texts, choose: runCommand, sendNativeAction }: AppMenuOptions): MenuItemConstructorOptions[] {
+function createEditItems({
+  platform,
+  texts,
+  choose: runCommand,
+  sendNativeAction,
+}: AppMenuOptions): MenuItemConstructorOptions[] {
   const createItem = (command: 'undo' | 'redo' | 'selectAll', accelerator: string): MenuItemConstructorOptions => ({
     label: texts[command],
     accelerator,
     registerAccelerator: false,
     // On macOS no window has the focus while a file dialog is open, and its text fields depend on this menu.
-    click: (_item, window) => (platform === 'darwin' && !window ? sendNativeAction(`${command}:`) : runCommand(command)),
+    click: (_item, window) =>
+      platform === 'darwin' && !window ? sendNativeAction(`${command}:`) : runCommand(command),
   });
   return [
     createItem('undo', 'CommandOrControl+Z'),

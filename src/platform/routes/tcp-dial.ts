@@ -70,7 +70,11 @@ function createReusedReadBuffer(onChunk: (chunk: Uint8Array) => void): OnReadOpt
 /**
  * Returns a lookup function that shuffles the addresses of a name, so that clients spread across the servers behind it.
  */
-function createShuffledLookup(lookup: DnsLookupAllFunction, random: Random, onStep: (step: ConnectProgressStep) => void): LookupFunction {
+function createShuffledLookup(
+  lookup: DnsLookupAllFunction,
+  random: Random,
+  onStep: (step: ConnectProgressStep) => void,
+): LookupFunction {
   return (hostname, options, callback) => {
     lookup(hostname, { ...options, all: true }, (error, addresses) => {
       if (error !== null) {

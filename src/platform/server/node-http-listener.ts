@@ -7,7 +7,12 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from 'node:net';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import type { HttpHandler, HttpRequest, HttpResponse, HttpListenerFactory } from '../../server/admin/http/http-types.ts';
+import type {
+  HttpHandler,
+  HttpRequest,
+  HttpResponse,
+  HttpListenerFactory,
+} from '../../server/admin/http/http-types.ts';
 import { listenExclusively } from '../network/listen-exclusively.ts';
 import { ListenError } from './node-listener.ts';
 

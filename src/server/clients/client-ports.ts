@@ -6,7 +6,13 @@ import { readClientPortSettings, type ClientPortSettings } from '../config/clien
 import type { ZooCfg } from '../config/zoo-cfg.ts';
 import type { ClientConnectionRegistry } from './connection-registry.ts';
 import { TlsHandshakeLimiter } from './tls-handshake-limiter.ts';
-import type { ClientSocket, SocketListenerFactory, SocketListener, SocketHandler, TlsListenOptions } from './listener.ts';
+import type {
+  ClientSocket,
+  SocketListenerFactory,
+  SocketListener,
+  SocketHandler,
+  TlsListenOptions,
+} from './listener.ts';
 import type { ServerStats } from '../processors/server-stats.ts';
 
 export interface ClientPortDeps {

@@ -46,7 +46,10 @@ export class StandaloneRole implements ServerRole {
     }
   }
 
-  #onRequest(request: ServerRequest, now: { readonly wallMs: number; readonly monotonicMs: number }): ServerRoleEffects {
+  #onRequest(
+    request: ServerRequest,
+    now: { readonly wallMs: number; readonly monotonicMs: number },
+  ): ServerRoleEffects {
     if (!isWriteOpcode(request.type)) {
       return this.#commitProcessor.admitRead(request) ? { ...NO_ROLE_EFFECTS, answer: [request] } : NO_ROLE_EFFECTS;
     }

@@ -45,10 +45,16 @@ export async function waitForFocusedWindow(session: DesktopSession, title: RegEx
 }
 
 /** Presses keys in a native dialog, and waits until it has closed. */
-export async function pressKeysInNativeDialog(session: DesktopSession, title: RegExp, ...keys: readonly string[]): Promise<void> {
+export async function pressKeysInNativeDialog(
+  session: DesktopSession,
+  title: RegExp,
+  ...keys: readonly string[]
+): Promise<void> {
   const id = await waitForFocusedWindow(session, title);
   await session.pressKeys(...keys);
-  await retryUntilPasses(async () => expect((await session.listWindows()).map((window) => window.id)).not.toContain(id));
+  await retryUntilPasses(async () =>
+    expect((await session.listWindows()).map((window) => window.id)).not.toContain(id),
+  );
 }
 
 /** Replaces the path in a file dialog. It is pasted, because GTK completes a typed path and may drop characters. */

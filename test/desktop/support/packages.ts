@@ -56,7 +56,13 @@ export async function unpackApp(packages: string): Promise<UnpackedApp> {
     return locate(join(packages, `win${suffix}-unpacked`), 'Zooscope.exe', 'resources/bin/zooscope.cmd');
   const directory = createTemporaryDirectory('zooscope unpacked-');
   chmodSync(directory, 0o755);
-  await promisify(execFile)('tar', ['-xzf', findLinuxPackage(packages, 'tar.gz'), '--strip-components=1', '-C', directory]);
+  await promisify(execFile)('tar', [
+    '-xzf',
+    findLinuxPackage(packages, 'tar.gz'),
+    '--strip-components=1',
+    '-C',
+    directory,
+  ]);
   return locate(directory, 'zooscope-desktop', 'resources/bin/zooscope');
 }
 

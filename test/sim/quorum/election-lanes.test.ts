@@ -40,7 +40,9 @@ function runObservedElection(seed: number) {
   });
   simulation.run();
   const voters = new Set(
-    [...simulation.membership.members.values()].filter(({ role }) => role === 'participant').map(({ sid }) => Number(sid)),
+    [...simulation.membership.members.values()]
+      .filter(({ role }) => role === 'participant')
+      .map(({ sid }) => Number(sid)),
   );
   return {
     seed: `seed ${seed}`,

@@ -58,7 +58,12 @@ export class SimElectionPeer {
   #tickAt: number | null = null;
   #cancelTick: () => void = () => undefined;
 
-  constructor(scheduler: SimScheduler, network: SimNetwork, options: SimElectionPeerOptions, events: SimElectionPeerEvents) {
+  constructor(
+    scheduler: SimScheduler,
+    network: SimNetwork,
+    options: SimElectionPeerOptions,
+    events: SimElectionPeerEvents,
+  ) {
     this.#scheduler = scheduler;
     this.#network = network;
     this.#options = options;

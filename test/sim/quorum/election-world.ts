@@ -252,7 +252,8 @@ export class ElectionSimulation {
     const [leader] = serving;
     if (serving.length !== 1 || leader === undefined) return false;
     return this.members.every(
-      ({ part }) => part === leader.part || (part instanceof MiniZabLearner && part.serving && part.leader === leader.sid),
+      ({ part }) =>
+        part === leader.part || (part instanceof MiniZabLearner && part.serving && part.leader === leader.sid),
     );
   }
 

@@ -256,7 +256,11 @@ export const INJECTED_BUGS: readonly InjectedBug[] = [
   {
     name: 'a read-only server does not refuse a sync',
     changes: [
-      { file: 'src/server/roles/read-only-role.ts', find: 'new Set([OpCode.sync])', replace: 'new Set([OpCode.check])' },
+      {
+        file: 'src/server/roles/read-only-role.ts',
+        find: 'new Set([OpCode.sync])',
+        replace: 'new Set([OpCode.check])',
+      },
     ],
     finds: /is read-only and answers operation 9 with 0/,
     seeds: 400,

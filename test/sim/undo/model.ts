@@ -96,7 +96,12 @@ export class UndoModel {
    * Checks one write of an undo. It may overwrite only a value that the operation wrote, and must restore the value
    * from before the operation.
    */
-  #checkUndoWrite(change: ZnodeChange, effect: Effect, operation: ObservedOperation, history: readonly ZnodeChange[]): void {
+  #checkUndoWrite(
+    change: ZnodeChange,
+    effect: Effect,
+    operation: ObservedOperation,
+    history: readonly ZnodeChange[],
+  ): void {
     const { path, before, after } = change;
     const problem = `undo changed ${path} from ${formatZnodeState(before)} to ${formatZnodeState(after)}`;
     if (before === undefined && after !== undefined) {
@@ -119,7 +124,10 @@ export class UndoModel {
       const written = effect[field]?.after;
       const isOwn = this.#identify(path, before) === this.#identify(path, written);
       check(isOwn && before[field] === written?.[field], `${problem}, destroying another client's work`);
-      check(after[field] === effect[field]?.before[field], `${problem}, not ${formatZnodeState(effect[field]?.before)}`);
+      check(
+        after[field] === effect[field]?.before[field],
+        `${problem}, not ${formatZnodeState(effect[field]?.before)}`,
+      );
     }
   }
 

@@ -45,7 +45,11 @@ function createUiOperation(title: string, expectedZnodes: ExpectedZnodes, run: (
   return { title, promised: expectedZnodes, run: async () => ({ succeeded: await run() }) };
 }
 
-function createConsoleOperation(simulation: UndoSimulation, title: string, expectedZnodes: ExpectedZnodes): WriteOperation {
+function createConsoleOperation(
+  simulation: UndoSimulation,
+  title: string,
+  expectedZnodes: ExpectedZnodes,
+): WriteOperation {
   const run = async () => {
     const { failed, output } = await simulation.runConsole(title);
     return { succeeded: !failed && !output.includes('Left as it is'), output };
@@ -104,7 +108,11 @@ const UI_OPERATIONS: Record<string, OperationFactory> = {
     });
   },
   delete(simulation, choices) {
-    const target = { connectionId: simulation.connectionId, path: choices.path(simulation.tree), jobId: choices.value() };
+    const target = {
+      connectionId: simulation.connectionId,
+      path: choices.path(simulation.tree),
+      jobId: choices.value(),
+    };
     return createUiOperation(`delete ${target.path}`, expectDeleted(simulation.tree, target.path), async () => {
       const { token, staying } = await simulation.call('node.deletePreview', { ...target, limit: 1_000 });
       const { left, untouched = 0, unconfirmed = [] } = await simulation.call('node.delete', { ...target, token });
@@ -128,7 +136,10 @@ const UI_OPERATIONS: Record<string, OperationFactory> = {
         const { version, shown } = await readStat(simulation, path);
         changes.push({ path, data: toUtf8Bytes(data), version, shown });
       }
-      const { written } = await simulation.call('bulkEdit.writeValues', { connectionId: simulation.connectionId, changes });
+      const { written } = await simulation.call('bulkEdit.writeValues', {
+        connectionId: simulation.connectionId,
+        changes,
+      });
       return written === values.length;
     });
   },
@@ -211,14 +222,19 @@ const JOB_OPERATIONS: Record<string, OperationFactory> = {
   aclJob(simulation, choices) {
     const path = choices.path(simulation.tree);
     const acl = choices.requestedAcl();
-    return createJobOperation(simulation, `set ACL ${path} ${acl}`, withAcl(persistentPaths(simulation.tree, path), acl), {
-      kind: 'setAcl',
-      connectionId: simulation.connectionId,
-      path,
-      acl: parseAclList(acl),
-      mode: 'replace',
-      ephemerals: false,
-    });
+    return createJobOperation(
+      simulation,
+      `set ACL ${path} ${acl}`,
+      withAcl(persistentPaths(simulation.tree, path), acl),
+      {
+        kind: 'setAcl',
+        connectionId: simulation.connectionId,
+        path,
+        acl: parseAclList(acl),
+        mode: 'replace',
+        ephemerals: false,
+      },
+    );
   },
 };
 
@@ -246,7 +262,11 @@ const CONSOLE_OPERATIONS: Record<string, OperationFactory> = {
     const path = choices.path(simulation.tree);
     const acl = choices.requestedAcl();
     if (choices.chance(40)) return createConsoleOperation(simulation, `setAcl ${path} ${acl}`, withAcl([path], acl));
-    return createConsoleOperation(simulation, `setAcl -R ${path} ${acl}`, withAcl(persistentPaths(simulation.tree, path), acl));
+    return createConsoleOperation(
+      simulation,
+      `setAcl -R ${path} ${acl}`,
+      withAcl(persistentPaths(simulation.tree, path), acl),
+    );
   },
   consoleCopy(simulation, choices) {
     const from = choices.path(simulation.tree);

@@ -100,10 +100,20 @@ class Scenario {
       this.#asOther(simulation.other.create(path, encodeUtf8(choices.value()), { acl: parseAclList(acl), mode }));
     for (const path of ['/t', '/t/a', '/t/b']) await create(path, OPEN_ACL_TEXT);
     for (let count = 0; count < 12; count++) {
-      await create(choices.childPath(simulation.tree), choices.acl(), choices.chance(6) ? CreateMode.EPHEMERAL : undefined);
+      await create(
+        choices.childPath(simulation.tree),
+        choices.acl(),
+        choices.chance(6) ? CreateMode.EPHEMERAL : undefined,
+      );
     }
     const target = { connectionId: simulation.connectionId, path: '/t', ephemerals: false, acl: true };
-    const work = { kind: 'export', ...target, file: SCENARIO_EXPORT_PATH, compression: 'none', overwriteFile: true } as const;
+    const work = {
+      kind: 'export',
+      ...target,
+      file: SCENARIO_EXPORT_PATH,
+      compression: 'none',
+      overwriteFile: true,
+    } as const;
     await simulation.awaitJob(await simulation.call('jobs.read', { work, dryRun: false }));
     for (const kind of ['setData', 'setAcl', 'delete', 'createChild'] as const) {
       await this.#interfere(kind, choices.path(simulation.tree));
@@ -151,7 +161,11 @@ class Scenario {
     const history = simulation.changes
       .slice(operation.start)
       .map((change): ZnodeChange => (leftovers.has(change) ? { ...change, author: 'other' } : change));
-    this.#model.checkUndo(operation, { ...report, changes: simulation.changes.slice(start), tree: simulation.tree }, history);
+    this.#model.checkUndo(
+      operation,
+      { ...report, changes: simulation.changes.slice(start), tree: simulation.tree },
+      history,
+    );
     for (const change of operation.changes) {
       if (report.reported.has(change.path) || /\d{10}$/.test(change.path)) leftovers.add(change);
     }
@@ -219,7 +233,9 @@ class Scenario {
     const { data: previousData = choices.value(), acl = OPEN_ACL_TEXT } =
       (choices.chance(50) ? tree.get(path) : undefined) ?? {};
     if (kind === 'recreate') {
-      await this.#asOther(other.create(path, previousData === null ? null : encodeUtf8(previousData), { acl: parseAclList(acl) }));
+      await this.#asOther(
+        other.create(path, previousData === null ? null : encodeUtf8(previousData), { acl: parseAclList(acl) }),
+      );
     }
   }
 

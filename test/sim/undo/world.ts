@@ -76,7 +76,9 @@ export class UndoSimulation {
   #calls = 0;
 
   private constructor() {
-    const fakes: { -readonly [Name in keyof TestBackendPorts]: TestBackendPorts[Name] } = { ...createServiceHarness().ports };
+    const fakes: { -readonly [Name in keyof TestBackendPorts]: TestBackendPorts[Name] } = {
+      ...createServiceHarness().ports,
+    };
     delete fakes.openClient;
     delete fakes.askServer;
     const { clock, transfer } = this;

@@ -86,7 +86,13 @@ export class FakeKeeperStorage {
     throw new KeeperError(ErrorCode.NoAuth);
   }
 
-  create(path: string, data: Uint8Array | null, acl: readonly Acl[], flags: number, caller: KeeperClientIdentity): string {
+  create(
+    path: string,
+    data: Uint8Array | null,
+    acl: readonly Acl[],
+    flags: number,
+    caller: KeeperClientIdentity,
+  ): string {
     const parent = this.read(parentPath(`${path}0`) ?? '/', caller, Perms.CREATE);
     if (parent.stat.ephemeralOwner !== 0n) throw new KeeperError(ErrorCode.NoChildrenForEphemerals);
     const created = (flags & SEQUENTIAL_FLAG) === 0 ? path : path + formatSequenceSuffix(parent.nextSequence);

@@ -35,7 +35,10 @@ const IMPORT_CONNECTIONS_COMMAND = 'zooscope connections import saved.json';
 const EXPORT_COMMAND = 'zooscope export zk1 /app -o app.jsonl';
 const EXPORT_EXPECTATION: ManualCommandExpectation = { check: 'cat app.jsonl', says: /"path":"config".*"end":true/s };
 const matchServerAddresses = (count: number): RegExp => new RegExp(`^(127\\.0\\.0\\.1:\\d+,?){${count}}$`, 'm');
-const KERBEROS: SkippedManualCommand = { why: 'the embedded server has no Kerberos', by: 'test/interop/kerberos.test.ts' };
+const KERBEROS: SkippedManualCommand = {
+  why: 'the embedded server has no Kerberos',
+  by: 'test/interop/kerberos.test.ts',
+};
 
 export const MANUAL_COMMAND_EXPECTATIONS: Readonly<Record<string, ManualCommandExpectation | SkippedManualCommand>> = {
   'npm ci': { why: 'it replaces the packages under the tests', by: '.ci/run' },

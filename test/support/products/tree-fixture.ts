@@ -94,7 +94,9 @@ export function toTreeFixture(znodes: readonly RecordedZnode[], atMs: number): T
 export function loadProductRecording<ToolOutput = readonly Record<string, string | number>[]>(
   name: string,
 ): ProductRecordingHeader<ToolOutput> & { readonly scene: TreeFixture } {
-  const [head = '', ...lines] = readFileSync(`${PRODUCT_RECORDINGS_FOLDER}/${name}.jsonl`, 'utf8').trimEnd().split('\n');
+  const [head = '', ...lines] = readFileSync(`${PRODUCT_RECORDINGS_FOLDER}/${name}.jsonl`, 'utf8')
+    .trimEnd()
+    .split('\n');
   const header = JSON.parse(head) as ProductRecordingHeader<ToolOutput>;
   const znodes = lines.map((line) => JSON.parse(line) as RecordedZnode);
   return { ...header, scene: toTreeFixture(znodes, header.atMs) };

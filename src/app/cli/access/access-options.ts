@@ -103,7 +103,8 @@ export const hasConnectionOption = (argv: readonly string[]): boolean =>
 export function parseAccessOptions(options: RawAccessOptions, suffix: AccessOptionSuffix): AccessArguments | null {
   const shared = pickSideOptions(options, '');
   const sideOptions = suffix === '' ? {} : pickSideOptions(options, suffix);
-  const replaces = sideOptions.connection !== undefined || (shared.connection !== undefined && Object.keys(sideOptions).length > 0);
+  const replaces =
+    sideOptions.connection !== undefined || (shared.connection !== undefined && Object.keys(sideOptions).length > 0);
   const mergedOptions: SideOptions = replaces ? sideOptions : { ...shared, ...sideOptions };
   const { connection, tls, ca, cert, key, sasl, ssh } = mergedOptions;
   if (typeof connection === 'string') {

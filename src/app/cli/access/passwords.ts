@@ -123,7 +123,12 @@ export function readPasswordsFromEnv(env: EnvironmentVariables): AccessSecrets {
 }
 
 const noAnswer = (): Promise<null> => Promise.resolve(null);
-const NON_INTERACTIVE_TERMINAL: Terminal = { isTty: false, prompt: noAnswer, askHidden: noAnswer, print: () => undefined };
+const NON_INTERACTIVE_TERMINAL: Terminal = {
+  isTty: false,
+  prompt: noAnswer,
+  askHidden: noAnswer,
+  print: () => undefined,
+};
 
 /** Matches the names of environment variables that can contain passwords. */
 const PASSWORD_VARIABLE_PATTERN = /^ZOOSCOPE_(?:AUTH|(?:CA|CERT|KEY|SASL|SSH)_PASSWORD)(?:_FROM|_TO)?$/;

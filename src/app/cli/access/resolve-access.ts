@@ -260,7 +260,10 @@ async function completeSecrets(
         'TlsFilePassword',
         `${lockedError.message} (it came from ${known[lockedError.file] === undefined ? getPasswordVariableName(lockedError.file) : 'the saved connection'})`,
       );
-    secrets[lockedError.file] = await passwords.prompt(lockedError.file, `the password of ${tls[lockedError.file] ?? ''}`);
+    secrets[lockedError.file] = await passwords.prompt(
+      lockedError.file,
+      `the password of ${tls[lockedError.file] ?? ''}`,
+    );
   }
   return secrets;
 }

@@ -90,7 +90,14 @@ export async function runConnectionsCommand(options: RunConnectionsOptions): Pro
 
 function toJsonLine(profile: ConnectionProfile): string {
   const { name, group, connectString, environment, readOnly } = profile;
-  return toJsonOutputLine({ name, group, connectString, environment, readOnly, access: summarizeConnectionAccess(profile) });
+  return toJsonOutputLine({
+    name,
+    group,
+    connectString,
+    environment,
+    readOnly,
+    access: summarizeConnectionAccess(profile),
+  });
 }
 
 function toTableCells(draft: ProfileDraft): string[] {

@@ -226,7 +226,9 @@ class ClusterPoller implements ClusterService {
       if (withMetrics) entry.lastMetricsAtMs = clock.monotonicMs();
       // Reschedule afterwards, because the result may shorten the consumer's interval.
       if (withMetrics)
-        void entry.reader?.onStatus(status).then(() => (entry.runningPoll === null ? this.#schedule(connection.id) : undefined));
+        void entry.reader
+          ?.onStatus(status)
+          .then(() => (entry.runningPoll === null ? this.#schedule(connection.id) : undefined));
       return status;
     };
     const result = (running === null ? runPoll() : running.answer.then(runPoll, runPoll)).finally(() => {
@@ -307,12 +309,18 @@ function getPollDelayMs(entry: PolledConnection, pollMs: number): number {
     : Math.max(pollMs, entry.hasChanged ? FOLLOW_UP_POLL_MS : SLOW_POLL_INTERVAL_MS);
 }
 
-const hasSubscribers = ({ callers, reader: consumer }: PolledConnection): boolean => callers.size > 0 || consumer !== null;
+const hasSubscribers = ({ callers, reader: consumer }: PolledConnection): boolean =>
+  callers.size > 0 || consumer !== null;
 
 /** Returns the time until the consumer needs new metrics. */
-function getConsumerDelayMs({ reader: consumer, hasChanged, lastMetricsAtMs }: PolledConnection, nowMs: number): number {
+function getConsumerDelayMs(
+  { reader: consumer, hasChanged, lastMetricsAtMs }: PolledConnection,
+  nowMs: number,
+): number {
   if (consumer === null) return Infinity;
-  return hasChanged ? FOLLOW_UP_POLL_MS : Math.max(FOLLOW_UP_POLL_MS, lastMetricsAtMs + consumer.getMaxIntervalMs() - nowMs);
+  return hasChanged
+    ? FOLLOW_UP_POLL_MS
+    : Math.max(FOLLOW_UP_POLL_MS, lastMetricsAtMs + consumer.getMaxIntervalMs() - nowMs);
 }
 
 /** Creates the handlers for the `cluster.*` calls. */

@@ -11,7 +11,7 @@ import type { ServerStatus } from '../../contract/cluster.ts';
 import type { Failure } from '../../contract/shapes.ts';
 import { WireError, ZooError } from '../../../core/model/errors.ts';
 import { getZxidCounter, getZxidEpoch } from '../../../core/model/zxid.ts';
-import { pickHealthMetrics } from '../../core/cluster/figures.ts';
+import { pickHealthMetrics } from '../../core/cluster/mntr-metrics.ts';
 import { createFailure, toFailure } from '../failure.ts';
 import type { ServerCommandSender } from '../ports.ts';
 import { cancellableSleep, ignoreZooErrorUnlessCancelled } from '../../../core/tasks/cancel.ts';
@@ -84,10 +84,7 @@ async function queryZooKeeperDetails(
   srvr: string,
   deps: ServerQueryDeps,
 ): Promise<Partial<ServerStatus>> {
-  const mntr = new Map([
-    ...parseProposalSizes(srvr),
-    ...parseMntr(deps.figures ? await queryMntr(server, deps) : ''),
-  ]);
+  const mntr = new Map([...parseProposalSizes(srvr), ...parseMntr(deps.figures ? await queryMntr(server, deps) : '')]);
   const { zxid } = report;
   return {
     ...toServerStatus(report, mntr),

@@ -3,7 +3,13 @@
  * layer. The caller must always close the trace.
  */
 
-import type { Connection, ServerAddress, Transport, ConnectAttemptFailure, ConnectProgressStep } from '../../../core/client/transport.ts';
+import type {
+  Connection,
+  ServerAddress,
+  Transport,
+  ConnectAttemptFailure,
+  ConnectProgressStep,
+} from '../../../core/client/transport.ts';
 
 export type ConnectionLayer = ConnectProgressStep['layer'];
 

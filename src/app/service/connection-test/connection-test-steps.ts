@@ -51,7 +51,10 @@ export interface PermanentConnectFailure {
 export async function checkSessionEstablished(
   client: ZooKeeper,
   { clock }: PlatformPorts,
-  { timeoutMs, misfit: permanentFailure }: { readonly timeoutMs: number; readonly misfit: Promise<PermanentConnectFailure> },
+  {
+    timeoutMs,
+    misfit: permanentFailure,
+  }: { readonly timeoutMs: number; readonly misfit: Promise<PermanentConnectFailure> },
   signal: CancelSignal,
 ): Promise<ConnectionTestStepResult> {
   const reasons: string[] = [];

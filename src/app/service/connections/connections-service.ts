@@ -288,7 +288,11 @@ class Connections implements ConnectionsService {
     return connection.state();
   }
 
-  #openRoute(profileId: string, settings: RouteSettings, onFailure: (failure: ConnectAttemptFailure) => void): ConnectionRoute {
+  #openRoute(
+    profileId: string,
+    settings: RouteSettings,
+    onFailure: (failure: ConnectAttemptFailure) => void,
+  ): ConnectionRoute {
     const { ports, needs } = this.#deps;
     const route = openProfileRoute(ports, settings);
     const transport = observeTransport(route.transport, (failure) => {

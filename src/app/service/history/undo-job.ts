@@ -21,7 +21,12 @@ import { createRestoredZnodeCheck } from './restored-znodes.ts';
 import { undoJournalEntry, type UndoContext } from './undo-node.ts';
 import { loadUndoImages, planUndo, type PlannedUndoEntry, type UndoPlan } from './undo-plan.ts';
 import { UndoRecorder } from './undo-recorder.ts';
-import { isRestoredOutcome, createUndoSkippedOutcome, createUndoSuccessOutcome, type UndoOutcome } from './undo-rules.ts';
+import {
+  isRestoredOutcome,
+  createUndoSkippedOutcome,
+  createUndoSuccessOutcome,
+  type UndoOutcome,
+} from './undo-rules.ts';
 
 export interface UndoJobRequest {
   readonly journal: UndoJournal;

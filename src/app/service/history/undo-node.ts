@@ -95,7 +95,8 @@ class NodeUndo {
       try {
         return await this.#write(current?.image);
       } catch (error) {
-        if (isKeeperError(error, 'NoNode') && entry.action === 'delete') return createUndoSkippedOutcome('parentMissing');
+        if (isKeeperError(error, 'NoNode') && entry.action === 'delete')
+          return createUndoSkippedOutcome('parentMissing');
         if (isRetryableError(error)) {
           await this.#backOff(error, getStateKey(entry, current?.image));
           continue;

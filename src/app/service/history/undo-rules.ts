@@ -59,7 +59,11 @@ export interface UndoTargetZnode {
   readonly identity: 'same' | 'restored' | 'other';
 }
 
-export const createUndoSuccessOutcome = (action: JobNodeAction): UndoOutcome => ({ action, reason: null, message: null });
+export const createUndoSuccessOutcome = (action: JobNodeAction): UndoOutcome => ({
+  action,
+  reason: null,
+  message: null,
+});
 export const createUndoSkippedOutcome = (reason: string): UndoOutcome => ({ action: 'leave', reason, message: null });
 export const isRestoredOutcome = ({ action }: UndoOutcome): boolean => action !== 'leave' && action !== 'fail';
 const NO_AUTH: UndoOutcome = { action: 'fail', reason: 'NoAuth', message: null };
@@ -69,9 +73,14 @@ const NO_AUTH: UndoOutcome = { action: 'fail', reason: 'NoAuth', message: null }
  *
  * @param current Null if the znode does not exist.
  */
-export function decideUndo(rules: UndoDecisionContext, entry: JournalEntry, current: UndoTargetZnode | null): UndoDecision {
+export function decideUndo(
+  rules: UndoDecisionContext,
+  entry: JournalEntry,
+  current: UndoTargetZnode | null,
+): UndoDecision {
   if (entry.action === 'create' && isPlaceholderImage(entry)) return createUndoSkippedOutcome('unconfirmed');
-  if (entry.action === 'create') return current === null ? createUndoSuccessOutcome('same') : decideRemoval(rules, entry, current);
+  if (entry.action === 'create')
+    return current === null ? createUndoSuccessOutcome('same') : decideRemoval(rules, entry, current);
   if (entry.action === 'delete') return decideRecreation(rules, entry, current);
   const obstacle = findUndoObstacle(entry);
   if (obstacle !== null) return createUndoSkippedOutcome(obstacle);
@@ -97,20 +106,32 @@ function decideRemoval(rules: UndoDecisionContext, entry: JournalEntry, current:
   return current.image.stat.numChildren > 0 ? createUndoSkippedOutcome('hasChildren') : 'write';
 }
 
-function hasCreatedData({ tools }: UndoDecisionContext, entry: JournalEntry, { image, identity }: UndoTargetZnode): boolean {
+function hasCreatedData(
+  { tools }: UndoDecisionContext,
+  entry: JournalEntry,
+  { image, identity }: UndoTargetZnode,
+): boolean {
   // The server updates the usage statistics of a quota itself, so that change is not a conflict.
   const isQuotaUsage = isInSubtree(entry.path, QUOTA_ROOT) && nodeName(entry.path) === 'zookeeper_stats';
   if (image.stat.version === 0 && (identity === 'same' || isQuotaUsage)) return true;
   return !isPlaceholderImage(image) && entry.after === hashNodeData(tools, image.data);
 }
 
-function hasCreatedAcl({ identities }: UndoDecisionContext, entry: JournalEntry, { image, identity }: UndoTargetZnode): boolean {
+function hasCreatedAcl(
+  { identities }: UndoDecisionContext,
+  entry: JournalEntry,
+  { image, identity }: UndoTargetZnode,
+): boolean {
   // Entries written by older releases do not include the ACL.
   if (entry.acl === null || (identity === 'same' && image.stat.aversion === 0)) return true;
   return image.acl !== null && matchesRequestedAcl(entry.acl, image.acl, identities);
 }
 
-function decideRecreation(rules: UndoDecisionContext, entry: JournalEntry, current: UndoTargetZnode | null): UndoDecision {
+function decideRecreation(
+  rules: UndoDecisionContext,
+  entry: JournalEntry,
+  current: UndoTargetZnode | null,
+): UndoDecision {
   // The delete never took place, or it has been undone already.
   if (current !== null && current.identity !== 'other') return createUndoSuccessOutcome('same');
   const obstacle = findUndoObstacle(entry);
@@ -118,7 +139,8 @@ function decideRecreation(rules: UndoDecisionContext, entry: JournalEntry, curre
   if (current === null) return 'write';
   const { image } = current;
   // Do not restore into an ephemeral znode, because the data would be lost when its session ends.
-  if (image.kind === 'ephemeral') return createUndoSkippedOutcome(rules.conflicts === 'leave' ? 'exists' : 'kindDiffers');
+  if (image.kind === 'ephemeral')
+    return createUndoSkippedOutcome(rules.conflicts === 'leave' ? 'exists' : 'kindDiffers');
   const hasSameAcl = image.acl !== null && areAclsEquivalent(image.acl, entry.acl ?? []);
   const hasSameData = isSameNodeData(image.data, entry.data);
   if (hasSameAcl && hasSameData) return createUndoSuccessOutcome('same');

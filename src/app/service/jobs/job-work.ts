@@ -80,7 +80,11 @@ export function toJobOptions(work: TransferJobSpec, dryRun: boolean, nodesPerSec
  *   replaced.
  * @throws UsageError UnknownConnection or BadFileName.
  */
-export async function toEngineJobSpec(deps: EngineJobSpecDeps, work: TransferJobSpec, isResume: boolean): Promise<JobSpec> {
+export async function toEngineJobSpec(
+  deps: EngineJobSpecDeps,
+  work: TransferJobSpec,
+  isResume: boolean,
+): Promise<JobSpec> {
   const live = async (connectionId: string, path: string): Promise<LiveSubtreeRef> => ({
     kind: 'live',
     path,

@@ -89,7 +89,14 @@ async function readFromFile(
 }
 
 /** Converts a znode to the form that is sent to the UI. */
-export function toTransferNode({ data, acl, aclMasked, kind, ttlMs, stat }: NodeWithDataAndAcl | NodeRecord): TransferNode {
+export function toTransferNode({
+  data,
+  acl,
+  aclMasked,
+  kind,
+  ttlMs,
+  stat,
+}: NodeWithDataAndAcl | NodeRecord): TransferNode {
   return {
     data: asContractData(data),
     acl: acl === null ? null : acl.map(({ perms, id }) => ({ perms, id: { ...id } })),

@@ -7,7 +7,9 @@ import { KeeperError } from '../../../core/model/errors.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import type { NodeRecord } from '../../../core/transfer/record.ts';
 
-export type NodeWithDataAndAcl = Pick<NodeRecord, 'data' | 'acl' | 'aclMasked' | 'kind' | 'ttlMs'> & { readonly stat: Stat };
+export type NodeWithDataAndAcl = Pick<NodeRecord, 'data' | 'acl' | 'aclMasked' | 'kind' | 'ttlMs'> & {
+  readonly stat: Stat;
+};
 
 /**
  * Reads the data, stat and ACL of a znode. If only the ACL is unreadable, `acl` is null. Container and TTL znodes
@@ -16,7 +18,11 @@ export type NodeWithDataAndAcl = Pick<NodeRecord, 'data' | 'acl' | 'aclMasked' |
  * @returns null if the znode does not exist.
  * @throws KeeperError NoAuth if the data may not be read, a transient error, or CancelledError.
  */
-export async function readNodeWithDataAndAcl(client: ZooKeeper, path: string, signal: CancelSignal): Promise<NodeWithDataAndAcl | null> {
+export async function readNodeWithDataAndAcl(
+  client: ZooKeeper,
+  path: string,
+  signal: CancelSignal,
+): Promise<NodeWithDataAndAcl | null> {
   try {
     const [{ data, stat }, acl] = await Promise.all([
       client.getData(path, { signal }),

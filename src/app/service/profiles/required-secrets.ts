@@ -78,7 +78,8 @@ export function createRequiredSecretsService(store: SecretStore): RequiredSecret
   };
   const stored = { auth: createAuthSecretReader(store), access: createAccessSecretReader(store) };
 
-  const missing = (profile: ConnectionProfile): Promise<RequiredSecret[]> => listMissingSecrets(profile, stored, getProvided);
+  const missing = (profile: ConnectionProfile): Promise<RequiredSecret[]> =>
+    listMissingSecrets(profile, stored, getProvided);
 
   return {
     missing,
@@ -112,7 +113,8 @@ export function createRequiredSecretsService(store: SecretStore): RequiredSecret
         (name) => typeof getProvided(profile.id, toRequiredSecretId(name)) === 'string',
       );
       for (const name of new Set([...listRequiredAccessSecrets(profile), ...startupNames])) {
-        const secret = (await stored.access(profile, name)) ?? getProvided(profile.id, toRequiredSecretId(name)) ?? null;
+        const secret =
+          (await stored.access(profile, name)) ?? getProvided(profile.id, toRequiredSecretId(name)) ?? null;
         if (secret !== null) accessSecrets[name] = secret;
       }
       const leftOut = needs.filter(({ id }) => getProvided(profile.id, id) === null).map(formatSecretName);

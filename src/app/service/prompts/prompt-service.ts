@@ -5,7 +5,7 @@
 
 import type { Random } from '../../../core/base/random.ts';
 import { onCancel } from '../../../core/base/signal.ts';
-import type { RoutePrompt } from '../../contract/questions.ts';
+import type { RoutePrompt } from '../../contract/route-prompts.ts';
 import type { Caller, HandlersOf, EmitEvent } from '../context.ts';
 import type { RoutePrompter, RoutePromptAnswer } from '../ports.ts';
 import { createRandomId } from '../util/ids.ts';

@@ -76,7 +76,15 @@ export function createExportFileSource(name: ExportFileRef, indexed: IndexedExpo
       const { node, record } = await readRecord(path, signal);
       if (record.acl === null) throw new UsageError('NotInFile', `${path}: the file does not have its ACL`);
       const acl = record.acl.map(({ perms, id }) => ({ perms, id: { ...id } }));
-      return { path, acl, stat: node.stat, rights: UNKNOWN_PERMISSIONS, identities: null, masked: record.aclMasked, read };
+      return {
+        path,
+        acl,
+        stat: node.stat,
+        rights: UNKNOWN_PERMISSIONS,
+        identities: null,
+        masked: record.aclMasked,
+        read,
+      };
     },
     toTransferSide: (path) => ({ kind: 'file', ...name, below: toRelativePath('/', path) }),
   };

@@ -176,7 +176,13 @@ function createConnectionLostFailure(state: HostLinkState, unsent: boolean): Fai
   const message = unsent
     ? `there is no connection to Zooscope${reasonSuffix}`
     : `the connection to Zooscope was lost before its answer came${reasonSuffix}`;
-  return createFailure({ kind: 'weather', code: CONNECTION_LOST_CODE, message, hint: 'hint.appLost', retrySafe: unsent });
+  return createFailure({
+    kind: 'weather',
+    code: CONNECTION_LOST_CODE,
+    message,
+    hint: 'hint.appLost',
+    retrySafe: unsent,
+  });
 }
 
 function createCancelledFailure(): Failure {

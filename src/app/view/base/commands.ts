@@ -41,7 +41,10 @@ export interface NodeCommandDefinition extends CommandDefinition {
 }
 
 const definitions = new Map<string, CommandDefinition & Partial<Pick<NodeCommandDefinition, 'menuTitle' | 'run'>>>(
-  (Object.keys(BUILT_IN_COMMANDS) as StaticCommandId[]).map((id) => [id, { ...BUILT_IN_COMMANDS[id], title: `command.${id}` }]),
+  (Object.keys(BUILT_IN_COMMANDS) as StaticCommandId[]).map((id) => [
+    id,
+    { ...BUILT_IN_COMMANDS[id], title: `command.${id}` },
+  ]),
 );
 
 /** Adds a command. It is enabled while a mounted component handles it with `useCommandHandler`. */

@@ -58,7 +58,8 @@ function useEverConnected(
   watch(
     liveSessions,
     (now) => {
-      if ([...now.keys()].some((id) => !everConnected.value.has(id))) everConnected.value = new Set([...everConnected.value, ...now.keys()]);
+      if ([...now.keys()].some((id) => !everConnected.value.has(id)))
+        everConnected.value = new Set([...everConnected.value, ...now.keys()]);
     },
     { immediate: true, flush: 'sync' },
   );

@@ -5,7 +5,7 @@
 
 import { defineStore } from 'pinia';
 import { computed, shallowRef } from 'vue';
-import type { RoutePrompt } from '../../contract/questions.ts';
+import type { RoutePrompt } from '../../contract/route-prompts.ts';
 import { getBackend } from './backend.ts';
 
 /** A hidden window waits this long before it claims a prompt, so that a visible window gets the prompt first. */

@@ -129,7 +129,9 @@ export const useTreeStore = defineStore('tree', () => {
   /** Subscribes to the host's events that affect the trees. */
   function start(): void {
     const api = getBackend();
-    api.on('tree.stale', ({ connectionId, path, what }) => sessions.get(connectionId)?.tree.handleWatchEvent({ path, what }));
+    api.on('tree.stale', ({ connectionId, path, what }) =>
+      sessions.get(connectionId)?.tree.handleWatchEvent({ path, what }),
+    );
     let opened = api.linkState.opened;
     api.onLinkState((link) => {
       if (link.kind !== 'open') return;

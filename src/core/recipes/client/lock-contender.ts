@@ -16,7 +16,7 @@ import {
 } from '../../model/errors.ts';
 import { EventType } from '../../model/watch.ts';
 import { joinPath, nodeName } from '../../model/znode-path.ts';
-import { parseRecipeNodeName } from '../node-names.ts';
+import { parseRecipeNodeName } from '../recipe-node-names.ts';
 import { sortByCreationOrder, hasOverflowedSequence } from '../creation-order.ts';
 import { waitForNodeChange } from './wait-for-change.ts';
 import {

@@ -7,7 +7,13 @@ import type { WatchedEvent, ZooKeeper } from '../../client/api.ts';
 import { Op } from '../../client/op.ts';
 import { CreateMode } from '../../model/create-mode.ts';
 import { joinPath, parentPath } from '../../model/znode-path.ts';
-import { toRecipeAclOption, ensureRecipePath, createEphemeralOp, retryOnConnectionLoss, type RecipeDeps } from './retry.ts';
+import {
+  toRecipeAclOption,
+  ensureRecipePath,
+  createEphemeralOp,
+  retryOnConnectionLoss,
+  type RecipeDeps,
+} from './retry.ts';
 
 export interface ServiceInstanceOptions {
   /**

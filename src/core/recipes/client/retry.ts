@@ -156,7 +156,11 @@ export async function ensureRecipePath(
   const parent = parentPath(path);
   try {
     await retryOnConnectionLoss(deps, signal, () =>
-      client.create(path, null, { mode: parent === null ? CreateMode.PERSISTENT : mode, signal, ...toRecipeAclOption(deps) }),
+      client.create(path, null, {
+        mode: parent === null ? CreateMode.PERSISTENT : mode,
+        signal,
+        ...toRecipeAclOption(deps),
+      }),
     );
   } catch (error) {
     if (isKeeperError(error, 'NodeExists')) return;

@@ -22,7 +22,12 @@ const SINGLE_BYTE_CODE_PAGES: Readonly<Record<number, () => string>> = {
   1252: () =>
     `€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008dŽ\u008f\u0090‘’“”•–—˜™š›œ\u009džŸ${String.fromCharCode(...HIGH_BYTES.subarray(32))}`,
 };
-const DOUBLE_BYTE_CODE_PAGES: Readonly<Record<number, string>> = { 936: 'gbk', 932: 'shift_jis', 949: 'euc-kr', 950: 'big5' };
+const DOUBLE_BYTE_CODE_PAGES: Readonly<Record<number, string>> = {
+  936: 'gbk',
+  932: 'shift_jis',
+  949: 'euc-kr',
+  950: 'big5',
+};
 
 /**
  * The fraction of the non-ASCII bytes that must form valid UTF-8 after re-encoding with a double-byte code page. It is

@@ -41,8 +41,10 @@ export function recheckWrite(
   seen: NodeStreamEntry | null,
 ): WriteRecheckResult {
   const emptyResult = { outcome: null, act: null, note, now: null, stops: null };
-  const current = lost && seen !== null && isSkippedEntry(seen) ? (assumeOwnWrite(operation, plannedRecord, seen) ?? seen) : seen;
-  if (lost && wasApplied(operation, plannedRecord, current)) return { ...emptyResult, outcome: toDoneOutcome(operation, current) };
+  const current =
+    lost && seen !== null && isSkippedEntry(seen) ? (assumeOwnWrite(operation, plannedRecord, seen) ?? seen) : seen;
+  if (lost && wasApplied(operation, plannedRecord, current))
+    return { ...emptyResult, outcome: toDoneOutcome(operation, current) };
   if (operation.kind === 'remove' && current !== null && (!isSkippedEntry(current) || current.left === 'unreadable')) {
     if (
       isSkippedEntry(current)
@@ -66,7 +68,9 @@ export function recheckWrite(
     lost &&
     current !== null &&
     !isSkippedEntry(current) &&
-    (plannedRecord === null ? hasInitialAcl(operation, current) : isExplainedByOwnWrite(operation, plannedRecord, current));
+    (plannedRecord === null
+      ? hasInitialAcl(operation, current)
+      : isExplainedByOwnWrite(operation, plannedRecord, current));
   const revised = redecide(current, ours);
   if (revised.decision === null || revised.decision.action === 'same')
     return { ...emptyResult, outcome: WRITE_SUCCEEDED, note: reportAsMatching(note, revised.decision, lost) };
@@ -106,11 +110,16 @@ function mayBeOverwritten(
 }
 
 /** Reconstructs an unreadable znode from its stat. The ACL that the job wrote may be what made it unreadable. */
-function assumeOwnWrite(operation: NodeWriteOperation, plannedRecord: NodeRecord | null, seen: SkippedNodeEntry): NodeRecord | null {
+function assumeOwnWrite(
+  operation: NodeWriteOperation,
+  plannedRecord: NodeRecord | null,
+  seen: SkippedNodeEntry,
+): NodeRecord | null {
   if (operation.kind === 'create') return toRecordWithAssumedData(seen, operation.want.data);
   const stat = seen.head?.stat;
   if (operation.kind === 'remove' || stat === undefined) return null;
-  if (operation.data === null) return stat.aversion === (operation.acl?.aversion ?? 0) + 1 ? toUnreadableNodeRecord(seen) : null;
+  if (operation.data === null)
+    return stat.aversion === (operation.acl?.aversion ?? 0) + 1 ? toUnreadableNodeRecord(seen) : null;
   if (stat.version === operation.data.version + 1) return toRecordWithAssumedData(seen, operation.data.value);
   // An unchanged version means that the data was not written. The old data is unreadable, so use any placeholder that
   // differs from the new data.
@@ -120,7 +129,10 @@ function assumeOwnWrite(operation: NodeWriteOperation, plannedRecord: NodeRecord
     : null;
 }
 
-const toDoneOutcome = (operation: NodeWriteOperation, current: NodeStreamEntry | null): WriteRecheckResult['outcome'] =>
+const toDoneOutcome = (
+  operation: NodeWriteOperation,
+  current: NodeStreamEntry | null,
+): WriteRecheckResult['outcome'] =>
   operation.kind === 'create' && current !== null && !isSkippedEntry(current) && current.stat !== null
     ? toCreatedOutcome(current.stat)
     : WRITE_SUCCEEDED;
@@ -166,12 +178,18 @@ function reportAsMatching(note: NodeWriteReport, decision: NodeWriteDecision | n
   return lost || decision === null ? note : { ...note, action: 'same', differences: [] };
 }
 
-function wasApplied(operation: NodeWriteOperation, plannedRecord: NodeRecord | null, current: NodeStreamEntry | null): boolean {
+function wasApplied(
+  operation: NodeWriteOperation,
+  plannedRecord: NodeRecord | null,
+  current: NodeStreamEntry | null,
+): boolean {
   if (operation.kind === 'remove') return current === null;
   if (current === null || isSkippedEntry(current) || current.stat === null) return false;
   if (operation.kind === 'create') {
     return (
-      current.stat.version === 0 && isSameNodeData(current.data, operation.want.data) && matchesWrittenAcl(current, operation.acl)
+      current.stat.version === 0 &&
+      isSameNodeData(current.data, operation.want.data) &&
+      matchesWrittenAcl(current, operation.acl)
     );
   }
   if (plannedRecord !== null && current.stat.czxid !== plannedRecord.stat?.czxid) return false;
@@ -201,7 +219,11 @@ function isExplainedByOwnWrite(operation: NodeWriteOperation, plannedRecord: Nod
     return false;
   const data = current.stat.version - plannedRecord.stat.version;
   const acl = current.stat.aversion - plannedRecord.stat.aversion;
-  if (data > 1 || acl > 1 || (data === 1 && (operation.data === null || !isSameNodeData(current.data, operation.data.value))))
+  if (
+    data > 1 ||
+    acl > 1 ||
+    (data === 1 && (operation.data === null || !isSameNodeData(current.data, operation.data.value)))
+  )
     return false;
   return acl !== 1 || (operation.acl !== null && matchesWrittenAcl(current, operation.acl.value));
 }

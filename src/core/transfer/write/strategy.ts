@@ -86,7 +86,8 @@ function decideUnreadableRemoval(
       'it does not show whether it is ephemeral: it goes when ephemerals are deleted, too',
       true,
     );
-  const removalMessage = head === undefined ? 'it shows no version: it is removed as it is now' : 'it is removed unread';
+  const removalMessage =
+    head === undefined ? 'it shows no version: it is removed as it is now' : 'it is removed unread';
   return { ...createDecision('remove'), reason: left, message: removalMessage };
 }
 

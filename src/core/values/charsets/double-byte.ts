@@ -109,7 +109,11 @@ function createDoubleByteCodec(charset: Charset): ValueLayerCodec {
   const standardCode = (char: string): number | undefined =>
     (table ??= buildEncodingTable(allCodes(), charset)).get(char);
 
-  function write(inner: Uint8Array, originalCodes: ReadonlyMap<string, readonly number[]>, original: string): Uint8Array {
+  function write(
+    inner: Uint8Array,
+    originalCodes: ReadonlyMap<string, readonly number[]>,
+    original: string,
+  ): Uint8Array {
     const out = new ByteOutput();
     const text = decodeUtf8OrThrow(inner);
     const findOriginalCode = matchOriginalCodes(originalCodes, original, text);

@@ -34,7 +34,9 @@ export const toShortestFloat32 = (value: number): number =>
   [6, 7, 8, 9].map((digits) => Number(value.toPrecision(digits))).find((short) => Math.fround(short) === value) ??
   value;
 
-function formatScalar(datum: Exclude<DecodedBinaryDatum, DecodedBinaryDatum[] | Map<string, DecodedBinaryDatum>>): string {
+function formatScalar(
+  datum: Exclude<DecodedBinaryDatum, DecodedBinaryDatum[] | Map<string, DecodedBinaryDatum>>,
+): string {
   if (datum instanceof Uint8Array) return `"0x${toHex(datum)}"`;
   if (typeof datum === 'number' && !Number.isFinite(datum)) return `"${datum}"`;
   return typeof datum === 'string' ? JSON.stringify(datum) : String(datum);

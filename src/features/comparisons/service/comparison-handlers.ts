@@ -17,7 +17,12 @@ import type { PlatformPorts } from '../../../app/service/ports.ts';
 import { createJobSessionProvider, type JobSessionDeps } from '../../../app/service/jobs/job-sessions.ts';
 import { createRandomId } from '../../../app/service/util/ids.ts';
 import { runLockComparison, type LockComparisonDeps } from './lock-race.ts';
-import { createInMemoryLockStore, type DatabaseLockStore, type DatabaseLockStoreKind, type DatabaseLockStoreFactory } from './lock-store.ts';
+import {
+  createInMemoryLockStore,
+  type DatabaseLockStore,
+  type DatabaseLockStoreKind,
+  type DatabaseLockStoreFactory,
+} from './lock-store.ts';
 
 /**
  * The requested session timeout. It is deliberately too short, so that the servers grant their minimum timeout instead.

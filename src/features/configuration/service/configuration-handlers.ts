@@ -19,7 +19,13 @@ export const createConfigurationHandlers = ({
   'configuration.read': async ({ connectionId, path, nodesMax }, { signal }) => {
     const source = sources.get(connectionId);
     const { systemPath } = source.getTraits?.() ?? SERVER_TRAITS.zookeeper;
-    const settings = await readConfigEntries(createNodeSourceReadOperations(source, signal), path, nodesMax, systemPath, signal);
+    const settings = await readConfigEntries(
+      createNodeSourceReadOperations(source, signal),
+      path,
+      nodesMax,
+      systemPath,
+      signal,
+    );
     return { ...settings, atMs: ports.clock.wallMs() };
   },
 });

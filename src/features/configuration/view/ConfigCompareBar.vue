@@ -74,7 +74,11 @@ onMounted(compare);
     />
     <Checkbox v-model="onlyDiffering" :label="t('configuration.onlyDiffering')" />
     <div class="about">
-      <ConfigLoadStatus v-if="comparedSubtree" :reading="comparedSubtree" @read="store.read(connectionId, 'beside', $event)" />
+      <ConfigLoadStatus
+        v-if="comparedSubtree"
+        :reading="comparedSubtree"
+        @read="store.read(connectionId, 'beside', $event)"
+      />
       <IconButton class="end" size="small" :icon="X" :label="t('configuration.endCompare')" @click="emit('end')" />
     </div>
   </div>

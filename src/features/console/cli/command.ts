@@ -125,7 +125,9 @@ export function addShCommand(
     .addHelpText('after', HELP_FOOTER);
   for (const option of createOptions()) sh.addOption(option);
   sh.action(() => {
-    const [connect = DEFAULT_CONNECT, ...words] = hasConnectionOption(argv) ? [SAVED_CONNECTION_PLACEHOLDER, ...sh.args] : sh.args;
+    const [connect = DEFAULT_CONNECT, ...words] = hasConnectionOption(argv)
+      ? [SAVED_CONNECTION_PLACEHOLDER, ...sh.args]
+      : sh.args;
     const {
       command: texts = [],
       file = null,

@@ -51,7 +51,8 @@ export function createConsoleSessionOpener(
 
   return async (hosts, signal) => {
     // A saved connection must be opened to find out which servers it has and whether it is read-only.
-    if (hosts !== null && first === undefined && at.connect === SAVED_CONNECTION_PLACEHOLDER) await (first = await open(at, signal)).close();
+    if (hosts !== null && first === undefined && at.connect === SAVED_CONNECTION_PLACEHOLDER)
+      await (first = await open(at, signal)).close();
     const parsed = tryParseConnectString(first?.connect ?? at.connect);
     const isInitialEnsemble = hosts === null || (parsed.ok && areHostsInEnsemble(hosts, parsed.target.servers));
     const ensemble = await open(

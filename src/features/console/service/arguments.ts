@@ -4,7 +4,7 @@
  */
 
 import type { CommandToken } from '../../../core/model/command-tokenizer.ts';
-import { dropTokenPrefix } from '../../../core/model/windows-words.ts';
+import { dropTokenPrefix } from '../../../core/model/windows-file-tokens.ts';
 import { createUsageError } from './console-error.ts';
 
 export interface CommandUsage {

@@ -8,7 +8,7 @@ import type { CommandToken } from '../../../core/model/command-tokenizer.ts';
 import { formatJsonLine } from '../../../core/model/report-json.ts';
 import type { Stat } from '../../../core/model/stat.ts';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
-import { tokenToLocalFileName } from '../../../core/model/windows-words.ts';
+import { tokenToLocalFileName } from '../../../core/model/windows-file-tokens.ts';
 import type { CommandArguments, CommandUsage } from './arguments.ts';
 import { formatZkCliStat } from './formats.ts';
 import { resolveConsolePath, resolveConsoleWritePath } from './paths.ts';

@@ -39,6 +39,9 @@ export function addLocksCommand(
     page: 'locks.md',
     options: [new Option('--rate <nodes>', 'with a path: nodes a second at most').argParser(parseRateArgument)],
     acceptsFiles: true,
-    readTask: (argument, { rate }) => ({ path: argument === '' ? null : parsePathArgument(argument), rate: rate ?? null }),
+    readTask: (argument, { rate }) => ({
+      path: argument === '' ? null : parsePathArgument(argument),
+      rate: rate ?? null,
+    }),
   });
 }

@@ -1,7 +1,7 @@
 /** Decides from a znode's path and stat which znodes are worth inspecting as recipes. It reads nothing. */
 
 import { nodeName, parentPath } from '../../../core/model/znode-path.ts';
-import { LEADER_NODE_PATTERNS, parseRecipeNodeName } from '../../../core/recipes/node-names.ts';
+import { LEADER_NODE_PATTERNS, parseRecipeNodeName } from '../../../core/recipes/recipe-node-names.ts';
 import { isUnderNamingServicePath } from '../../../core/recipes/recognize-naming.ts';
 import { isServiceParentPath } from './well-known-paths.ts';
 

@@ -9,7 +9,7 @@ import type { Stat } from '../../../core/model/stat.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import { nodeName } from '../../../core/model/znode-path.ts';
 import { parseServiceInstance } from '../../../core/recipes/service-instance.ts';
-import { LEADER_NODE_PATTERNS } from '../../../core/recipes/node-names.ts';
+import { LEADER_NODE_PATTERNS } from '../../../core/recipes/recipe-node-names.ts';
 import { parseAddressList } from '../../../core/recipes/recognize-naming.ts';
 import type {
   RecipeParentNode,
@@ -90,7 +90,12 @@ export async function inspectRecipeNode(
     found: {
       recipe,
       coveredPaths: Object.keys(folder.beside ?? {}).map((suffix) => appendToPath(path, suffix)),
-      coordination: toDetectedRecipe({ path, stat, createdCount: reader.countCreatedChildren(stat) }, recipe, read, options),
+      coordination: toDetectedRecipe(
+        { path, stat, createdCount: reader.countCreatedChildren(stat) },
+        recipe,
+        read,
+        options,
+      ),
     },
   };
 }

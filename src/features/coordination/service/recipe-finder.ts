@@ -5,7 +5,7 @@ import { onCancel } from '../../../core/base/signal.ts';
 import type { RecipeReport } from '../contract.ts';
 import type { Lens } from '../../lenses/core/kit/lens.ts';
 import { isInSubtree, nodeName, parentPath } from '../../../core/model/znode-path.ts';
-import { parseRecipeNodeName } from '../../../core/recipes/node-names.ts';
+import { parseRecipeNodeName } from '../../../core/recipes/recipe-node-names.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import { JobController } from '../../../core/transfer/control.ts';
 import type { TransferEndpoint } from '../../../core/transfer/endpoint.ts';

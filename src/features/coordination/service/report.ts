@@ -59,7 +59,10 @@ export async function buildRecipeReport(
   // Do not report empty services for an export without ephemeral znodes, because every service would appear empty.
   const services = lensReader.source.hasEphemerals ? findEmptyServices(outermost, empty) : [];
   const idle = new Set(services.map(({ coordination }) => coordination.path));
-  const owned = await assignRecipesToProducts([...outermost, ...services], new ProductOwnershipResolver(lensReader, lenses));
+  const owned = await assignRecipesToProducts(
+    [...outermost, ...services],
+    new ProductOwnershipResolver(lensReader, lenses),
+  );
   // Dubbo interfaces get the requests that the search and the lenses have left over.
   const dubboRequests =
     Math.min(unspent, owned.filter(isDubboInterface).length * REQUESTS_PER_DUBBO_INTERFACE) +
@@ -110,19 +113,27 @@ async function locateSessions(
   await mapWithConcurrency([...znodes], MAX_CONCURRENCY, signal, async ([session, path]) => {
     const location = locations.get(session);
     if (location?.connected !== false) return;
-    if ((await recheck.list(path))?.stat.ephemeralOwner !== session) locations.set(session, { ...location, connected: null });
+    if ((await recheck.list(path))?.stat.ephemeralOwner !== session)
+      locations.set(session, { ...location, connected: null });
   });
   return { ...located, at: locations };
 }
 
-function withSessionLocations(coordination: DetectedRecipe, locations: ReadonlyMap<bigint, SessionLocation>): DetectedRecipe {
+function withSessionLocations(
+  coordination: DetectedRecipe,
+  locations: ReadonlyMap<bigint, SessionLocation>,
+): DetectedRecipe {
   const withLocation = (participant: RecipeParticipantInfo): RecipeParticipantInfo => {
     const found = participant.session === null ? undefined : locations.get(participant.session);
     if (found === undefined) return participant;
     const { address, server, connected, expiresAtMs } = found;
     return { ...participant, address, server, connected, expiresAtMs };
   };
-  return { ...coordination, holders: coordination.holders.map(withLocation), waiting: coordination.waiting.map(withLocation) };
+  return {
+    ...coordination,
+    holders: coordination.holders.map(withLocation),
+    waiting: coordination.waiting.map(withLocation),
+  };
 }
 
 /**

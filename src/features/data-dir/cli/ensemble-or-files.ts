@@ -23,14 +23,18 @@ export interface EnsembleOrDataDir extends CliEnsembleConnection {
 }
 
 /** Like `openEnsemble`, but also opens a data directory. */
-export const openEnsembleOrDataDir = (at: EnsembleTargetArguments, deps: OpenEnsembleDeps): Promise<EnsembleOrDataDir> =>
+export const openEnsembleOrDataDir = (
+  at: EnsembleTargetArguments,
+  deps: OpenEnsembleDeps,
+): Promise<EnsembleOrDataDir> =>
   isDataDirSource(at.connect) ? openDataDirAsEnsemble(at, deps) : openEnsemble(at, deps);
 
 /** Like `connectEnsemble`, but also opens a data directory. */
 export const connectEnsembleOrDataDir = (
   at: EnsembleTargetArguments,
   deps: OpenEnsembleDeps,
-): Promise<EnsembleOrDataDir> => (isDataDirSource(at.connect) ? openDataDirAsEnsemble(at, deps) : connectEnsemble(at, deps));
+): Promise<EnsembleOrDataDir> =>
+  isDataDirSource(at.connect) ? openDataDirAsEnsemble(at, deps) : connectEnsemble(at, deps);
 
 async function openDataDirAsEnsemble(
   { connect, moment }: EnsembleTargetArguments,

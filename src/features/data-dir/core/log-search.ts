@@ -80,7 +80,12 @@ export async function findFirstTransaction(
 /** Whether an operation matches the kinds and the path of the query. */
 export function operationMatchesQuery({ kind, path, body }: TxnOperation, query: TxnLogSearchOptions): boolean {
   if (query.kinds?.includes(kind) === false) return false;
-  if (query.introductions === true && kind !== 'createSession' && kind !== 'closeSession' && !isEphemeralCreateTxn(body))
+  if (
+    query.introductions === true &&
+    kind !== 'createSession' &&
+    kind !== 'closeSession' &&
+    !isEphemeralCreateTxn(body)
+  )
     return false;
   if (query.path === undefined) return true;
   return path !== null && (query.exact === true ? path === query.path : isInSubtree(path, query.path));

@@ -10,11 +10,11 @@ import type {
 } from '../contract.ts';
 import { nodeName } from '../../../core/model/znode-path.ts';
 import { getZxidCounter, getZxidEpoch } from '../../../core/model/zxid.ts';
-import { parseRecipeNodeName } from '../../../core/recipes/node-names.ts';
+import { parseRecipeNodeName } from '../../../core/recipes/recipe-node-names.ts';
 import { OpCode } from '../../../core/wire/operations.ts';
 import { searchTxnLogs, toLoggedChangeHeader } from './log-search.ts';
 import { MAX_ZXID, type DataDir } from './data-dir.ts';
-import { getCommonAncestorPath, DeletionBurstCollector } from './log/deletion-runs.ts';
+import { getCommonAncestorPath, DeletionBurstCollector } from './log/deletion-bursts.ts';
 import { listTxnOperations } from './log/txn-operations.ts';
 import type { DataDirReadOptions } from './ports.ts';
 
@@ -81,7 +81,15 @@ export async function findLargestDeletionBursts(
   for await (const { header, parts } of searchTxnLogs(dir, { ...query, kinds: ['delete'] }, readOptions)) {
     const { zxid, atMs, session } = toLoggedChangeHeader(header);
     for (const { path } of parts)
-      bursts.add({ session, path: path ?? '/', nodes: 1, firstZxid: zxid, lastZxid: zxid, firstMs: atMs, lastMs: atMs });
+      bursts.add({
+        session,
+        path: path ?? '/',
+        nodes: 1,
+        firstZxid: zxid,
+        lastZxid: zxid,
+        firstMs: atMs,
+        lastMs: atMs,
+      });
   }
   return bursts.getLargestBursts();
 }

@@ -72,7 +72,8 @@ function createTreeTransport(tree: DataTree, yieldToEventLoop: () => Promise<voi
       const replies: Uint8Array[] = [];
       let connected = false;
       let closed = false;
-      const defer = (callback: () => void): void => void yieldToEventLoop().then(() => (closed ? undefined : callback()));
+      const defer = (callback: () => void): void =>
+        void yieldToEventLoop().then(() => (closed ? undefined : callback()));
       defer(() => events.onOpen());
       return {
         write: (bytes) =>

@@ -94,7 +94,9 @@ export function createNodeDataDirFileSystem(
         return {
           path,
           scope,
-          elsewhere: elsewhere.map(({ displayPath }) => (scope === 'config' ? displayPath : relative(path, displayPath))),
+          elsewhere: elsewhere.map(({ displayPath }) =>
+            scope === 'config' ? displayPath : relative(path, displayPath),
+          ),
           misplaced: misplaced.map(({ displayPath }) => displayPath),
           files: files.map((file) => toDataFile(file, cacheFolder)),
           texts: texts.map((file) => toDataFile(file, cacheFolder)),
@@ -125,7 +127,10 @@ export function createNodeDataDirFileSystem(
   };
 }
 
-function toDataFile({ displayPath, file, bytes, modifiedMs, content }: DataDirFileEntry, cacheFolder: string): DataDirFile {
+function toDataFile(
+  { displayPath, file, bytes, modifiedMs, content }: DataDirFileEntry,
+  cacheFolder: string,
+): DataDirFile {
   const stamp = `${displayPath} ${bytes} ${modifiedMs}`;
   return {
     name: basename(displayPath),

@@ -23,7 +23,8 @@ const KINDS = ['snapshot', 'log'] as const;
 type Kind = (typeof KINDS)[number];
 
 const hasName = (pattern: RegExp, { displayPath }: DataDirFileEntry): boolean => pattern.test(basename(displayPath));
-const hasPrefix = (kind: Kind, { displayPath }: DataDirFileEntry): boolean => basename(displayPath).startsWith(`${kind}.`);
+const hasPrefix = (kind: Kind, { displayPath }: DataDirFileEntry): boolean =>
+  basename(displayPath).startsWith(`${kind}.`);
 const listFolders = (files: readonly DataDirFileEntry[]): string[] => [
   ...new Set(files.map(({ displayPath }) => dirname(displayPath))),
 ];

@@ -4,7 +4,11 @@ import type { ConnectionState } from '../../../app/contract/connections.ts';
 import type { SessionChangeSelector } from '../../../app/contract/jobs.ts';
 import type { LogFolder, PlatformPorts } from '../../../app/service/ports.ts';
 import type { OpenFileRegistry } from '../../../app/service/sources/opened-files.ts';
-import type { HistoricalTree, DisplayedPointInTime, SourceProvider } from '../../../app/service/sources/source-provider.ts';
+import type {
+  HistoricalTree,
+  DisplayedPointInTime,
+  SourceProvider,
+} from '../../../app/service/sources/source-provider.ts';
 import { createRandomId } from '../../../app/service/util/ids.ts';
 import type { CancelSignal } from '../../../core/base/signal.ts';
 import { UsageError } from '../../../core/model/errors.ts';
@@ -74,7 +78,10 @@ export class DataDirProvider implements SourceProvider {
       dir,
       new SessionHistory({ folder: sessionsFolder, clock, random, logger }),
     );
-    return this.showDataDir(previousId ?? createRandomId(random), new OpenedDataDir(dir, tree, sessions, clock.wallMs()));
+    return this.showDataDir(
+      previousId ?? createRandomId(random),
+      new OpenedDataDir(dir, tree, sessions, clock.wallMs()),
+    );
   }
 
   /** Registers a data directory at its selected point in time, and emits the new state to all renderers. */

@@ -30,7 +30,11 @@ export function toHistoricalTree(
     },
     requireComplete: () => throwIfPartialTree(replayed),
     toJobSide: (path) =>
-      exposeReplayedTreeAsLiveSubtree(file, replayed, path, { clock, random, yieldToEventLoop: tools.yieldToEventLoop }),
+      exposeReplayedTreeAsLiveSubtree(file, replayed, path, {
+        clock,
+        random,
+        yieldToEventLoop: tools.yieldToEventLoop,
+      }),
     toScanSource: () => createReplayedTreeScanSource(replayed, tools),
   };
 }

@@ -10,7 +10,7 @@ import type { RestoreRequest } from '../contract.ts';
 import { UsageError } from '../../../core/model/errors.ts';
 import { isInSubtree, listPathsFromRoot } from '../../../core/model/znode-path.ts';
 import { formatHexId } from '../../../core/model/zxid.ts';
-import { getCommonAncestorPath } from '../core/log/deletion-runs.ts';
+import { getCommonAncestorPath } from '../core/log/deletion-bursts.ts';
 import { throwIfPartialTree } from '../core/point-in-time.ts';
 import type { DataDirReadOptions } from '../core/ports.ts';
 import { toRestoreSelections, MAX_SESSION_UNDO_NODES } from '../core/undo-session.ts';

@@ -16,7 +16,10 @@ const BATCH_SIZE = 512;
  * Returns a source from which a search reads the znodes of a replayed tree. The tree must not be modified while the
  * scan is running.
  */
-export function createReplayedTreeScanSource({ tree }: ReplayedTree, { yieldToEventLoop }: TransferPlatformUtils): ScanSource {
+export function createReplayedTreeScanSource(
+  { tree }: ReplayedTree,
+  { yieldToEventLoop }: TransferPlatformUtils,
+): ScanSource {
   return {
     endpoint: null,
     kinds: true,

@@ -45,5 +45,7 @@ registerView('changes', {
 const DataDirView = defineAsyncComponent(() => import('./DataDirView.vue'));
 const DataDirTimeline = defineAsyncComponent(() => import('./DataDirTimeline.vue'));
 
-connectionHomePageProviders.add(({ connectionId, source }) => source && bindComponentProps(DataDirView, { connectionId, source }));
+connectionHomePageProviders.add(
+  ({ connectionId, source }) => source && bindComponentProps(DataDirView, { connectionId, source }),
+);
 fileSourceBarSlot.add(DataDirTimeline, { when: ({ source }) => source.dataDir !== undefined });

@@ -143,7 +143,9 @@ export function addHealthCommands(
         onParsed({
           kind: 'monitoring',
           options,
-          ...(verb === 'rules' ? { verb } : { verb, at: parseEnsembleTarget(command.args[0] ?? SAVED_CONNECTION_PLACEHOLDER, options, env) }),
+          ...(verb === 'rules'
+            ? { verb }
+            : { verb, at: parseEnsembleTarget(command.args[0] ?? SAVED_CONNECTION_PLACEHOLDER, options, env) }),
         });
       } catch (error) {
         if (error instanceof InvalidArgumentError) command.error(`error: ${error.message}`);

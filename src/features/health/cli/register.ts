@@ -12,6 +12,11 @@ export const healthCli: CliRegistration<HealthCommand> = {
   define: addHealthCommands,
   async run(command, context) {
     const { runHealthCommand } = await import('./run-health.ts');
-    return runHealthCommand({ ...createClientCommandDeps(context), command, stdout: process.stdout, signal: createTerminationSignal() });
+    return runHealthCommand({
+      ...createClientCommandDeps(context),
+      command,
+      stdout: process.stdout,
+      signal: createTerminationSignal(),
+    });
   },
 };

@@ -71,7 +71,9 @@ export async function runHealthCommand(run: HealthCommandRunOptions): Promise<nu
     const ensemble = new MonitoredEnsemble(opened, options, signal);
     if (!opened.isSessionEstablished)
       printMessage(`no session, so no node can be read: ${opened.describeFailure() ?? 'no server took one in time'}`);
-    return await (command.verb === 'check' ? runCheckCommand : runHealthMonitor)(ensemble, deps).finally(() => ensemble.close());
+    return await (command.verb === 'check' ? runCheckCommand : runHealthMonitor)(ensemble, deps).finally(() =>
+      ensemble.close(),
+    );
   } catch (error) {
     if (error instanceof CancelledError || (signal.aborted && error instanceof ZooError))
       return command.verb === 'watch' ? 0 : signalExitCode('SIGINT');

@@ -13,7 +13,11 @@ import {
 } from '../../../app/core/cluster/ensemble-status.ts';
 import { HEALTH_METRIC_NAMES, roundMetricValue, type HealthMetricName, type HealthSample } from './metrics.ts';
 import { MS_PER_SECOND } from './units.ts';
-import { MNTR_ERROR_METRIC_NAMES, MNTR_LATENCY_METRIC_NAMES, MNTR_SIZE_METRIC_NAMES } from '../../../app/core/cluster/figures.ts';
+import {
+  MNTR_ERROR_METRIC_NAMES,
+  MNTR_LATENCY_METRIC_NAMES,
+  MNTR_SIZE_METRIC_NAMES,
+} from '../../../app/core/cluster/mntr-metrics.ts';
 
 /**
  * If two polls are further apart than this, the samples are considered to have a gap. The slowest regular polling
@@ -87,7 +91,8 @@ export function computeLifetimeMetrics(status: ServerStatus, packetBytesMax: num
     latency: status.latencyMs?.avg ?? NaN,
     fsync: computeMean(['fsynctime'], (name) => getMntrMetric(status, name)),
     packet:
-      (100 * maxOrNaN(withoutNaN(MNTR_SIZE_METRIC_NAMES.map((name) => getMntrMetric(status, `max_${name}`))))) / packetBytesMax,
+      (100 * maxOrNaN(withoutNaN(MNTR_SIZE_METRIC_NAMES.map((name) => getMntrMetric(status, `max_${name}`))))) /
+      packetBytesMax,
   };
 }
 
@@ -177,7 +182,8 @@ export class HealthSampler {
     const epoch = this.#epoch;
     const sinceMs = this.#leaderlessSinceMs;
     // A follower reports the previous epoch until the first transaction of the new epoch.
-    this.#epoch = referenceServer.role === 'leader' ? referenceServer.epoch : Math.max(epoch ?? 0, referenceServer.epoch);
+    this.#epoch =
+      referenceServer.role === 'leader' ? referenceServer.epoch : Math.max(epoch ?? 0, referenceServer.epoch);
     this.#leaderlessSinceMs = null;
     if (epoch === null || referenceServer.epoch <= epoch) return null;
     const reportedMs = getCounterIncrease(
@@ -188,7 +194,12 @@ export class HealthSampler {
     const atLeastMs = sinceMs === null ? 0 : (this.#previousStatus?.atMs ?? atMs) - sinceMs;
     const leaderlessMs =
       reportedMs > atLeastMs ? reportedMs : sinceMs !== null && atLeastMs > 0 ? atMs - sinceMs : null;
-    return { kind: 'election', atMs, server: referenceServer.role === 'leader' ? referenceServer.server : '', leaderlessMs };
+    return {
+      kind: 'election',
+      atMs,
+      server: referenceServer.role === 'leader' ? referenceServer.server : '',
+      leaderlessMs,
+    };
   }
 
   /**

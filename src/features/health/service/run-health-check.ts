@@ -80,7 +80,9 @@ export async function runHealthCheck(
   await cancellableSleep(asking.clock, POLL_GAP_MS, signal);
   const { status, health, states } = await read();
   const isKeeper = status.isKeeper === true;
-  const resourceUsage = await queryServingServers(asking, status, signal, (query, own) => query.fetchResourceUsage(own));
+  const resourceUsage = await queryServingServers(asking, status, signal, (query, own) =>
+    query.fetchResourceUsage(own),
+  );
   const { sample: recent } = sampler.takeSample({ status, health, states, packetBytesMax, beside: resourceUsage });
   const values = fillMissingValues(recent, status, packetBytesMax);
   const details = await queryServingServers(asking, status, signal, (query, own) =>

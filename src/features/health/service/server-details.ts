@@ -8,7 +8,7 @@ import { formatServer } from '../../../core/client/connect-string.ts';
 import type { ServerAddress } from '../../../core/client/transport.ts';
 import type { ClusterStatus, ServerStatus } from '../../../app/contract/cluster.ts';
 import type { ServerMetricValues } from '../core/sampler.ts';
-import { pickHealthMetrics } from '../../../app/core/cluster/figures.ts';
+import { pickHealthMetrics } from '../../../app/core/cluster/mntr-metrics.ts';
 import { MS_PER_SECOND } from '../core/units.ts';
 import { mapWithConcurrency } from '../../../core/tasks/pool.ts';
 import {
@@ -100,7 +100,9 @@ export class ServerDetailsQuery {
   /** Fetches from the AdminServer the metrics that `mntr` would have returned. */
   async fetchMetrics(): Promise<Record<string, number> | null> {
     const fields = await this.#queryAdminServer('monitor');
-    return fields === null ? null : pickHealthMetrics((name) => (typeof fields[name] === 'number' ? fields[name] : null));
+    return fields === null
+      ? null
+      : pickHealthMetrics((name) => (typeof fields[name] === 'number' ? fields[name] : null));
   }
 
   /**

@@ -2,7 +2,7 @@
 /** Lists the firing alerts with their start time, impact and suggested action. Pending alerts are listed below them. */
 import { computed } from 'vue';
 import type { HealthAlert, HealthMonitorState } from '../contract.ts';
-import { hasAlertRecovered } from '../core/alarm-status.ts';
+import { hasAlertRecovered } from '../core/alert-status.ts';
 import type { AlertRuleName } from '../core/rules/rules.ts';
 import { MS_PER_HOUR } from '../core/units.ts';
 import { localizeHealthFinding } from './finding-text.ts';

@@ -6,7 +6,7 @@
 import { Download } from '@lucide/vue';
 import { computed, defineAsyncComponent, ref, useTemplateRef } from 'vue';
 import { formatTimeSeriesCsv, formatTimeSeriesJson } from '../core/exports/time-series-export.ts';
-import { hasAlertRecovered } from '../core/alarm-status.ts';
+import { hasAlertRecovered } from '../core/alert-status.ts';
 import { createHealthFinding } from '../core/rules/violations.ts';
 import { parseAlertRules } from '../core/rules/rules-file.ts';
 import { AVAILABILITY_RULE_NAMES } from '../core/rules/rules.ts';

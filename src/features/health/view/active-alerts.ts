@@ -2,7 +2,7 @@
 
 import { useEnsembleStatusStore, type FiringHealthAlert } from '../../../app/view/stores/status-store.ts';
 import type { HealthAlert } from '../contract.ts';
-import { hasAlertRecovered, isCriticalAlert, isAlertCoveredByVerdict } from '../core/alarm-status.ts';
+import { hasAlertRecovered, isCriticalAlert, isAlertCoveredByVerdict } from '../core/alert-status.ts';
 import { useHealthStore } from './store.ts';
 
 const listFiring = (connectionId: string): readonly HealthAlert[] => useHealthStore().of(connectionId)?.alarms ?? [];
@@ -21,5 +21,7 @@ export const listStatusIndicatorAlerts = (connectionId: string): FiringHealthAle
 export function listAlertsNotShownInStatus(connectionId: string): HealthAlert[] {
   const status = useEnsembleStatusStore().of(connectionId);
   if (status === null) return [];
-  return listFiring(connectionId).filter((alert) => !hasAlertRecovered(alert, status) && !isAlertCoveredByVerdict(alert));
+  return listFiring(connectionId).filter(
+    (alert) => !hasAlertRecovered(alert, status) && !isAlertCoveredByVerdict(alert),
+  );
 }

@@ -119,7 +119,11 @@ export function buildHealthChartRows(
       previousDay === null
         ? []
         : Object.values(
-            buildSvgPaths(previousDay, row, { ...axis, fromMs: axis.fromMs - MS_PER_DAY, toMs: axis.toMs - MS_PER_DAY }),
+            buildSvgPaths(previousDay, row, {
+              ...axis,
+              fromMs: axis.fromMs - MS_PER_DAY,
+              toMs: axis.toMs - MS_PER_DAY,
+            }),
           );
     return { ...row, paths: { ...buildSvgPaths(series, row, axis), before: earlier.join('') } };
   });
@@ -145,7 +149,10 @@ export function getMetricValuesAt(
       own--;
     return line[own] ?? NaN;
   });
-  return { each, overall: aggregateAcrossServers(metric, each, series.servers.indexOf(series.points[at]?.leader ?? '')) };
+  return {
+    each,
+    overall: aggregateAcrossServers(metric, each, series.servers.indexOf(series.points[at]?.leader ?? '')),
+  };
 }
 
 /** Returns the index of the value that is nearest to `target`, or -1 if there is none. */

@@ -7,7 +7,7 @@ import { hasLiveServers, registerView } from '../../../app/view/base/views.ts';
 import { viewListBadgeProviders } from '../../../app/view/components/workbench/extensions.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';
 import { firingAlertProviders } from '../../../app/view/stores/status-store.ts';
-import { listStatusIndicatorAlerts } from './active-alarms.ts';
+import { listStatusIndicatorAlerts } from './active-alerts.ts';
 import { useHealthStore } from './store.ts';
 import './messages.ts';
 
@@ -35,6 +35,8 @@ appStartHooks.add(() => void useHealthStore());
 viewListBadgeProviders.add((connection) =>
   computed(() => {
     const alertCount = useHealthStore().of(connection().connectionId)?.alarms.length ?? 0;
-    return alertCount > 0 ? { health: { figure: alertCount, note: useText().count('status.alarmCount', alertCount), troubled: true } } : {};
+    return alertCount > 0
+      ? { health: { figure: alertCount, note: useText().count('status.alarmCount', alertCount), troubled: true } }
+      : {};
   }),
 );

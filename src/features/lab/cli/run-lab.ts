@@ -60,7 +60,8 @@ export async function runLabCommand(deps: LabCommandDeps): Promise<number> {
       return 0;
     }
     await checkOutputFiles(command);
-    if (command.json !== true) stdout(`Starting ${ensembleConfig.servers + ensembleConfig.observers} servers (${engine})\n`);
+    if (command.json !== true)
+      stdout(`Starting ${ensembleConfig.servers + ensembleConfig.observers} servers (${engine})\n`);
     return await withTemporaryLabSession(
       { ...deps, ...ensembleConfig, engine, zookeeper, cwd: dirname(resolve(file)) },
       (labSession) => runAndReport(labSession, steps, deps),

@@ -124,7 +124,9 @@ export class LabScriptRecorder {
     return [
       ...assertions,
       ...setup,
-      named.replace(writer, client).replace(`${LAB_ROOT_ZNODE_PATH}/via${serverId}`, `${LAB_ROOT_ZNODE_PATH}/via-${server}`),
+      named
+        .replace(writer, client)
+        .replace(`${LAB_ROOT_ZNODE_PATH}/via${serverId}`, `${LAB_ROOT_ZNODE_PATH}/via-${server}`),
     ];
   }
 }

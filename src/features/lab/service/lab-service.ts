@@ -118,7 +118,9 @@ export class LabService implements LocalEnsembleController {
       this.#steps.set(labId, { n, all });
       for await (const { ok, line, text, note } of runLabScript(lab, steps, signal)) {
         if (!ok)
-          throw createLabStepError(steps.length > 1 ? `line ${line}: “${text}”: ${note}` : `the step “${text}”: ${note}`);
+          throw createLabStepError(
+            steps.length > 1 ? `line ${line}: “${text}”: ${note}` : `the step “${text}”: ${note}`,
+          );
         this.#steps.set(labId, { n: Math.min(all, ++n), all });
       }
     } finally {

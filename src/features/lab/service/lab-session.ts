@@ -64,8 +64,7 @@ export interface LabActor {
 }
 
 /** Creates the error for a step that did not have the result that the script expects. */
-export const createLabStepError = (reason: string): UsageError =>
-  new UsageError('LabStepFailed', reason);
+export const createLabStepError = (reason: string): UsageError => new UsageError('LabStepFailed', reason);
 
 export class LabSession {
   readonly deps: LabSessionDeps;
@@ -187,7 +186,11 @@ export class LabSession {
    * Resolves a script's reference to a server: an id, a name, a role, or the server of a client. It waits for the role
    * or connection to exist. If several servers have the role, the first unnamed one is chosen.
    */
-  async resolveServer(reference: string, signal: CancelSignal, except: readonly string[] = []): Promise<LabServerState> {
+  async resolveServer(
+    reference: string,
+    signal: CancelSignal,
+    except: readonly string[] = [],
+  ): Promise<LabServerState> {
     const guest = parseServerOfReference(reference);
     if (guest !== undefined) return this.#findConnectedServer(guest, signal);
     if (SERVER_ROLE_KEYWORDS.includes(reference)) {

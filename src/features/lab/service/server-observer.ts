@@ -130,9 +130,7 @@ export class LabServerObserver {
 
   /** Records an event for each server that has newly crashed, because a crashing server cannot send one itself. */
   #recordCrashes(): void {
-    for (const server of this.#deps
-      .servers()
-      .filter(({ id, state }) => state === 'failed' && !this.#crashed.has(id))) {
+    for (const server of this.#deps.servers().filter(({ id, state }) => state === 'failed' && !this.#crashed.has(id))) {
       this.#crashed.add(server.id);
       this.recordEvent({ kind: 'crashed', how: describeExit(server) }, server.id);
     }

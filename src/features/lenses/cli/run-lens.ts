@@ -116,7 +116,11 @@ async function withSource(run: LensCommandRunOptions, work: (source: LensSource)
   try {
     if (!ensemble.isSessionEstablished) throw new UsageError('Unreachable', describeSessionFailure(ensemble));
     return await work(
-      createEnsembleLensSource(createEndpointReadOperations(toTransferEndpoint(ensemble, signal)), ensemble.serverQueries, signal),
+      createEnsembleLensSource(
+        createEndpointReadOperations(toTransferEndpoint(ensemble, signal)),
+        ensemble.serverQueries,
+        signal,
+      ),
     );
   } finally {
     await ensemble.close();
@@ -192,7 +196,11 @@ async function findProductsAt(
   return products;
 }
 
-async function reportOnProducts(source: LensSource, lenses: readonly Lens[], run: LensCommandRunOptions): Promise<number> {
+async function reportOnProducts(
+  source: LensSource,
+  lenses: readonly Lens[],
+  run: LensCommandRunOptions,
+): Promise<number> {
   const {
     command: {
       options,

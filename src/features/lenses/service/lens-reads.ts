@@ -5,7 +5,9 @@ import type { CancelSignal } from '../../../core/base/signal.ts';
 import { LENS_READ_BUDGETS, LensReader, type LensSource } from '../core/kit/reader.ts';
 
 /** Adapts the app's znode read operations to the interface that lenses use. */
-export const toLensReadOperations = (nodes: NodeReadOperations): Pick<LensSource, 'stat' | 'listChildren' | 'read'> => ({
+export const toLensReadOperations = (
+  nodes: NodeReadOperations,
+): Pick<LensSource, 'stat' | 'listChildren' | 'read'> => ({
   stat: (path) => nodes.stat(path),
   read: (path) => nodes.read(path),
   async listChildren(path) {

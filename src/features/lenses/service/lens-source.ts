@@ -27,10 +27,7 @@ export const createEnsembleLensSource = (
 });
 
 /** Creates a source for a data directory at one point in time. */
-export const createDataDirLensSource = (
-  { tree, atMs, precision }: ReplayedTree,
-  signal: CancelSignal,
-): LensSource => ({
+export const createDataDirLensSource = ({ tree, atMs, precision }: ReplayedTree, signal: CancelSignal): LensSource => ({
   signal,
   atMs,
   hasEphemerals: true,

@@ -10,7 +10,7 @@ import { pointInTimeChangedListeners } from '../../../app/view/stores/source-eve
 import LensNodeExplanation from './LensNodeExplanation.vue';
 import { parseProductTabId, useLensesStore } from './store.ts';
 import { useProductSidebarRows } from './use-product-rows.ts';
-import { useLensProblemDecorations } from './use-trouble-decorations.ts';
+import { useLensProblemDecorations } from './use-lens-problem-decorations.ts';
 import './messages.ts';
 
 declare module '../../../app/view/base/views.ts' {

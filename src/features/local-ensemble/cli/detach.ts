@@ -53,7 +53,10 @@ export function createDetachedLauncherOutput(directory: string): EnsembleLaunche
  *
  * @returns 0 once the ensemble is ready. Otherwise the exit code of the launcher, which has already printed the reason.
  */
-export function spawnDetachedLauncher({ stdout, stderr }: EnsembleLauncherOutput, signal: AbortSignal): Promise<number> {
+export function spawnDetachedLauncher(
+  { stdout, stderr }: EnsembleLauncherOutput,
+  signal: AbortSignal,
+): Promise<number> {
   return new Promise((resolve) => {
     const child = spawn(process.execPath, process.argv.slice(1), {
       detached: true,

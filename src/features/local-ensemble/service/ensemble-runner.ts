@@ -253,7 +253,10 @@ export class LocalEnsembleRunner {
     for (const config of await localServers.read(dir)) {
       const known = this.#members.get(config.id);
       if (known === undefined)
-        this.#members.set(config.id, new LocalEnsembleMember({ localServers, askServer, dir, getStartOptions, changed }, config));
+        this.#members.set(
+          config.id,
+          new LocalEnsembleMember({ localServers, askServer, dir, getStartOptions, changed }, config),
+        );
       else known.setClientPort(config.clientPort);
     }
   }

@@ -23,7 +23,11 @@ import { openLocalClient, type LocalClientDeps } from './first-write.ts';
 import { SampleClientsRunner } from './sample-clients-runner.ts';
 import { upsertLocalEnsembleProfile } from './local-profile.ts';
 import { LocalEnsembleRunner, type InitialDataWriter } from './ensemble-runner.ts';
-import { NOOP_ENSEMBLE_CONTROLLER, type LocalEnsembleController, type LocalEnsembleRuntime } from './ensemble-controller.ts';
+import {
+  NOOP_ENSEMBLE_CONTROLLER,
+  type LocalEnsembleController,
+  type LocalEnsembleRuntime,
+} from './ensemble-controller.ts';
 import type { LocalEnsemblePlatformDeps } from './ports.ts';
 import { createRolePoller, type RolePoller } from './role-poller.ts';
 import { installSampleTree } from './sample-tree.ts';
@@ -285,7 +289,10 @@ class EnsembleManager implements LocalEnsembleService {
       askServer,
       dir: stored.dir,
       changed: (moved) => this.#onChanged(entry, moved),
-      getStartOptions: () => ({ ...toServerStartOptions(entry.stored), ...this.#controller.getStartOptions(stored.labId) }),
+      getStartOptions: () => ({
+        ...toServerStartOptions(entry.stored),
+        ...this.#controller.getStartOptions(stored.labId),
+      }),
     });
     const entry: EnsembleEntry = { stored, run, clients: new SampleClientsRunner(ports.startSampleClients) };
     const loaded = run.load().then(() => {

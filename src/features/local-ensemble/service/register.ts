@@ -1,9 +1,18 @@
 import { defineFeature, type BackendFeature } from '../../../app/service/feature.ts';
-import { localEnsembleCommands, localEnsembleEvents, localEnsembleFailures, type LocalEnsembleOptions } from '../contract.ts';
+import {
+  localEnsembleCommands,
+  localEnsembleEvents,
+  localEnsembleFailures,
+  type LocalEnsembleOptions,
+} from '../contract.ts';
 import type { ConnectionProfile } from '../../../app/contract/connections.ts';
 import type { ProfilesService } from '../../../app/service/profiles/profiles-service.ts';
 import { createLocalEnsembleHandlers } from './local-ensemble-handlers.ts';
-import { createLocalEnsembleService, LOCAL_ENSEMBLE_SERVICE_KEY, type LocalEnsembleService } from './local-ensemble-service.ts';
+import {
+  createLocalEnsembleService,
+  LOCAL_ENSEMBLE_SERVICE_KEY,
+  type LocalEnsembleService,
+} from './local-ensemble-service.ts';
 import type { LocalEnsemblePlatformDeps } from './ports.ts';
 
 /** The local ensemble for the first run: three servers with the sample tree, which stop when the app exits. */

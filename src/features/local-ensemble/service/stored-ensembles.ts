@@ -47,7 +47,10 @@ export function openLocalEnsembleListDocument(ports: PlatformPorts, notices: Not
  * @throws UsageError (StoreFailed, TooManyLabs).
  */
 export async function saveNewEnsemble(
-  { ports, profiles }: { readonly ports: PlatformPorts & LocalEnsemblePlatformDeps; readonly profiles: ProfilesService },
+  {
+    ports,
+    profiles,
+  }: { readonly ports: PlatformPorts & LocalEnsemblePlatformDeps; readonly profiles: ProfilesService },
   document: LocalEnsembleListDocument,
   created: StoredLocalEnsemble,
 ): Promise<StoredLocalEnsemble> {
@@ -78,7 +81,12 @@ export async function saveNewEnsemble(
   }
 }
 
-export function toServerStartOptions({ engine, zookeeper, stays, ownPorts }: StoredLocalEnsemble): LocalServerStartOptions {
+export function toServerStartOptions({
+  engine,
+  zookeeper,
+  stays,
+  ownPorts,
+}: StoredLocalEnsemble): LocalServerStartOptions {
   return { engine, zookeeper, stays, movesPort: !ownPorts };
 }
 

@@ -2,7 +2,7 @@
 /** Lists the warnings that follow from data the Overview has already loaded. Renders nothing if there are none. */
 import { computed } from 'vue';
 import { escapeForDisplay } from '../../../core/model/display-escape.ts';
-import { listAlertsNotShownInStatus } from '../../health/view/active-alarms.ts';
+import { listAlertsNotShownInStatus } from '../../health/view/active-alerts.ts';
 import { localizeHealthFinding } from '../../health/view/finding-text.ts';
 import { useFormat } from '../../../app/view/i18n/use-format.ts';
 import { useText } from '../../../app/view/i18n/use-text.ts';

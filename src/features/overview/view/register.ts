@@ -2,7 +2,10 @@
 
 import { defineAsyncComponent } from 'vue';
 import { bindComponentProps } from '../../../app/view/base/bound-component.ts';
-import { connectionHomePageProviders, viewListBadgeProviders } from '../../../app/view/components/workbench/extensions.ts';
+import {
+  connectionHomePageProviders,
+  viewListBadgeProviders,
+} from '../../../app/view/components/workbench/extensions.ts';
 import { treeBulkChangeListeners } from '../../../app/view/stores/source-events.ts';
 import { configRootPathProviders } from '../../configuration/view/extensions.ts';
 import { useOverviewStore } from './store.ts';
@@ -17,5 +20,7 @@ configRootPathProviders.add((connectionId) => {
 
 const OverviewView = defineAsyncComponent(() => import('./OverviewView.vue'));
 
-connectionHomePageProviders.add(({ connectionId, source }) => (source ? undefined : bindComponentProps(OverviewView, { connectionId })));
+connectionHomePageProviders.add(({ connectionId, source }) =>
+  source ? undefined : bindComponentProps(OverviewView, { connectionId }),
+);
 viewListBadgeProviders.add(useViewBadges);

@@ -81,7 +81,9 @@ export function addSearchCommands(
         rate = null,
         quiet = false,
       } = command.opts<{ file?: string; edited?: boolean; rate?: number; quiet?: boolean }>();
-      const [connect = '', path = '/', ...filterArgs] = hasNamedSource ? [SAVED_CONNECTION_PLACEHOLDER, ...command.args] : command.args;
+      const [connect = '', path = '/', ...filterArgs] = hasNamedSource
+        ? [SAVED_CONNECTION_PLACEHOLDER, ...command.args]
+        : command.args;
       try {
         const at = parseEnsembleTarget(connect, command.opts(), env);
         onParsed({

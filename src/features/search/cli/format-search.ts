@@ -28,7 +28,11 @@ export function parseSearchFilters(path: string, texts: readonly string[]): Node
 
 export const formatSearchHit = ({ path, stat, excerpt }: SearchHit, json: boolean): string =>
   json
-    ? toJsonOutputLine({ path, stat: stat && { ...stat, ctime: Number(stat.ctime), mtime: Number(stat.mtime) }, excerpt })
+    ? toJsonOutputLine({
+        path,
+        stat: stat && { ...stat, ctime: Number(stat.ctime), mtime: Number(stat.mtime) },
+        excerpt,
+      })
     : `${escapeForDisplay(path)}\n`;
 
 /** Formats the output of `du`: the total, followed by the largest subtrees. */

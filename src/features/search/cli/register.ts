@@ -12,6 +12,11 @@ export const searchCli: CliRegistration<SearchCommand> = {
   define: addSearchCommands,
   async run(command, context) {
     const { runSearchCommand } = await import('./run-search.ts');
-    return runSearchCommand({ ...createClientCommandDeps(context), command, stdout: process.stdout, signal: createTerminationSignal() });
+    return runSearchCommand({
+      ...createClientCommandDeps(context),
+      command,
+      stdout: process.stdout,
+      signal: createTerminationSignal(),
+    });
   },
 };

@@ -95,7 +95,14 @@ export class ScanController {
     this.#current = scan;
     const update = (change: Partial<ScanProgressState>): void =>
       void (this.#current === scan && Object.assign(this.state, change));
-    update({ phase: 'running', counts: createEmptyScanCounts(), total: null, perSecond: 0, waiting: false, failure: null });
+    update({
+      phase: 'running',
+      counts: createEmptyScanCounts(),
+      total: null,
+      perSecond: 0,
+      waiting: false,
+      failure: null,
+    });
     this.#rateSample = { atMs: Date.now(), nodes: 0 };
     const unsubscribe = getBackend().on('search.progress', (progress) => {
       if (progress.walkId !== scan.walkId || this.#current !== scan) return;

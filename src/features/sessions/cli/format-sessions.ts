@@ -97,7 +97,9 @@ export function formatSessionsNotes({
     connections === null ? [] : [`${server} ${formatCount(connections)}`],
   );
   return [
-    ...(unlistedServers.length === 0 ? [] : [`no list of connections from ${unlistedServers.map(({ server }) => server).join(', ')}`]),
+    ...(unlistedServers.length === 0
+      ? []
+      : [`no list of connections from ${unlistedServers.map(({ server }) => server).join(', ')}`]),
     ...(unlistedServers.length > 0 && known.length > 0 ? [`connections: ${known.join(', ')}`] : []),
     ...(unlistedServers.length === 0 ? describeConnectionListGap(gap) : []),
     ...(nodesBy === 'reading'

@@ -14,7 +14,12 @@ import {
   type CliEnsembleConnection,
 } from '../../../app/cli/ensemble-connection.ts';
 import { toJsonOutputLine } from '../../../app/cli/json.ts';
-import { EXIT_QUERY_FAILED, runQueryCommand, type QueryCommandDeps, type MessagePrinter } from '../../../app/cli/run-query.ts';
+import {
+  EXIT_QUERY_FAILED,
+  runQueryCommand,
+  type QueryCommandDeps,
+  type MessagePrinter,
+} from '../../../app/cli/run-query.ts';
 import {
   formatSessionLastSeen,
   formatNodeOwnerAndWatchers,
@@ -168,7 +173,9 @@ async function printSession(
   }
   const { nodes, watched } = registry.getSessionPaths(session);
   stdout(
-    command.at.json ? toJsonOutputLine({ ...found, nodes, watched }) : formatSessionDetails(found, nodes, watched, report.atMs),
+    command.at.json
+      ? toJsonOutputLine({ ...found, nodes, watched })
+      : formatSessionDetails(found, nodes, watched, report.atMs),
   );
   return EXIT_OK;
 }

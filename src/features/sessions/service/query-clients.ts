@@ -125,7 +125,10 @@ const isLeader = ({ report }: ServerState): boolean => report?.role === 'leader'
 const areStandalone = (servers: readonly ServerState[]): boolean =>
   servers.length > 0 && servers.every(({ report }) => report?.role === 'standalone');
 
-function findIncompleteListReason(servers: readonly ServerReply[], members: readonly ClusterMember[] | null): IncompleteConnectionListReason | null {
+function findIncompleteListReason(
+  servers: readonly ServerReply[],
+  members: readonly ClusterMember[] | null,
+): IncompleteConnectionListReason | null {
   if (servers.some(({ gap }) => gap === 'noList')) return 'noList';
   return findMissingMemberReason(servers, members) ?? servers.find(({ gap }) => gap !== null)?.gap ?? null;
 }
@@ -164,7 +167,9 @@ function listAgain(
   return mapWithConcurrency(servers, MAX_CONCURRENT_SERVER_QUERIES, signal, async (server) => {
     const report = parseSrvr((await queryFourLetterCommand(context, server.address, 'srvr', signal)) ?? '');
     const { clients, gap } =
-      report === null ? UNAVAILABLE_CONNECTION_LIST : await listClientConnections(context, server.address, report, signal);
+      report === null
+        ? UNAVAILABLE_CONNECTION_LIST
+        : await listClientConnections(context, server.address, report, signal);
     const listed = new Set(server.clients.map(({ session }) => session));
     const added = clients.filter(({ session }) => session !== null && !listed.has(session));
     return { ...server, clients: [...server.clients, ...added], gap };
@@ -182,7 +187,15 @@ async function queryServerClients(
   // Stop querying a server that hangs. Each further command would wait just as long and delay the result, such as a
   // lock's current holder.
   if (srvr === null && context.clock.monotonicMs() - startMs > SERVER_QUERY_TIMEOUT_MS / 2)
-    return { ...UNAVAILABLE_CONNECTION_LIST, server, address, report: null, connections: null, watches: null, refused: [] };
+    return {
+      ...UNAVAILABLE_CONNECTION_LIST,
+      server,
+      address,
+      report: null,
+      connections: null,
+      watches: null,
+      refused: [],
+    };
   const report = srvr === null ? null : parseSrvr(srvr);
   const list = await listClientConnections(context, address, report, signal);
   const wchs = await queryFourLetterCommand(context, address, 'wchs', signal);

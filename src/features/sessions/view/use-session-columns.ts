@@ -140,6 +140,8 @@ export function useSessionTableColumns(report: () => SessionsReport | null): Com
   return computed(() => {
     const sessionsReport = report();
     if (sessionsReport === null) return [];
-    return sessionsReport.servers.some(({ toldBy }) => toldBy !== null) ? createFullColumns(sessionsReport) : createLimitedColumns(sessionsReport);
+    return sessionsReport.servers.some(({ toldBy }) => toldBy !== null)
+      ? createFullColumns(sessionsReport)
+      : createLimitedColumns(sessionsReport);
   });
 }

@@ -29,7 +29,13 @@ import type { EnvironmentVariables } from '../../../app/cli/access/passwords.ts'
 import { applyPointInTimeOptions, type PointInTimeOptions } from './data-dir-sides.ts';
 import type { TransferCommand, TransferCommandSettings, TransferTask } from './parsed-command.ts';
 import { insertConnectionPlaceholders } from './connection-placeholders.ts';
-import { toFileSideArgument, parseLiveSideArguments, parseExportSubtreePath, parseConflictPolicy, parseDiffSides } from './arguments.ts';
+import {
+  toFileSideArgument,
+  parseLiveSideArguments,
+  parseExportSubtreePath,
+  parseConflictPolicy,
+  parseDiffSides,
+} from './arguments.ts';
 
 type OnParsed = (command: TransferCommand) => void;
 
@@ -336,7 +342,11 @@ function createSharedOptions({ hasTwoEnsembles, isResumable }: CommandSpec): Opt
   ];
 }
 
-function toTransferSettings(options: RawOptions, env: EnvironmentVariables, isTwoEnsembleCommand: boolean): TransferCommandSettings {
+function toTransferSettings(
+  options: RawOptions,
+  env: EnvironmentVariables,
+  isTwoEnsembleCommand: boolean,
+): TransferCommandSettings {
   const readAuth = (name: string, option: string, values: readonly string[] | undefined): readonly AuthArgument[] =>
     values === undefined
       ? named(name, () => readAuthFromEnv(env, name))

@@ -94,7 +94,11 @@ function rejectRedundantConnectString(
   hasTwoEnsembles: boolean,
 ): void {
   const givenArgs = connects.find(
-    (connect, side) => saved[side] === true && connect !== undefined && connect !== SAVED_CONNECTION_PLACEHOLDER && !startsWithSlash(connect),
+    (connect, side) =>
+      saved[side] === true &&
+      connect !== undefined &&
+      connect !== SAVED_CONNECTION_PLACEHOLDER &&
+      !startsWithSlash(connect),
   );
   if (givenArgs === undefined) return;
   const hint = hasTwoEnsembles ? ' (--connection-from and --connection-to are for one ensemble of two)' : '';

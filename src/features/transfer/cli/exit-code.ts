@@ -65,7 +65,14 @@ export interface TransferExitCodeInput {
 }
 
 /** Returns the exit code of a job that was not interrupted by a signal. */
-export function getTransferExitCode({ end, isDiff, dryRun, readsFile, skipped, withoutAcl }: TransferExitCodeInput): number {
+export function getTransferExitCode({
+  end,
+  isDiff,
+  dryRun,
+  readsFile,
+  skipped,
+  withoutAcl,
+}: TransferExitCodeInput): number {
   const { state, failure, resumable, progress } = end;
   const { counts, leftOut } = progress;
   if (dryRun && hasStoppedOnConflict(end)) return EXIT_TRANSFER_INCOMPLETE;

@@ -40,7 +40,11 @@ export interface TransferProgressLineOptions {
 }
 
 /** Creates the progress display that commands write to standard error. */
-export function createTransferProgressLine({ columns, write, nowMs }: TransferProgressLineOptions): TransferProgressLine {
+export function createTransferProgressLine({
+  columns,
+  write,
+  nowMs,
+}: TransferProgressLineOptions): TransferProgressLine {
   let shownAtMs = nowMs();
   let shown = '';
   let state = '';

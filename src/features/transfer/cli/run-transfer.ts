@@ -201,7 +201,11 @@ function addOptionHint(jobResult: JobResult, isExport: boolean): JobResult {
   };
 }
 
-async function addFailureHints(jobResult: JobResult, sides: OpenedTransferSides, { verb }: TransferTask): Promise<JobResult> {
+async function addFailureHints(
+  jobResult: JobResult,
+  sides: OpenedTransferSides,
+  { verb }: TransferTask,
+): Promise<JobResult> {
   const withCause = addConnectionFailure(jobResult, sides.describeFailure());
   return addOptionHint(await addMissingChrootHint(withCause, sides), verb === 'export');
 }

@@ -39,6 +39,10 @@ export interface SshTunnel {
    *
    * @param stopSsh Stops the ssh process of this stream.
    */
-  stream(server: ServerAddress, onStep: (step: ConnectProgressStep) => void, stopSsh: () => void): Promise<SshStreamProcessSpec>;
+  stream(
+    server: ServerAddress,
+    onStep: (step: ConnectProgressStep) => void,
+    stopSsh: () => void,
+  ): Promise<SshStreamProcessSpec>;
   close(): void;
 }

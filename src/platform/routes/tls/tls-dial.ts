@@ -53,7 +53,9 @@ export function createTlsDialer(options: TlsDialOptions): StreamDialer {
       // In TLS 1.3, the server checks the client certificate after the client considers the handshake complete, so a
       // rejection arrives as a later error.
       stream.attach(socket, (lateError) =>
-        isTlsError(lateError) ? toTlsHandshakeError(lateError, { hasClientCertificate: keys.hasClientCertificate, report }) : lateError,
+        isTlsError(lateError)
+          ? toTlsHandshakeError(lateError, { hasClientCertificate: keys.hasClientCertificate, report })
+          : lateError,
       );
     };
     void open().catch((error: unknown) => stream.destroy(error as Error));

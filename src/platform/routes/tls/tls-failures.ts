@@ -98,7 +98,9 @@ export function toTlsHandshakeError(error: Error, handshake: TlsHandshakeInfo): 
  * alert. The cause can only be a missing or rejected client certificate.
  */
 export function createClientCertificateError(report: TlsHandshakeReport, hasClientCertificate: boolean): DialError {
-  const { reason, failure } = hasClientCertificate ? CLIENT_CERTIFICATE_REFUSED_DIAGNOSIS : CLIENT_CERTIFICATE_REQUIRED_DIAGNOSIS;
+  const { reason, failure } = hasClientCertificate
+    ? CLIENT_CERTIFICATE_REFUSED_DIAGNOSIS
+    : CLIENT_CERTIFICATE_REQUIRED_DIAGNOSIS;
   return new DialError(reason, { ...failure, report });
 }
 
@@ -121,7 +123,9 @@ function diagnoseTlsError(
     return createDiagnosis('ClientCertificateRefused', `${CERTIFICATE_REFUSED_PREFIX}: ${refusal}`);
   }
   if (/HANDSHAKE_FAILURE|ALERT_INSUFFICIENT_SECURITY|NO_SHARED_CIPHER/.test(code))
-    return report !== null && !hasClientCertificate ? CLIENT_CERTIFICATE_REQUIRED_DIAGNOSIS : NO_COMMON_CIPHER_DIAGNOSIS;
+    return report !== null && !hasClientCertificate
+      ? CLIENT_CERTIFICATE_REQUIRED_DIAGNOSIS
+      : NO_COMMON_CIPHER_DIAGNOSIS;
   return createDiagnosis(
     'TlsFailed',
     `the TLS handshake failed: ${getTlsErrorReason(error) ?? describeSocketError(error)}`,

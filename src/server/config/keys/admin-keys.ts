@@ -27,7 +27,9 @@ export const ADMIN_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
     'one `snapshot` and one `restore` in so many ms; 3.9 takes a thousandth of it for `snapshot`, by a slip',
     { min: 0 },
   ),
-  defineIntegerKey('zooscope.restoreBytesMax', '2147483647', 'ours: bytes that a snapshot to restore may have', { min: 0 }),
+  defineIntegerKey('zooscope.restoreBytesMax', '2147483647', 'ours: bytes that a snapshot to restore may have', {
+    min: 0,
+  }),
   defineIgnoredKey('admin.httpVersion', null, 'HTTP/1.1'),
   defineKeyRejectedIfEnabled('admin.portUnification', 'false', '`true` is: no TLS here'),
   defineKeyRejectedIfEnabled('admin.forceHttps', 'false', '`true` is'),

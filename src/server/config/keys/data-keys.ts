@@ -21,8 +21,12 @@ export const STORAGE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
       min: 0,
     },
   ),
-  defineHexIntegerKey('snapSizeLimitInKb', '4194304', 'the same by bytes of log; 0 or less: by count only', { min: -1024 }),
-  defineHexIntegerKey('txnLogSizeLimitInKb', '-1', 'a log that has grown past it is followed by a new one', { min: -1 }),
+  defineHexIntegerKey('snapSizeLimitInKb', '4194304', 'the same by bytes of log; 0 or less: by count only', {
+    min: -1024,
+  }),
+  defineHexIntegerKey('txnLogSizeLimitInKb', '-1', 'a log that has grown past it is followed by a new one', {
+    min: -1,
+  }),
   defineHexIntegerKey('preAllocSize', '65536', 'KiB of room made ahead in a log; 0: none', { min: 0 }),
   defineYesNoKey('forceSync', 'yes', '`no`: do not wait for the disk'),
   defineHexIntegerKey(
@@ -31,13 +35,22 @@ export const STORAGE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
     'an fsync that takes longer is logged and counted; with and without `zookeeper.`',
     { min: 0, named: 'both' },
   ),
-  defineIgnoredKey('flushDelay', null, 'a sync begins as soon as the one before has ended, with all that came meanwhile'),
+  defineIgnoredKey(
+    'flushDelay',
+    null,
+    'a sync begins as soon as the one before has ended, with all that came meanwhile',
+  ),
   defineIgnoredKey('maxWriteQueuePollTime', null, 'likewise'),
   defineIgnoredKey('maxBatchSize', null, 'likewise; at most 1000 transactions for one sync'),
   defineIntegerKey('autopurge.snapRetainCount', '3', 'at least 3', { named: 'in file' }),
-  defineTextKey('autopurge.purgeInterval', '0', 'hours, or with a unit as from 3.10 on: `90s`, `10m`, `2d`; 0 or less: off', {
-    named: 'in file',
-  }),
+  defineTextKey(
+    'autopurge.purgeInterval',
+    '0',
+    'hours, or with a unit as from 3.10 on: `90s`, `10m`, `2d`; 0 or less: off',
+    {
+      named: 'in file',
+    },
+  ),
   defineTextKey(
     'snapshot.compression.method',
     null,

@@ -20,10 +20,15 @@ export const ENSEMBLE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
     '`host:port:port[:role][;[host:]clientPort][;[host:]secureClientPort]`, see below. Also `group.N` and `weight.N`: quorums of groups, in any mixture with Apache’s servers',
     { of: 'ensemble', named: 'in file' },
   ),
-  defineTextKey('dynamicConfigFile', null, 'with it, `server.N`, `group.N` and `weight.N` stand there and not in zoo.cfg', {
-    of: 'ensemble',
-    named: 'in file',
-  }),
+  defineTextKey(
+    'dynamicConfigFile',
+    null,
+    'with it, `server.N`, `group.N` and `weight.N` stand there and not in zoo.cfg',
+    {
+      of: 'ensemble',
+      named: 'in file',
+    },
+  ),
   defineIntegerKey('initLimit', null, 'ticks', { min: 0, of: 'ensemble', named: 'in file' }),
   defineIntegerKey('syncLimit', null, 'ticks', { min: 0, of: 'ensemble', named: 'in file' }),
   defineTextKey('peerType', 'participant', '', { of: 'ensemble', named: 'in file' }),
@@ -40,7 +45,11 @@ export const ENSEMBLE_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
     named: 'in file',
   }),
   defineIntegerKey('electionAlg', '3', 'others are refused', { of: 'ensemble', named: 'in file' }),
-  defineIgnoredKey('syncEnabled', 'true', 'an observer always keeps log and snapshots, and so comes back by what it lacks'),
+  defineIgnoredKey(
+    'syncEnabled',
+    'true',
+    'an observer always keeps log and snapshots, and so comes back by what it lacks',
+  ),
   defineBooleanKey('quorumListenOnAllIPs', 'false', '`true`: election and leader port are on every address', {
     of: 'ensemble',
     named: 'in file',
@@ -78,10 +87,15 @@ export const REPLICATION_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
     'ms that whoever connects for elections may take to say who it is; below 1: `syncLimit` ticks',
     { min: -1, of: 'ensemble' },
   ),
-  defineHexIntegerKey('electionPortBindRetry', '3', 'so often the election port is tried, a second apart; 0: without end', {
-    min: 0,
-    of: 'ensemble',
-  }),
+  defineHexIntegerKey(
+    'electionPortBindRetry',
+    '3',
+    'so often the election port is tried, a second apart; 0: without end',
+    {
+      min: 0,
+      of: 'ensemble',
+    },
+  ),
   defineHexIntegerKey(
     'fastleader.minNotificationInterval',
     '200',
@@ -133,7 +147,9 @@ export const REPLICATION_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
     'what is read from the log for one learner, as a part of the newest snapshot; below 0: nothing, above 1: the default. Without the key it is at least 4 MiB',
     { of: 'ensemble' },
   ),
-  defineBooleanKey('forceSnapshotSync', 'false', '`true`: learners always get a snapshot; for tests', { of: 'ensemble' }),
+  defineBooleanKey('forceSnapshotSync', 'false', '`true`: learners always get a snapshot; for tests', {
+    of: 'ensemble',
+  }),
   defineHexIntegerKey(
     'observer.election.DelayMs',
     '200',

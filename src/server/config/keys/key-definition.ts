@@ -40,7 +40,12 @@ export interface ConfigKeyDefinition {
 }
 
 type Options = Pick<ConfigKeyDefinition, 'min' | 'named'> & { readonly of?: 'ensemble' };
-type KeyDefinitionFactory = (key: string, standard: string | null, does: string, options?: Options) => ConfigKeyDefinition;
+type KeyDefinitionFactory = (
+  key: string,
+  standard: string | null,
+  does: string,
+  options?: Options,
+) => ConfigKeyDefinition;
 
 const defineSupportedKey =
   (kind: ConfigValueKind): KeyDefinitionFactory =>

@@ -9,7 +9,11 @@ import {
 } from './key-definition.ts';
 
 export const QUORUM_SECURITY_CONFIG_KEYS: readonly ConfigKeyDefinition[] = [
-  defineBooleanKey('sslQuorum', 'false', 'members are called over TLS, and must come over TLS unless `portUnification`'),
+  defineBooleanKey(
+    'sslQuorum',
+    'false',
+    'members are called over TLS, and must come over TLS unless `portUnification`',
+  ),
   defineBooleanKey('portUnification', 'false', 'members may come over TLS or in the clear'),
   defineBooleanKey(
     'sslQuorumReloadCertFiles',

@@ -148,7 +148,11 @@ const MULTI_READ_PERMS = {
  *
  * @throws KeeperError (BadArguments) if the request or its response exceeds a limit.
  */
-function executeMultiRead(deps: ReadHandlerDeps, ops: readonly MultiReadOp[], identities: readonly Id[]): MultiResult[] {
+function executeMultiRead(
+  deps: ReadHandlerDeps,
+  ops: readonly MultiReadOp[],
+  identities: readonly Id[],
+): MultiResult[] {
   const { multiReadMaxOps: maxOps, multiReadMaxResponseBytes: maxBytes } = deps.options;
   if (maxOps > 0 && ops.length > maxOps) rejectRequest(ErrorCode.BadArguments);
   let bytes = 0;

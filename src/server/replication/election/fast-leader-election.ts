@@ -253,7 +253,8 @@ export class FastLeaderElection {
   /** Handles a notification from a server that is also LOOKING. */
   #considerLooking(sid: bigint, message: ElectionNotification, looking: ActiveElection, nowMs: number): void {
     const own = this.#ownCandidate(looking.standing);
-    if (own.zxid === NO_ZXID || message.zxid === NO_ZXID || (message.round < this.#round && !this.#hasNoCandidate)) return;
+    if (own.zxid === NO_ZXID || message.zxid === NO_ZXID || (message.round < this.#round && !this.#hasNoCandidate))
+      return;
     if (message.round !== this.#round) {
       this.#round = message.round;
       looking.received.clear();

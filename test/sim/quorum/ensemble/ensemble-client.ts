@@ -9,7 +9,12 @@ import { requestBodyEncoders } from '../../../interop/server-scenario.ts';
 import { encodeConnectPayload, jute, parseReply } from '../../../support/raw-client.ts';
 import type { SimScheduler } from '../scheduler.ts';
 import type { SimNetwork, SimSocket } from '../sim-network.ts';
-import { createFinalWorkloadWrite, createRandomWorkloadRequests, type WorkloadRequest, type AllowedReconfigurations } from './workload.ts';
+import {
+  createFinalWorkloadWrite,
+  createRandomWorkloadRequests,
+  type WorkloadRequest,
+  type AllowedReconfigurations,
+} from './workload.ts';
 
 export interface RecordedClientCall {
   /** The position of the request in the global order of all clients' requests and replies. */
@@ -283,11 +288,13 @@ export class SimEnsembleClient {
         expired: false,
       };
       this.sessions.push(this.#session);
-    } else if (previousSession.id !== id) this.#deps.fail(`${this.name} asked for session ${previousSession.id} and got ${id}`);
+    } else if (previousSession.id !== id)
+      this.#deps.fail(`${this.name} asked for session ${previousSession.id} and got ${id}`);
     (this.#session as ClientSessionRecord).heard.push(this.#sentMs.get(0) ?? 0);
     this.#ready = true;
     const record = this.#record as ClientConnectionRecord;
-    const before = previousSession === null ? [] : (this.connections.at(-1)?.watches ?? []).filter(({ fired }) => !fired);
+    const before =
+      previousSession === null ? [] : (this.connections.at(-1)?.watches ?? []).filter(({ fired }) => !fired);
     this.connections.push(record);
     this.#restoreWatches(record, before);
   }

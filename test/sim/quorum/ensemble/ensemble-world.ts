@@ -410,7 +410,11 @@ class EnsembleSimulation {
       // If the current epoch has no transaction yet, the followers keep their previous last zxid.
       const isUpToDate = database?.tree.lastZxid === last || (last & 0xffff_ffffn) === 0n;
       const knownSessions = Array.from(database?.sessions.entries() ?? [], ([id]) => id);
-      return isUpToDate && knownSessions.every((id) => heldSessions.has(id)) && (this.#localSessions || knownSessions.length === heldSessions.size);
+      return (
+        isUpToDate &&
+        knownSessions.every((id) => heldSessions.has(id)) &&
+        (this.#localSessions || knownSessions.length === heldSessions.size)
+      );
     });
   }
 

@@ -75,7 +75,8 @@ function install(): void {
     const effects = step.call(this, input);
     const lastZxidByLink = learnerLastZxids.get(this) ?? new Map<LearnerLinkId, bigint>();
     learnerLastZxids.set(this, lastZxidByLink);
-    if (input.kind === 'message' && input.message.kind === 'ackEpoch') lastZxidByLink.set(input.link, input.message.lastZxid);
+    if (input.kind === 'message' && input.message.kind === 'ackEpoch')
+      lastZxidByLink.set(input.link, input.message.lastZxid);
     checkSyncMessages(effects, lastZxidByLink);
     return effects;
   };

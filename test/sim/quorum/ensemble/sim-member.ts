@@ -99,7 +99,14 @@ export class SimEnsembleMember {
 
   start(): void {
     if (this.life !== null) return;
-    const serverProcess: SimServerProcess = { of: this, over: false, failed: false, member: null, stored: null, environment: null };
+    const serverProcess: SimServerProcess = {
+      of: this,
+      over: false,
+      failed: false,
+      member: null,
+      stored: null,
+      environment: null,
+    };
     this.life = serverProcess;
     this.starts++;
     this.#deps.note(`${this.sid} starts`);

@@ -34,7 +34,10 @@ export interface HistoryReplayResult {
   readonly openSessions: ReadonlySet<bigint>;
 }
 
-export function verifyClientRecords(input: ClientVerificationInput, fail: (message: string) => void): HistoryReplayResult {
+export function verifyClientRecords(
+  input: ClientVerificationInput,
+  fail: (message: string) => void,
+): HistoryReplayResult {
   const byZxid = new Map(input.committed.map((proposed) => [proposed.txn.header.zxid, proposed]));
   const calls = input.clients.flatMap(({ calls: own }) => own);
   verifyWrites(input, fail);

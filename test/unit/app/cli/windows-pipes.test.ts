@@ -19,7 +19,12 @@ test("PowerShell is detected by the user's module folder, only on Windows and un
     { PSModulePath: SYSTEM },
     { ...powerShell5Env, ZOOSCOPE_RAW_PIPES: '1' },
   ];
-  expect(peers.map((env) => guessWindowsPipeShell('win32', env))).toEqual(['powershell5', 'powershell7', 'unknown', null]);
+  expect(peers.map((env) => guessWindowsPipeShell('win32', env))).toEqual([
+    'powershell5',
+    'powershell7',
+    'unknown',
+    null,
+  ]);
   expect(guessWindowsPipeShell('linux', powerShell5Env)).toBeNull();
 });
 

@@ -9,7 +9,9 @@ import {
 import { NamesError, readNameOffsets, PackedChildNames } from '../../../../src/app/view/base/tree/child-names.ts';
 import { sortNameVector } from '../../../../src/app/view/base/tree/sort-names.ts';
 
-const parseNames = (raw: Uint8Array): string[] => [...new PackedChildNames(raw, runSlicedTaskSync(readNameOffsets(raw)))];
+const parseNames = (raw: Uint8Array): string[] => [
+  ...new PackedChildNames(raw, runSlicedTaskSync(readNameOffsets(raw))),
+];
 const sortNames = (names: readonly string[], order: NameOrder): string[] => [
   ...runSlicedTaskSync(sortNameVector(encodeVector(names), order)),
 ];

@@ -20,7 +20,7 @@ beforeEach(async () => {
   await useConnectionsStore().start();
 });
 
-describe('useConnectionState', () => {
+describe('usePerConnectionState', () => {
   it('returns the initial state for an unknown connection without storing it', () => {
     const { byConnection, of } = usePerConnectionState(INITIAL);
     expect(of('a')).toBe(INITIAL);
@@ -62,7 +62,7 @@ describe('onConnectionClosed', () => {
   });
 });
 
-describe('setEntry and deleteEntry', () => {
+describe('setMapRefEntry and deleteMapRefEntry', () => {
   it('replace the Map, leave the old one unchanged and keep the order of keys', () => {
     const before = new Map(Object.entries({ a: 1, b: 2, c: 3 }));
     const map = shallowRef<ReadonlyMap<string, number>>(before);

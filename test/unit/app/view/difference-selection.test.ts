@@ -41,10 +41,9 @@ describe('the selection in a comparison', () => {
   });
 
   test('selects the whole subtree of a branch if the list of differences is incomplete', () => {
-    expect(paths(getDifferenceNodesToWrite(ITEMS, new Set(['config', 'config/db', 'limits']), 'create', false))).toEqual([
-      'config/**',
-      'limits/**',
-    ]);
+    expect(
+      paths(getDifferenceNodesToWrite(ITEMS, new Set(['config', 'config/db', 'limits']), 'create', false)),
+    ).toEqual(['config/**', 'limits/**']);
   });
 
   test('treats a znode below a checked branch as checked through its ancestor', () => {

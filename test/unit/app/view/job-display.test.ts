@@ -28,7 +28,10 @@ describe('the description of a job', () => {
       { name: 'orders-prod', place: '/services' },
       { name: null, place: 'orders-services-2026-11-21.jsonl.gz' },
     ]);
-    expect(listJobSourceAndTarget(findJob('import'))[0]).toEqual({ name: null, place: 'orders-services-2026-11-18.jsonl.gz' });
+    expect(listJobSourceAndTarget(findJob('import'))[0]).toEqual({
+      name: null,
+      place: 'orders-services-2026-11-18.jsonl.gz',
+    });
     expect(formatJobPaths(findJob('import'))).toBe('orders-services-2026-11-18.jsonl.gz → /services');
   });
 

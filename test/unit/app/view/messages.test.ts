@@ -100,7 +100,9 @@ describe('messages', () => {
   });
 
   test('a namespace cannot be registered twice', () => {
-    expect(() => registerMessages('quotas', { en: englishMessages.quotas, 'zh-CN': chineseMessages.quotas })).toThrow('already in use');
+    expect(() => registerMessages('quotas', { en: englishMessages.quotas, 'zh-CN': chineseMessages.quotas })).toThrow(
+      'already in use',
+    );
   });
 
   test('exist for every entry type of the live feed', () => {

@@ -25,7 +25,9 @@ const findCommand = (key: string, code: string, held: Partial<KeyPress>, mac: bo
 
 describe.each([true, false])('with mac = %s', (mac) => {
   test('no two commands of a scope share a shortcut', () => {
-    const all = BINDINGS.flatMap(({ keys, scope }) => adaptShortcutsToPlatform(keys, mac).map((key) => `${scope} ${key}`));
+    const all = BINDINGS.flatMap(({ keys, scope }) =>
+      adaptShortcutsToPlatform(keys, mac).map((key) => `${scope} ${key}`),
+    );
     expect(all).toEqual([...new Set(all)]);
   });
 

@@ -23,7 +23,11 @@ beforeEach(() => {
   if (root === null) expect.unreachable('no root');
   tree.model.setChildren(root, ['items', 'keyboard', 'keys', 'kite', 'other'], null);
   tree.model.expand(root);
-  const handle = createTreeKeyHandler(tree, { getPageRowCount: () => 2, open: () => undefined, runStatusRowAction: () => undefined });
+  const handle = createTreeKeyHandler(tree, {
+    getPageRowCount: () => 2,
+    open: () => undefined,
+    runStatusRowAction: () => undefined,
+  });
   press = (key) => void handle(new KeyPress(key) as unknown as KeyboardEvent);
   tree.ensureCursor();
 });

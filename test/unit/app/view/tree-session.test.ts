@@ -429,7 +429,8 @@ describe('the child counts of visible rows', () => {
 
   test('are hidden and requested again when they are known to be stale', async () => {
     fixture.tree.setVisibleRows(0, 4);
-    const countOf = (path: string): number | null => buildTreeRowViewModel(fixture.tree, fixture.tree.rowOf(path)).count;
+    const countOf = (path: string): number | null =>
+      buildTreeRowViewModel(fixture.tree, fixture.tree.rowOf(path)).count;
     await vi.waitFor(() => expect(countOf('/c')).toBe(1));
     fixture.nodes.put('/c/more');
     fixture.tree.handleWatchEvent({ path: '/c', what: 'children' });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { useAsyncActionState } from '../../../../src/app/view/components/base/use-attempt.ts';
 import { createApiError } from './fake-api.ts';
 
-describe('useAttempt', () => {
+describe('useAsyncActionState', () => {
   it('starts the work synchronously and is busy until it ends', async () => {
     const { busy, failure, attempt } = useAsyncActionState();
     let busyAtStart = false;

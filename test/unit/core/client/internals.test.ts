@@ -3,7 +3,12 @@
 import { describe, expect, test } from 'vitest';
 import { InvariantError } from '../../../../src/core/base/invariant.ts';
 import { createSeededRandom } from '../../../../src/core/base/random.ts';
-import { addChrootToOps, removeChrootFromResults, withChroot, withoutChroot } from '../../../../src/core/client/chroot.ts';
+import {
+  addChrootToOps,
+  removeChrootFromResults,
+  withChroot,
+  withoutChroot,
+} from '../../../../src/core/client/chroot.ts';
 import { ClientCall } from '../../../../src/core/client/call.ts';
 import { DELETE_REQUEST_DEFINITION } from '../../../../src/core/client/call-kinds.ts';
 import { FifoQueue } from '../../../../src/core/client/fifo.ts';

@@ -53,5 +53,10 @@ export function createCopyJobSpec(
   overrides: Partial<WriteJobSpec> = {},
   path = '/a',
 ): WriteJobSpec {
-  return createWriteJobSpec(createLiveSubtreeRef(from.source({ ids: [SUPER_USER_IDENTITY] }), '/a'), to, path, overrides);
+  return createWriteJobSpec(
+    createLiveSubtreeRef(from.source({ ids: [SUPER_USER_IDENTITY] }), '/a'),
+    to,
+    path,
+    overrides,
+  );
 }

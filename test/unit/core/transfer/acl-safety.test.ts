@@ -158,9 +158,12 @@ describe('inherited ACLs', () => {
 
   test.each([`${PRIVATE},world:anyone:cr`, 'world:anyone:c'])('nothing inherits from a hidden %s', async (parent) => {
     const target = createEnsembleWithAcls({ '/p': `v ${parent}` });
-    const { items } = await runJob(createCopyJobSpec(createEnsembleWithAcls({ '/a': 'v' }), target.source(), {}, '/p/a'), {
-      acl: false,
-    });
+    const { items } = await runJob(
+      createCopyJobSpec(createEnsembleWithAcls({ '/a': 'v' }), target.source(), {}, '/p/a'),
+      {
+        acl: false,
+      },
+    );
     expect(listJobOutcomesForPath(items, '')).toEqual(['fail parentAclUnknown']);
   });
 
@@ -195,7 +198,11 @@ describe('overwriting with a narrower ACL', () => {
         };
         const work = createCopyJobSpec(source, target.source({ ids: [ALICE_IDENTITY] }), { policy: 'overwrite' });
         const { end, images } = await runJob(work);
-        expect([exposed, readZnodeText(target, '/a'), formatZnodeAcl(target, '/a')]).toEqual([false, 'secret', finalAcl]);
+        expect([exposed, readZnodeText(target, '/a'), formatZnodeAcl(target, '/a')]).toEqual([
+          false,
+          'secret',
+          finalAcl,
+        ]);
         expect(end.progress.counts).toMatchObject({ change: 1, create: 1, fail: 0, leave: 0 });
         expect(images.map(({ action }) => action)).toEqual(['setData', 'setAcl', 'create']);
       }
@@ -225,7 +232,9 @@ describe.each([true, false])('warnings with dryRun %s', (dryRun) => {
   test('name the znodes that lock the session out or become more accessible', async () => {
     const source = createEnsembleWithAcls({ '/a': 'v', '/a/local': `v ${LOCAL}`, '/a/private': `v ${PRIVATE}` });
     const target = createEnsembleWithAcls({ '/a': `v ${LOCAL}` });
-    const { end, items } = await runJob(createCopyJobSpec(source, target.source(), { policy: 'overwrite' }), { dryRun });
+    const { end, items } = await runJob(createCopyJobSpec(source, target.source(), { policy: 'overwrite' }), {
+      dryRun,
+    });
     expect(end.warnings).toEqual([
       { kind: 'lockout', count: 1, paths: ['/a/private'] },
       { kind: 'widensAccess', count: 1, paths: ['/a'] },
@@ -247,5 +256,8 @@ test('setAcl skips a znode whose ACL was not approved', async () => {
   const onlyIfAcl = [parseAclEntries('world:anyone:r', LOCAL)];
   const at = createLiveSubtreeRef(ensemble.source(), '/a');
   const { items } = await runJob({ kind: 'setAcl', at, acl: parseAclEntries(LOCAL), mode: 'replace', onlyIfAcl });
-  expect([...listJobOutcomesForPath(items, ''), ...listJobOutcomesForPath(items, 'b')]).toEqual(['change', 'leave aclChanged']);
+  expect([...listJobOutcomesForPath(items, ''), ...listJobOutcomesForPath(items, 'b')]).toEqual([
+    'change',
+    'leave aclChanged',
+  ]);
 });

@@ -7,7 +7,13 @@ import { expect, test } from 'vitest';
 import { OPEN_ACL, Perms, type Acl } from '../../../../src/core/model/acl.ts';
 import { MAX_REQUEST_WINDOW } from '../../../../src/core/transfer/concurrency-limiter.ts';
 import { SINGLE_CREATES_BEFORE_BATCHING } from '../../../../src/core/transfer/write/create-batcher.ts';
-import { FakeTransferEnsemble, listJobOutcomesForPath, createLiveSubtreeRef, runJob, createSeededRandom } from './engine-helpers.ts';
+import {
+  FakeTransferEnsemble,
+  listJobOutcomesForPath,
+  createLiveSubtreeRef,
+  runJob,
+  createSeededRandom,
+} from './engine-helpers.ts';
 
 const LEAVES = SINGLE_CREATES_BEFORE_BATCHING + 800;
 const READ_ONLY: readonly Acl[] = [{ perms: Perms.READ, id: { scheme: 'world', id: 'anyone' } }];

@@ -319,7 +319,11 @@ describe('a job that ends early', () => {
       ...connectAsAlice(ensemble),
       open: () => Promise.reject(new UsageError('BadConnectString', 'no such host')),
     };
-    const { end } = await runJob({ kind: 'delete', at: createLiveSubtreeRef(unreachable, '/src') }, {}, { patienceMs: 50 });
+    const { end } = await runJob(
+      { kind: 'delete', at: createLiveSubtreeRef(unreachable, '/src') },
+      {},
+      { patienceMs: 50 },
+    );
     expect(end).toMatchObject({ state: 'stopped', failure: { code: 'BadConnectString' } });
     const silent = { ...connectAsAlice(ensemble), open: () => source().then((client) => (client.cut(), client)) };
     const source = async () =>
@@ -357,7 +361,11 @@ describe('a job that ends early', () => {
     const ensemble = createOpenTree(5);
     const log = new MemoryAppendLog();
     await runJob({ kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/src/1') }, {}, { log });
-    const { end } = await runJob({ kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/src/2') }, {}, { log });
+    const { end } = await runJob(
+      { kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/src/2') },
+      {},
+      { log },
+    );
     expect(end).toMatchObject({ state: 'stopped', failure: { code: 'LogMismatch' } });
     expect(ensemble.nodes.has('/src/2')).toBe(true);
   });

@@ -101,7 +101,11 @@ describe('export and import', () => {
     ensemble.put('/a/secret', 'y', ALL_ALICE);
     ensemble.put('/a/secret/below', 'z');
     const file = new MemoryExportFile();
-    const { end, items } = await runJob({ kind: 'export', from: createLiveSubtreeRef(ensemble.source(), '/'), to: file });
+    const { end, items } = await runJob({
+      kind: 'export',
+      from: createLiveSubtreeRef(ensemble.source(), '/'),
+      to: file,
+    });
     expect(end.progress.leftOut).toEqual({ ephemeral: 1, system: 1, unreadable: 1 });
     expect(listJobOutcomesForPath(items, 'a/eph')).toEqual(['leave ephemeral']);
     expect(listJobOutcomesForPath(items, 'zookeeper')).toEqual(['leave system']);
@@ -145,7 +149,11 @@ describe('export and import', () => {
       if (operation === 'multiRead' && seen++ === 0) ensemble.set('/src', new Uint8Array([1]));
       if (operation === 'sync' && seen === 0) ensemble.put('/src/zz', 'late');
     };
-    const { end, items } = await runJob({ kind: 'export', from: createLiveSubtreeRef(ensemble.source(), '/src'), to: file });
+    const { end, items } = await runJob({
+      kind: 'export',
+      from: createLiveSubtreeRef(ensemble.source(), '/src'),
+      to: file,
+    });
     expect(listJobOutcomesForPath(items, 'zz')).toEqual(['create changed']);
     expect(end.changed).toBeGreaterThanOrEqual(1);
     expect(decodeUtf8(file.bytes)).toContain('"changed":true');
@@ -175,7 +183,10 @@ describe('export and import', () => {
       dumpCopyableNodes(ensemble, '/src').size,
     );
     expect(ensemble.dump('/')).toEqual(before);
-    const deletion = await runJob({ kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/src') }, { dryRun: true });
+    const deletion = await runJob(
+      { kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/src') },
+      { dryRun: true },
+    );
     expect(deletion.end.progress.counts.remove).toBeGreaterThan(0);
     expect(ensemble.dump('/')).toEqual(before);
   });
@@ -522,7 +533,10 @@ describe('delete', () => {
     ensemble.put('/a/closed', 'x', ALL_ALICE);
     const below = await runJob({ kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/a') }, { acl: false });
     expect(listJobOutcomesForPath(below.items, 'closed')).toEqual(['leave unreadable']);
-    const named = await runJob({ kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/a/closed') }, { acl: false });
+    const named = await runJob(
+      { kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/a/closed') },
+      { acl: false },
+    );
     expect(listJobOutcomesForPath(named.items, '')).toEqual(['remove unreadable']);
     expect(ensemble.nodes.has('/a/closed')).toBe(false);
   });
@@ -590,7 +604,8 @@ describe('rejected jobs and writes', () => {
   test.each([
     [
       'the root is not deleted',
-      (ensemble: FakeTransferEnsemble) => ({ kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/') }) as const,
+      (ensemble: FakeTransferEnsemble) =>
+        ({ kind: 'delete', at: createLiveSubtreeRef(ensemble.source(), '/') }) as const,
       'RootRefused',
     ],
     [

@@ -203,7 +203,9 @@ describe('a deliberately edited export', () => {
 
 test('a manually written export needs no counts in its trailer', async () => {
   const text = `${formatExportHeaderLine(SAMPLE_EXPORT_HEADER)}{"path":"","text":"x"}\n{"end":true}`;
-  expect((await validateExport({ ...createMemoryExportInput(encodeUtf8(text)), edited: true }, tools)).trailer.nodes).toBe(1);
+  expect(
+    (await validateExport({ ...createMemoryExportInput(encodeUtf8(text)), edited: true }, tools)).trailer.nodes,
+  ).toBe(1);
 });
 
 describe('a damaged export is rejected', () => {

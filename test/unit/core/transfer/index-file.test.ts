@@ -14,7 +14,12 @@ import { createCancelSource } from '../../../../src/core/tasks/cancel.ts';
 import { indexExportFile, type IndexedExportFile } from '../../../../src/core/transfer/format/index-file.ts';
 import type { ExportInput } from '../../../../src/core/transfer/ports.ts';
 import type { NodeRecord } from '../../../../src/core/transfer/record.ts';
-import { buildExportText, createMemoryExportInput, generateRandomNodeRecords, createNodeRecord } from './memory-export.ts';
+import {
+  buildExportText,
+  createMemoryExportInput,
+  generateRandomNodeRecords,
+  createNodeRecord,
+} from './memory-export.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'zooscope-index-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -109,7 +114,10 @@ test('an edited export with renamed znodes is sorted', async () => {
     createNodeRecord('a', { data: encodeUtf8('one') }),
     createNodeRecord('b'),
   ]);
-  const file = await open({ ...createMemoryExportInput(encodeUtf8(text.replace('"path":"a"', '"path":"c"'))), edited: true });
+  const file = await open({
+    ...createMemoryExportInput(encodeUtf8(text.replace('"path":"a"', '"path":"c"'))),
+    edited: true,
+  });
   const root = file.find('');
   const renamed = file.find('c');
   expect(root && file.childNames(root)).toEqual(['b', 'c']);
@@ -118,7 +126,9 @@ test('an edited export with renamed znodes is sorted', async () => {
 
 test('damage is reported with its line number when the file is opened', async () => {
   const { text } = buildExportText([createNodeRecord(''), createNodeRecord('a'), createNodeRecord('b')]);
-  await expect(open(createMemoryExportInput(encodeUtf8(text.replace('"path":"a"', '"path":"c"'))))).rejects.toMatchObject({
+  await expect(
+    open(createMemoryExportInput(encodeUtf8(text.replace('"path":"a"', '"path":"c"')))),
+  ).rejects.toMatchObject({
     code: 'BadExport',
     message: expect.stringMatching(/^line 4: b: out of order/),
   });

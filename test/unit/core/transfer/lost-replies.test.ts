@@ -8,7 +8,13 @@ import { encodeUtf8 } from '../../../../src/core/base/utf8.ts';
 import { OPEN_ACL } from '../../../../src/core/model/acl.ts';
 import type { JobSpec } from '../../../../src/core/transfer/api.ts';
 import { SINGLE_CREATES_BEFORE_BATCHING } from '../../../../src/core/transfer/write/create-batcher.ts';
-import { parseAclEntries, ALICE_IDENTITY, createCopyJobSpec, createEnsembleWithAcls, readZnodeText } from './acl-helpers.ts';
+import {
+  parseAclEntries,
+  ALICE_IDENTITY,
+  createCopyJobSpec,
+  createEnsembleWithAcls,
+  readZnodeText,
+} from './acl-helpers.ts';
 import { listJobOutcomesForPath, createLiveSubtreeRef, runJob } from './engine-helpers.ts';
 import type { FakeTransferEnsemble } from './fake-transfer-ensemble.ts';
 

@@ -10,7 +10,11 @@ import type { ValidatedExportFile } from '../../../../src/core/transfer/source.t
 import { createMemoryExportInput, createNodeRecord } from './memory-export.ts';
 
 const open = (text: string | Uint8Array): Promise<ValidatedExportFile> =>
-  validateExportFile(createMemoryExportInput(typeof text === 'string' ? encodeUtf8(text) : text, 7), tools, () => undefined);
+  validateExportFile(
+    createMemoryExportInput(typeof text === 'string' ? encodeUtf8(text) : text, 7),
+    tools,
+    () => undefined,
+  );
 async function readRecords(text: string): Promise<NodeRecord[]> {
   const out: NodeRecord[] = [];
   for await (const batch of (await open(text)).records()) out.push(...batch);

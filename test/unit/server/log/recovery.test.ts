@@ -61,7 +61,10 @@ describe('recovery from a torn log tail', () => {
     for (let length = entries[36]?.end ?? 0; length <= bytes.length; length++) {
       const completeCount = entries.filter(({ end }) => end <= length).length;
       for (const tail of [bytes.slice(0, length), withZeros(bytes, length)]) {
-        const disk = createMemoryDisk({ 'snapshot.0': getMemoryDiskFileBytes(written.disk, 'snapshot.0'), 'log.1': tail });
+        const disk = createMemoryDisk({
+          'snapshot.0': getMemoryDiskFileBytes(written.disk, 'snapshot.0'),
+          'log.1': tail,
+        });
         const { target, txnsReplayed } = await runRecovery(disk);
         expect(txnsReplayed).toBe(completeCount);
         expect(target.digestMismatches).toBe(0);
@@ -187,7 +190,8 @@ describe('recovery fails with a specific error', () => {
   test('when every snapshot is corrupt', async () => {
     const written = await createTestDataDir(5);
     const name = await putSnapshot(written.disk, written.database);
-    for (const file of ['snapshot.0', name]) written.disk.put(file, getMemoryDiskFileBytes(written.disk, file).slice(0, -3));
+    for (const file of ['snapshot.0', name])
+      written.disk.put(file, getMemoryDiskFileBytes(written.disk, file).slice(0, -3));
     expect(await expectStorageError(written.disk)).toMatchObject({
       code: 'SnapshotCorrupt',
       file: name,

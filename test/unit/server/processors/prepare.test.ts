@@ -213,7 +213,10 @@ describe('multi', () => {
     for (const flags of [5, 9]) {
       const bad = fixture.prepare(
         14,
-        requestBodyEncoders.multi([2, requestBodyEncoders.delete('/nope')], [1, requestBodyEncoders.create('/f', '', flags)]),
+        requestBodyEncoders.multi(
+          [2, requestBodyEncoders.delete('/nope')],
+          [1, requestBodyEncoders.create('/f', '', flags)],
+        ),
       );
       expect(bad.body).toEqual({ type: -1, err: -5 });
     }
@@ -295,7 +298,10 @@ describe.each([1, 2, 3, 4])('random writes, seed %i', (seed) => {
       switch (randomIntBelow(random, 6)) {
         case 0:
         case 1:
-          return [1, requestBodyEncoders.create(path, 'data'.repeat(randomIntBelow(random, 700)), pick([0, 0, 0, 1, 2, 3]))];
+          return [
+            1,
+            requestBodyEncoders.create(path, 'data'.repeat(randomIntBelow(random, 700)), pick([0, 0, 0, 1, 2, 3])),
+          ];
         case 2:
           return [19, requestBodyEncoders.create(path, '', 4)];
         case 3:

@@ -25,7 +25,11 @@ function createServingLeader(): LeaderTestDriver {
 }
 
 /** Advances the time by `halfTicks` half ticks. The servers in `responders` reply to every ping. */
-function tickWithPingReplies(leader: LeaderTestDriver, halfTicks: number, responders: readonly number[]): LeaderTestDriver {
+function tickWithPingReplies(
+  leader: LeaderTestDriver,
+  halfTicks: number,
+  responders: readonly number[],
+): LeaderTestDriver {
   for (let i = 0; i < halfTicks; i++) {
     leader.ticks(1);
     for (const sid of responders) leader.pong(sid);

@@ -28,7 +28,13 @@ function createLeaderWithHistory(...zxids: string[]): LeaderTestDriver {
 describe('a leader that starts an epoch', () => {
   test('persists acceptedEpoch before LEADERINFO, and serves only when a quorum has the history', () => {
     expect(
-      new LeaderTestDriver().info(2).completeDiskTask().ackEpoch(2, 0, '0:0').ack(2, '1:0').completeDiskTask().takeLines(),
+      new LeaderTestDriver()
+        .info(2)
+        .completeDiskTask()
+        .ackEpoch(2, 0, '0:0')
+        .ack(2, '1:0')
+        .completeDiskTask()
+        .takeLines(),
     ).toEqual([
       '< 2 FOLLOWERINFO accepted 0',
       'disk: write acceptedEpoch 1',
@@ -47,7 +53,13 @@ describe('a leader that starts an epoch', () => {
 
   test("also serves when the learner's ACK arrives after its own disk write", () => {
     expect(
-      new LeaderTestDriver().info(2).completeDiskTask().ackEpoch(2, 0, '0:0').completeDiskTask().ack(2, '1:0').takeLines(),
+      new LeaderTestDriver()
+        .info(2)
+        .completeDiskTask()
+        .ackEpoch(2, 0, '0:0')
+        .completeDiskTask()
+        .ack(2, '1:0')
+        .takeLines(),
     ).toEqual([
       '< 2 FOLLOWERINFO accepted 0',
       'disk: write acceptedEpoch 1',

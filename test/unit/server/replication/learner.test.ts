@@ -168,7 +168,11 @@ describe('a learner that joins an epoch', () => {
     learner.receive(leaderMessageBuilders.leaderInfo(2)).completeDiskTask().takeLines();
     expect(
       learner
-        .receive(leaderMessageBuilders.diff('1:1'), leaderMessageBuilders.proposal('2:1'), leaderMessageBuilders.newLeader(2))
+        .receive(
+          leaderMessageBuilders.diff('1:1'),
+          leaderMessageBuilders.proposal('2:1'),
+          leaderMessageBuilders.newLeader(2),
+        )
         .durable('2:1')
         .completeDiskTask()
         .receive(leaderMessageBuilders.upToDate(), leaderMessageBuilders.commit('2:1'))
@@ -278,7 +282,11 @@ describe('a learner that receives transactions', () => {
   test('delays applying a commit until its own disk has logged the transaction', () => {
     expect(
       createServingLearner()
-        .receive(leaderMessageBuilders.proposal('1:1'), leaderMessageBuilders.commit('1:1'), leaderMessageBuilders.sync())
+        .receive(
+          leaderMessageBuilders.proposal('1:1'),
+          leaderMessageBuilders.commit('1:1'),
+          leaderMessageBuilders.sync(),
+        )
         .durable('1:1')
         .takeLines(),
     ).toEqual([
@@ -309,7 +317,11 @@ describe('a learner that receives transactions', () => {
     ]);
     expect(
       createServingLearner()
-        .receive(leaderMessageBuilders.proposal('1:1'), leaderMessageBuilders.proposal('1:2'), leaderMessageBuilders.commit('1:2'))
+        .receive(
+          leaderMessageBuilders.proposal('1:1'),
+          leaderMessageBuilders.proposal('1:2'),
+          leaderMessageBuilders.commit('1:2'),
+        )
         .takeLines()
         .slice(-1),
     ).toEqual(['END the leader commits 1:2, which is not the next one']);

@@ -53,7 +53,10 @@ describe.each([
     const harness = await ServerHarness.start({ config });
     const owner = await harness.join();
     await owner.request(OpCode.auth, requestBodyEncoders.auth('digest', 'bob:secret'), -4);
-    await owner.request(OpCode.create, requestBodyEncoders.create('/secret', '', 0, jute.vector([jute.acl(31, 'auth', '')])));
+    await owner.request(
+      OpCode.create,
+      requestBodyEncoders.create('/secret', '', 0, jute.vector([jute.acl(31, 'auth', '')])),
+    );
     return { owner, other: await harness.join() };
   }
 
@@ -76,11 +79,14 @@ describe.each(['zookeeper_limits', 'zookeeper_stats'])('CVE-2026-100300: %s', (n
   test('cannot be created with malformed data, or directly under /zookeeper/quota', async () => {
     const client = await connect();
     await client.request(OpCode.create, requestBodyEncoders.create('/zookeeper/quota/q', ''));
-    expect((await client.request(OpCode.create, requestBodyEncoders.create(`/zookeeper/quota/${name}`, 'count=1'))).err).toBe(
-      BadArguments,
-    );
+    expect(
+      (await client.request(OpCode.create, requestBodyEncoders.create(`/zookeeper/quota/${name}`, 'count=1'))).err,
+    ).toBe(BadArguments);
     expect((await client.request(OpCode.create, requestBodyEncoders.create(path, 'x'))).err).toBe(BadArguments);
-    await client.request(OpCode.multi, requestBodyEncoders.multi([OpCode.create, requestBodyEncoders.create(path, 'x')]));
+    await client.request(
+      OpCode.multi,
+      requestBodyEncoders.multi([OpCode.create, requestBodyEncoders.create(path, 'x')]),
+    );
     expect((await client.request(OpCode.exists, requestBodyEncoders.read(path))).err).toBe(NoNode);
     expect((await client.request(OpCode.create, requestBodyEncoders.create(`/${name}`, 'x'))).err).toBe(0);
   });

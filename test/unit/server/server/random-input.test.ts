@@ -43,12 +43,20 @@ describe.each([1, 2, 3])('the server with random input (seed %i)', (seed) => {
           randomIntBelow(random, 9) - 1,
           pick([ENCODED_OPEN_ACL, jute.vector(null), bytes(30)]),
         ),
-      () => requestBodyEncoders.createTtl(pick(paths), BigInt(randomIntBelow(random, 100)) - 50n, randomIntBelow(random, 8)),
+      () =>
+        requestBodyEncoders.createTtl(
+          pick(paths),
+          BigInt(randomIntBelow(random, 100)) - 50n,
+          randomIntBelow(random, 8),
+        ),
       () => requestBodyEncoders.setData(pick(paths), 'count=1,bytes=2', randomIntBelow(random, 4) - 1),
       () => requestBodyEncoders.delete(pick(paths), randomIntBelow(random, 4) - 1),
       () => requestBodyEncoders.read(pick(paths), randomIntBelow(random, 2) === 1),
       () =>
-        requestBodyEncoders.multi([pick([1, 2, 5, 13, 15, 19, 21, 4]), bytes(40)], [1, requestBodyEncoders.create(pick(paths), 'x')]),
+        requestBodyEncoders.multi(
+          [pick([1, 2, 5, 13, 15, 19, 21, 4]), bytes(40)],
+          [1, requestBodyEncoders.create(pick(paths), 'x')],
+        ),
       () =>
         requestBodyEncoders.multi(
           [1, requestBodyEncoders.create(pick(paths), 'x')],

@@ -191,7 +191,9 @@ describe('request processing', () => {
     const client = await join(harness);
     const { syncs } = harness.disk;
     client.send(
-      Buffer.concat(Array.from({ length: 200 }, (_, at) => request(at + 1, 1, requestBodyEncoders.create(`/n${at}`, '')))),
+      Buffer.concat(
+        Array.from({ length: 200 }, (_, at) => request(at + 1, 1, requestBodyEncoders.create(`/n${at}`, ''))),
+      ),
     );
     await waitUntilIdle();
     expect(client.takeReplies()).toHaveLength(200);

@@ -35,7 +35,9 @@ export function dropNonZooKeeperTlsSettings(settings: readonly PastedSetting[]):
     };
   });
   const prefixedKinds = new Set(
-    entries.filter(({ normalized: normalized }) => ZOOKEEPER_PREFIX.test(normalized)).map(({ tlsKind: tlsKind }) => tlsKind),
+    entries
+      .filter(({ normalized: normalized }) => ZOOKEEPER_PREFIX.test(normalized))
+      .map(({ tlsKind: tlsKind }) => tlsKind),
   );
   const isForeignConfig = entries.some(
     ({ setting, normalized: normalized, tlsKind: tlsKind }) =>

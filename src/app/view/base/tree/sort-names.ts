@@ -6,7 +6,13 @@
 import { processInChunks, ITEMS_PER_SLICE, type SlicedTask } from '../time-slicing.ts';
 import { NameSortKeys, NameSortKeyStage } from './name-keys.ts';
 import { compareNames, isSameNameOrder, type NameOrder } from './name-order.ts';
-import { decodePackedName, readNameOffsets, PackedChildNames, encodeNameVector, type ChildNames } from './child-names.ts';
+import {
+  decodePackedName,
+  readNameOffsets,
+  PackedChildNames,
+  encodeNameVector,
+  type ChildNames,
+} from './child-names.ts';
 
 /**
  * The maximum number of buckets in one pass. This limit keeps the write positions of all buckets within the CPU cache.

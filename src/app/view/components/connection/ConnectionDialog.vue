@@ -209,7 +209,12 @@ function close(): void {
           @blur="touched.add(`access.${$event}`)"
           @servers="setServers"
         >
-          <AuthFields v-model="form.auth" :problem="getFieldError" :needs="missingSecrets" @blur="touched.add($event)" />
+          <AuthFields
+            v-model="form.auth"
+            :problem="getFieldError"
+            :needs="missingSecrets"
+            @blur="touched.add($event)"
+          />
         </AccessFields>
         <CollapsibleRoot v-model:open="advanced" class="advanced">
           <CollapsibleTrigger class="advanced-toggle">

@@ -5,7 +5,7 @@
  */
 import { computed, ref } from 'vue';
 import { escapeControlCharacters } from '../../../../core/model/display-escape.ts';
-import type { RoutePrompt } from '../../../contract/questions.ts';
+import type { RoutePrompt } from '../../../contract/route-prompts.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { useRoutePromptsStore } from '../../stores/route-prompts.ts';
 import { useToastsStore } from '../../stores/toasts.ts';

@@ -7,7 +7,11 @@ import { computed, onBeforeUnmount, watch, type ComputedRef } from 'vue';
 import type { ConnectionTestStep } from '../../../contract/connections.ts';
 import { useText } from '../../i18n/use-text.ts';
 import { formToProfileDraft, validateProfileForm, type ProfileForm } from './profile-form.ts';
-import { isConnectionSafeToAutoTest, isConnectStringComplete, serializeTestedConnectionSettings } from './auto-test-rules.ts';
+import {
+  isConnectionSafeToAutoTest,
+  isConnectStringComplete,
+  serializeTestedConnectionSettings,
+} from './auto-test-rules.ts';
 import type { useConnectionTest } from './use-connection-test.ts';
 
 const DEBOUNCE_MS = 1_000;

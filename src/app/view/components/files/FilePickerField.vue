@@ -67,11 +67,7 @@ async function uploadFile(selected: File | null): Promise<void> {
   problem.value = '';
   uploadProgress.value = 0;
   try {
-    file.value = await jobs.upload(
-      selected,
-      (fraction) => (uploadProgress.value = fraction),
-      uploadController.signal,
-    );
+    file.value = await jobs.upload(selected, (fraction) => (uploadProgress.value = fraction), uploadController.signal);
   } catch (thrown) {
     if (!isCancelledCall(thrown)) problem.value = toUiFailure(thrown).message;
   } finally {

@@ -18,7 +18,10 @@ const percent = computed(() =>
 const statistics = computed(() => {
   const done =
     job.nodesTotal === null || !running.value
-      ? count(getDisplayedJobNodeCount(job) === job.nodes ? 'jobs.job.progressUnknown' : 'jobs.preview.looked', job.nodes)
+      ? count(
+          getDisplayedJobNodeCount(job) === job.nodes ? 'jobs.job.progressUnknown' : 'jobs.preview.looked',
+          job.nodes,
+        )
       : t('jobs.job.progress', { done: number(job.nodes), total: number(job.nodesTotal) });
   const parts = [done, bytes(job.bytes)];
   if (running.value && job.nodesPerSecond > 0)

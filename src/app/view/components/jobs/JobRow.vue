@@ -26,7 +26,9 @@ const endedEarly = computed(() => job.state === 'stopped' || job.state === 'inte
     :chosen="chosen"
     :share="percent"
   >
-    <span class="state" :class="{ trouble: endedEarly, running: isJobActive(job) }">{{ t(`jobs.job.states.${job.state}`) }}</span>
+    <span class="state" :class="{ trouble: endedEarly, running: isJobActive(job) }">{{
+      t(`jobs.job.states.${job.state}`)
+    }}</span>
     <span v-if="job.counts.fail > 0" class="state trouble numeric">{{
       count('jobs.job.failed', job.counts.fail)
     }}</span>

@@ -15,7 +15,13 @@ const { doc, access } = defineProps<{ doc: NodeEditorState; access: NodeAccess }
 const { t } = useText();
 const recreating = ref<boolean>(false);
 const text = computed(() =>
-  t(!access.capabilities.watch ? 'file.notThere' : hasUnsavedData(doc) ? 'node.banner.deletedEdited' : 'node.banner.deleted'),
+  t(
+    !access.capabilities.watch
+      ? 'file.notThere'
+      : hasUnsavedData(doc)
+        ? 'node.banner.deletedEdited'
+        : 'node.banner.deleted',
+  ),
 );
 </script>
 

@@ -53,7 +53,9 @@ const mine = computed(() => sides.value[0].data);
 const base = computed(() => sides.value[1].data);
 const theirs = computed(() => sides.value[2].data);
 /** The encoding layers, such as gzip or Base64, that are applied again to text typed in this dialog. */
-const decodedLayers = computed(() => (encodingError.value === null ? sides.value[0].opened : (draftLayers.value ?? null)));
+const decodedLayers = computed(() =>
+  encodingError.value === null ? sides.value[0].opened : (draftLayers.value ?? null),
+);
 const theirsVersion = computed(() => doc.conflict?.stat.version ?? 0);
 /**
  * The edit as text, with the details that an editor would lose, such as the BOM. It is null if the edit is not text.

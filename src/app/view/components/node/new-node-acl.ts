@@ -74,7 +74,9 @@ export function findDeletedNodeAcl(
     .filter((known) => known !== null)
     .filter(({ czxid, aversion }) => czxid === stat.czxid && aversion >= stat.aversion)
     .sort((a, b) => b.aversion - a.aversion);
-  return newest === undefined ? null : unmaskAcl(newest.acl, listConfirmedSessionIdentities(plan.identities), [Perms.READ]);
+  return newest === undefined
+    ? null
+    : unmaskAcl(newest.acl, listConfirmedSessionIdentities(plan.identities), [Perms.READ]);
 }
 
 export function previewNewNodeAcl(input: NewNodeAclPreviewInput): NewNodeAclPreview {

@@ -48,7 +48,11 @@ export function useNodeAccess(connectionId: () => string, path: () => string): C
       readOnly,
       readOnlyReason: readOnly
         ? text.t(
-            !capabilities.write ? 'file.readOnly' : serverReadOnly ? 'node.data.readOnlyServer' : 'node.data.readOnlyConnection',
+            !capabilities.write
+              ? 'file.readOnly'
+              : serverReadOnly
+                ? 'node.data.readOnlyServer'
+                : 'node.data.readOnlyConnection',
           )
         : '',
       capabilities,

@@ -59,7 +59,12 @@ async function expandSiblings(tree: TreeSession, { listing }: TreeNodeRef): Prom
 const TYPEAHEAD_RESET_KEYS = /^(?:Arrow|Page|Home|End|Enter|Escape|Tab)/;
 
 /** Returns the row that a vertical navigation key moves to, or null for any other key. */
-function getTargetRow(key: string, row: number, rowCount: number, page: TreeKeyActions['getPageRowCount']): number | null {
+function getTargetRow(
+  key: string,
+  row: number,
+  rowCount: number,
+  page: TreeKeyActions['getPageRowCount'],
+): number | null {
   switch (key) {
     case 'ArrowDown':
       return row + 1;

@@ -56,7 +56,8 @@ export function buildTreeRowViewModel(tree: TreeSession, row: number): TreeRowVi
     expandable: false,
     ofRoot: listing.depth === (index === STATUS_NOTE_ROW_INDEX ? 1 : 0),
   };
-  if (index === STATUS_NOTE_ROW_INDEX) return { ...base, path: listing.path, position: 1, setSize: 1, note: listing.note, name: '' };
+  if (index === STATUS_NOTE_ROW_INDEX)
+    return { ...base, path: listing.path, position: 1, setSize: 1, note: listing.note, name: '' };
   const path = model.pathOf(position);
   const childListing = model.listingOf(position);
   const marks = listing.marks[index] ?? 0;

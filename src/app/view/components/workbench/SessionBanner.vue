@@ -38,7 +38,9 @@ const cluster = useClusterStore();
 const { formatLine: formatHealthLine } = useHealthText();
 const endSession = useEndSession();
 /** The local ensemble behind this connection, if any. The app then knows why its servers do not respond. */
-const managed = computed(() => managedServerProviders.items.flatMap((findServers) => findServers(connection) ?? []).at(0));
+const managed = computed(() =>
+  managedServerProviders.items.flatMap((findServers) => findServers(connection) ?? []).at(0),
+);
 const areServersBehind = computed(() =>
   areServersBehindSession(connection, cluster.of(connection.connectionId).status?.servers ?? []),
 );

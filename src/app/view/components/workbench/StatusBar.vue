@@ -45,7 +45,9 @@ const stateSinceText = computed(() => {
 });
 // The ensemble's health is unknown while the connection waits for user input. The banner gives the reason.
 const ensemble = computed(() => (connection.needsPerson ? null : healthStore.of(connection.connectionId)));
-const warnings = computed(() => statusBarWarningProviders.items.flatMap((findWarning) => findWarning(connection) ?? []));
+const warnings = computed(() =>
+  statusBarWarningProviders.items.flatMap((findWarning) => findWarning(connection) ?? []),
+);
 const traffic = computed(() => {
   const { bytesIn, bytesOut } = connection.totals;
   return [

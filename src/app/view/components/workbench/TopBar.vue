@@ -157,9 +157,7 @@ function onKey(event: KeyboardEvent): void {
       class="jobs"
       :class="{ active: activity.shown }"
       :aria-label="
-        jobs.running > 0
-          ? `${t('jobs.openPage')}: ${count('jobs.running', jobs.running)}`
-          : t('jobs.openPage')
+        jobs.running > 0 ? `${t('jobs.openPage')}: ${count('jobs.running', jobs.running)}` : t('jobs.openPage')
       "
       :aria-current="activity.shown ? 'page' : undefined"
       :title="t('jobs.openPage')"

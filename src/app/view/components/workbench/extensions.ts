@@ -32,7 +32,8 @@ export const viewListRowProviders =
   >();
 
 /** Provides the content of a connection's home view. The first provider that returns a component is used. */
-export const connectionHomePageProviders = defineExtensionPoint<(connection: ConnectionState) => BoundComponent | undefined>();
+export const connectionHomePageProviders =
+  defineExtensionPoint<(connection: ConnectionState) => BoundComponent | undefined>();
 
 /** Holds the bars that appear below the path bar when a file or a data directory is open. */
 export const fileSourceBarSlot = defineSlot<{ connectionId: string; source: NonNullable<ConnectionState['source']> }>();
@@ -45,7 +46,8 @@ export interface StatusBarWarning {
 }
 
 /** Provides status bar buttons that warn of an unusual state of the connection. */
-export const statusBarWarningProviders = defineExtensionPoint<(connection: ConnectionState) => StatusBarWarning | undefined>();
+export const statusBarWarningProviders =
+  defineExtensionPoint<(connection: ConnectionState) => StatusBarWarning | undefined>();
 
 export interface AppManagedServers {
   /** The reason why the servers do not respond, or null while they are running. */
@@ -56,7 +58,8 @@ export interface AppManagedServers {
 }
 
 /** Describes a connection's servers if this app runs them, so that the session banner can offer to start them. */
-export const managedServerProviders = defineExtensionPoint<(connection: ConnectionState) => AppManagedServers | undefined>();
+export const managedServerProviders =
+  defineExtensionPoint<(connection: ConnectionState) => AppManagedServers | undefined>();
 
 /**
  * Provides the search that the path field offers when the user types a name instead of a path. Only the first provider

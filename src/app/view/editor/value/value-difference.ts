@@ -61,7 +61,8 @@ function compareAsText(old: DetectedValueKind, next: DetectedValueKind): ValueDi
   const to = textOf(next);
   if (from === null || to === null) return null;
   const invisibleChanges = findInvisibleChange(from, to);
-  if (convertLineEndings(from.text, 'lf') === convertLineEndings(to.text, 'lf')) return { kind: 'form', unseen: invisibleChanges };
+  if (convertLineEndings(from.text, 'lf') === convertLineEndings(to.text, 'lf'))
+    return { kind: 'form', unseen: invisibleChanges };
   const formatted = prettyPrintBoth(old, next);
   const [a, b] = formatted ?? [from.text, to.text];
   if (!getAllowedEditorFeatures(a).language || !getAllowedEditorFeatures(b).language) return null;

@@ -1,7 +1,7 @@
 /** One-sentence definitions of ZooKeeper terms, which the UI shows where a term appears. */
 
 import type { TranslationOf } from '../message-types.ts';
-import type { glossaryMessages as en } from '../en/words.ts';
+import type { glossaryMessages as en } from '../en/glossary.ts';
 
 export const glossaryMessages: TranslationOf<typeof en> = {
   znode: 'znode 是 ZooKeeper 树中的节点：有路径和一个较小的值，也可以有子节点。',

@@ -17,8 +17,8 @@ import { historyMessages } from './history.ts';
 import { addCredentialsMessages } from './login.ts';
 import { nodeMessages } from './node.ts';
 import { panelMessages } from './panels.ts';
-import { passwordStorageMessages } from './keeping.ts';
-import { sshPromptMessages } from './question.ts';
+import { passwordStorageMessages } from './password-storage.ts';
+import { sshPromptMessages } from './ssh-prompts.ts';
 import { saveReviewMessages } from './review.ts';
 import { renameNodeMessages } from './rename.ts';
 import { nodeSelectionMessages } from './selection.ts';
@@ -29,7 +29,7 @@ import { transferMessages } from './jobs.ts';
 import { treeMessages } from './tree.ts';
 import { valueFormatMessages } from './value.ts';
 import { viewLabelMessages } from './views.ts';
-import { glossaryMessages } from './words.ts';
+import { glossaryMessages } from './glossary.ts';
 import { workbenchMessages } from './workbench.ts';
 
 export const chineseAppMessages: TranslationOf<typeof englishAppMessages> = {

@@ -1,7 +1,7 @@
 /** Messages for choosing and unlocking the password storage. */
 
 import type { TranslationOf } from '../message-types.ts';
-import type { passwordStorageMessages as en } from '../en/keeping.ts';
+import type { passwordStorageMessages as en } from '../en/password-storage.ts';
 
 export const passwordStorageMessages: TranslationOf<typeof en> = {
   kept: {

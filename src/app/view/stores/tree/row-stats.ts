@@ -164,6 +164,7 @@ export class RowStatsLoader {
 
 function isFresh({ listing, index }: TreeNodeRef, nowMs: number): boolean {
   return (
-    ((listing.marks[index] ?? 0) & TreeNodeFlag.known) !== 0 && nowMs - (listing.requestedAtMs[index] ?? 0) < STAT_TTL_MS
+    ((listing.marks[index] ?? 0) & TreeNodeFlag.known) !== 0 &&
+    nowMs - (listing.requestedAtMs[index] ?? 0) < STAT_TTL_MS
   );
 }

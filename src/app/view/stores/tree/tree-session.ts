@@ -251,7 +251,8 @@ export class TreeSession {
   /** Handles a watch event that reports a change to a znode. */
   handleWatchEvent({ path, what }: Pick<EventPayload<'tree.stale'>, 'path' | 'what'>): void {
     if (what === 'data') return;
-    if (this.#sorting.has(path)) return void this.#calls.waitFor(path).then(() => this.handleWatchEvent({ path, what }));
+    if (this.#sorting.has(path))
+      return void this.#calls.waitFor(path).then(() => this.handleWatchEvent({ path, what }));
     const node = this.model.locate(path);
     if (node === null) return;
     if (what === 'deleted') {

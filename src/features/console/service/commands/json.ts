@@ -86,7 +86,9 @@ function compileSelector(keys: string): (value: ParsedJson) => string | null {
         result += piece;
         continue;
       }
-      const matches = isSingleFieldJsonPath(piece) ? [findJsonField(root, piece) ?? []].flat() : selectJsonFields(root, piece);
+      const matches = isSingleFieldJsonPath(piece)
+        ? [findJsonField(root, piece) ?? []].flat()
+        : selectJsonFields(root, piece);
       if (matches.length === 0) return null;
       result += matches.map((field) => getJsonFieldText(text, field)).join('\n');
     }

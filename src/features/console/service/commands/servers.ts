@@ -82,7 +82,10 @@ function queryServers(
   return mapWithConcurrency(servers, MAX_CONCURRENT_READS, call.signal, async (address) => {
     const server = formatAddress(address);
     try {
-      const text = await call.session.asking.ask(address, commandName, { timeoutMs: REPLY_TIMEOUT_MS, signal: call.signal });
+      const text = await call.session.asking.ask(address, commandName, {
+        timeoutMs: REPLY_TIMEOUT_MS,
+        signal: call.signal,
+      });
       // Keeper refuses a command by closing the connection without a reply.
       const refusedByKeeper =
         text === '' && call.client.capabilities.product === 'keeper' && !MAY_BE_EMPTY.includes(commandName);
@@ -101,7 +104,10 @@ async function sendFourLetterCommand(call: CommandInvocation, commandName: strin
   if (!READ_ONLY_COMMANDS.includes(commandName) && !KEEPER_READS.includes(commandName)) {
     // Recovery mode can lose committed writes, so a script needs --yes for it.
     const riskLevel = commandName === 'rcvr' ? 'many' : 'risky';
-    await confirmWrite(call, { riskLevel, what: call.text(KEEPER_WRITES[commandName] ?? 'willSendWord', { word: commandName }) });
+    await confirmWrite(call, {
+      riskLevel,
+      what: call.text(KEEPER_WRITES[commandName] ?? 'willSendWord', { word: commandName }),
+    });
   }
   const replies = await queryServers(call, selectServers(call), commandName);
   for (const { server, text } of replies) {

@@ -161,7 +161,10 @@ async function chooseAcls(
   if (lacksAdmin) call.warn('parentsLackAdmin');
   if (lacksDelete) call.warn('parentsLackDelete', { path });
   if (inherited.kind !== 'known') {
-    await confirmWrite(call, { riskLevel: 'many', what: call.text('willCreateParents', { path, parent, acl: aclText }) });
+    await confirmWrite(call, {
+      riskLevel: 'many',
+      what: call.text('willCreateParents', { path, parent, acl: aclText }),
+    });
   } else if (lacksAdmin && lacksDelete) {
     await confirmWrite(call, { riskLevel: 'risky', what: call.text('willCreate', { path }) });
   }

@@ -55,7 +55,8 @@ export async function confirmWrite(
   throwIfSessionReadOnly(session);
   session.beforeWrite?.();
   const needsConfirmation =
-    !yes && (riskLevel === 'many' || (output.canAsk && (riskLevel === 'risky' || (riskLevel === 'one' && session.production))));
+    !yes &&
+    (riskLevel === 'many' || (output.canAsk && (riskLevel === 'risky' || (riskLevel === 'one' && session.production))));
   if (!needsConfirmation && !dryRun) {
     call.state.writeStarted = true;
     return false;

@@ -5,7 +5,7 @@ import type { LogCorruption, TxnLogEntry } from '../../../../server/log/log-form
 import type { TxnHeader } from '../../../../server/txn/transaction.ts';
 import { OpCode } from '../../../../core/wire/operations.ts';
 import { createBloomFilter, BloomKeyRole, toPathBloomKey, toSessionBloomKey } from './bloom.ts';
-import { DeletionBurstCollector } from './deletion-runs.ts';
+import { DeletionBurstCollector } from './deletion-bursts.ts';
 import type { TxnLogBlock, TxnLogIndex } from './index-format.ts';
 import { isEphemeralCreateTxn, listTxnOperations, type TxnOperation } from './txn-operations.ts';
 
@@ -13,7 +13,7 @@ const MAX_BLOCK_TXNS = 1_024;
 const MAX_BLOCK_BYTES = 512 * 1024;
 const MAX_TRACKED_EPHEMERALS = 200_000;
 
-/** Returns the bit that represents a change kind in `LogBlock.kinds`. */
+/** Returns the bit that represents a change kind in `TxnLogBlock.kinds`. */
 export const getChangeKindBit = (kind: TxnChangeKind): number => 1 << TXN_CHANGE_KINDS.indexOf(kind);
 
 export class LogIndexBuilder {

@@ -33,7 +33,7 @@ const range = { firstZxid: longCodec, lastZxid: longCodec, firstMs: longAsNumber
  * A block of transactions with consecutive zxids. Clocks may jump backwards, so `firstMs` is the minimum time and
  * `lastMs` the maximum.
  */
-const TxnLogBlock = defineRecordCodec('LogBlock', {
+const TxnLogBlock = defineRecordCodec('TxnLogBlock', {
   ...range,
   offset: longAsNumber,
   end: longAsNumber,
@@ -45,7 +45,7 @@ const TxnLogBlock = defineRecordCodec('LogBlock', {
 });
 export type TxnLogBlock = InferCodecValue<typeof TxnLogBlock>;
 
-const TxnLogIndex = defineRecordCodec('LogIndex', {
+const TxnLogIndex = defineRecordCodec('TxnLogIndex', {
   blocks: defineVectorCodec(TxnLogBlock),
   deletions: defineVectorCodec(
     defineRecordCodec('DeletionRun', { ...range, session: longCodec, path: ustringCodec, nodes: intCodec }),

@@ -178,7 +178,11 @@ function checkQuotas({ quotas: list }: HealthCheckInput): HealthCheckOutcome {
  * configuration.
  */
 function checkAllowedCommands({ status, details }: HealthCheckInput): HealthCheckOutcome {
-  const listMissingCommands = ({ status: serverValues, settings: conf, clients: cons }: HealthCheckServerDetails): string[] => [
+  const listMissingCommands = ({
+    status: serverValues,
+    settings: conf,
+    clients: cons,
+  }: HealthCheckServerDetails): string[] => [
     ...(Number.isNaN(getMntrMetric(serverValues, 'watch_count')) ? ['mntr'] : []),
     ...(conf === null ? ['conf'] : []),
     ...(cons === null && serverValues.product !== 'keeper' ? ['cons'] : []),
@@ -272,6 +276,8 @@ export const ENSEMBLE_SETUP_CHECKS: Readonly<
   log: (facts) =>
     checkEachServer(facts, ({ settings: serverValues }, server) => {
       if (serverValues?.has('dataDir') !== true || !serverValues.has('dataLogDir')) return null;
-      return serverValues.get('dataDir') === serverValues.get('dataLogDir') ? [createHealthFinding('sharedLog', 'note', [server])] : [];
+      return serverValues.get('dataDir') === serverValues.get('dataLogDir')
+        ? [createHealthFinding('sharedLog', 'note', [server])]
+        : [];
     }),
 };

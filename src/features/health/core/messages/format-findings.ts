@@ -148,7 +148,11 @@ export interface HealthReportFormatter {
   readonly heading: (state: HealthCheckResult['state']) => string;
   /** Returns the check's title, which states what is true if the check passes. */
   readonly point: (checkName: HealthCheckName) => string;
-  readonly notKnown: (checkName: string, reason: keyof typeof HEALTH_CHECK_UNKNOWN_REASON_TEXTS, needs: string) => string;
+  readonly notKnown: (
+    checkName: string,
+    reason: keyof typeof HEALTH_CHECK_UNKNOWN_REASON_TEXTS,
+    needs: string,
+  ) => string;
   /** Returns the confidence label that follows a statement, with a leading space. It is empty for `confirmed`. */
   readonly confidence: (confidence: Confidence) => string;
   readonly finding: (finding: HealthFinding) => HealthFindingText;

@@ -105,7 +105,8 @@ export class AlertTracker {
         notifiedAlert: null,
       };
       this.#tracked.set(violation.key, Object.assign(tracked, { breach: violation, seenMs: atMs }));
-      if (!tracked.firing && (atMs - tracked.sinceMs < violation.forMs || this.#isSuppressedByCause(violation))) continue;
+      if (!tracked.firing && (atMs - tracked.sinceMs < violation.forMs || this.#isSuppressedByCause(violation)))
+        continue;
       const firingTransition: AlertTransition = { state: 'firing', atMs, alarm: this.#toAlert(tracked) };
       if (!tracked.firing) result.changes.push(firingTransition);
       tracked.firing = true;

@@ -63,7 +63,10 @@ export const LAB_STEP_PATTERNS = Object.entries(LAB_SCRIPT_GRAMMAR).map(([form, 
   parts: usage.match(/\[[^\]]+\]|\S+/g) ?? [],
 }));
 
-function parseServerOf(part: string, [first, second, clientName]: readonly LabScriptToken[]): Partial<LabScriptStep> | null {
+function parseServerOf(
+  part: string,
+  [first, second, clientName]: readonly LabScriptToken[],
+): Partial<LabScriptStep> | null {
   if (part !== 'WHO' && part !== 'OTHER') return null;
   if (
     clientName === undefined ||

@@ -6,7 +6,7 @@
 import { decodeTextFile, findGarbledLines } from '../../../../core/base/text-file.ts';
 import { tokenizeCommands, type CommandToken } from '../../../../core/model/command-tokenizer.ts';
 import { UsageError } from '../../../../core/model/errors.ts';
-import { isWindowsPathToken, tokenToLocalFileName } from '../../../../core/model/windows-words.ts';
+import { isWindowsPathToken, tokenToLocalFileName } from '../../../../core/model/windows-file-tokens.ts';
 import { formatScriptUsageHint, guessIntendedStep } from './suggestions.ts';
 import { HEADER_STEP_KINDS, type LabScriptStep } from './grammar.ts';
 import { matchLabScriptStep, type ScriptSourceLine } from './match.ts';
@@ -43,9 +43,7 @@ export function createBadScriptError(errors: readonly ScriptLineError[]): UsageE
     'BadLabScript',
     [
       ...messages,
-      ...(errors.length > messages.length
-        ? [`there are more mistakes than these ${MAX_REPORTED_SCRIPT_ERRORS}`]
-        : []),
+      ...(errors.length > messages.length ? [`there are more mistakes than these ${MAX_REPORTED_SCRIPT_ERRORS}`] : []),
     ].join('\n'),
   );
 }

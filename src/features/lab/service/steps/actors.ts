@@ -18,7 +18,9 @@ const EXEC_TIMEOUT_MS = 600_000;
 async function addActor(name: string, servers: readonly LabServerState[], { labSession: lab, steps }: LabStepContext) {
   await lab.removeActors([name]);
   if (lab.actors.size >= MAX_LAB_CLIENTS_AND_PROGRAMS)
-    throw createLabStepError(`there are ${MAX_LAB_CLIENTS_AND_PROGRAMS} clients and programs already: use a name again`);
+    throw createLabStepError(
+      `there are ${MAX_LAB_CLIENTS_AND_PROGRAMS} clients and programs already: use a name again`,
+    );
   const ports = new Map(
     await Promise.all(servers.map(async (server) => [server.id, await lab.openLink(name, server)] as const)),
   );
@@ -81,7 +83,8 @@ const runRequest: LabStepHandler = async (step, { labSession: lab, signal }) => 
     (timeoutSignal) => client.request(step, timeoutSignal),
     null,
   );
-  if (reply === null) throw createLabStepError(`no answer within ${DEFAULT_STEP_TIMEOUT_MS / 1_000} s: ${lab.statusText}`);
+  if (reply === null)
+    throw createLabStepError(`no answer within ${DEFAULT_STEP_TIMEOUT_MS / 1_000} s: ${lab.statusText}`);
   return reply.slice(0, MAX_OUTPUT_CHARS_SHOWN);
 };
 

@@ -57,7 +57,10 @@ function recordAction(
   const server = Number(endpoints[0]) || 0;
   if (name !== '' && server > 0) lab.names.set(name, server);
   for (const { transcript } of lab.actors.values()) transcript.startSection();
-  lab.observer.recordEvent({ kind: 'action', verb, parties: endpoints, ...(amount === undefined ? {} : { amount }) }, server);
+  lab.observer.recordEvent(
+    { kind: 'action', verb, parties: endpoints, ...(amount === undefined ? {} : { amount }) },
+    server,
+  );
 }
 
 /**
@@ -84,7 +87,11 @@ function checkProcessStep(lab: LabSession, endpoint: string, verb: ProcessVerb):
     throw createLabStepError(`server ${endpoint} is still starting: pause it later`);
 }
 
-async function signalActor(name: string, verb: ProcessVerb, { labSession: lab, signal }: LabStepContext): Promise<void> {
+async function signalActor(
+  name: string,
+  verb: ProcessVerb,
+  { labSession: lab, signal }: LabStepContext,
+): Promise<void> {
   const { client, program } = getLabActor(lab, name);
   if (verb === 'start' || verb === 'restart') return;
   if (client === undefined) {
@@ -165,7 +172,9 @@ export const LAB_FAULT_STEPS = {
     checkProcessStep(lab, endpoint, verb);
     const note = describeTargets(lab, step, [endpoint]);
     recordAction(lab, step, verb, [endpoint]);
-    await (lab.actors.has(endpoint) ? signalActor(endpoint, verb, context) : lab.deps.run[`${verb}Server`](Number(endpoint)));
+    await (lab.actors.has(endpoint)
+      ? signalActor(endpoint, verb, context)
+      : lab.deps.run[`${verb}Server`](Number(endpoint)));
     return note;
   },
   async name({ who: [who = ''], name }, { labSession: lab, signal }) {

@@ -96,9 +96,18 @@ export function findClickHouseProblems(
   ];
 }
 
-function findMissingMetadata(tables: readonly ClickHouseTable[], tableReplicas: readonly QualifiedReplica[]): LensFinding[] {
+function findMissingMetadata(
+  tables: readonly ClickHouseTable[],
+  tableReplicas: readonly QualifiedReplica[],
+): LensFinding[] {
   const tableSubjects = tables.map((of) => ({ ...of, of, copy: of.replicas[0] }));
-  const subjects = [...tableSubjects, ...tableReplicas.map((tableReplica) => ({ ...tableReplica, copy: { ...tableReplica, name: tableReplica.replica } }))]
+  const subjects = [
+    ...tableSubjects,
+    ...tableReplicas.map((tableReplica) => ({
+      ...tableReplica,
+      copy: { ...tableReplica, name: tableReplica.replica },
+    })),
+  ]
     .filter(({ lacks }) => lacks.length > 0)
     // If the replica is marked as lost, the finding is only inferred. The replica may be in the middle of being
     // dropped, which marks it as lost and then deletes its znodes one by one.
@@ -153,7 +162,9 @@ function findBacklogs(tables: readonly ClickHouseTable[], tableReplicas: readonl
   const isLate = (tableReplica: ClickHouseReplica): boolean =>
     isReplicaBehind(tableReplica) && (tableReplica.active?.ageMs ?? Infinity) > MINUTE_MS;
   const catchingUp = running.filter(
-    (tableReplica) => !isLate(tableReplica) && (isReplicaBehind(tableReplica) || countReplicationBacklog(tableReplica) >= LARGE_BACKLOG),
+    (tableReplica) =>
+      !isLate(tableReplica) &&
+      (isReplicaBehind(tableReplica) || countReplicationBacklog(tableReplica) >= LARGE_BACKLOG),
   );
   return [
     ...createFindings('behind', running.filter(isLate), describeReplica),

@@ -102,7 +102,11 @@ export function readHadoopElections(
       path: tree.path(name),
       crumb: breadcrumb,
       isPersistent,
-      isFencing: !isPersistent && lock != null && breadcrumb != null && formatElectorZnode(lock) !== formatElectorZnode(breadcrumb),
+      isFencing:
+        !isPersistent &&
+        lock != null &&
+        breadcrumb != null &&
+        formatElectorZnode(lock) !== formatElectorZnode(breadcrumb),
       lock: lock === null && role.role === 'ResourceManager' ? await readLatchLeader(tree.subtree(name)) : lock,
     };
   });

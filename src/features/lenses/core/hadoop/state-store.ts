@@ -47,7 +47,9 @@ export async function readYarnRecoveryState(
   if (key.stat.ctime >= epoch.stat.mtime) {
     // The winner reloads its configuration before it touches the store, and gives up if that fails.
     const isLooping =
-      hasManyTakeovers && breadcrumb.stat.mtime > key.stat.ctime && isWithinGracePeriod(breadcrumb.unchangedMs, MINUTE_MS);
+      hasManyTakeovers &&
+      breadcrumb.stat.mtime > key.stat.ctime &&
+      isWithinGracePeriod(breadcrumb.unchangedMs, MINUTE_MS);
     return isLooping ? { code: 'activationFails', confidence: 'inferred' } : null;
   }
   const isAbandoned = epoch.unchangedMs > (lock?.ageMs ?? 0) + SLOW_RECOVERY_MS;

@@ -13,7 +13,10 @@ export interface PatroniPromotionObstacle {
 }
 
 /** Returns why Patroni would not promote this replica, or null if the znodes show no reason. */
-export function findPromotionObstacle(cluster: PatroniClusterState, member: PatroniMember): PatroniPromotionObstacle | null {
+export function findPromotionObstacle(
+  cluster: PatroniClusterState,
+  member: PatroniMember,
+): PatroniPromotionObstacle | null {
   const { leader, sync, ttlMs, minTimeline, maxLagBytes } = cluster;
   const { name, state, phase, lag = 0, timeline = Infinity } = member;
   // A live leader rewrites the sync znode when standbys come and go.

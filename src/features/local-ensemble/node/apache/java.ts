@@ -3,7 +3,12 @@
 import { execFile } from 'node:child_process';
 import { resolve } from 'node:path';
 import { isExecutable } from '../../../../platform/files/executable.ts';
-import { findFilesOnPath, readEnvVariable, type InstallationSearchResult, type ProcessEnvAndPlatform } from './search.ts';
+import {
+  findFilesOnPath,
+  readEnvVariable,
+  type InstallationSearchResult,
+  type ProcessEnvAndPlatform,
+} from './search.ts';
 
 const VERSION_CHECK_TIMEOUT_MS = 20_000;
 

@@ -5,7 +5,12 @@
 
 import { existsSync, readdirSync } from 'node:fs';
 import { delimiter, dirname, join, resolve } from 'node:path';
-import { findFilesOnPath, readEnvVariable, type InstallationSearchResult, type ProcessEnvAndPlatform } from './search.ts';
+import {
+  findFilesOnPath,
+  readEnvVariable,
+  type InstallationSearchResult,
+  type ProcessEnvAndPlatform,
+} from './search.ts';
 
 export interface ZooKeeperJars {
   /** The value for `java -cp`. */

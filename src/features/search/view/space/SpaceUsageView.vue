@@ -73,7 +73,9 @@ const nearLimitNodes = computed(() =>
         isInSubtree(path, space.path),
       ),
 );
-const isLarge = computed(() => access.value.capabilities.servers && (nodeCount.value ?? Infinity) > MAX_NODES_FOR_FULL_SCAN);
+const isLarge = computed(
+  () => access.value.capabilities.servers && (nodeCount.value ?? Infinity) > MAX_NODES_FOR_FULL_SCAN,
+);
 const title = computed(() => {
   if (rootSubtree.value === undefined) return t(walk.isActive ? 'search.space.measuring' : 'search.space.question');
   return count(

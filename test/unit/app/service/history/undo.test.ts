@@ -124,7 +124,11 @@ test('a parent that was recreated with empty data instead of null counts as rest
   const operationId = await run({ kind: 'delete', at: createLiveSubtreeRef(keeper.source(), '/a') }, 'delete');
   keeper.put('/a', '');
   const { items, state } = await undo(operationId);
-  expect([listJobOutcomesForPath(items, ''), listJobOutcomesForPath(items, 'b'), state]).toEqual([['same'], ['create'], 'undone']);
+  expect([listJobOutcomesForPath(items, ''), listJobOutcomesForPath(items, 'b'), state]).toEqual([
+    ['same'],
+    ['create'],
+    'undone',
+  ]);
 });
 
 test('undo restores overwritten data, unless another client has written since', async () => {

@@ -137,7 +137,10 @@ test('copy and compare jobs read an opened file as a file source', async () => {
 
 test('a damaged file, a missing file and a relative path are rejected', async () => {
   const h = createServiceHarness();
-  h.transfer.files.contents.set(FILE, encodeUtf8(buildExportText(NODES).text.replace('"path":"config"', '"path":"config')));
+  h.transfer.files.contents.set(
+    FILE,
+    encodeUtf8(buildExportText(NODES).text.replace('"path":"config"', '"path":"config')),
+  );
   expect(await h.fail('connections.openFile', { file: FILE })).toMatchObject({
     code: 'BadExport',
     message: expect.stringMatching(/line 3/),

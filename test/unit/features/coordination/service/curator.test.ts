@@ -4,7 +4,13 @@ import { expect, test } from 'vitest';
 import { findAllRecipesInMemory } from '../../../../../src/features/coordination/service/recipe-finder.ts';
 import type { SessionLocator } from '../../../../../src/features/coordination/service/report.ts';
 import { loadProductRecording } from '../../../../support/products/tree-fixture.ts';
-import { TEST_RECIPE_SEARCH_CONTEXT, formatFindingLines, formatRecipeLines, findRecipesInTree, createMemoryTreeFromFixture } from './finder-helpers.ts';
+import {
+  TEST_RECIPE_SEARCH_CONTEXT,
+  formatFindingLines,
+  formatRecipeLines,
+  findRecipesInTree,
+  createMemoryTreeFromFixture,
+} from './finder-helpers.ts';
 
 test('the healthy recipes have the holders that Curator reported, and no finding', async () => {
   const { scene, says } = loadProductRecording<unknown>('curator-healthy');
@@ -36,7 +42,12 @@ test.each(['leftover', 'deadlock', 'mixed', 'claims', 'piled', 'stuck', 'killed'
       return Promise.resolve({ at: new Map(sessions.map((session) => [session, locate(session)])), setting: null });
     };
     expect(
-      formatFindingLines(await findAllRecipesInMemory(createMemoryTreeFromFixture(scene), '/', { ...TEST_RECIPE_SEARCH_CONTEXT, findSessionLocations })),
+      formatFindingLines(
+        await findAllRecipesInMemory(createMemoryTreeFromFixture(scene), '/', {
+          ...TEST_RECIPE_SEARCH_CONTEXT,
+          findSessionLocations,
+        }),
+      ),
     ).toEqual(says);
   },
 );

@@ -19,9 +19,19 @@ import {
 } from '../../../../../src/features/coordination/service/recipe-finder.ts';
 import type { SessionLocator } from '../../../../../src/features/coordination/service/report.ts';
 import { isLockBreakable } from '../../../../../src/features/coordination/view/locks/lock-rows.ts';
-import { FIXTURE_NOW_MS, loadProductRecording, PRODUCT_RECORDINGS_FOLDER } from '../../../../support/products/tree-fixture.ts';
+import {
+  FIXTURE_NOW_MS,
+  loadProductRecording,
+  PRODUCT_RECORDINGS_FOLDER,
+} from '../../../../support/products/tree-fixture.ts';
 import { toProtectedName, createKazooPrefix } from '../../../core/recipes/recipe-fixtures.ts';
-import { TEST_RECIPE_SEARCH_CONTEXT, formatFindingLines, formatRecipeLines, findRecipesInTree, createMemoryTreeFromFixture } from './finder-helpers.ts';
+import {
+  TEST_RECIPE_SEARCH_CONTEXT,
+  formatFindingLines,
+  formatRecipeLines,
+  findRecipesInTree,
+  createMemoryTreeFromFixture,
+} from './finder-helpers.ts';
 import { MemoryTree } from './memory-tree.ts';
 
 const ephemerals = (parent: string, ...names: string[]): Record<string, bigint> =>
@@ -165,7 +175,10 @@ describe('a product’s lens', () => {
         '/brokers/topics': {},
       }),
     );
-    expect(formatRecipeLines(report)).toEqual(['/brokers/ids group confirmed kafka', '/controller election confirmed kafka']);
+    expect(formatRecipeLines(report)).toEqual([
+      '/brokers/ids group confirmed kafka',
+      '/controller election confirmed kafka',
+    ]);
     expect(report.found[1]?.holders[0]?.who).toBe('KRaft controller 3000');
     expect([report.findings, report.found.filter(isLockBreakable)]).toEqual([[], []]);
   });
@@ -185,7 +198,9 @@ describe('a product’s lens', () => {
     const report = await findRecipesInTree(tree, {}, { lenses: [lens] });
     expect(formatRecipeLines(report)).toEqual(['/acme/other lock confirmed', '/acme/own/a lock confirmed acme']);
     expect(report.findings).toEqual([]);
-    expect(await readRecipeAtPath(tree, '/acme/own/election', false, { ...TEST_RECIPE_SEARCH_CONTEXT, lenses: [lens] })).toBeNull();
+    expect(
+      await readRecipeAtPath(tree, '/acme/own/election', false, { ...TEST_RECIPE_SEARCH_CONTEXT, lenses: [lens] }),
+    ).toBeNull();
   });
 
   const products = readdirSync(PRODUCT_RECORDINGS_FOLDER)

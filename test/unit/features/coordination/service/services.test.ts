@@ -28,7 +28,12 @@ import {
   type TreeFixture,
 } from '../../../../support/products/tree-fixture.ts';
 import { buildDubboUrlPath } from '../../../../support/products/trees.ts';
-import { TEST_RECIPE_SEARCH_CONTEXT, formatFindingLines, findRecipesInTree, createMemoryTreeFromFixture } from './finder-helpers.ts';
+import {
+  TEST_RECIPE_SEARCH_CONTEXT,
+  formatFindingLines,
+  findRecipesInTree,
+  createMemoryTreeFromFixture,
+} from './finder-helpers.ts';
 
 type Counts = Readonly<Record<string, number>>;
 interface DubboOutcome {
@@ -40,7 +45,9 @@ interface DubboOutcome {
 const ORDERS = '/dubbo/com.shop.OrderService';
 const search = (scene: TreeFixture) => findRecipesInTree(createMemoryTreeFromFixture(scene));
 const listRecordings = (prefix: string): string[] =>
-  readdirSync(PRODUCT_RECORDINGS_FOLDER).flatMap((file) => (file.startsWith(prefix) ? [file.replace('.jsonl', '')] : []));
+  readdirSync(PRODUCT_RECORDINGS_FOLDER).flatMap((file) =>
+    file.startsWith(prefix) ? [file.replace('.jsonl', '')] : [],
+  );
 const findService = async (scene: TreeFixture, path: string): Promise<DetectedRecipe> =>
   (await search(scene)).found.find((item) => item.path === path)!;
 
@@ -97,9 +104,9 @@ describe('Dubbo', () => {
     ['dubbo-interface-disabled', ['off', 'unknown']],
     ['dubbo-all-disabled', ['unknown', 'unknown']],
   ])('in %s, a provider is out of service only if no consumer calls it', async (name, states) => {
-    expect((await findService(loadProductRecording(name).scene, ORDERS)).holders.map(getServiceInstanceState).sort()).toEqual(
-      states,
-    );
+    expect(
+      (await findService(loadProductRecording(name).scene, ORDERS)).holders.map(getServiceInstanceState).sort(),
+    ).toEqual(states);
   });
 
   test('a routing rule and an application instance have no expected share', async () => {

@@ -18,7 +18,11 @@ import { OPEN_ACL } from '../../../../../src/core/model/acl.ts';
 import { parentPath } from '../../../../../src/core/model/znode-path.ts';
 import { inspectDataDir } from '../../../../../src/features/data-dir/core/inspect.ts';
 import { encodeTxnLog } from '../../../../support/data-dir-files.ts';
-import { openTestDataDir, summarizeDataDirInspection, NEVER_CANCELLED_OPTIONS } from '../../../../support/inspect-data-dir.ts';
+import {
+  openTestDataDir,
+  summarizeDataDirInspection,
+  NEVER_CANCELLED_OPTIONS,
+} from '../../../../support/inspect-data-dir.ts';
 
 const EPOCH_1 = 0x1_0000_0001n;
 const EPOCH_2 = 0x2_0000_0001n;
@@ -77,7 +81,9 @@ class History {
 const listSuspects = async (): Promise<string[]> =>
   (await openTestDataDir(home, folder)).suspectLogs.map(({ name }) => name);
 const inspect = async (): Promise<string> =>
-  summarizeDataDirInspection(await inspectDataDir((await openTestDataDir(home, folder)).withoutIndexes(), NEVER_CANCELLED_OPTIONS));
+  summarizeDataDirInspection(
+    await inspectDataDir((await openTestDataDir(home, folder)).withoutIndexes(), NEVER_CANCELLED_OPTIONS),
+  );
 
 function writeMixedDirectory(): void {
   new History(false).log(1n, 'session +/cfg -/cfg +/cfg');

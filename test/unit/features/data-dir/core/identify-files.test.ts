@@ -54,7 +54,10 @@ async function expectOwnHistory(dir: DataDir): Promise<void> {
     for await (const { header } of searchTxnLogs(dir, query, NEVER_CANCELLED_OPTIONS)) found.push(header);
     expect(found).toEqual(expected);
   }
-  expect(await rebuildLatestTree(dir, NEVER_CANCELLED_OPTIONS)).toMatchObject({ zxid: files.lastZxid, precision: 'exact' });
+  expect(await rebuildLatestTree(dir, NEVER_CANCELLED_OPTIONS)).toMatchObject({
+    zxid: files.lastZxid,
+    precision: 'exact',
+  });
 }
 
 test('opening a healthy directory indexes no log and skips nothing', async () => {
@@ -128,7 +131,8 @@ test('an archive and the files in it are identified by content', async () => {
   archive.entry({ name: 'b/readme' }, 'x'.repeat(300_000));
   archive.entry({ name: 'b/empty' }, '');
   archive.entry({ name: 'b/nightly.bin' }, files.read(FIXTURE_SNAPSHOT_NAMES[1]));
-  for (const [index, log] of FIXTURE_TXN_LOG_NAMES.entries()) archive.entry({ name: `b/${index}.dat` }, files.read(log));
+  for (const [index, log] of FIXTURE_TXN_LOG_NAMES.entries())
+    archive.entry({ name: `b/${index}.dat` }, files.read(log));
   archive.finalize();
   await pipeline(
     archive as unknown as NodeJS.ReadableStream,
@@ -167,5 +171,9 @@ test.each([
 ])('a session is identified by the server log line %j', async (line) => {
   files.write('../zookeeper.log', `${line}\n`);
   const sessions = new PastSessionResolver(await open(), {} as SessionHistory);
-  expect(await sessions.identify(7n, NEVER_CANCELLED_OPTIONS)).toEqual({ address: '10.0.0.9:5000', who: null, toldBy: 'log' });
+  expect(await sessions.identify(7n, NEVER_CANCELLED_OPTIONS)).toEqual({
+    address: '10.0.0.9:5000',
+    who: null,
+    toldBy: 'log',
+  });
 });

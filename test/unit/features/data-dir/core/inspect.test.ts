@@ -48,7 +48,9 @@ test('a known jute.maxbuffer settles the verdict on a large record', async () =>
   expect(formatDataDirInspection(await inspect(), [])).toMatch(
     /missing\. \[inferred\]\nerror: .*-Djute\.maxbuffer=24000\d\d /,
   );
-  expect(summarizeDataDirInspection(await inspect(files.dataDir, 1_048_575))).toBe('fails confirmed tooLarge > repairedCopy');
+  expect(summarizeDataDirInspection(await inspect(files.dataDir, 1_048_575))).toBe(
+    'fails confirmed tooLarge > repairedCopy',
+  );
   expect(summarizeDataDirInspection(await inspect(files.dataDir, 4_000_000))).toBe('starts confirmed');
 });
 

@@ -11,7 +11,10 @@ import { createSimulatedHealthMonitor, SimulatedHealthEnsemble } from '../../../
 const config = [1, 2, 3].map((id) => `server.${id}=zk-${id}:9234;participant;1`).join('\n');
 const keeperOptions = { product: 'keeper', config, acls: { keeper: [], clickhouse: [] } } as const;
 
-function useKeeperReplies(servers: SimulatedHealthEnsemble, overrides: Record<string, string> = {}): SimulatedHealthEnsemble {
+function useKeeperReplies(
+  servers: SimulatedHealthEnsemble,
+  overrides: Record<string, string> = {},
+): SimulatedHealthEnsemble {
   servers.all.forEach((server, index) => {
     const isLeader = index + 1 === servers.leader;
     server.answers = {
@@ -29,7 +32,10 @@ function useKeeperReplies(servers: SimulatedHealthEnsemble, overrides: Record<st
 }
 
 test('a healthy Keeper gets no ZooKeeper-only check, and only read-only commands', async () => {
-  const { results, sent, text } = await simulateHealthCheck(useKeeperReplies(new SimulatedHealthEnsemble()), keeperOptions);
+  const { results, sent, text } = await simulateHealthCheck(
+    useKeeperReplies(new SimulatedHealthEnsemble()),
+    keeperOptions,
+  );
   const fine = 'leader down lag latency outstanding descriptors nodes data watches voters hosts settings listed words';
   expect(results).toEqual({
     // Keeper returns an empty ACL for an open znode.
@@ -54,7 +60,10 @@ test('an old Keeper without lgif has unknown lag, and a disabled mntr names Keep
 });
 
 test('a Keeper that holds our session and has srvr disabled is not reported as failing', async () => {
-  const { results } = await simulateHealthCheck(useKeeperReplies(new SimulatedHealthEnsemble(), { srvr: '' }), keeperOptions);
+  const { results } = await simulateHealthCheck(
+    useKeeperReplies(new SimulatedHealthEnsemble(), { srvr: '' }),
+    keeperOptions,
+  );
   expect(results).toMatchObject({ leader: 'unknown noServer', down: 'unknown noServer', voters: 'fine' });
   expect(results).not.toHaveProperty('quotas');
 });

@@ -14,7 +14,11 @@ import { PRODUCT_ROOTS, type LensId } from '../../../../support/products/trees.t
  * Runs the lens repeatedly, and switches the tree from `before` to `after` at a different request each time. Returns
  * the warnings and errors of all runs.
  */
-export async function listLensProblemsDuringTreeChange(id: LensId, before: TreeFixture, after: TreeFixture): Promise<string[]> {
+export async function listLensProblemsDuringTreeChange(
+  id: LensId,
+  before: TreeFixture,
+  after: TreeFixture,
+): Promise<string[]> {
   const lens = BUILT_IN_LENSES.find((each) => each.id === id)!;
   const sources = [createFixtureLensSource(before), createFixtureLensSource(after)] as const;
   const problems = new Set<string>();

@@ -19,7 +19,8 @@ const HOUR_MS = 3_600_000;
 const HEALTHY = loadProductRecording('clickhouse-healthy').scene;
 const BROKEN = loadProductRecording('clickhouse-broken').scene;
 
-const read = (...trees: TreeFixture[]) => readLensReportSummary('clickhouse', Object.assign({}, ...trees) as TreeFixture);
+const read = (...trees: TreeFixture[]) =>
+  readLensReportSummary('clickhouse', Object.assign({}, ...trees) as TreeFixture);
 const entry = (action: string, ageMs: number) =>
   persistentZnode(`format version: 4\nblock_id: \n${action}\n`, { ageMs });
 const longActive = { [`${CH2}/is_active`]: persistentZnode('', { session: 1n, ageMs: HOUR_MS }) };

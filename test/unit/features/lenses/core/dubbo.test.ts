@@ -79,7 +79,9 @@ describe('application-level registration', () => {
   });
 
   test('a missing provider is only inferred if the mappings may be in another metadata center', async () => {
-    expect(await listFindings(omitSubtrees(HEALTHY_PRODUCT_TREES.dubbo, '/dubbo/mapping'))).toEqual(['noProvider inferred']);
+    expect(await listFindings(omitSubtrees(HEALTHY_PRODUCT_TREES.dubbo, '/dubbo/mapping'))).toEqual([
+      'noProvider inferred',
+    ]);
   });
 
   test('a mapping alone does not count as a provider', async () => {

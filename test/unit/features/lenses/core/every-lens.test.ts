@@ -68,12 +68,19 @@ describe.each(IDS)('the %s lens', (id) => {
   test('reports no false problem for an unreadable znode, an exhausted budget or a file without ephemerals', async () => {
     for (const deniedPath of listAllPaths(HEALTHY_PRODUCT_TREES[id]))
       expect(
-        listProblemCodes(await readFixtureReport(id, HEALTHY_PRODUCT_TREES[id], { denied: (path) => path === deniedPath })),
+        listProblemCodes(
+          await readFixtureReport(id, HEALTHY_PRODUCT_TREES[id], { denied: (path) => path === deniedPath }),
+        ),
         deniedPath,
       ).toEqual([]);
     const needed = (await readFixtureReport(id, HEALTHY_PRODUCT_TREES[id]))!.requests;
     for (let requests = 0; requests < needed; requests++) {
-      const report = await readFixtureReport(id, HEALTHY_PRODUCT_TREES[id], {}, { ...LENS_READ_BUDGETS.first, requests });
+      const report = await readFixtureReport(
+        id,
+        HEALTHY_PRODUCT_TREES[id],
+        {},
+        { ...LENS_READ_BUDGETS.first, requests },
+      );
       expect([listProblemCodes(report), report?.whole ?? false, report?.requests ?? requests]).toEqual([
         [],
         false,
@@ -95,9 +102,11 @@ describe.each(IDS)('the %s lens', (id) => {
     expect(toJsonOutputLine(report).replace(/"\/dubbo\/[^"]*"/g, '')).not.toContain('not-for-all-eyes');
     for (const each of [report, (await readFixtureReport(id, HEALTHY_PRODUCT_TREES[id]))!]) {
       expect(
-        [toJsonOutputLine(toLensReportJson(each)), formatLensReport(each, true), ...each.tables.map(formatFullLensTable)].join(
-          '',
-        ),
+        [
+          toJsonOutputLine(toLensReportJson(each)),
+          formatLensReport(each, true),
+          ...each.tables.map(formatFullLensTable),
+        ].join(''),
       ).not.toContain('not-for-all-eyes');
     }
   });
@@ -168,7 +177,10 @@ test('a lookalike tree is not detected as a product from any starting path', asy
   expect(await findProductsBelow(createReader(PRODUCT_LOOKALIKE_TREE), BUILT_IN_LENSES, '/')).toEqual([]);
   expect(
     await findProductsBelow(
-      new LensReader(createFixtureLensSource(PRODUCT_LOOKALIKE_TREE, { hasEphemerals: false }), LENS_READ_BUDGETS.search),
+      new LensReader(
+        createFixtureLensSource(PRODUCT_LOOKALIKE_TREE, { hasEphemerals: false }),
+        LENS_READ_BUDGETS.search,
+      ),
       BUILT_IN_LENSES,
       '/',
     ),
@@ -203,7 +215,11 @@ test('a search finds products at unusual paths, even next to a queue that exceed
   const tree = {
     ...createSequentialZnodes('/a/queue-', 3_000),
     ...prefixPaths('/prod/eu', moveSubtree(HEALTHY_PRODUCT_TREES.kafka, '/kafka', '/bus')),
-    ...moveSubtree(omitSubtrees(HEALTHY_PRODUCT_TREES.clickhouse, '/clickhouse/task_queue'), '/clickhouse/tables', '/ch'),
+    ...moveSubtree(
+      omitSubtrees(HEALTHY_PRODUCT_TREES.clickhouse, '/clickhouse/task_queue'),
+      '/clickhouse/tables',
+      '/ch',
+    ),
   };
   const reader = createReader(omitSubtrees(tree, '/clickhouse'));
   expect(await findProductsBelow(reader, BUILT_IN_LENSES, '/')).toMatchObject([
@@ -236,11 +252,11 @@ test('a tree rebuilt from logs alone is reported as partial, without other findi
 test('a lens read rejects when it is cancelled', async () => {
   const abort = new AbortController();
   const denied = (path: string): boolean => (path.endsWith('/orders') && abort.abort()) ?? false;
-  await expect(readFixtureReport('kafka', HEALTHY_PRODUCT_TREES.kafka, { signal: abort.signal, denied })).rejects.toMatchObject(
-    {
-      code: 'Cancelled',
-    },
-  );
+  await expect(
+    readFixtureReport('kafka', HEALTHY_PRODUCT_TREES.kafka, { signal: abort.signal, denied }),
+  ).rejects.toMatchObject({
+    code: 'Cancelled',
+  });
 });
 
 test.skipIf(process.platform === 'win32')('a name in a suggested command is quoted as one argument', () => {

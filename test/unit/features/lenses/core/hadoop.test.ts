@@ -115,7 +115,10 @@ describe('YARN', () => {
 
   test('a lock holder that cannot load the store is not called active', async () => {
     const { scene } = loadProductRecording('yarn-recovery-fails');
-    const report = await readLensReportSummary('yarn', { ...scene, [LOCK]: { ...scene[CRUMB]!, session: 1n, ageMs: 100 } });
+    const report = await readLensReportSummary('yarn', {
+      ...scene,
+      [LOCK]: { ...scene[CRUMB]!, session: 1n, ageMs: 100 },
+    });
     expect(report.findings).toMatchObject([{ code: 'recoveryFails', confidence: 'confirmed' }]);
     expect(report.findings[0]?.steps.at(-1)).toMatchObject({ destructive: true });
     expect([report.headline, report.answers[0]?.answer]).toEqual(

@@ -8,7 +8,11 @@ import { BUILT_IN_LENSES } from '../../../../../src/features/lenses/core/built-i
 import { LENS_READ_BUDGETS, LensReader, type LensSource } from '../../../../../src/features/lenses/core/kit/reader.ts';
 import { readLensReport } from '../../../../../src/features/lenses/core/read-report.ts';
 import { listLensProblemCodes } from '../../../../support/products/problems.ts';
-import { loadProductRecording, createFixtureLensSource, omitSubtrees } from '../../../../support/products/tree-fixture.ts';
+import {
+  loadProductRecording,
+  createFixtureLensSource,
+  omitSubtrees,
+} from '../../../../support/products/tree-fixture.ts';
 
 describe.each([
   ['hdfs', /\/Active(StandbyElectorLock|BreadCrumb)$/, 'noCandidate'],

@@ -33,7 +33,10 @@ test('a missing balancer znode does not mean that the balancer is enabled', asyn
 });
 
 test('the switches of HBase 2.5 are read, and a disabled balancer is a note', async () => {
-  const { answers, findings, rows } = await readLensReportSummary('hbase', loadProductRecording('hbase-switches-off').scene);
+  const { answers, findings, rows } = await readLensReportSummary(
+    'hbase',
+    loadProductRecording('hbase-switches-off').scene,
+  );
   expect(answers[2]?.answer).toBe('disabled');
   expect(findings).toContainEqual(expect.objectContaining({ code: 'balancerOff', tone: 'note' }));
   expect(rows('switches')).toMatchObject(Array(5).fill({ state: 'disabled' }));
@@ -86,7 +89,9 @@ test('the queue lengths add up to the number that HBase reports', async () => {
 });
 
 test('removing a disabled peer is marked as destructive', async () => {
-  expect((await readLensReportSummary('hbase', loadProductRecording('hbase-peer-disabled').scene)).findings).toMatchObject([
+  expect(
+    (await readLensReportSummary('hbase', loadProductRecording('hbase-peer-disabled').scene)).findings,
+  ).toMatchObject([
     {
       code: 'peerDisabled',
       steps: [

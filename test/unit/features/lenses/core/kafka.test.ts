@@ -226,7 +226,10 @@ describe('destructive steps', () => {
   });
 
   test('a persistent broker registration may be deleted', async () => {
-    const scene = { ...HEALTHY_PRODUCT_TREES.kafka, '/kafka/brokers/ids/2': persistentZnode(createKafkaBrokerRegistration(2)) };
+    const scene = {
+      ...HEALTHY_PRODUCT_TREES.kafka,
+      '/kafka/brokers/ids/2': persistentZnode(createKafkaBrokerRegistration(2)),
+    };
     expect(await listDestructiveFindings(scene)).toEqual(['persistent']);
   });
 });

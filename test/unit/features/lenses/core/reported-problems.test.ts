@@ -26,6 +26,8 @@ describe('the /zookeeper lens', () => {
     [createQuotaTree('/app', 'count=-1,bytes=100', 'count=1,bytes=81'), ['nearLimit']],
     [createEnsembleConfigTree('a participant', 'b participant', 'c participant', 'd participant'), ['evenVoters']],
   ])('reports related problem %#', async (change, codes) =>
-    expect((await readLensReportSummary('zookeeper', { ...HEALTHY_PRODUCT_TREES.zookeeper, ...change })).codes).toEqual(codes),
+    expect((await readLensReportSummary('zookeeper', { ...HEALTHY_PRODUCT_TREES.zookeeper, ...change })).codes).toEqual(
+      codes,
+    ),
   );
 });

@@ -12,7 +12,11 @@ import {
   omitSubtrees,
   type TreeFixture,
 } from '../../../../support/products/tree-fixture.ts';
-import { BROKEN_PRODUCT_TREES, createSolrCollectionTree, HEALTHY_PRODUCT_TREES } from '../../../../support/products/trees.ts';
+import {
+  BROKEN_PRODUCT_TREES,
+  createSolrCollectionTree,
+  HEALTHY_PRODUCT_TREES,
+} from '../../../../support/products/trees.ts';
 import { listLensProblemsDuringTreeChange } from './changing-tree.ts';
 import { readFixtureReport, readLensReportSummary } from './support.ts';
 
@@ -157,7 +161,9 @@ describe('restarts', () => {
 describe('destructive steps', () => {
   test('a replica may be replaced only if its shard has a leader', async () => {
     expect(await listDestructiveCommands(load('crashed'))).toEqual(['DELETEREPLICA']);
-    expect((await readLensReportSummary('solr', load('no-leader'), LATER)).says['nodeGone']).not.toContain('ADDREPLICA');
+    expect((await readLensReportSummary('solr', load('no-leader'), LATER)).says['nodeGone']).not.toContain(
+      'ADDREPLICA',
+    );
     expect(await listDestructiveCommands(load('no-leader'))).toEqual(['FORCELEADER']);
   });
 
@@ -166,7 +172,10 @@ describe('destructive steps', () => {
       [],
     );
     expect(
-      await listDestructiveCommands({ ...HEALTHY_PRODUCT_TREES.solr, ...createSolrCollectionTree('c', 'shop', [[3, 'down']]) }),
+      await listDestructiveCommands({
+        ...HEALTHY_PRODUCT_TREES.solr,
+        ...createSolrCollectionTree('c', 'shop', [[3, 'down']]),
+      }),
     ).toEqual([]);
     expect(
       await listDestructiveCommands({

@@ -17,7 +17,11 @@ import {
 } from '../../../../../src/features/local-ensemble/node/process-record.ts';
 import type { ServerProcessExit } from '../../../../../src/platform/processes/server-process.ts';
 import { queryProcessInfo } from '../../../../../src/platform/processes/process-info.ts';
-import { killChildOnExit, removeTemporaryDirectory, createTemporaryDirectory } from '../../../../support/process-guard.ts';
+import {
+  killChildOnExit,
+  removeTemporaryDirectory,
+  createTemporaryDirectory,
+} from '../../../../support/process-guard.ts';
 
 let folder: string;
 let configFile: string;

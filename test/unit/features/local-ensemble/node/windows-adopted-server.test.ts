@@ -13,7 +13,11 @@ import {
   findRunningServer,
   writeServerProcessRecord,
 } from '../../../../../src/features/local-ensemble/node/process-record.ts';
-import { killChildOnExit, removeTemporaryDirectory, createTemporaryDirectory } from '../../../../support/process-guard.ts';
+import {
+  killChildOnExit,
+  removeTemporaryDirectory,
+  createTemporaryDirectory,
+} from '../../../../support/process-guard.ts';
 
 /** A mock that returns PowerShell's output, or null to simulate a timeout. */
 const powerShell = vi.hoisted(() => vi.fn<() => string | null>());

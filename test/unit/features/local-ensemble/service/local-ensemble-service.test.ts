@@ -221,7 +221,9 @@ describe('local servers', () => {
   });
 
   test('leave nothing behind if they cannot be saved', async () => {
-    const h = createServiceHarness({ stores: { lab: createMemoryDocumentStore(), profiles: createMemoryDocumentStore() } });
+    const h = createServiceHarness({
+      stores: { lab: createMemoryDocumentStore(), profiles: createMemoryDocumentStore() },
+    });
     for (const storeName of ['profiles', 'lab'] as const) {
       const store = h.stores[storeName];
       if (store === undefined) throw new TypeError(`no store ${storeName}`);

@@ -17,6 +17,9 @@ export function readRecordedReply(
   command: string,
 ): string {
   const name = command.includes('.') ? command : `${command}.txt`;
-  const text = readFileSync(new URL(`../../../../vectors/sessions/${engine}/${server}/${name}`, import.meta.url), 'utf8');
+  const text = readFileSync(
+    new URL(`../../../../vectors/sessions/${engine}/${server}/${name}`, import.meta.url),
+    'utf8',
+  );
   return name.endsWith('.http') ? text.slice(text.indexOf('\r\n\r\n') + 4) : text;
 }
