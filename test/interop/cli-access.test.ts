@@ -225,10 +225,14 @@ describeWithPrerequisites(['java', 'zookeeper', 'openssl', 'sshd', 'kazoo'], 'CL
       ['export', secureAddress, '/zookeeper', '-o', join(home, 'none.jsonl'), '--tls', '--ssh', 'down'],
       { ZOOSCOPE_SSH_CONFIG: bastion.configFile },
     );
-    await vi.waitFor(() => expect(command.err()).toMatch(/^zooscope: waiting: SSH to down: .*refused the connection/), {
-      timeout: 20_000,
-      interval: 100,
-    });
+    // A progress line comes first if ssh starts slowly.
+    await vi.waitFor(
+      () => expect(command.err()).toMatch(/^zooscope: waiting: SSH to down: .*refused the connection/m),
+      {
+        timeout: 20_000,
+        interval: 100,
+      },
+    );
     command.child.kill('SIGINT');
     expect(await command.ended).toBe(130);
     expect(command.err().match(/SSH to down/g)).toHaveLength(1);

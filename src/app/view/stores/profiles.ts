@@ -41,6 +41,28 @@ export function createEmptyProfileDraft(): ProfileDraft {
   return { ...PROFILE_DEFAULTS, id: null, auth: [] };
 }
 
+/**
+ * Runs the connection test for a draft.
+ *
+ * @param onStep Receives each step as it progresses.
+ * @throws ApiError if the test cannot be run.
+ */
+async function testConnection(
+  draft: ProfileDraft,
+  onStep: (index: number, step: ConnectionTestStep) => void,
+  signal: AbortSignal,
+): Promise<ConnectionTestStep[]> {
+  const testId = randomId();
+  const stop = getBackend().on('profiles.testStep', (event) => {
+    if (event.testId === testId) onStep(event.index, event.step);
+  });
+  try {
+    return await getBackend().call('profiles.test', { testId, draft }, { signal });
+  } finally {
+    stop();
+  }
+}
+
 export const useProfilesStore = defineStore('profiles', () => {
   const profiles = shallowRef<readonly ConnectionProfile[]>([]);
   const loaded = shallowRef<boolean>(false);
@@ -93,29 +115,7 @@ export const useProfilesStore = defineStore('profiles', () => {
     setProfiles(profiles.value.filter((profile) => profile.id !== id));
   }
 
-  /**
-   * Runs the connection test for a draft.
-   *
-   * @param onStep Receives each step as it progresses.
-   * @throws ApiError if the test cannot be run.
-   */
-  async function test(
-    draft: ProfileDraft,
-    onStep: (index: number, step: ConnectionTestStep) => void,
-    signal: AbortSignal,
-  ): Promise<ConnectionTestStep[]> {
-    const testId = randomId();
-    const stop = getBackend().on('profiles.testStep', (event) => {
-      if (event.testId === testId) onStep(event.index, event.step);
-    });
-    try {
-      return await getBackend().call('profiles.test', { testId, draft }, { signal });
-    } finally {
-      stop();
-    }
-  }
-
   const byId = (id: string): ConnectionProfile | undefined => profiles.value.find((profile) => profile.id === id);
 
-  return { profiles, loaded, failure, groups, start, load, save, remove, test, byId };
+  return { profiles, loaded, failure, groups, start, load, save, remove, test: testConnection, byId };
 });

@@ -3,7 +3,7 @@
  */
 
 import { InvalidArgumentError, Option, type Command } from 'commander';
-import type { ExportFormat, ConflictPolicy } from '../../../core/transfer/api.ts';
+import type { ConflictPolicy } from '../../../core/transfer/api.ts';
 import type { ExportCompression } from '../../../core/transfer/ports.ts';
 import {
   createPointInTimeOption,
@@ -22,12 +22,12 @@ import {
   createAccessOptions,
   hasConnectionOption,
   parseAccessOptions,
-  type RawAccessOptions,
   type AccessOptionSuffix,
 } from '../../../app/cli/access/access-options.ts';
 import type { EnvironmentVariables } from '../../../app/cli/access/passwords.ts';
-import { applyPointInTimeOptions, type PointInTimeOptions } from './data-dir-sides.ts';
+import { applyPointInTimeOptions } from './data-dir-sides.ts';
 import type { TransferCommand, TransferCommandSettings, TransferTask } from './parsed-command.ts';
+import type { RawTransferOptions } from './raw-options.ts';
 import { insertConnectionPlaceholders } from './connection-placeholders.ts';
 import {
   toFileSideArgument,
@@ -47,37 +47,6 @@ const TWO_ENSEMBLES_HELP =
   '\nWhat says how an ensemble is reached (--tls to --connection) holds for both; with -from or -to behind it, as in --ca-to, for one.\n';
 const DEFAULT_SESSION_TIMEOUT_MS = 30_000;
 
-/** The option values that commander collects. The property names are derived from the flags. */
-interface RawOptions extends RawAccessOptions, PointInTimeOptions {
-  readonly output?: string;
-  readonly gzip?: true;
-  readonly zstd?: true;
-  readonly overwriteFile?: true;
-  readonly format?: ExportFormat;
-  readonly policy?: ConflictPolicy;
-  readonly removeExtra?: true;
-  readonly part?: string;
-  readonly edited?: true;
-  readonly recursive?: true;
-  readonly yes?: true;
-  readonly dryRun?: true;
-  /** False if `--no-acl` is given. */
-  readonly acl: boolean;
-  readonly inheritAcl?: true;
-  readonly ephemerals?: true;
-  readonly rate?: number;
-  readonly resume?: true;
-  readonly anew?: true;
-  readonly auth?: readonly string[];
-  readonly authFrom?: readonly string[];
-  readonly authTo?: readonly string[];
-  readonly timeout?: number;
-  readonly requestBytesMax?: number;
-  readonly dataDir?: string;
-  readonly json?: true;
-  readonly quiet?: true;
-}
-
 /**
  * Registers the transfer commands with the commander program.
  *
@@ -91,7 +60,10 @@ export function addTransferCommands(
   env: EnvironmentVariables,
 ): void {
   const named = hasConnectionOption(argv);
-  const add = (spec: CommandSpec, task: (args: readonly string[], options: RawOptions) => TransferTask): void => {
+  const add = (
+    spec: CommandSpec,
+    task: (args: readonly string[], options: RawTransferOptions) => TransferTask,
+  ): void => {
     const [verb = ''] = spec.usage.split(' ', 1);
     const command = program
       .command(named ? `${verb} [words...]` : spec.usage)
@@ -102,7 +74,7 @@ export function addTransferCommands(
     command.action((...values: unknown[]) => {
       // Commander passes the positional arguments, then the options, then the command itself.
       const positionals = values.slice(0, -2).flat().map(String);
-      const options = command.opts<RawOptions>();
+      const options = command.opts<RawTransferOptions>();
       const parsed = parseOrExit(command, () => {
         const settings = toTransferSettings(options, env, spec.hasTwoEnsembles);
         return {
@@ -131,7 +103,10 @@ interface CommandSpec {
   /** Whether an interrupted run can be resumed. */
   readonly isResumable: boolean;
 }
-type AddCommand = (spec: CommandSpec, task: (args: readonly string[], options: RawOptions) => TransferTask) => void;
+type AddCommand = (
+  spec: CommandSpec,
+  task: (args: readonly string[], options: RawTransferOptions) => TransferTask,
+) => void;
 
 function addReadCommands(add: AddCommand): void {
   add(
@@ -298,7 +273,7 @@ const createEditedOption = (): Option =>
   new Option('--edited', 'take a file that was changed on purpose: its checksum and counts need not fit');
 const createPartOption = (what: string): Option => new Option('--part <path>', what).argParser(parseExportSubtreePath);
 
-function parseConflictOptions({ policy = 'stop', removeExtra }: RawOptions): {
+function parseConflictOptions({ policy = 'stop', removeExtra }: RawTransferOptions): {
   policy: ConflictPolicy;
   removeExtra: boolean;
 } {
@@ -343,7 +318,7 @@ function createSharedOptions({ hasTwoEnsembles, isResumable }: CommandSpec): Opt
 }
 
 function toTransferSettings(
-  options: RawOptions,
+  options: RawTransferOptions,
   env: EnvironmentVariables,
   isTwoEnsembleCommand: boolean,
 ): TransferCommandSettings {
@@ -375,7 +350,7 @@ function toTransferSettings(
  * options.
  */
 function parseAccessSettings(
-  options: RawOptions,
+  options: RawTransferOptions,
   isTwoEnsembleCommand: boolean,
 ): Pick<TransferCommandSettings, 'accessFrom' | 'accessTo'> {
   const parseSide = (suffix: AccessOptionSuffix): ReturnType<typeof parseAccessOptions> =>

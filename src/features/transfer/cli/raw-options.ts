@@ -1,0 +1,34 @@
+import type { RawAccessOptions } from '../../../app/cli/access/access-options.ts';
+import type { ConflictPolicy, ExportFormat } from '../../../core/transfer/api.ts';
+import type { PointInTimeOptions } from './data-dir-sides.ts';
+
+/** The option values that commander collects. The property names are derived from the flags. */
+export interface RawTransferOptions extends RawAccessOptions, PointInTimeOptions {
+  readonly output?: string;
+  readonly gzip?: true;
+  readonly zstd?: true;
+  readonly overwriteFile?: true;
+  readonly format?: ExportFormat;
+  readonly policy?: ConflictPolicy;
+  readonly removeExtra?: true;
+  readonly part?: string;
+  readonly edited?: true;
+  readonly recursive?: true;
+  readonly yes?: true;
+  readonly dryRun?: true;
+  /** False if `--no-acl` is given. */
+  readonly acl: boolean;
+  readonly inheritAcl?: true;
+  readonly ephemerals?: true;
+  readonly rate?: number;
+  readonly resume?: true;
+  readonly anew?: true;
+  readonly auth?: readonly string[];
+  readonly authFrom?: readonly string[];
+  readonly authTo?: readonly string[];
+  readonly timeout?: number;
+  readonly requestBytesMax?: number;
+  readonly dataDir?: string;
+  readonly json?: true;
+  readonly quiet?: true;
+}
