@@ -185,3 +185,26 @@ export type NonUiErrorCode =
   | 'Misplaced'
   | 'ReadFailed'
   | 'WriteFailed';
+
+/**
+ * Error codes that features own, but that the released types of `zooscope/client` include. The library has no features,
+ * so a program that compares `error.code` with one of these would no longer compile without this list. Do not add to it.
+ */
+export type ReleasedFeatureErrorCode =
+  | 'BadLabId'
+  | 'BadLabScript'
+  | 'BadSampleTree'
+  | 'ClientsUnknown'
+  | 'EnsembleDirectory'
+  | 'KindsUnknown'
+  | 'LabRuns'
+  | 'LabStepFailed'
+  | 'NameMismatch'
+  | 'NoFreePort'
+  | 'NoJava'
+  | 'NoSuchMoment'
+  | 'NoZooKeeper'
+  | 'NothingToPutBack'
+  | 'TooManyLabs'
+  | 'TooManyParticipants'
+  | 'UnknownLab';

@@ -22,7 +22,7 @@ test('summarizes each value in one line, does not read long values, and marks un
   };
   const readPaths: string[] = [];
   const source = {
-    rows: (paths: readonly string[]) =>
+    readRowStats: (paths: readonly string[]) =>
       Promise.resolve(
         paths.map((path) => {
           const value = values[path];

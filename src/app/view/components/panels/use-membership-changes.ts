@@ -99,7 +99,7 @@ export function useUnresolvedHostsToast(connectionId: () => string): void {
       if (text === '' || !claimOneTimeNotice(`names.${profileId}`, (changes.value?.unknownNames ?? []).join())) return;
       const action = { label: t('panels.clusterPanel.news.enter'), run: () => void editAddressMappings() };
       toastId = toasts.showSticky(
-        t('panels.clusterPanel.news.unknownNote', { unresolvedHostsText: text }),
+        t('panels.clusterPanel.news.unknownNote', { unknown: text }),
         action,
         connectionId(),
       );
