@@ -96,7 +96,7 @@ export function createRandomTextValue(seed: number): TextValueSample {
     endsWithLineEnding: end !== '',
     expected: withPort(2182),
     decompress(stored) {
-      const { bytes, stopped } = decodeValueLayers(stored, { layers: layers });
+      const { bytes, stopped } = decodeValueLayers(stored, { layers });
       if (stopped !== null) throw stopped;
       return Buffer.from(bytes);
     },

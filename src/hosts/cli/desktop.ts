@@ -100,6 +100,6 @@ async function fetchElectron({
   const installer = join(files.root, 'node_modules', 'electron', 'install.js');
   const skipped = (machine.env['ELECTRON_SKIP_BINARY_DOWNLOAD'] ?? '') !== '';
   if (skipped || !existsSync(installer)) return null;
-  await downloadElectron({ machine, installer, print: print, signal, limits: downloadLimits });
+  await downloadElectron({ machine, installer, print, signal, limits: downloadLimits });
   return findElectronBinary(files, machine.env);
 }

@@ -87,7 +87,7 @@ function parseKey({ label, headers, body }: PemBlock, password: string | null): 
     const passphrase = requireKeyPassword(password);
     return decryptKeyWithRuntimeFallback(() => decryptTraditionalKey(label, headers, bytes, passphrase), {
       key: pem,
-      passphrase: passphrase,
+      passphrase,
     });
   }
   try {

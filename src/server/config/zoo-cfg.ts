@@ -86,7 +86,7 @@ class ZooCfgReader {
   /** Reads an integer. An unset key returns its default, or NaN if it has no default. */
   integer(key: string, min = getKeyDefinition(key).min ?? MIN_INT32): number {
     const text = this.string(key) ?? getKeyDefinition(key).standard;
-    return text === null ? Number.NaN : parseConfigInteger(key, text, { min: min });
+    return text === null ? Number.NaN : parseConfigInteger(key, text, { min });
   }
 
   flag(key: string): boolean {

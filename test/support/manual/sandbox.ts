@@ -67,7 +67,7 @@ export function createManualSandbox(fixtures: ManualFixtures): ManualSandbox {
 
   const sandbox: ManualSandbox = {
     folder,
-    fixtures: fixtures,
+    fixtures,
     write(name, text) {
       mkdirSync(dirname(join(folder, name)), { recursive: true });
       writeFileSync(join(folder, name), fixtures.substitute(text), { mode: 0o700 });
@@ -86,7 +86,7 @@ export function createManualSandbox(fixtures: ManualFixtures): ManualSandbox {
 
 /** Creates the files that the manual's examples refer to. */
 function createExampleFiles(sandbox: ManualSandbox): void {
-  const { folder, fixtures: fixtures } = sandbox;
+  const { folder, fixtures } = sandbox;
   cpSync(fixtures.keys, folder, { recursive: true });
   sandbox.write(
     'node_modules/.bin/zooscope',

@@ -77,7 +77,7 @@ export const EDITED_EXPORT_MESSAGE_KEY = 'reason.editedExport';
 export function createEditedExportError(line: number, cause: string): UsageError {
   return new UsageError('BadExport', `line ${line}: ${cause}`, {
     key: EDITED_EXPORT_MESSAGE_KEY,
-    params: { line, cause: cause },
+    params: { line, cause },
   });
 }
 

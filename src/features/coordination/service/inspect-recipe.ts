@@ -211,7 +211,7 @@ interface Parent {
 }
 
 function toDetectedRecipe(
-  { path, stat, createdCount: createdCount }: Parent,
+  { path, stat, createdCount }: Parent,
   recipe: RecognizedRecipe,
   read: NodeValues,
   options: RecipeInspectOptions,

@@ -104,7 +104,7 @@ export async function runDataDirCommand(options: RunDataDirOptions): Promise<num
       const run = {
         ...options,
         dir,
-        readOptions: readOptions,
+        readOptions,
         print,
         sessions: new PastSessionResolver(dir, rememberedSessions),
       };
@@ -151,7 +151,7 @@ function describeOrigin({ suspectLogs }: DataDir, firstZxid: bigint, lastZxid = 
 /** Reports gaps in the transaction logs, because changes that the search did not find may be in those gaps. */
 async function reportLogGaps(
   { firstZxid = 0n, lastZxid = MAX_ZXID }: TxnSearchFilter,
-  { dir, readOptions: readOptions, stderr }: CommandContext,
+  { dir, readOptions, stderr }: CommandContext,
 ): Promise<void> {
   let lastSeenZxid: bigint | null = null;
   for await (const [block] of dir.blocks(firstZxid, lastZxid, false, readOptions)) {
@@ -165,7 +165,7 @@ async function reportLogGaps(
 
 async function inspect(
   { repairTo, juteMaxBuffer }: InspectDataDirTask,
-  { command, dir, readOptions: readOptions, print, stderr, dataDirectory }: CommandContext,
+  { command, dir, readOptions, print, stderr, dataDirectory }: CommandContext,
 ): Promise<number> {
   const report = await inspectDataDir(dir, readOptions, juteMaxBuffer);
   const spans = await listContiguousTxnRanges(dir, readOptions);
@@ -189,7 +189,7 @@ async function inspect(
 
 async function listDeletions(
   { query, limit }: TxnLogSearchTask,
-  { command, dir, readOptions: readOptions, sessions, print, stderr }: CommandContext,
+  { command, dir, readOptions, sessions, print, stderr }: CommandContext,
 ): Promise<number> {
   const hasFilter = Object.values(query).some((value) => value !== undefined && value !== false);
   const all = hasFilter
@@ -227,7 +227,7 @@ async function listDeletions(
 
 async function listChanges(
   { query, values, reverse, limit }: TxnLogSearchTask,
-  { command: { json }, dir, readOptions: readOptions, sessions, print, stderr }: CommandContext,
+  { command: { json }, dir, readOptions, sessions, print, stderr }: CommandContext,
 ): Promise<number> {
   const seen = new Set<bigint>();
   let text = '';

@@ -105,7 +105,7 @@ export function createDataDirHandlers(deps: DataDirDeps): HandlersOf<keyof typeo
 
 /** Creates the handlers that write a new data directory from an open one. */
 function createNewDataDirHandlers(
-  { ports, sources: { files }, localEnsembles: localEnsembles }: DataDirDeps,
+  { ports, sources: { files }, localEnsembles }: DataDirDeps,
   provider: DataDirProvider,
   getOpenDataDir: (connectionId: string) => OpenedDataDir,
 ): HandlersOf<'dataDir.repair' | 'dataDir.startLocal'> {

@@ -180,7 +180,7 @@ export const useDataDirStore = defineStore('dataDir', () => {
     if (cached !== undefined) return cached.state;
     const scope = effectScope(true);
     const state = scope.run(() => createViewState(connectionId)) as DataDirViewState;
-    states.set(connectionId, { state: state, scope });
+    states.set(connectionId, { state, scope });
     return state;
   }
 

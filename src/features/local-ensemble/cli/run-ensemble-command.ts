@@ -54,7 +54,7 @@ function launch(options: RunEnsembleCommandOptions, defaultRoot: string): Promis
   const { env, platform, execPath } = process;
   return runEnsembleLauncher({
     ...options,
-    defaultRoot: defaultRoot,
+    defaultRoot,
     findEngine: () =>
       command.engine === 'apache'
         ? createApacheLaunchSpec({ env, platform }, command.zookeeper)

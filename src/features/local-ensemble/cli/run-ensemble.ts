@@ -62,7 +62,7 @@ const START_TIMEOUT_MS = 120_000;
  * @returns 0 after a clean stop, 1 if the ensemble failed, or 2 if it could not be started.
  */
 export async function runEnsembleLauncher(options: EnsembleLauncherOptions): Promise<number> {
-  const { command, defaultRoot: defaultRoot, stderr } = options;
+  const { command, defaultRoot, stderr } = options;
   let directory = resolveEnsembleDirectory(command, defaultRoot);
   const stop = new AbortController();
   const signal = AbortSignal.any([options.signal, stop.signal]);

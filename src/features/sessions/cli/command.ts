@@ -45,7 +45,7 @@ export function addSessionsCommands(
   env: EnvironmentVariables,
 ): void {
   const chooseTask = (task: SessionsCommandTask, at: EnsembleTargetArguments): void =>
-    onParsed({ kind: 'look', task: task, at });
+    onParsed({ kind: 'look', task, at });
   const everything = new Option(
     '--everything',
     'ask for all ephemeral nodes although there are very many: the leader feels it',

@@ -25,7 +25,7 @@ export class NonVoterReplyLimiter {
     const last = this.#last.get(sid);
     if (last?.fingerprint === fingerprint && nowMs - last.atMs < this.#intervalMs) return false;
     if (last === undefined && this.#last.size >= MAX_TRACKED_SERVERS) this.#last.clear();
-    this.#last.set(sid, { fingerprint: fingerprint, atMs: nowMs });
+    this.#last.set(sid, { fingerprint, atMs: nowMs });
     return true;
   }
 }

@@ -52,6 +52,6 @@ export class PendingSyncQueue {
 
   #take(canReply: (sync: PendingSync) => boolean): SyncRequester[] {
     const stop = this.#queue.findIndex((sync) => !canReply(sync));
-    return this.#queue.splice(0, stop === -1 ? this.#queue.length : stop).map(({ requester: requester }) => requester);
+    return this.#queue.splice(0, stop === -1 ? this.#queue.length : stop).map(({ requester }) => requester);
   }
 }

@@ -30,17 +30,15 @@ export function dropNonZooKeeperTlsSettings(settings: readonly PastedSetting[]):
     const normalized = normalizeSettingName(setting.name);
     return {
       setting,
-      normalized: normalized,
+      normalized,
       tlsKind: TLS.exec(normalized)?.[1]?.replace('ssl.client.enable', 'client.secure'),
     };
   });
   const prefixedKinds = new Set(
-    entries
-      .filter(({ normalized: normalized }) => ZOOKEEPER_PREFIX.test(normalized))
-      .map(({ tlsKind: tlsKind }) => tlsKind),
+    entries.filter(({ normalized }) => ZOOKEEPER_PREFIX.test(normalized)).map(({ tlsKind }) => tlsKind),
   );
   const isForeignConfig = entries.some(
-    ({ setting, normalized: normalized, tlsKind: tlsKind }) =>
+    ({ setting, normalized, tlsKind }) =>
       (normalized.includes('.') && !ZOOKEEPER_OR_JAVA_NAMES.test(normalized)) ||
       KAFKA_ONLY_NAMES.test(normalized) ||
       // The text is also a Kafka configuration if it sets a key store or trust store twice: once with the `zookeeper.`
@@ -49,7 +47,7 @@ export function dropNonZooKeeperTlsSettings(settings: readonly PastedSetting[]):
   );
   return entries
     .filter(
-      ({ normalized: normalized, tlsKind: tlsKind }) =>
+      ({ normalized, tlsKind }) =>
         tlsKind === undefined ||
         ZOOKEEPER_PREFIX.test(normalized) ||
         (UNPREFIXED_TLS.test(normalized) && !isForeignConfig && !prefixedKinds.has(tlsKind)),

@@ -11,12 +11,9 @@ import { useMembershipChanges } from './use-membership-changes.ts';
 
 const { connectionId } = defineProps<{ connectionId: string }>();
 const { t } = useText();
-const {
-  changes: changes,
-  unresolvedHostsText: unresolvedHostsText,
-  editAddressMappings,
-  saveCurrentServers,
-} = useMembershipChanges(() => connectionId);
+const { changes, unresolvedHostsText, editAddressMappings, saveCurrentServers } = useMembershipChanges(
+  () => connectionId,
+);
 const busy = ref<boolean>(false);
 
 async function run(work: () => Promise<void>): Promise<void> {

@@ -70,7 +70,7 @@ export function useMembershipChanges(connectionId: () => string): MembershipChan
     }
   }
 
-  return { changes: changes, unresolvedHostsText: unresolvedHostsText, editAddressMappings, saveCurrentServers };
+  return { changes, unresolvedHostsText, editAddressMappings, saveCurrentServers };
 }
 
 /**
@@ -81,11 +81,7 @@ export function useUnresolvedHostsToast(connectionId: () => string): void {
   const { t } = useText();
   const toasts = useToastsStore();
   const connections = useConnectionsStore();
-  const {
-    changes: changes,
-    unresolvedHostsText: unresolvedHostsText,
-    editAddressMappings,
-  } = useMembershipChanges(connectionId);
+  const { changes, unresolvedHostsText, editAddressMappings } = useMembershipChanges(connectionId);
   let toastId: number | null = null;
   const dismiss = (): void => {
     if (toastId !== null) toasts.dismiss(toastId);
@@ -98,11 +94,7 @@ export function useUnresolvedHostsToast(connectionId: () => string): void {
       const profileId = connections.byId.get(connectionId())?.profileId ?? '';
       if (text === '' || !claimOneTimeNotice(`names.${profileId}`, (changes.value?.unknownNames ?? []).join())) return;
       const action = { label: t('panels.clusterPanel.news.enter'), run: () => void editAddressMappings() };
-      toastId = toasts.showSticky(
-        t('panels.clusterPanel.news.unknownNote', { unknown: text }),
-        action,
-        connectionId(),
-      );
+      toastId = toasts.showSticky(t('panels.clusterPanel.news.unknownNote', { unknown: text }), action, connectionId());
     },
     { immediate: true },
   );

@@ -68,5 +68,5 @@ export function usePathCompletion(
     clearTimeout(timer);
     activeController?.abort();
   });
-  return { completedPaths: completedPaths, note, busy };
+  return { completedPaths, note, busy };
 }
