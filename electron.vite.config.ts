@@ -30,13 +30,13 @@ const external = [
 
 const comments = { legal: true, annotation: false, jsdoc: false };
 /**
- * Keeps the desktop archive small by shortening local variables and #private members. Stack traces keep the names of
- * functions, classes and public methods.
+ * Keeps the desktop archive small by removing whitespace and shortening local variables and #private members. Stack
+ * traces keep the names of functions, classes and public methods.
  */
 const shortenLocals = {
   compress: false,
   mangle: { toplevel: false, keepNames: true },
-  codegen: { removeWhitespace: false },
+  codegen: { removeWhitespace: true },
 };
 const license = { fileName: 'licences.md' };
 

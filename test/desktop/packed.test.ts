@@ -171,7 +171,7 @@ function testLinuxCommand(): void {
     const script = join(session.home, 'script.lab');
     writeFileSync(script, "servers 2\nexec sh -c 'env > lab.env'\n");
     await run(unpacked.command, ['lab', 'run', script], createEnvironment());
-    const variables = readFileSync(join(session.home, 'localEnsemble.env'), 'utf8');
+    const variables = readFileSync(join(session.home, 'lab.env'), 'utf8');
     expect(variables).toContain('ZOOKEEPER_CONNECT=');
     expect(variables).not.toContain('ELECTRON_RUN_AS_NODE');
   });

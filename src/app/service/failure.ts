@@ -3,6 +3,7 @@
  * try. Anything that is not a ZooError is reported as a bug.
  */
 
+import { InvariantError } from '../../core/base/invariant.ts';
 import { errorMessage } from '../../core/base/error-info.ts';
 import type { FailureAdvice, FailureAdviceByCode } from '../contract/failures.ts';
 import type { FailureHintKey } from '../contract/hints.ts';
@@ -208,7 +209,8 @@ const adviceByCode = new Map<string, FailureAdvice>(Object.entries(ADVICE_BY_COD
  */
 export function registerFailures(table: FailureAdviceByCode): void {
   for (const [code, advice] of Object.entries(table)) {
-    if ((adviceByCode.get(code) ?? advice) !== advice) throw new Error(`The failure code ${code} is already in use.`);
+    if ((adviceByCode.get(code) ?? advice) !== advice)
+      throw new InvariantError(`The failure code ${code} is already in use.`);
     adviceByCode.set(code, advice);
   }
 }

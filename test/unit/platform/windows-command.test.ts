@@ -80,6 +80,6 @@ test.each([
   ['C:\\exports2\\a', false],
   ['D:\\private.txt', false],
   ['\\\\host\\share\\a', false],
-])('isInsideFolder(C:\exports, %s) is %s', (file, expected) => {
+])('isInsideFolder(C:\\exports, %s) is %s', (file, expected) => {
   expect(isInsideFolder('C:\\exports', file, 'win32')).toBe(expected);
 });

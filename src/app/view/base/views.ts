@@ -5,6 +5,7 @@
  */
 
 import type { Component } from 'vue';
+import { InvariantError } from '../../../core/base/invariant.ts';
 import type { ConnectionState } from '../../contract/connections.ts';
 import type { MessageKey } from '../i18n/i18n.ts';
 import { defineExtensionPoint } from './extension-point.ts';
@@ -74,7 +75,8 @@ export const findView = (name: unknown): RegisteredView | undefined => views.ite
 
 export function getView(name: ViewName): RegisteredView {
   const view = findView(name);
-  if (view === undefined) throw new Error(`The view "${name}" is declared but not registered. Call registerView.`);
+  if (view === undefined)
+    throw new InvariantError(`The view "${name}" is declared but not registered. Call registerView.`);
   return view;
 }
 

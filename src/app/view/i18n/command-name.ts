@@ -1,5 +1,6 @@
 /** The names of views, tabs and commands. */
 
+import { InvariantError } from '../../../core/base/invariant.ts';
 import { getCommandDefinition, type RegisteredCommandId } from '../base/commands.ts';
 import { listConnectionViews, type RegisteredView, type ViewName } from '../base/views.ts';
 import type { MessageKey } from './i18n.ts';
@@ -23,6 +24,7 @@ export function getCommandLabelKey(id: CommandId): MessageKey {
   const title =
     getCommandDefinition(id)?.title ??
     listConnectionViews(undefined).find(({ command }) => command === id)?.commandTitle;
-  if (title === undefined) throw new Error(`The command "${id}" is declared but not registered. Call registerCommand.`);
+  if (title === undefined)
+    throw new InvariantError(`The command "${id}" is declared but not registered. Call registerCommand.`);
   return title;
 }

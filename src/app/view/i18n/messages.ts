@@ -3,6 +3,7 @@
  * register their messages at module load, before anything is rendered, so the catalogs need not be reactive.
  */
 
+import { InvariantError } from '../../../core/base/invariant.ts';
 import { englishAppMessages } from './en/index.ts';
 import type { RequiredFeatureFailureMessages } from './failure-messages.ts';
 import type { TranslationOf } from './message-types.ts';
@@ -28,13 +29,14 @@ function mergeInto(target: MessageTree, source: MessageTree): MessageTree {
     const present = target[key];
     if (present === undefined) target[key] = added;
     else if (typeof present === 'object' && typeof added === 'object') target[key] = mergeInto({ ...present }, added);
-    else throw new Error(`The message key ${key} is already in use.`);
+    else throw new InvariantError(`The message key ${key} is already in use.`);
   }
   return target;
 }
 
 function addNamespace(catalog: MessageTree, namespace: string, { failures, ...messages }: MessageTree): void {
-  if (Object.hasOwn(catalog, namespace)) throw new Error(`The message namespace ${namespace} is already in use.`);
+  if (Object.hasOwn(catalog, namespace))
+    throw new InvariantError(`The message namespace ${namespace} is already in use.`);
   catalog[namespace] = messages;
   if (typeof failures === 'object') mergeInto(catalog, failures);
 }

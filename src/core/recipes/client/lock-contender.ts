@@ -64,7 +64,10 @@ export interface Lock {
   release(): Promise<void>;
 }
 
-/** This client's entry in the wait queue of a lock or election, whether or not it is first. */
+/**
+ * This client's entry in the wait queue of a lock or election, whether or not it is first. `zooscope/client` returns it
+ * as the lock, so its public members are released and must keep their names.
+ */
 export class LockContender implements Lock {
   readonly path: string;
   readonly fence: bigint;
@@ -127,7 +130,7 @@ export class LockContender implements Lock {
    * @throws UsageError PlaceLost if the contender's znode is gone.
    * @throws CancelledError if the signal is cancelled.
    */
-  async waitUntilFirst(signal?: CancelSignal): Promise<void> {
+  async first(signal?: CancelSignal): Promise<void> {
     try {
       for (
         let predecessor = await this.#findPredecessor(signal);
@@ -150,7 +153,7 @@ export class LockContender implements Lock {
   }
 
   /** Returns the number of contenders that are ahead of this one. */
-  async countAhead(signal?: CancelSignal): Promise<number> {
+  async ahead(signal?: CancelSignal): Promise<number> {
     const contenders = await this.#listContenders(signal);
     return contenders.indexOf(nodeName(this.path));
   }

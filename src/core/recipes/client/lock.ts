@@ -24,7 +24,7 @@ export function joinWaitQueue(
  */
 export async function acquireLock(deps: RecipeDeps, path: string, options: LockOptions = {}): Promise<Lock> {
   const contender = await joinWaitQueue(deps, path, 'lock', options);
-  await contender.waitUntilFirst(options.signal);
+  await contender.first(options.signal);
   return contender;
 }
 
@@ -55,7 +55,7 @@ export async function joinElection(
     },
     onChange: (listener) => contender.onChange(listener),
     release: () => contender.release(),
-    leads: ({ signal } = {}) => contender.waitUntilFirst(signal),
-    ahead: ({ signal } = {}) => contender.countAhead(signal),
+    leads: ({ signal } = {}) => contender.first(signal),
+    ahead: ({ signal } = {}) => contender.ahead(signal),
   };
 }

@@ -90,10 +90,10 @@ async function acquireLockOrLeadership(
   const { deps, path, name, signal, onDeleted } = request;
   const contender = await joinWaitQueue(deps, path, kind, { signal, data: encodeUtf8(name) });
   let isFirst = false;
-  // Call `onDeleted` only if this client holds the lock. While it is still waiting, `waitUntilFirst` throws instead.
+  // Call `onDeleted` only if this client holds the lock. While it is still waiting, `first` throws instead.
   contender.onChange((state) => state === 'lost' && isFirst && onDeleted());
   void reportQueuePosition(request, contender).catch(() => undefined);
-  await contender.waitUntilFirst(signal);
+  await contender.first(signal);
   isFirst = true;
   return {
     node: contender.path,
@@ -115,7 +115,7 @@ async function reportQueuePosition(
   for (let ahead = Infinity; ahead > 0;) {
     await waitForNodeChange(deps, [path], signal, async (options) => {
       await deps.client.getChildren(path, options);
-      ahead = await contender.countAhead(signal);
+      ahead = await contender.ahead(signal);
       if (ahead > 0) onWaiting(contender.path, ahead);
       return ahead > 0;
     });

@@ -29,7 +29,7 @@ export class PendingSyncQueue {
   }
 
   enqueue(requester: SyncRequester, behind: bigint): void {
-    this.#queue.push({ requester: requester, behind, isConfirmed: false });
+    this.#queue.push({ requester, behind, isConfirmed: false });
   }
 
   /** Marks all queued syncs as confirmed, because this server is known to still be the leader. */

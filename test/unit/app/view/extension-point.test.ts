@@ -19,7 +19,8 @@ describe('a slot', () => {
 
   it('selects the components whose condition holds, in order and with stable keys', () => {
     const slot = defineSlot<{ path: string }>();
-    const [always, onRoot] = [create(), create()];
+    const always = create();
+    const onRoot = create();
     slot.add(always);
     slot.add(onRoot, { order: -1, when: ({ path }) => path === '/' });
     expect(slot.select({ path: '/' }).map(({ key }) => key)).toEqual([1, 0]);

@@ -73,7 +73,7 @@ function tokenize(text: string): XmlToken[] {
       if (token.kind === 'text' ? source.trim() !== '' : source.startsWith('<![CDATA[')) parent.hasText = true;
       else if (token.kind !== 'text') parent.elements++;
     }
-    if (token.kind === 'open') open.push({ token: token, elements: 0, hasText: false });
+    if (token.kind === 'open') open.push({ token, elements: 0, hasText: false });
     return token;
   });
 }

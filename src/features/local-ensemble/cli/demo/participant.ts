@@ -34,7 +34,7 @@ const MAX_PLACEHOLDERS = 10;
 export async function runDemoParticipantCycle(context: DemoClientContext, participant: DemoParticipant): Promise<void> {
   const { client, random, signal } = context;
   const path = await createParticipantZnode(context, participant);
-  if (!participant.waitsForTurn || (await waitUntilFirst(context, participant.folder, path))) {
+  if (!participant.waitsForTurn || (await first(context, participant.folder, path))) {
     await waitForNodeDeletion(context, path, randomInRange(random, participant.holdMs));
     await client.delete(path, -1, { signal }).catch((error: unknown) => {
       // The user may have deleted the znode to see what happens.
@@ -81,7 +81,7 @@ async function createParticipantZnode(
  *
  * @returns False if the znode was deleted while waiting.
  */
-async function waitUntilFirst(context: DemoClientContext, folder: string, path: string): Promise<boolean> {
+async function first(context: DemoClientContext, folder: string, path: string): Promise<boolean> {
   for (;;) {
     const queue = sortBySequenceNumber((await context.client.getChildren(folder, { signal: context.signal })).children);
     const predecessor = queue[queue.indexOf(nodeName(path)) - 1];
