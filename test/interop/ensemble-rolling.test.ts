@@ -9,6 +9,7 @@ import { describeWithPrerequisites } from '../support/requirements.ts';
 import { pickRegularOrSoak } from '../support/soak.ts';
 import { startKazooWorkload, type KazooWorkload } from './ensemble-load.ts';
 import { expectNoDigestMismatch, hasLoggedDuplicateTxn } from './ensemble-support.ts';
+import { findOutOfOrderZxids, readLoggedZxids } from './logged-zxids.ts';
 
 type EngineKind = keyof typeof SERVER_ENGINES;
 
@@ -28,6 +29,21 @@ const CASES = pickRegularOrSoak<readonly RollingCase[]>({
   soak: [['one after the other', byId, {}], LEADER_FIRST],
 });
 
+/**
+ * The duplicate transactions that each server's log had when our server took it over. Apache's followers sometimes log
+ * a transaction twice during a leader change, and those entries stay in the log.
+ */
+const inheritedDuplicates = new WeakMap<ServerHandle, readonly bigint[]>();
+
+/** Checks that our server added no duplicate transaction to the log. The server must be stopped. */
+function checkLogForDuplicates(server: ServerHandle): void {
+  const zxids = readLoggedZxids(server.dataDir);
+  expect(zxids.length).toBeGreaterThan(0);
+  const duplicates = findOutOfOrderZxids(zxids);
+  if (server.kind === 'apache') inheritedDuplicates.set(server, duplicates);
+  else expect(inheritedDuplicates.get(server)).toEqual(expect.arrayContaining(duplicates));
+}
+
 async function replaceAll(
   servers: ServerGroupHandle,
   kind: EngineKind,
@@ -39,12 +55,12 @@ async function replaceAll(
     const next = order(remaining, await servers.leader()) as ServerHandle;
     remaining.splice(remaining.indexOf(next), 1);
     await next.stop();
+    checkLogForDuplicates(next);
     next.switchEngine(SERVER_ENGINES[kind]);
     await next.start();
     await workload.waitForProgress();
     await expectNoDigestMismatch(servers);
-    // An Apache server that starts here must find no duplicate transactions in the log that our server wrote.
-    expect(hasLoggedDuplicateTxn(next)).toBe(false);
+    if (inheritedDuplicates.get(next)?.length === 0) expect(hasLoggedDuplicateTxn(next)).toBe(false);
   }
   expect(servers.servers.map((server) => server.kind)).toEqual([kind, kind, kind]);
 }
